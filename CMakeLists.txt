@@ -182,65 +182,59 @@ function(zab_library name)
 endfunction()
 
 # The ids of the rules without their sentences: nearly every source needs the ids, and the sentences change often.
-file(READ engine/zab/rules_list.h rules)
+file(READ engine/zookeeper/zab/rules_list.h rules)
 string(REGEX MATCHALL "\nZAB_RULE\\([A-Za-z0-9]+," rules "${rules}")
 list(TRANSFORM rules REPLACE "\nZAB_RULE\\(" "")
 list(JOIN rules "\n" rules)
-file(CONFIGURE OUTPUT generated/engine/zab/rule_ids.h CONTENT "${rules}\n")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zab/rules_list.h)
+file(CONFIGURE OUTPUT generated/engine/zookeeper/zab/rule_ids.h CONTENT "${rules}\n")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zookeeper/zab/rules_list.h)
 include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 
-# The engine: no Qt. Naming the folders keeps engine/host and engine/serve, which use Qt, out.
-zab_library(zab_engine Threads::Threads PkgConfig::DEFLATE PkgConfig::NETTLE)
-# Every packet and every transaction passes through these files. In one small batch the compiler inlines across them;
-# in a batch of whole folders it spends its inlining budget elsewhere. tests/bench/instructions.py measures the result.
-zab_batch(zab_engine steps HOT GLOB
-    engine/base/event engine/trace/trace engine/wire/records engine/tree/data_tree engine/tree/paths engine/tree/prep
-    engine/zab/broadcast engine/zab/effects engine/zab/message engine/zab/quorum engine/zab/replica engine/zab/txn_log
-    engine/server/answers engine/server/payloads engine/server/pipeline engine/server/processors engine/server/server
-    engine/client/client engine/world/network engine/world/paths engine/world/pending_list engine/world/world engine/lab/lab)
-zab_batch(zab_engine server GLOB engine/base/* engine/wire/* engine/tree/* engine/zab/* engine/ops/* engine/server/* engine/trace/*
-    engine/check/*)
-zab_batch(zab_engine world COLD GLOB engine/client/* engine/eureka/* engine/lookup/* engine/world/*)
-zab_batch(zab_engine lab GLOB engine/lab/* engine/hunt/*)
-zab_batch(zab_engine script COLD GLOB engine/script/* engine/caption/*)
-zab_batch(zab_engine lesson COLD GLOB engine/compare/* engine/lesson/* engine/document/* engine/branches/*)
-
+# Ninja starts the batches in the order of their libraries. The longest come first, so that no core idles at the end.
 if(NOT ZAB_PURE_ENGINE)
-    zab_library(zab_host zab_engine ZLIB::ZLIB Qt6::Core Qt6::Network)
-    # A batch of its own keeps the macros of the system's headers away from other code.
-    if(WIN32)
-        zab_batch(zab_host platform GLOB engine/platform/windows/*)
-        target_link_libraries(zab_host PUBLIC ws2_32)
-    else()
-        zab_batch(zab_host platform GLOB engine/platform/posix/*)
-    endif()
-    zab_batch(zab_host host GLOB engine/files/* engine/serve/* engine/host/*)
-    zab_batch(zab_host observed COLD GLOB engine/observed/*)
-    zab_batch(zab_host logs HOT GLOB engine/logs/*)
-    zab_batch(zab_host stored COLD GLOB engine/incident/stored* engine/recreation/*)
-    zab_batch(zab_host incident COLD GLOB engine/incident/*)
-    zab_batch(zab_host live COLD GLOB engine/live/*)
-
-    zab_library(zab_ui_core zab_host zab_resources Qt6::Gui)
-    target_compile_definitions(zab_ui_core PRIVATE QT_STATICPLUGIN)  # for ui/theme/icon_plugin.h
-    zab_batch(zab_ui_core recreation COLD GLOB ui/incidents/recreat*)
-    zab_batch(zab_ui_core summary COLD GLOB ui/incidents/*)
-    zab_batch(zab_ui_core models COLD GLOB ui/bridge/* ui/course/* ui/lens/* ui/models/* ui/narration/* ui/text/*)
-    zab_batch(zab_ui_core pixels HOT GLOB ui/paint/pixels)
-    zab_batch(zab_ui_core scene GLOB ui/paint/* ui/scene/* ui/theme/*)
-    zab_batch(zab_ui_core views GLOB ui/views/*)
+    zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    zab_batch(zab_ui phone_server COLD GLOB ui/phones/phone_server)  # its library includes the system's headers
+    zab_batch(zab_ui widgets COLD GLOB ui/phones/* ui/widgets/*)
 
     zab_library(zab_export zab_ui_core GIF::GIF)
     zab_batch(zab_export export COLD GLOB ui/export/*)
 
-    zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    zab_batch(zab_ui phone_server COLD GLOB ui/phones/phone_server)  # its library includes the system's headers, too
-    zab_batch(zab_ui panels COLD GLOB ui/phones/* ui/widgets/controls/* ui/widgets/stage/* ui/widgets/inspect/* ui/widgets/timeline/*
-        ui/widgets/recipes/* ui/widgets/hunt/* ui/widgets/authoring/*)
-    zab_batch(zab_ui incidents COLD GLOB ui/widgets/incidents/*)
-    zab_batch(zab_ui attach COLD GLOB ui/widgets/attach/*)
-    zab_batch(zab_ui frame COLD GLOB ui/widgets/*)
+    zab_library(zab_ui_core zab_host zab_resources Qt6::Gui)
+    target_compile_definitions(zab_ui_core PRIVATE QT_STATICPLUGIN)  # for ui/theme/icon_plugin.h
+    zab_batch(zab_ui_core pixels HOT GLOB ui/paint/pixels)
+    zab_batch(zab_ui_core views GLOB ui/paint/* ui/scene/* ui/theme/* ui/timeline/* ui/views/*)
+    zab_batch(zab_ui_core models COLD GLOB ui/*)
+endif()
+
+# The part of the engine that uses no Qt.
+zab_library(zab_engine Threads::Threads PkgConfig::DEFLATE PkgConfig::NETTLE)
+set(zk engine/zookeeper)
+set(sim engine/simulator)
+# Every packet and every transaction passes through these files. In one small batch the compiler inlines across them;
+# in a batch of whole folders it spends its inlining budget elsewhere. tests/bench/instructions.py measures the result.
+zab_batch(zab_engine steps HOT GLOB
+    engine/core/base/event ${sim}/trace/trace ${zk}/wire/records ${zk}/tree/data_tree ${zk}/tree/paths ${zk}/tree/prep
+    ${zk}/zab/broadcast ${zk}/zab/effects ${zk}/zab/message ${zk}/zab/quorum ${zk}/zab/replica ${zk}/zab/txn_log
+    ${zk}/server/answers ${zk}/server/payloads ${zk}/server/pipeline ${zk}/server/processors ${zk}/server/server
+    ${zk}/client/client ${sim}/world/network ${sim}/world/paths ${sim}/world/pending_list ${sim}/world/world ${sim}/lab/lab)
+zab_batch(zab_engine server GLOB engine/core/base/* ${zk}/wire/* ${zk}/tree/* ${zk}/zab/* ${zk}/ops/* ${zk}/server/*
+    ${sim}/trace/* ${sim}/check/* ${sim}/lab/* engine/bug_search/*)
+zab_batch(zab_engine script COLD GLOB ${zk}/client/* ${sim}/* engine/script/* engine/teaching/*
+    engine/runs/compare/* engine/runs/document/* engine/runs/branches/*)
+
+if(NOT ZAB_PURE_ENGINE)
+    zab_library(zab_host zab_engine ZLIB::ZLIB Qt6::Core Qt6::Network)
+    zab_batch(zab_host host GLOB engine/core/files/* ${zk}/storage/* engine/runs/* engine/runtime/*)
+    zab_batch(zab_host logs HOT GLOB engine/real_ensemble/logs/*)
+    zab_batch(zab_host real_ensemble COLD GLOB engine/real_ensemble/*)
+    # A batch of its own keeps the macros of the system's headers away from other code.
+    if(WIN32)
+        zab_batch(zab_host platform GLOB engine/core/platform/windows/*)
+        target_link_libraries(zab_host PUBLIC ws2_32)
+    else()
+        zab_batch(zab_host platform GLOB engine/core/platform/posix/*)
+    endif()
+
     file(GLOB manual CONFIGURE_DEPENDS docs/*.md docs/zh_CN/*.md docs/images/*.png)
     qt_add_resources(zab_ui manual PREFIX "/" BASE . FILES ${manual})
 endif()
@@ -283,12 +277,11 @@ add_compile_definitions(ZAB_VERSION="${PROJECT_VERSION}")
 if(NOT ZAB_PURE_ENGINE)
     qt_add_executable(zablab)
     target_link_libraries(zablab PRIVATE zab_ui)
-    zab_batch(zablab zablab COLD GLOB app/zablab*)
+    zab_batch(zablab zablab COLD GLOB app/desktop/*)
     qt_add_executable(zab)
     target_link_libraries(zab PRIVATE zab_export PkgConfig::MICROHTTPD)
-    zab_batch(zab zab COLD GLOB app/zab_*)
-    zab_batch(zab control COLD GLOB app/control/*)  # its library includes the system's headers
-    zab_batch(zab sweep COLD GLOB app/sweep/* app/assignments/*)
+    zab_batch(zab control COLD GLOB app/testing/control/*)  # its library includes the system's headers
+    zab_batch(zab zab COLD GLOB app/bench/* app/cli/* app/testing/*)
     if(WIN32)
         include(app/package/windows/programs.cmake)
     endif()

@@ -2,8 +2,8 @@
 // zab bench engine: how fast the engine is, on one core, with live checks off and on.
 #include "app/bench/zab_bench.h"
 
-#include "engine/lab/lab.h"
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
+#include "engine/simulator/lab/lab.h"
 
 #include <ctime>
 #include <string>

@@ -2,7 +2,7 @@
 // The measurements of "zab bench".
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/core/base/types.h"
 
 #include <QJsonObject>
 

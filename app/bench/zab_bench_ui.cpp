@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab bench ui: what a person waits for in a long run. The lab is measured here, the window by zablab, which has one.
 #include "app/bench/zab_bench.h"
-#include "app/bench_figures.h"
-#include "engine/script/played_run.h"
+#include "app/desktop/bench_figures.h"
+#include "engine/script/player/played_run.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

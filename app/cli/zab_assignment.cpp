@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/zab_assignment.h"
 
-#include "app/assignments/assignment.h"
 #include "app/cli/zab_options.h"
-#include "engine/platform/console.h"
-#include "engine/platform/process.h"
+#include "app/testing/assignments/assignment.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/process.h"
 #include "ui/text/language.h"
 
 #include <QDir>

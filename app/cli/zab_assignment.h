@@ -2,7 +2,7 @@
 // zab assignment: lists, starts, grades, and copies programming assignments.
 #pragma once
 
-#include "app/sweep/sweep.h"
+#include "app/testing/sweep/sweep.h"
 
 namespace zab {
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab assignment grade: a report for a student, or a table for a lecturer.
-#include "app/assignments/grade_table.h"
 #include "app/cli/zab_assignment.h"
 #include "app/cli/zab_options.h"
-#include "engine/platform/console.h"
-#include "engine/platform/process.h"
-#include "engine/platform/signals.h"
-#include "engine/script/fault_lines.h"
-#include "ui/text/whole_file.h"
+#include "app/testing/assignments/grade_table.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/signals.h"
+#include "engine/script/language/fault_lines.h"
+#include "ui/files/whole_file.h"
 
 #include <QDir>
 #include <QElapsedTimer>

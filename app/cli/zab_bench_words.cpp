@@ -2,10 +2,10 @@
 #include "app/cli/zab_bench_words.h"
 
 #include "app/bench/zab_bench.h"
-#include "app/bench_figures.h"
 #include "app/cli/zab_syntax.h"
-#include "app/sweep/sweep_bench.h"
-#include "engine/platform/console.h"
+#include "app/desktop/bench_figures.h"
+#include "app/testing/sweep/sweep_bench.h"
+#include "engine/core/platform/console.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

@@ -2,9 +2,9 @@
 // zab chaos: seeded runs with faults until a property falls, or until they are over.
 #include "app/cli/zab_chaos.h"
 #include "app/cli/zab_syntax.h"
-#include "engine/hunt/small_runs.h"
-#include "engine/platform/console.h"
-#include "engine/platform/process.h"
+#include "engine/bug_search/small_runs.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/process.h"
 
 #include <QCoreApplication>
 #include <QDir>

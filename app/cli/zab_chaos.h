@@ -2,7 +2,7 @@
 // What stands on the command line of zab chaos.
 #pragma once
 
-#include "engine/hunt/chaos.h"
+#include "engine/bug_search/chaos.h"
 
 #include <QString>
 #include <QStringList>

@@ -3,8 +3,8 @@
 
 #include "app/cli/zab_files.h"
 #include "app/cli/zab_syntax.h"
-#include "engine/lesson/lesson_check.h"
-#include "engine/platform/console.h"
+#include "engine/core/platform/console.h"
+#include "engine/teaching/lesson_check/lesson_check.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/text_ids.h"

@@ -3,10 +3,10 @@
 #include "app/cli/zab_explore.h"
 
 #include "app/cli/zab_files.h"
-#include "engine/hunt/coverage.h"
-#include "engine/platform/console.h"
-#include "engine/platform/process.h"
-#include "engine/zab/rules.h"
+#include "engine/bug_search/coverage.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/process.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/engine_text.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 // zab explore.
 #pragma once
 
-#include "engine/hunt/explore.h"
+#include "engine/bug_search/explore.h"
 
 #include <QMap>
 #include <QString>

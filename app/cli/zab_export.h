@@ -6,7 +6,7 @@
 #include <QStringList>
 
 #include <optional>
-#include "engine/lab/view_kind.h"
+#include "engine/simulator/lab/view_kind.h"
 
 namespace zab {
 

@@ -2,9 +2,9 @@
 #include "app/cli/zab_files.h"
 
 #include "app/cli/zab_warnings.h"
+#include "ui/files/files_beside.h"
+#include "ui/files/lab_file.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/files_beside.h"
-#include "ui/text/lab_file.h"
 #include "ui/text/own_translations.h"
 #include "ui/text/server_names.h"
 #include "ui/text/text_ids.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/cli/zab_options.h"
-#include "engine/document/document.h"
+#include "engine/runs/document/document.h"
 
 namespace zab {
 

@@ -13,12 +13,12 @@
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_test.h"
 #include "app/cli/zab_worksheet.h"
-#include "engine/base/check.h"
-#include "engine/files/files.h"
-#include "engine/platform/console.h"
-#include "engine/platform/desktop.h"
-#include "engine/platform/event_loop.h"
-#include "engine/platform/signals.h"
+#include "engine/core/base/check.h"
+#include "engine/core/files/files.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/desktop.h"
+#include "engine/core/platform/event_loop.h"
+#include "engine/core/platform/signals.h"
 #include "ui/text/language.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #include "app/cli/zab_memory.h"
 
 #include "app/cli/zab_options.h"
-#include "engine/platform/console.h"
+#include "engine/core/platform/console.h"
 
 #include <QCoreApplication>
 

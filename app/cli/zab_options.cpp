@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/zab_options.h"
 
-#include "engine/files/files.h"
+#include "engine/core/files/files.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 // What stands on the command line of zab.
 #pragma once
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 
 #include <QString>
 #include <QStringList>

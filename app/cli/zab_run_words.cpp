@@ -2,7 +2,7 @@
 // The options of "zab run".
 #include "app/cli/zab_run.h"
 #include "app/cli/zab_syntax.h"
-#include "engine/tree/paths.h"
+#include "engine/zookeeper/tree/paths.h"
 
 #include <QCoreApplication>
 

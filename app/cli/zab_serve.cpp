@@ -2,11 +2,11 @@
 #include "app/cli/zab_serve.h"
 
 #include "app/cli/zab_options.h"
-#include "app/control/control_port.h"
-#include "app/control/controller.h"
-#include "engine/platform/console.h"
-#include "engine/platform/process.h"
-#include "engine/platform/signals.h"
+#include "app/testing/control/control_port.h"
+#include "app/testing/control/controller.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/signals.h"
 #include "ui/text/engine_text.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 // zab serve: an ensemble for real clients.
 #pragma once
 
-#include "engine/serve/serving.h"
+#include "engine/runtime/serve/serving.h"
 
 #include <QStringList>
 

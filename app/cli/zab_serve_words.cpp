@@ -4,12 +4,12 @@
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_syntax.h"
 #include "app/cli/zab_warnings.h"
-#include "engine/script/zoo_cfg.h"
-#include "engine/serve/data_dir.h"
-#include "engine/serve/served_scenario.h"
+#include "engine/runtime/serve/data_dir.h"
+#include "engine/runtime/serve/served_scenario.h"
+#include "engine/script/language/zoo_cfg.h"
+#include "ui/files/files_beside.h"
+#include "ui/files/lab_file.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/files_beside.h"
-#include "ui/text/lab_file.h"
 #include "ui/text/server_names.h"
 
 #include <QCoreApplication>

@@ -2,13 +2,13 @@
 #include "app/cli/zab_test.h"
 
 #include "app/cli/zab_options.h"
-#include "app/sweep/diagnosis.h"
-#include "app/sweep/junit_xml.h"
-#include "engine/platform/console.h"
-#include "engine/platform/process.h"
-#include "engine/platform/signals.h"
-#include "engine/script/fault_lines.h"
-#include "ui/text/whole_file.h"
+#include "app/testing/sweep/diagnosis.h"
+#include "app/testing/sweep/junit_xml.h"
+#include "engine/core/platform/console.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/signals.h"
+#include "engine/script/language/fault_lines.h"
+#include "ui/files/whole_file.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

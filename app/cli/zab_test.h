@@ -2,7 +2,7 @@
 // zab test: tries every fault on a client program.
 #pragma once
 
-#include "app/sweep/sweep.h"
+#include "app/testing/sweep/sweep.h"
 
 namespace zab {
 

@@ -3,7 +3,7 @@
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_syntax.h"
 #include "app/cli/zab_test.h"
-#include "engine/script/words.h"
+#include "engine/script/language/words.h"
 #include "ui/text/engine_text.h"
 
 #include <QCoreApplication>

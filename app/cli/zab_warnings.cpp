@@ -2,9 +2,9 @@
 #include "app/cli/zab_warnings.h"
 
 #include "app/cli/zab_options.h"
-#include "engine/base/phrases.h"
-#include "engine/platform/console.h"
-#include "engine/script/script.h"
+#include "engine/core/base/phrases.h"
+#include "engine/core/platform/console.h"
+#include "engine/script/language/script.h"
 #include "ui/text/engine_text.h"
 
 namespace zab {

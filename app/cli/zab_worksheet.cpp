@@ -3,7 +3,7 @@
 
 #include "app/cli/zab_files.h"
 #include "app/cli/zab_syntax.h"
-#include "engine/platform/console.h"
+#include "engine/core/platform/console.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
 #include "ui/text/worksheet_file.h"

@@ -2,7 +2,7 @@
 // A script of a test, and a lab on which it is played; what cannot be read ends the test with the sentence.
 #pragma once
 
-#include "engine/script/script_player.h"
+#include "engine/script/player/script_player.h"
 
 #include <QtGlobal>
 

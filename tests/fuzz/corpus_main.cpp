@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays the corpus without libFuzzer, so that every compiler can: each file as it is, and with seeded changes.
 //   corpus Lab|Wire|Requests|Logs FOLDER [CHANGES OF EACH FILE]
-#include "engine/base/prng.h"
+#include "engine/core/base/prng.h"
 #include "tests/fuzz/readers.h"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One input for the reader of .lab files: libFuzzer calls this, and corpus_main.cpp. Whatever the bytes are, there is a script, which can be
 // written down and read again as the same, or one sentence with a place.
-#include "engine/base/utf8.h"
-#include "engine/script/lexer.h"
-#include "engine/document/document.h"
-#include "engine/document/moment.h"
-#include "engine/script/script.h"
+#include "engine/core/base/utf8.h"
+#include "engine/script/language/lexer.h"
+#include "engine/runs/document/document.h"
+#include "engine/runs/document/moment.h"
+#include "engine/script/language/script.h"
 #include "tests/fuzz/readers.h"
 
 #include <algorithm>

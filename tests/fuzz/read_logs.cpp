@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Any bytes as a log: every fact cites a printable line, and neither chunks nor a tight budget break anything.
-#include "engine/base/utf8.h"
-#include "engine/logs/line_stream.h"
-#include "engine/logs/log_collector.h"
-#include "tests/engine/logs/fact_text.h"
+#include "engine/core/base/utf8.h"
+#include "engine/real_ensemble/logs/line_stream.h"
+#include "engine/real_ensemble/logs/log_collector.h"
+#include "tests/engine/real_ensemble/logs/fact_text.h"
 #include "tests/fuzz/readers.h"
 
 namespace zab::fuzz {

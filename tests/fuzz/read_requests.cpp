@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One input for an ensemble: libFuzzer calls this, and corpus_main.cpp. The bytes are taken for frames of a client.
 // Every request can be recorded as a line and read again as the same, and an ensemble that is sent them all stays safe.
-#include "engine/lab/lab.h"
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
+#include "engine/simulator/lab/lab.h"
 #include "tests/fuzz/requests.h"
 
 using namespace zab;

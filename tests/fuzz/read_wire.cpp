@@ -3,8 +3,8 @@
 // a greeting, a log's entry, a snapshot, and for frames of a client. What is read can be written and read again as the
 // same.
 //   fuzz_wire -entropic=0 -max_len=256 -runs=10000000 FOLDER tests/fuzz/wire_corpus
-#include "engine/server/payloads.h"
-#include "engine/wire/client_protocol.h"
+#include "engine/zookeeper/server/payloads.h"
+#include "engine/zookeeper/wire/client_protocol.h"
 #include "tests/fuzz/requests.h"
 
 using namespace zab;

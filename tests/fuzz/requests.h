@@ -2,7 +2,7 @@
 // A fuzzer's bytes as what a client sends.
 #pragma once
 
-#include "engine/ops/request.h"
+#include "engine/zookeeper/ops/request.h"
 #include "tests/fuzz/readers.h"
 
 namespace zab::fuzz {

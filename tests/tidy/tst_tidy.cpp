@@ -13,9 +13,11 @@ struct SourceFile {
     QStringList lines() const { return text.split('\n'); }
     QString folder() const { return path.section('/', 0, -2); }
     bool isCpp() const { return path.endsWith(".h") || path.endsWith(".cpp"); }
-    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/serve/") && !path.startsWith("engine/files/") && !isPlatform() && !readsRealEnsembles(); }
-    bool readsRealEnsembles() const { return path.startsWith("engine/logs/") || path.startsWith("engine/incident/") || path.startsWith("engine/live/"); }
-    bool isPlatform() const { return path.startsWith("engine/platform/"); }
+    bool isPureEngine() const {
+        static const QRegularExpression pure("^engine/(?!runtime/|core/(files|platform)/|zookeeper/storage/|runs/playback/|real_ensemble/(logs|incident|diagnosis|live)/)");
+        return path.contains(pure);
+    }
+    bool isPlatform() const { return path.startsWith("engine/core/platform/"); }
 };
 
 using Problems = QStringList;
@@ -50,58 +52,24 @@ Problems linesMatching(const SourceFile& file, const QStringList& lines, const Q
 
 /// Where a folder stands. A file includes its own folder and folders that stand lower; neighbours do not know each other.
 const QHash<QString, int>& levels() {
-    static const QHash<QString, int> table{
-        {"engine/platform", -2}, {"engine/platform/posix", -1}, {"engine/platform/windows", -1},
-        {"engine/base", 0},
-        {"engine/wire", 1},   {"engine/files", 1},
-        {"engine/tree", 2},   {"engine/zab", 2},
-        {"engine/ops", 3},
-        {"engine/trace", 4},  {"engine/server", 4},
-        {"engine/client/recipes", 5}, {"engine/eureka", 5},
-        {"engine/client", 6}, {"engine/lookup", 6},
-        {"engine/world", 7},
-        {"engine/check", 8},
-        {"engine/lab", 9},
-        {"engine/caption", 10},
-        {"engine/script", 11},
-        {"engine/hunt", 12},
-        {"engine/compare", 12},
-        {"engine/lesson", 13}, {"engine/document", 13},
-        {"engine/branches", 14}, {"engine/serve", 14},
-        {"engine/observed", 12}, {"engine/logs", 14}, {"engine/incident", 15}, {"engine/live", 15}, {"engine/recreation", 16},
-        {"engine/host", 15},  {"ui/theme", 15},
-        {"ui/lens", 16},      {"ui/text", 16},
-        {"ui/bridge", 17},    {"ui/narration", 17},
-        {"ui/models", 18},    {"ui/phones", 18},    {"ui/course", 18},
-        {"ui/incidents", 19},
-        {"ui/scene", 19},
-        {"ui/views/kit", 20},
-        {"ui/views/overview", 21}, {"ui/views/election", 21}, {"ui/views/writes", 21}, {"ui/views/logs", 21},
-        {"ui/views/tree", 21},     {"ui/views/locks", 21},    {"ui/views/cap", 21},
-        {"ui/views", 22},
-        {"ui/paint", 23},
-        {"ui/export", 24},    {"ui/widgets/controls", 24},
-        {"ui/widgets/shell", 25},
-        {"ui/widgets/stage", 26},     {"ui/widgets/playback", 26},
-        {"ui/widgets/inspect", 27},   {"ui/widgets/timeline", 27}, {"ui/widgets/hunt", 27},
-        {"ui/widgets/authoring", 27}, {"ui/widgets/branches", 27}, {"ui/widgets/questions", 27},
-        {"ui/widgets/sandbox", 28},   {"ui/widgets/files", 28},    {"ui/widgets/classroom", 28}, {"ui/widgets/help", 28},
-        {"ui/widgets/recipes", 28},   {"ui/widgets/incidents", 28}, {"ui/widgets/attach", 28},
-        {"ui/widgets/home", 29},
-        {"ui/widgets/window", 30},
-        {"app", 31},
-        {"app/bench", 32},
-        {"app/control", 32},
-        {"app/sweep", 33},
-        {"app/assignments", 34},
-        {"app/cli", 35},
-    };
+    static const QHash<QString, int> table = [] {
+        QHash<QString, int> read;
+        QFile file(ZAB_SOURCE_DIR "/tests/tidy/layers.txt");
+        const QStringList lines = QString::fromUtf8(file.open(QIODevice::ReadOnly) ? file.readAll() : "").split('\n');
+        for (int level = 1; level < lines.size(); ++level)
+            for (const QString& pattern : lines[level].split(' ', Qt::SkipEmptyParts)) {
+                const QString parent = pattern.section('/', 0, -2);
+                for (const QString& name : QDir(ZAB_SOURCE_DIR "/" + parent).entryList({pattern.section('/', -1)}, QDir::Dirs | QDir::NoDotAndDotDot))
+                    read.insert(parent + '/' + name, level);
+            }
+        return read;
+    }();
     return table;
 }
 
 Problems layers(const SourceFile& file) {
     if (!file.isCpp() || file.path.startsWith("tests/") || file.path.startsWith("docs/")) return {};
-    if (!levels().contains(file.folder())) return {file.path + ": this folder has no place in the layers of ARCHITECTURE.md"};
+    if (!levels().contains(file.folder())) return {file.path + ": this folder has no place in tests/tidy/layers.txt"};
     static const QRegularExpression include("^\\s*#\\s*include\\s+\"([^\"]+)\"");
     Problems problems;
     const QStringList lines = file.lines();
@@ -128,7 +96,7 @@ Problems onePlatformFolder(const SourceFile& file) {
     if (!file.isCpp() || file.isPlatform() || file.path.startsWith("tests/")) return {};
     return linesMatching(file, file.lines(),
                          R"(^\s*#\s*(if|elif).*(Q_OS_|WIN32|__APPLE__|__linux__|__GLIBC__)|#include <(sys/|unistd|fcntl|csignal|windows|winsock))",
-                         "code for one operating system belongs in engine/platform: %1");
+                         "code for one operating system belongs in engine/core/platform: %1");
 }
 
 Problems trivialThreadLocals(const SourceFile& file) {
@@ -147,7 +115,7 @@ Problems oneConsole(const SourceFile& file) {
 
 Problems standardLibraryOnly(const SourceFile& file) {
     if (!file.isPureEngine() || !file.isCpp()) return {};
-    const QString threads = file.path.startsWith("engine/hunt/") ? QString() : QStringLiteral("|thread|mutex");   // many runs at once
+    const QString threads = file.path.startsWith("engine/bug_search/") ? QString() : QStringLiteral("|thread|mutex");   // many runs at once
     return linesMatching(file, file.lines(),
                          "^\\s*#\\s*include\\s+<(Q\\w*|chrono|random|ctime|time\\.h|future|locale|clocale|cassert|iostream" + threads + ")[/>]",
                          "not in the pure engine: %1");
@@ -163,7 +131,7 @@ Problems noClockNoChance(const SourceFile& file) {
 
 /// One setting of ZooKeeper is a fraction (snapshotSizeFactor): the sync plan uses it, scripts set it.
 Problems noFloatingPoint(const SourceFile& file) {
-    const bool fraction = file.path == "engine/zab/config.h" || file.path.startsWith("engine/zab/sync_plan.") || file.path.startsWith("engine/script/");
+    const bool fraction = file.path == "engine/zookeeper/zab/config.h" || file.path.startsWith("engine/zookeeper/zab/sync_plan.") || file.path.startsWith("engine/script/");
     if (!file.isPureEngine() || !file.isCpp() || fraction) return {};
     return linesMatching(file, codeLines(file), "\\b(float|double)\\b", "no floating point in the pure engine: %1");
 }
@@ -217,7 +185,7 @@ QHash<QString, int> sectionsOfPage(const QString& page) {
 Problems citedSections(const SourceFile& file) {
     static const QHash<QString, int> sections = sectionsOfPage("zookeeper.md");
     static const QRegularExpression cited("(?:§|\\b[Cc]hapters? )(\\d+(?:\\.\\d+)?)(?: no\\. (\\d+))?"), listed("\"(\\d+(?:\\.\\d+)?)()\"");
-    static const QStringList lists{"engine/zab/rules_list.h", "engine/zab/variants.cpp", "engine/check/properties.cpp"};
+    static const QStringList lists{"engine/zookeeper/zab/rules_list.h", "engine/zookeeper/zab/variants.cpp", "engine/simulator/check/properties.cpp"};
     Problems problems;
     const QStringList lines = file.lines();
     const auto check = [&](const QRegularExpression& expression) {
@@ -325,21 +293,21 @@ struct NamedRule {
 QList<NamedRule> rules() {
     const QString spdx = "// SPDX-License-Identifier: GPL-3.0-or-later\n";
     return {
-        {"layers", layers, {"engine/zab/x.h", spdx + "#include \"engine/tree/paths.h\"\n"}},
+        {"layers", layers, {"engine/zookeeper/zab/x.h", spdx + "#include \"engine/zookeeper/tree/paths.h\"\n"}},
         {"one bridge", oneBridge, {"ui/models/x.h", "QString titleOf(const Lab& lab);\n"}},
         {"one platform folder", onePlatformFolder, {"ui/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
         {"trivial thread-locals", trivialThreadLocals, {"ui/text/x.cpp", "thread_local std::string name;\n"}},
         {"one console", oneConsole, {"app/cli/x.cpp", "QTextStream out(stdout);\n"}},
-        {"standard library only", standardLibraryOnly, {"engine/zab/x.cpp", "#include <QString>\n"}},
-        {"no clock", noClockNoChance, {"engine/world/x.cpp", "auto t = std::chrono::steady_clock::now();\n"}},
-        {"no chance", noClockNoChance, {"engine/world/x.cpp", "std::uniform_int_distribution<int> d(1, 6);\n"}},
-        {"no floating point", noFloatingPoint, {"engine/world/x.cpp", "double ratio = 0.5;\n"}},
-        {"hash order", hashOrder, {"engine/tree/x.h", "std::unordered_map<int, int> m_all;\n"}},
+        {"standard library only", standardLibraryOnly, {"engine/zookeeper/zab/x.cpp", "#include <QString>\n"}},
+        {"no clock", noClockNoChance, {"engine/simulator/world/x.cpp", "auto t = std::chrono::steady_clock::now();\n"}},
+        {"no chance", noClockNoChance, {"engine/simulator/world/x.cpp", "std::uniform_int_distribution<int> d(1, 6);\n"}},
+        {"no floating point", noFloatingPoint, {"engine/simulator/world/x.cpp", "double ratio = 0.5;\n"}},
+        {"hash order", hashOrder, {"engine/zookeeper/tree/x.h", "std::unordered_map<int, int> m_all;\n"}},
         {"licence line", licenceLine, {"ui/lens/x.h", "#pragma once\n"}},
         {"#pragma once", pragmaOnce, {"ui/lens/x.h", spdx + "int x();\n"}},
         {"no promises", noPromises, {"ui/lens/x.h", "// TO" "DO later\n"}},
         {"no machine paths", noMachinePaths, {"README.md", "see /hom" "e/someone/zablab\n"}},
-        {"cited sections", citedSections, {"engine/zab/x.h", "// as in \u00a799.9\n"}},
+        {"cited sections", citedSections, {"engine/zookeeper/zab/x.h", "// as in \u00a799.9\n"}},
         {"no re-entrancy", noReentrancy, {"ui/widgets/x.cpp", "qApp->processEvents();\n"}},
         {"plot header", plotHeaderInUnitsOnly, {"ui/widgets/x.h", "#include <qcustomplot.h>\n"}},
         {"translated texts", translatedTexts, {"ui/widgets/x.cpp", "label->setText(\"Servers\");\n"}},
@@ -371,12 +339,19 @@ private slots:
     }
 
     void commentsAndLiteralsAreNoCode() {
-        const SourceFile file{"engine/world/x.cpp", "// a double\nauto s = \"float \\\" double\"; /* double\ndouble */ int n = 1'000;\n"
+        const SourceFile file{"engine/simulator/world/x.cpp", "// a double\nauto s = \"float \\\" double\"; /* double\ndouble */ int n = 1'000;\n"
                                                     "char c = '\"'; int d;\nauto r = R\"(double \" float)\"; int e;\n"};
         QCOMPARE(noFloatingPoint(file), Problems());
         const QStringList code = codeLines(file);
         QCOMPARE(code[2].trimmed(), "int n = 1'000;");
         QVERIFY(code[3].endsWith("; int d;") && code[4].endsWith("; int e;"));
+    }
+
+    void foldersStaySmall() {
+        QHash<QString, int> sources;
+        for (const SourceFile& file : allFiles())
+            if (file.isCpp()) QVERIFY2(++sources[file.folder()] <= 45, qPrintable(file.folder() + " has more than 45 sources: split it"));
+        QVERIFY(QDir(ZAB_SOURCE_DIR "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot).size() <= 9);
     }
 
     void longFilesExist() {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every text that a person sees exists in every language that ships: nothing unfinished, empty, left over or forgotten.
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/zab/rules.h"
 
 #include <QDir>
 #include <QProcess>

@@ -2,7 +2,7 @@
 // A hunt as the window sees it: begins, tells how far it is, ends. Lives in the window's thread; nothing here waits.
 #pragma once
 
-#include "engine/host/hunt_thread.h"
+#include "engine/runtime/host/hunt_thread.h"
 
 #include <QElapsedTimer>
 #include <QObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/journal.h"
 
-#include "engine/files/files.h"
+#include "engine/core/files/files.h"
 #include "ui/text/text_ids.h"
 
 #include <QDir>

@@ -3,7 +3,7 @@
 // end well.
 #pragma once
 
-#include "engine/document/document.h"
+#include "engine/runs/document/document.h"
 
 #include <QDateTime>
 #include <QString>

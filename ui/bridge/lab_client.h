@@ -2,7 +2,7 @@
 // Commands out. Lives in the window's thread; every call returns at once, what became of it comes back as a batch.
 #pragma once
 
-#include "engine/host/engine_thread.h"
+#include "engine/runtime/host/engine_thread.h"
 
 #include <QObject>
 

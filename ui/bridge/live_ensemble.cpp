@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/live_ensemble.h"
 
-#include "engine/lab/lab.h"
+#include "engine/simulator/lab/lab.h"
 
 #include <QtGlobal>
 

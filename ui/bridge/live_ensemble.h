@@ -2,8 +2,8 @@
 // The five servers on Home: a real run that plays on its own, apart from the document.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 #include <memory>
 

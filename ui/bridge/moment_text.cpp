@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/moment_text.h"
 
-#include "engine/base/phrases.h"
+#include "engine/core/base/phrases.h"
 
 #include <QDir>
 #include <QRegularExpression>

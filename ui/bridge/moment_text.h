@@ -2,7 +2,7 @@
 // A moment as a line that can be sent in a chat: "zab1:" and letters, digits, '-' and '_'.
 #pragma once
 
-#include "engine/document/moment.h"
+#include "engine/runs/document/moment.h"
 
 #include <QString>
 

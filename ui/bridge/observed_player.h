@@ -3,8 +3,8 @@
 // requests in the engine's place, and the simulator waits where it was. Opening any run closes it.
 #pragma once
 
-#include "engine/host/request.h"
-#include "engine/observed/observed_run.h"
+#include "engine/real_ensemble/observed/observed_run.h"
+#include "engine/runtime/host/request.h"
 
 #include <QTimer>
 

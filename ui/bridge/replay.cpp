@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/replay.h"
 
-#include "engine/host/lab_host.h"
+#include "engine/runtime/host/lab_host.h"
 
 namespace zab {
 

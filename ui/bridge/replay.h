@@ -3,8 +3,8 @@
 // returns.
 #pragma once
 
-#include "engine/host/batch.h"
-#include "engine/host/request.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/runtime/host/request.h"
 
 namespace zab {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/trace_feed.h"
 
-#include "engine/host/engine_thread.h"
+#include "engine/runtime/host/engine_thread.h"
 #include "ui/bridge/lab_client.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // Facts in. Lives in the window's thread, takes at most one batch a frame and keeps the window's own copy of the trace.
 #pragma once
 
-#include "engine/host/batch.h"
-#include "engine/trace/trace.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <QElapsedTimer>
 #include <QObject>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/course/curriculum.h"
 
-#include "engine/lesson/options.h"
+#include "engine/teaching/questions/options.h"
 
 #include <QCoreApplication>
 #include <QDir>

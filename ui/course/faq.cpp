@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/course/faq.h"
 
-#include "ui/text/search_index.h"
+#include "ui/search/search_index.h"
 
 #include <QCoreApplication>
 #include <QFile>

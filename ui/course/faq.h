@@ -2,7 +2,7 @@
 // Questions that people ask about ZooKeeper, each with its answer and the moment of a run that shows it.
 #pragma once
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 
 #include <QString>
 

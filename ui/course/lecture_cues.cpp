@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/course/lecture_cues.h"
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 #include "ui/text/engine_text.h"
 
 namespace zab {

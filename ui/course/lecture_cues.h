@@ -2,7 +2,7 @@
 // What a lecturer wants to know of the script at the present text.
 #pragma once
 
-#include "engine/host/batch.h"
+#include "engine/runtime/host/batch.h"
 
 #include <QStringList>
 

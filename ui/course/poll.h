@@ -3,7 +3,7 @@
 // over.
 #pragma once
 
-#include "engine/host/batch.h"
+#include "engine/runtime/host/batch.h"
 
 #include <QObject>
 

@@ -2,7 +2,7 @@
 // A lecture as a row of stops: every text with its stage, and the key moments that lead from one to the next.
 #pragma once
 
-#include "ui/export/reel.h"
+#include "ui/export/exported_run.h"
 
 #include <QStringList>
 

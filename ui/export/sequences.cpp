@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/export/sequences.h"
 
-#include "engine/base/event_traits.h"
+#include "engine/core/base/event_traits.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/event_text.h"
 #include "ui/text/kind_texts.h"

@@ -3,7 +3,7 @@
 // anything but text there.
 #pragma once
 
-#include "ui/export/reel.h"
+#include "ui/export/exported_run.h"
 
 namespace zab {
 

@@ -4,10 +4,10 @@
 #include "ui/scene/shape_builder.h"
 #include "ui/scene/stage_news.h"
 #include "ui/scene/text_fit.h"
-#include "ui/scene/timeline_scene.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/timeline/timeline_scene.h"
 #include "ui/views/views.h"
 
 #include <cmath>

@@ -2,7 +2,7 @@
 // A still as a picture: the stage, the time line, and the words below them.
 #pragma once
 
-#include "ui/export/reel.h"
+#include "ui/export/exported_run.h"
 #include "ui/lens/view_state.h"
 #include "ui/paint/picture.h"
 

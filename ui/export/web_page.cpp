@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/export/web_page.h"
 
-#include "ui/export/reel.h"
+#include "ui/export/exported_run.h"
 #include "ui/text/language.h"
 #include "ui/text/markup.h"
 

@@ -4,8 +4,8 @@
 // assumption, or about the original script.
 #include "ui/incidents/recreation.h"
 
-#include "engine/recreation/recreated.h"
-#include "engine/script/lexer.h"
+#include "engine/real_ensemble/recreation/recreated.h"
+#include "engine/script/language/lexer.h"
 #include "ui/incidents/summary_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/real_words.h"

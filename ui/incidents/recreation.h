@@ -2,7 +2,7 @@
 // Recreates an incident in the simulator, and says where the simulated run turns out differently.
 #pragma once
 
-#include "engine/incident/incident.h"
+#include "engine/real_ensemble/incident/incident.h"
 
 #include <QStringList>
 

@@ -2,7 +2,7 @@
 // An incident in sentences of the current language: what happened, for how long, and the likely cause.
 #pragma once
 
-#include "engine/incident/load_incident.h"
+#include "engine/real_ensemble/incident/load_incident.h"
 
 #include <QString>
 

@@ -2,7 +2,7 @@
 // What the sections of a summary share: words for times, servers and quotes. Only ui/incidents includes this.
 #pragma once
 
-#include "ui/incidents/diagnosis.h"
+#include "engine/real_ensemble/diagnosis/diagnosis.h"
 #include "ui/incidents/summary.h"
 
 #include <QStringList>

@@ -2,7 +2,7 @@
 // The tree in an incident's data directories as text, with one line for each znode.
 #pragma once
 
-#include "engine/incident/incident.h"
+#include "engine/real_ensemble/incident/incident.h"
 
 #include <QString>
 

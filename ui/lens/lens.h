@@ -2,7 +2,7 @@
 // The one object that says what is being looked at. Views read it and ask it for changes; it tells once a frame.
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/core/base/types.h"
 
 #include <QFlags>
 #include <QObject>
@@ -33,7 +33,7 @@ struct Selection {
     static Selection ofEvent(EventId e) { Selection r; r.kind = Kind::Event; r.event = e; return r; }
     static Selection ofZnode(ServerId s, std::string path) { Selection r; r.kind = Kind::Znode; r.server = s; r.path = std::move(path); return r; }
     static Selection ofRecipePart(ClientId c, std::string recipe) { Selection r; r.kind = Kind::RecipePart; r.client = c; r.path = std::move(recipe); return r; }
-    /// By its id (engine/check).
+    /// By its id (engine/simulator/check).
     static Selection ofProperty(std::string id) { Selection r; r.kind = Kind::Property; r.path = std::move(id); return r; }
     /// A rule that is switched off, or a defect: by its name in a script.
     static Selection ofVariant(std::string name) { Selection r; r.kind = Kind::Variant; r.path = std::move(name); return r; }

@@ -2,7 +2,7 @@
 // The tables of the Registries panel: what each server knows, and what each client has.
 #pragma once
 
-#include "engine/lab/cap_view.h"
+#include "engine/simulator/lab/cap_view.h"
 
 #include <QAbstractTableModel>
 

@@ -3,7 +3,7 @@
 // left memory, the moments that matter stay.
 #pragma once
 
-#include "engine/trace/trace.h"
+#include "engine/simulator/trace/trace.h"
 #include "ui/lens/lens.h"
 
 #include <QAbstractTableModel>

@@ -2,8 +2,8 @@
 // The properties of a run as a table: does each hold, and since which event not. The twin of the lamps.
 #pragma once
 
-#include "engine/script/script.h"
-#include "engine/trace/trace.h"
+#include "engine/script/language/script.h"
+#include "engine/simulator/trace/trace.h"
 #include "ui/models/recipe_models.h"
 #include "ui/text/property_words.h"
 

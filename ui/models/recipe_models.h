@@ -2,7 +2,7 @@
 // The recipes as tables: all of a run, the parts of one (the twin of its picture), its turns.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 #include <QAbstractTableModel>
 

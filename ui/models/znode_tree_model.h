@@ -3,7 +3,7 @@
 // for them: what it has never opened costs nothing.
 #pragma once
 
-#include "engine/tree/data_tree.h"
+#include "engine/zookeeper/tree/data_tree.h"
 
 #include <QAbstractItemModel>
 

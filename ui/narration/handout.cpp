@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The voice Handout: key moments as sentences for a reader, who may have no picture beside them.
-#include "engine/trace/event_fields.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/narration/key_moments.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/command_words.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The voice Headline: an event in the words of a first lecture, alone or as a link in a story.
-#include "engine/lab/cap_view.h"
-#include "engine/trace/event_fields.h"
-#include "engine/zab/rules.h"
+#include "engine/simulator/lab/cap_view.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/event_text.h"
 #include "ui/text/fault_words.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/narration/interest_filter.h"
 
-#include "engine/base/event_traits.h"
-#include "engine/trace/event_fields.h"
-#include "engine/zab/rules.h"
+#include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/command_words.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // Which events of a run concern certain clients, servers and paths.
 #pragma once
 
-#include "engine/trace/trace.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <map>
 #include <set>

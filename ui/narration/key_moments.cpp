@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/narration/key_moments.h"
 
-#include "engine/base/event_traits.h"
-#include "engine/lab/milestone.h"
-#include "engine/trace/event_fields.h"
-#include "engine/zab/rules.h"
+#include "engine/core/base/event_traits.h"
+#include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/command_words.h"
 

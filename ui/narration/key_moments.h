@@ -2,8 +2,8 @@
 // What is told of a passage of a run: one list, for the exports and for the terminal.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/trace/trace.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <map>
 #include <optional>

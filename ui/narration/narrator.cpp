@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/narration/narrator.h"
 
-#include "engine/base/event_traits.h"
-#include "engine/lesson/evidence.h"
-#include "engine/trace/event_fields.h"
-#include "engine/zab/rules.h"
+#include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/teaching/questions/evidence.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/property_words.h"

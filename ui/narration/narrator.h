@@ -2,7 +2,7 @@
 // The one narrator: it words the events of a trace for the caption, the terminal and the exports.
 #pragma once
 
-#include "engine/trace/trace.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <QStringList>
 

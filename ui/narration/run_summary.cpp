@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/narration/run_summary.h"
 
-#include "engine/base/event_traits.h"
-#include "engine/trace/event_fields.h"
+#include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 // A whole run in a few lines: its leaders, faults, requests and violations.
 #pragma once
 
-#include "engine/trace/trace.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <QStringList>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/narration/step_caption.h"
 
-#include "engine/host/batch.h"
-#include "engine/lab/milestone.h"
-#include "engine/lab/step_ends.h"
-#include "engine/observed/observed_events.h"
+#include "engine/real_ensemble/observed/observed_events.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/lab/step_ends.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"

@@ -3,9 +3,9 @@
 // before. A standing condition, such as "S5 is cut off", is a badge in the view and never takes the caption's place.
 #pragma once
 
-#include "engine/caption/caption.h"
-#include "engine/lab/step.h"
-#include "engine/trace/trace.h"
+#include "engine/simulator/lab/step.h"
+#include "engine/simulator/trace/trace.h"
+#include "engine/teaching/badges/caption.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/narration/transcript.h"
 
-#include "engine/trace/event_fields.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/command_words.h"
 #include "ui/text/event_text.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/phones/phone_server.h"
 
-#include "engine/platform/process.h"
-#include "engine/platform/socket_address.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/socket_address.h"
 #include "ui/phones/small_png.h"
 
 #include <QThread>

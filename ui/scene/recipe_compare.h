@@ -4,7 +4,7 @@
 
 #include "ui/scene/shapes.h"
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 namespace zab {
 

@@ -2,7 +2,7 @@
 // Neutral shapes: what the stage shows, as plain values. Built by pure functions, painted by one page, tested without a screen.
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/core/base/types.h"
 #include "ui/theme/theme.h"
 
 #include <QColor>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scene/stage_news.h"
 
-#include "engine/script/script.h"
-#include "engine/zab/rules.h"
+#include "engine/script/language/script.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/property_words.h"

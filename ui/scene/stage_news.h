@@ -3,8 +3,8 @@
 // same.
 #pragma once
 
-#include "engine/host/batch.h"
-#include "engine/world/scenario.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/simulator/world/scenario.h"
 #include "ui/lens/lens.h"
 #include "ui/scene/stage_options.h"
 

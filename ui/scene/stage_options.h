@@ -2,8 +2,8 @@
 // What a person chose about how the stage is shown; no fact about the world is in here.
 #pragma once
 
-#include "engine/lesson/evidence.h"
-#include "ui/models/client_story.h"
+#include "engine/teaching/questions/evidence.h"
+#include "ui/details/client_story.h"
 #include "ui/narration/step_caption.h"
 #include "ui/scene/shapes.h"
 

@@ -2,7 +2,7 @@
 // The words of the stage. Protocol words stand as in ZooKeeper; the rest is translated.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 #include <QCoreApplication>
 #include <QString>

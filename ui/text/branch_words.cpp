@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/branch_words.h"
 
-#include "engine/host/batch.h"
-#include "engine/script/script.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/script/language/script.h"
 #include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/property_words.h"

@@ -18,7 +18,7 @@ struct CaptionSentence {
 
 constexpr CaptionSentence kCaptionSentences[] = {
 #define ZAB_CAPTION(id, ...) {__VA_ARGS__},
-#include "engine/caption/captions_list.h"
+#include "engine/teaching/badges/captions_list.h"
 #undef ZAB_CAPTION
 };
 

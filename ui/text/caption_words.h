@@ -2,7 +2,7 @@
 // A caption in the language of the moment.
 #pragma once
 
-#include "engine/caption/caption.h"
+#include "engine/teaching/badges/caption.h"
 
 #include <QString>
 

@@ -2,7 +2,7 @@
 // What a person does to the ensemble, told as a sentence: "crash S1" -> "We crash S1."
 #pragma once
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/difference_words.h"
 
-#include "engine/compare/difference.h"
+#include "engine/runs/compare/difference.h"
 #include "ui/text/eureka_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/recipe_words.h"

@@ -2,7 +2,7 @@
 // The difference of two futures in words.
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/core/base/types.h"
 
 #include <QString>
 

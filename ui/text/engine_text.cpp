@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/engine_text.h"
 
-#include "engine/base/phrases.h"
+#include "engine/core/base/phrases.h"
 #include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/server_names.h"

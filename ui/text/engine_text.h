@@ -2,7 +2,7 @@
 // What the engine says (refused commands, errors of scripts, missed goals) in the language of the moment.
 #pragma once
 
-#include "engine/base/phrase.h"
+#include "engine/core/base/phrase.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/eureka_words.h"
 
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>

@@ -2,8 +2,8 @@
 // The words of the Eureka server that stands beside a ZooKeeper server (§13), for its strip on the card, the inspector and whoever speaks for it.
 #pragma once
 
-#include "engine/base/event.h"
-#include "engine/lab/cap_view.h"
+#include "engine/core/base/event.h"
+#include "engine/simulator/lab/cap_view.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/event_text.h"
 
-#include "engine/base/recipe_kind.h"
-#include "engine/check/safety.h"
-#include "engine/trace/event_fields.h"
-#include "engine/wire/codes.h"
-#include "engine/zab/effects.h"
-#include "engine/zab/rules.h"
+#include "engine/core/base/recipe_kind.h"
+#include "engine/simulator/check/safety.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/wire/codes.h"
+#include "engine/zookeeper/zab/effects.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/command_words.h"
 #include "ui/text/eureka_words.h"
 #include "ui/text/fault_words.h"

@@ -3,8 +3,8 @@
 // Every text comes from QCoreApplication::translate, so the language is the one of the moment of the call.
 #pragma once
 
-#include "engine/base/event.h"
-#include "engine/trace/trace.h"
+#include "engine/core/base/event.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/fault_words.h"
 
-#include "engine/trace/event_fields.h"
-#include "engine/world/request_fault.h"
-#include "engine/zab/rules.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/world/request_fault.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>

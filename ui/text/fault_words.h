@@ -2,7 +2,7 @@
 // What the faults of a client test do, and what real programs say about their locks.
 #pragma once
 
-#include "engine/trace/trace.h"
+#include "engine/simulator/trace/trace.h"
 
 #include <QString>
 

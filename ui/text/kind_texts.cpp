@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/kind_texts.h"
 
-#include "engine/base/check.h"
+#include "engine/core/base/check.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>

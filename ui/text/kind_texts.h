@@ -2,7 +2,7 @@
 // The texts of each kind of event; the one table behind narrate() and describe().
 #pragma once
 
-#include "engine/base/event.h"
+#include "engine/core/base/event.h"
 
 #include <QString>
 

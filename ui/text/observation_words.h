@@ -2,7 +2,7 @@
 // What was seen in a real ensemble, as sentences of the current language.
 #pragma once
 
-#include "engine/observed/observation.h"
+#include "engine/real_ensemble/observed/observation.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/own_translations.h"
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 
 #include <QCoreApplication>
 #include <QEvent>

@@ -2,9 +2,9 @@
 // The properties that every run is held against (§11) and the rules that may be switched off (§12), in words.
 #pragma once
 
-#include "engine/check/safety.h"
-#include "engine/zab/rules.h"
-#include "engine/zab/variants.h"
+#include "engine/simulator/check/safety.h"
+#include "engine/zookeeper/zab/rules.h"
+#include "engine/zookeeper/zab/variants.h"
 
 #include <QString>
 

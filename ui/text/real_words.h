@@ -2,7 +2,7 @@
 // Words and numbers for what is known about a real ensemble, shared by the summary and the window.
 #pragma once
 
-#include "engine/observed/observation.h"
+#include "engine/real_ensemble/observed/observation.h"
 
 #include <QString>
 

@@ -2,7 +2,7 @@
 // The words of the recipes (§10), for the picture, its table and the inspector.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -2,7 +2,7 @@
 // The ids by which all texts name servers. Like the language, they are those of the moment: of the run that is shown.
 #pragma once
 
-#include "engine/base/my_ids.h"
+#include "engine/core/base/my_ids.h"
 
 #include <memory>
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/worksheet_file.h"
 
-#include "ui/text/whole_file.h"
+#include "ui/files/whole_file.h"
 #include "ui/theme/fonts.h"
 
 #include <QAbstractTextDocumentLayout>

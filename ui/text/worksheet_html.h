@@ -2,7 +2,7 @@
 // A worksheet as one page of HTML in the language of the moment, which a browser and QTextDocument both lay out.
 #pragma once
 
-#include "engine/lesson/worksheet.h"
+#include "engine/teaching/worksheet/worksheet.h"
 
 #include <QString>
 

@@ -2,8 +2,8 @@
 // Colours, fonts and sizes by meaning. No view names a colour: it asks the theme what LOOKING or a COMMIT looks like.
 #pragma once
 
-#include "engine/base/event.h"
-#include "engine/lab/cluster_view.h"
+#include "engine/core/base/event.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 #include <QColor>
 #include <QFont>

@@ -2,9 +2,9 @@
 // The seven views. The window, the phones and all exports get their pictures here.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/lab/view_kind.h"
-#include "engine/trace/trace.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/lab/view_kind.h"
+#include "engine/simulator/trace/trace.h"
 #include "ui/scene/stage_options.h"
 
 namespace zab {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays the scripts named on the command line and prints a line for each branch: digest, number of events, name.
 // For tst_builds.
-#include "engine/lab/lab.h"
-#include "engine/script/script_player.h"
+#include "engine/simulator/lab/lab.h"
+#include "engine/script/player/script_player.h"
 
 #include <cinttypes>
 #include <cstdio>

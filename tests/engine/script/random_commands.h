@@ -2,17 +2,17 @@
 // Random scenarios and commands that the language can say.
 #pragma once
 
-#include "engine/base/prng.h"
-#include "engine/lab/lab.h"
-#include "engine/ops/auth.h"
-#include "engine/ops/check.h"
-#include "engine/ops/create.h"
-#include "engine/ops/delete.h"
-#include "engine/ops/multi.h"
-#include "engine/ops/set_acl.h"
-#include "engine/ops/set_data.h"
-#include "engine/ops/watches.h"
-#include "engine/tree/paths.h"
+#include "engine/core/base/prng.h"
+#include "engine/simulator/lab/lab.h"
+#include "engine/zookeeper/ops/auth.h"
+#include "engine/zookeeper/ops/check.h"
+#include "engine/zookeeper/ops/create.h"
+#include "engine/zookeeper/ops/delete.h"
+#include "engine/zookeeper/ops/multi.h"
+#include "engine/zookeeper/ops/set_acl.h"
+#include "engine/zookeeper/ops/set_data.h"
+#include "engine/zookeeper/ops/watches.h"
+#include "engine/zookeeper/tree/paths.h"
 
 #include <algorithm>
 #include <string>

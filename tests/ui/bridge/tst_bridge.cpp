@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window's side of the hand-over: the trace follows, stale batches are dropped, the lens tells once.
-#include "engine/platform/process.h"
+#include "engine/core/platform/process.h"
 #include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"

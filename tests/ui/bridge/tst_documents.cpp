@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whatever a lecturer does in whatever ships: its document opens as it was saved, and a copied moment is the same
 // picture elsewhere.
-#include "engine/base/prng.h"
-#include "engine/document/document.h"
-#include "tests/engine/caption/improvisation.h"
+#include "engine/core/base/prng.h"
+#include "engine/runs/document/document.h"
+#include "tests/engine/teaching/badges/improvisation.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/bridge/replay.h"
 #include "ui/narration/step_caption.h"

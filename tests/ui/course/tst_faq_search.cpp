@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A question in a student's own words finds its FAQ entry, and nonsense finds nothing.
 #include "ui/course/faq.h"
-#include "ui/text/search_terms.h"
+#include "ui/search/search_terms.h"
 
 #include <QFile>
 #include <QTranslator>

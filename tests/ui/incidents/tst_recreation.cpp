@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recreated incidents play, and say where they differ from the logs.
-#include "engine/incident/load_incident.h"
-#include "engine/script/played_run.h"
+#include "engine/real_ensemble/incident/load_incident.h"
+#include "engine/script/player/played_run.h"
 #include "ui/incidents/recreation.h"
 
 #include <QtTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The summary of an incident finds the right cause, cites real lines, stays short, and keeps the input as text.
-#include "ui/incidents/diagnosis.h"
+#include "engine/real_ensemble/diagnosis/diagnosis.h"
 #include "ui/incidents/lesson_links.h"
 #include "ui/incidents/summary.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Text in, text out: traces and trees from compact descriptions, models printed as lines.
-#include "engine/zab/rules.h"
-#include "tests/engine/tree/requests.h"
+#include "engine/zookeeper/zab/rules.h"
+#include "tests/engine/zookeeper/tree/requests.h"
 #include "ui/models/event_list_model.h"
-#include "ui/models/inspection.h"
+#include "ui/details/inspection.h"
 #include "ui/models/znode_tree_model.h"
 
 #include <QAbstractItemModelTester>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recipes as tables and in the inspector: the same facts as in the picture.
-#include "engine/caption/captioner.h"
-#include "engine/caption/captions.h"
-#include "engine/script/script_player.h"
+#include "engine/teaching/badges/captioner.h"
+#include "engine/teaching/badges/captions.h"
+#include "engine/script/player/script_player.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/scene/recipe_samples.h"
-#include "ui/models/inspection.h"
+#include "ui/details/inspection.h"
 #include "ui/models/recipe_models.h"
 #include "ui/text/recipe_words.h"
 

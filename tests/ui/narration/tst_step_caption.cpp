@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // In a sandbox the caption says what the last step did, and a standing condition is a badge beside it.
-#include "engine/caption/captions.h"
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
+#include "engine/teaching/badges/captions.h"
 #include "ui/bridge/replay.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/step_caption.h"

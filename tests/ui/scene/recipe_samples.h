@@ -2,7 +2,7 @@
 // Recipes as they stand at one moment, as plain values.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 namespace zab::sample {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Captions: each in a run of its own, word for word; all against the engine in random runs; when one comes and goes.
-#include "engine/caption/captioner.h"
-#include "engine/caption/situations.h"
-#include "tests/engine/caption/improvisation.h"
-#include "tests/engine/caption/judge.h"
+#include "engine/teaching/badges/captioner.h"
+#include "engine/teaching/badges/situations.h"
 #include "tests/engine/script_of.h"
+#include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/engine/teaching/badges/judge.h"
 #include "ui/text/caption_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
@@ -25,7 +25,7 @@ namespace {
 
 /// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the caption at the end, or where
 /// "# The proof" begins.
-const QString kRuns = QStringLiteral(ZAB_SOURCE_DIR "/tests/engine/caption/runs/");
+const QString kRuns = QStringLiteral(ZAB_SOURCE_DIR "/tests/engine/teaching/badges/runs/");
 
 std::string contentOf(const QString& path) {
     QFile file(path);
@@ -253,7 +253,7 @@ private slots:
 private:
     static constexpr const char* kIds[] = {
 #define ZAB_CAPTION(id, ...) #id,
-#include "engine/caption/captions_list.h"
+#include "engine/teaching/badges/captions_list.h"
 #undef ZAB_CAPTION
     };
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The difference of two futures: exact, blind to what is no state, and said in words.
-#include "engine/compare/difference.h"
-#include "engine/world/world_parts.h"
-#include "tests/engine/caption/improvisation.h"
+#include "engine/runs/compare/difference.h"
+#include "engine/simulator/world/world_parts.h"
 #include "tests/engine/script_of.h"
+#include "tests/engine/teaching/badges/improvisation.h"
 #include "ui/text/difference_words.h"
 
 #include <QtTest>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the engine really answers to bad lines, senseless commands and missed goals is a phrase of its list, and reads as Chinese in Chinese.
-#include "engine/base/phrases.h"
-#include "engine/hunt/explore.h"
-#include "engine/lab/lab.h"
-#include "engine/script/script.h"
+#include "engine/core/base/phrases.h"
+#include "engine/bug_search/explore.h"
+#include "engine/simulator/lab/lab.h"
+#include "engine/script/language/script.h"
 #include "ui/text/engine_text.h"
 
 #include <QDirIterator>
@@ -236,7 +236,7 @@ private slots:
         QStringList unsaid;
 #define ZAB_PHRASE(id, places, sentence) \
     if (!sources.contains(QRegularExpression("say::" #id "\\b"))) unsaid << #id;
-#include "engine/base/phrases_list.h"
+#include "engine/core/base/phrases_list.h"
 #undef ZAB_PHRASE
         QVERIFY2(unsaid.isEmpty(), qPrintable(unsaid.join(' ')));
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every kind and every rule must read as a whole sentence with all its operands in place.
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/text/event_text.h"
 #include "ui/text/kind_texts.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Rewording a shipped script breaks no saved document, share code, study progress or command line.
-#include "engine/branches/branches.h"
-#include "engine/document/run_place.h"
+#include "engine/runs/branches/branches.h"
+#include "engine/runs/document/run_place.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/course/study_record.h"
 #include "ui/text/language.h"

@@ -2,11 +2,11 @@
 // Moments of real runs, for the tests of the views: from random faults, from the lessons, and from a script.
 #pragma once
 
-#include "engine/lab/lab.h"
-#include "engine/lab/view_of_action.h"
-#include "tests/engine/caption/improvisation.h"
+#include "engine/simulator/lab/lab.h"
+#include "engine/simulator/lab/view_of_action.h"
 #include "tests/engine/script_of.h"
-#include "ui/models/client_story.h"
+#include "tests/engine/teaching/badges/improvisation.h"
+#include "ui/details/client_story.h"
 #include "ui/scene/stage_news.h"
 
 #include <QDirIterator>

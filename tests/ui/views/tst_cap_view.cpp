@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The CAP view over random runs and its lesson: it can be read, and its answers and bars are those of the trace.
-#include "engine/document/run_place.h"
-#include "engine/script/played_run.h"
+#include "engine/runs/document/run_place.h"
+#include "engine/script/player/played_run.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/bridge/moment_text.h"
 

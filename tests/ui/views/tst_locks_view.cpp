@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Locks view draws the line, the watches and the notifications that the engine has, and stays legible.
-#include "engine/lab/lock_trial.h"
+#include "engine/simulator/lab/lock_trial.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/recipe_words.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Overview over random runs and the shipped scripts: it can be read, and its servers, sides, clients and messages
 // are the engine's.
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/server_names.h"

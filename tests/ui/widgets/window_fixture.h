@@ -2,7 +2,7 @@
 // The real window for the tests of its flows, and what a user does to it.
 #pragma once
 
-#include "engine/platform/desktop.h"
+#include "engine/core/platform/desktop.h"
 #include "tests/waiting.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/details_panel.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/cap/cap_answers.h"
 
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
 namespace zab {

@@ -2,7 +2,7 @@
 // Who is on which side of the partition.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 namespace zab {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/election_facts.h"
 
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
 #include <climits>

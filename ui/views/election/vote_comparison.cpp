@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/vote_comparison.h"
 
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/server_names.h"
 #include "ui/views/election/election_facts.h"

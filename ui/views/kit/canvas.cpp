@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/canvas.h"
 
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 #include "ui/scene/text_fit.h"
 
 #include <QLineF>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/marks.h"
 
-#include "engine/compare/difference.h"
+#include "engine/runs/compare/difference.h"
 #include "ui/text/difference_words.h"
 #include "ui/views/kit/parts.h"
 

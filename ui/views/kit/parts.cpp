@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/parts.h"
 
-#include "engine/wire/codes.h"
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
+#include "engine/zookeeper/wire/codes.h"
 #include "ui/scene/stage_words.h"
 
 #include <cmath>

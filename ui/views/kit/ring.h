@@ -2,7 +2,7 @@
 // Cards of servers around the edge of an area, and the straight ways between them.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 
 #include <QLineF>
 #include <QRectF>

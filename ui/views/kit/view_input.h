@@ -2,8 +2,8 @@
 // All that a view may look at. A view is a pure function from this to shapes.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/trace/trace.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/trace/trace.h"
 #include "ui/scene/stage_options.h"
 
 #include <algorithm>

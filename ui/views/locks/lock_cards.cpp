@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lower row: what the clients believe, and their buttons. Also the folds of both rows.
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/real_words.h"
 #include "ui/text/recipe_words.h"

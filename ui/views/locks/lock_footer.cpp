@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Below the clients: a warning that two real programs hold the lock, the protected resource, or how many clients a
 // handover wakes with and without the herd.
-#include "engine/lab/lock_trial.h"
+#include "engine/simulator/lab/lock_trial.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/locks/lock_picture.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/locks/lock_line.h"
 
-#include "engine/client/recipes/recipe_context.h"
+#include "engine/zookeeper/client/recipes/recipe_context.h"
 #include "ui/text/recipe_words.h"
 
 #include <unordered_map>

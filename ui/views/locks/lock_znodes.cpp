@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The upper row: what the servers have.
-#include "engine/client/recipes/recipe_context.h"
-#include "engine/observed/seen_tree.h"
+#include "engine/real_ensemble/observed/seen_tree.h"
+#include "engine/zookeeper/client/recipes/recipe_context.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"

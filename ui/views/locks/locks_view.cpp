@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/locks/locks_view.h"
 
-#include "engine/observed/seen_tree.h"
+#include "engine/real_ensemble/observed/seen_tree.h"
 #include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/views/locks/shown_recipe.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/locks/shown_recipe.h"
 
-#include "engine/tree/paths.h"
+#include "engine/zookeeper/tree/paths.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // Which of a run's recipes the Locks view draws.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "ui/scene/shapes.h"
 
 namespace zab {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_rows.h"
 
-#include "engine/lab/milestone.h"
-#include "engine/zab/rules.h"
+#include "engine/simulator/lab/milestone.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_clients.h"
 
-#include "engine/wire/codes.h"
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/wire/codes.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
 namespace zab::overview {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_facts.h"
 
-#include "engine/zab/quorum.h"
+#include "engine/zookeeper/zab/quorum.h"
 #include "ui/views/kit/parts.h"
 
 namespace zab::overview {

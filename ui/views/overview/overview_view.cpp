@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_view.h"
 
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/overview/overview_clients.h"
 #include "ui/views/overview/overview_network.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/client_threads.h"
 
-#include "engine/wire/codes.h"
+#include "engine/zookeeper/wire/codes.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/tree/tree_facts.h"
 #include "ui/views/tree/watches.h"

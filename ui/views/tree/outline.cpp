@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/outline.h"
 
-#include "engine/observed/seen_tree.h"
+#include "engine/real_ensemble/observed/seen_tree.h"
 #include "ui/views/tree/tree_facts.h"
 
 namespace zab {

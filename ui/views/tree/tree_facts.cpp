@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_facts.h"
 
-#include "engine/wire/codes.h"
+#include "engine/zookeeper/wire/codes.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_view.h"
 
-#include "engine/observed/seen_tree.h"
+#include "engine/real_ensemble/observed/seen_tree.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/sessions.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_facts.h"
 
-#include "engine/wire/codes.h"
-#include "engine/zab/rules.h"
+#include "engine/zookeeper/wire/codes.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
 #include <set>

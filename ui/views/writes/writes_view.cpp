@@ -4,7 +4,7 @@
 #include "ui/scene/stage_words.h"
 #include "ui/views/kit/folded_servers.h"
 #include "ui/views/writes/ack_counters.h"
-#include "ui/views/writes/queues.h"
+#include "ui/views/writes/fifo_queues.h"
 #include "ui/views/writes/server_contents.h"
 #include "ui/views/writes/write_clients.h"
 

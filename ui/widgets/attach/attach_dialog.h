@@ -2,7 +2,7 @@
 // Asks which hosts to watch.
 #pragma once
 
-#include "engine/live/hosts.h"
+#include "engine/real_ensemble/live/hosts.h"
 
 #include <functional>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/attach/attachment.h"
 
-#include "engine/live/watch_file.h"
-#include "engine/live/watcher.h"
+#include "engine/real_ensemble/live/watch_file.h"
+#include "engine/real_ensemble/live/watcher.h"
 #include "ui/bridge/observed_player.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/inspect/tree_panel.h"

@@ -2,7 +2,7 @@
 // Joins a Watcher to the window: what it sees goes to the views, and it reads the znodes that the user looks at.
 #pragma once
 
-#include "engine/live/hosts.h"
+#include "engine/real_ensemble/live/hosts.h"
 
 #include <QStringList>
 #include <QTimer>

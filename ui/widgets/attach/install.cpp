@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/attach/install.h"
 
-#include "engine/live/watch_file.h"
+#include "engine/real_ensemble/live/watch_file.h"
 #include "ui/widgets/attach/attach_dialog.h"
 #include "ui/widgets/attach/attachment.h"
 #include "ui/widgets/shell/shell.h"

@@ -3,9 +3,9 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/models/ensemble_plan.h"
+#include "ui/files/whole_file.h"
+#include "ui/plans/ensemble_plan.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/whole_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/shell/documents.h"
 

@@ -3,8 +3,8 @@
 // played on a thread of its own.
 #pragma once
 
-#include "engine/host/batch.h"
-#include "engine/lesson/recording.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/teaching/recording/recording.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>

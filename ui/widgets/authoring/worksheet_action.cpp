@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/authoring/worksheet_action.h"
 
-#include "engine/base/check.h"
-#include "engine/base/phrases.h"
-#include "engine/host/batch.h"
+#include "engine/core/base/check.h"
+#include "engine/core/base/phrases.h"
+#include "engine/runtime/host/batch.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/branches/branch_actions.h"
 
+#include "ui/comparison/comparison_words.h"
 #include "ui/course/curriculum.h"
-#include "ui/models/twin_words.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/command_words.h"
 #include "ui/widgets/controls/room_font.h"

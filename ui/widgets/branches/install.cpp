@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/branches/install.h"
 
-#include "ui/models/twin_words.h"
+#include "ui/comparison/comparison_words.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/branches/branch_actions.h"
-#include "ui/widgets/branches/futures_panel.h"
-#include "ui/widgets/branches/twin_panel.h"
+#include "ui/widgets/branches/branches_panel.h"
+#include "ui/widgets/branches/comparison_panel.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>

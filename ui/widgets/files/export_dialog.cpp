@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/files/export_dialog.h"
 
-#include "engine/host/batch.h"
-#include "engine/script/script.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/script/language/script.h"
 #include "ui/text/engine_text.h"
 
 #include <QComboBox>

@@ -4,7 +4,7 @@
 #include "ui/paint/stage_painter.h"
 #include "ui/scene/shape_builder.h"
 #include "ui/scene/stage_words.h"
-#include "ui/scene/timeline_pen.h"
+#include "ui/timeline/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
 
 #include <QDialogButtonBox>

@@ -3,8 +3,8 @@
 // typed it lists the lessons.
 #pragma once
 
-#include "ui/models/run_search.h"
-#include "ui/text/search_index.h"
+#include "ui/search/search_index.h"
+#include "ui/widgets/help/run_search.h"
 #include "ui/widgets/shell/documents.h"
 
 #include <QDialog>

@@ -2,7 +2,7 @@
 // One long job at a time in a thread of its own, with a progress message and a Cancel button.
 #pragma once
 
-#include "engine/logs/log_reader.h"
+#include "engine/real_ensemble/logs/log_reader.h"
 
 #include <QObject>
 #include <QThread>

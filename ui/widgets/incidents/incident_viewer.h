@@ -2,8 +2,8 @@
 // Opens logs and data directories, and keeps the incident while the user visits a lesson or its recreation.
 #pragma once
 
-#include "engine/incident/incident_observations.h"
-#include "engine/incident/load_incident.h"
+#include "engine/real_ensemble/incident/incident_observations.h"
+#include "engine/real_ensemble/incident/load_incident.h"
 
 #include <QObject>
 

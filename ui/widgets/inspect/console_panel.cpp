@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/console_panel.h"
 
-#include "engine/base/event_traits.h"
-#include "engine/script/script.h"
+#include "engine/core/base/event_traits.h"
+#include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"

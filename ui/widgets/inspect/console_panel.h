@@ -2,8 +2,8 @@
 // Takes lines of the .lab language and prints what became of them, replies of clients included.
 #pragma once
 
-#include "engine/base/types.h"
-#include "engine/host/batch.h"
+#include "engine/core/base/types.h"
+#include "engine/runtime/host/batch.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"
 

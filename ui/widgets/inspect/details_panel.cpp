@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/details_panel.h"
 
-#include "engine/lab/milestone.h"
+#include "engine/simulator/lab/milestone.h"
 #include "ui/bridge/observed_player.h"
-#include "ui/models/evidence_of.h"
+#include "ui/details/evidence_of.h"
 #include "ui/text/event_text.h"
 #include "ui/text/observation_words.h"
 #include "ui/text/property_words.h"

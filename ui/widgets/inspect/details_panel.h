@@ -2,7 +2,7 @@
 // The details drawer: a short answer to "why?" first. State, events and ZooKeeper's source are folded below it.
 #pragma once
 
-#include "ui/models/explanation.h"
+#include "ui/details/explanation.h"
 #include "ui/widgets/controls/text_drawer.h"
 
 #include <QSet>

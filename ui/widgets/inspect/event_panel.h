@@ -2,7 +2,7 @@
 // The event list with its filters. Follows the newest event unless a person has scrolled up.
 #pragma once
 
-#include "engine/base/my_ids.h"
+#include "engine/core/base/my_ids.h"
 #include "ui/models/event_list_model.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"

@@ -2,7 +2,7 @@
 // The lines behind a statement about a real ensemble, as rich text for a side drawer.
 #pragma once
 
-#include "engine/observed/evidence.h"
+#include "engine/real_ensemble/observed/evidence.h"
 #include "ui/theme/theme.h"
 
 namespace zab {

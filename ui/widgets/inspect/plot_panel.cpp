@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/plot_panel.h"
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
 #include "ui/text/server_names.h"
+#include "ui/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/controls/pointer_watch.h"

@@ -3,9 +3,9 @@
 
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
-#include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
 #include "ui/text/server_names.h"
+#include "ui/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/pointer_watch.h"
 

@@ -2,7 +2,7 @@
 // The znode tree of one server, and whether the servers agree.
 #pragma once
 
-#include "engine/base/my_ids.h"
+#include "engine/core/base/my_ids.h"
 #include "ui/models/znode_tree_model.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"

@@ -2,7 +2,7 @@
 #include "ui/widgets/playback/announcer.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/models/twin_words.h"
+#include "ui/comparison/comparison_words.h"
 #include "ui/narration/step_caption.h"
 #include "ui/text/caption_words.h"
 #include "ui/text/event_text.h"

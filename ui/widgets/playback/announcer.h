@@ -3,7 +3,7 @@
 // refusal.
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/core/base/types.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -2,7 +2,7 @@
 // Bookmarks and their notes in the shown branch: setting them, going to them, and showing a note at its place.
 #pragma once
 
-#include "engine/document/branch_info.h"
+#include "engine/runs/document/branch_info.h"
 #include "ui/widgets/shell/action_spec.h"
 
 #include <QObject>

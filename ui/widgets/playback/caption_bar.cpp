@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/caption_bar.h"
 
-#include "ui/models/twin_words.h"
+#include "ui/comparison/comparison_words.h"
 #include "ui/narration/step_caption.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"

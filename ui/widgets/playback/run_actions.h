@@ -2,8 +2,8 @@
 // Play, step and speed.
 #pragma once
 
-#include "engine/host/pacing.h"
-#include "engine/lab/step.h"
+#include "engine/runs/playback/pacing.h"
+#include "engine/simulator/lab/step.h"
 
 #include <QObject>
 

@@ -2,7 +2,7 @@
 // The slider of the caption bar. Its stops are the captions of a lesson, or the key moments of any other run.
 #pragma once
 
-#include "engine/base/event.h"
+#include "engine/core/base/event.h"
 #include "ui/theme/theme.h"
 
 #include <QSlider>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/plan_menus.h"
 
-#include "engine/platform/error_text.h"
+#include "engine/core/platform/error_text.h"
+#include "ui/files/whole_file.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/whole_file.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/study_mode.h"

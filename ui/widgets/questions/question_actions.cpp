@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/question_actions.h"
 
-#include "engine/lesson/quiz.h"
+#include "engine/teaching/quiz/quiz.h"
 #include "ui/course/poll.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/playback/announcer.h"

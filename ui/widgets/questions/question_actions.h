@@ -2,7 +2,7 @@
 // What can be done at a question, by the same keys in the class's window and in the presenter view.
 #pragma once
 
-#include "engine/base/event.h"
+#include "engine/core/base/event.h"
 
 #include <QObject>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/cap_controls.h"
 
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"

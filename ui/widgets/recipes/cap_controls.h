@@ -2,8 +2,8 @@
 // What the lecturer changes in the CAP bench: the cut, the sizes and the traffic. Each of it is lines of the language.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/cap_panel.h"
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"

@@ -3,7 +3,7 @@
 // answers and their totals are in the CAP view.
 #pragma once
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 #include "ui/models/cap_models.h"
 #include "ui/models/compared_model.h"
 #include "ui/widgets/controls/card.h"

@@ -2,7 +2,7 @@
 // The CAP bench with an ensemble of any size, as a script.
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/core/base/types.h"
 
 #include <string>
 

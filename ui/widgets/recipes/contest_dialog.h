@@ -2,7 +2,7 @@
 // Starts a contest: which recipe, where, how many take part, and what that recipe can be told. What it does are lines of the language.
 #pragma once
 
-#include "ui/models/contest_plan.h"
+#include "ui/plans/contest_plan.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QDialog>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/install.h"
 
-#include "ui/models/recipe_inspection.h"
+#include "ui/details/recipe_inspection.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/inspect/details_panel.h"

@@ -2,8 +2,8 @@
 // What a person can do to a recipe and to one who takes part in it (§10): actions for buttons and menus. Each of them is a line of the language.
 #pragma once
 
-#include "engine/client/recipes/recipe_options.h"
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/zookeeper/client/recipes/recipe_options.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QAction>

@@ -2,7 +2,7 @@
 // Two recipes side by side; each is chosen from those of the run.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "ui/theme/theme.h"
 
 #include <QWidget>

@@ -2,8 +2,8 @@
 // The recipes of the run (§10): all of them in a list; one as a table, by its turns, and against another one.
 #pragma once
 
-#include "ui/models/contest_plan.h"
 #include "ui/models/recipe_models.h"
+#include "ui/plans/contest_plan.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/recipes/recipe_acts.h"
 #include "ui/widgets/shell/workbench.h"

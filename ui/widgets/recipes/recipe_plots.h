@@ -2,7 +2,7 @@
 // Statistics of a recipe over its turns: how long it took to acquire, and what each release cost; the turns as a table beside.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "ui/models/recipe_models.h"
 #include "ui/theme/theme.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/call_actions.h"
 
-#include "engine/tree/paths.h"
+#include "engine/zookeeper/tree/paths.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
-#include "ui/models/request_plan.h"
+#include "ui/plans/request_plan.h"
 #include "ui/text/event_text.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"

@@ -2,7 +2,7 @@
 // Connect, create, write, read, watch, delete and lock: at a server, at a client and at a znode.
 #pragma once
 
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/call_dialog.h"
 
-#include "engine/script/script.h"
-#include "engine/tree/paths.h"
+#include "engine/script/language/script.h"
+#include "engine/zookeeper/tree/paths.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/theme/icons.h"

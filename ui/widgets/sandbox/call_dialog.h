@@ -2,7 +2,7 @@
 // What a client is to ask its server for: a znode, and for a write what is to be in it.
 #pragma once
 
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 
 #include <QDialog>
 

@@ -2,7 +2,7 @@
 // The fields of a new ensemble. None comes or goes with a choice.
 #pragma once
 
-#include "ui/models/ensemble_plan.h"
+#include "ui/plans/ensemble_plan.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>

@@ -2,8 +2,8 @@
 // Ctrl+N: puts each choice for an ensemble of one's own on the stage at once, and knows the way back.
 #pragma once
 
-#include "engine/host/batch.h"
-#include "ui/models/ensemble_plan.h"
+#include "engine/runtime/host/batch.h"
+#include "ui/plans/ensemble_plan.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"
 

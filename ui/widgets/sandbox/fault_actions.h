@@ -2,8 +2,8 @@
 // Faults. Each acts on the selection; if that does not fit, a menu asks which server or link.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/world/command.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/world/command.h"
 
 #include <QObject>
 

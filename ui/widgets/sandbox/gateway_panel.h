@@ -2,7 +2,7 @@
 // The switch that lets real ZooKeeper clients in, and the panel that says how they get there.
 #pragma once
 
-#include "engine/serve/gateway_options.h"
+#include "engine/runtime/serve/gateway_options.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

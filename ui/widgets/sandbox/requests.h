@@ -2,7 +2,7 @@
 // Sends what the user asks of a client, plays it at the user's speed, and says what came of it.
 #pragma once
 
-#include "ui/models/errand.h"
+#include "ui/plans/pending_request.h"
 
 #include <QObject>
 

@@ -2,7 +2,7 @@
 // Chooses the rules of the protocol that a new run does without.
 #pragma once
 
-#include "ui/models/seal_plan.h"
+#include "ui/plans/seal_plan.h"
 
 #include <QDialog>
 

@@ -2,7 +2,7 @@
 // Which server is on which side of a partition.
 #pragma once
 
-#include "engine/world/command.h"
+#include "engine/simulator/world/command.h"
 
 #include <QDialog>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/shell/actions.h"
 
-#include "engine/base/check.h"
+#include "engine/core/base/check.h"
 #include "ui/widgets/controls/calm_menu.h"
 #include "ui/widgets/shell/system_keys.h"
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/shell/documents.h"
 
-#include "engine/host/batch.h"
+#include "engine/runtime/host/batch.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/files/files_beside.h"
+#include "ui/files/lab_file.h"
+#include "ui/files/whole_file.h"
 #include "ui/models/property_model.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/files_beside.h"
-#include "ui/text/lab_file.h"
 #include "ui/text/own_translations.h"
 #include "ui/text/text_ids.h"
-#include "ui/text/whole_file.h"
 
 #include <QCoreApplication>
 #include <QDir>

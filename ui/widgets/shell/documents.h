@@ -3,9 +3,9 @@
 // Bad input is one sentence, and what was open stays open.
 #pragma once
 
-#include "engine/document/document.h"
-#include "engine/document/moment.h"
-#include "engine/host/batch.h"
+#include "engine/runs/document/document.h"
+#include "engine/runs/document/moment.h"
+#include "engine/runtime/host/batch.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QDateTime>

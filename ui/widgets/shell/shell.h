@@ -2,7 +2,7 @@
 // What a feature installs itself into. Each feature folder has one function install…(Shell&).
 #pragma once
 
-#include "engine/base/check.h"
+#include "engine/core/base/check.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/stage_frame.h"
 
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/models/twin_words.h"
+#include "ui/comparison/comparison_words.h"
 #include "ui/narration/step_caption.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/event_text.h"

@@ -2,10 +2,10 @@
 // The widget that shows the views. It plays each step as motion, and turns clicks, drags and keys into signals.
 #pragma once
 
-#include "engine/lab/cluster_view.h"
-#include "engine/lab/view_kind.h"
-#include "engine/trace/trace.h"
-#include "engine/world/command.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/lab/view_kind.h"
+#include "engine/simulator/trace/trace.h"
+#include "engine/simulator/world/command.h"
 #include "ui/scene/stage_options.h"
 #include "ui/theme/theme.h"
 

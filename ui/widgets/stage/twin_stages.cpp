@@ -2,7 +2,7 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/models/twin_words.h"
+#include "ui/comparison/comparison_words.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/widgets/stage/stage_controller.h"

@@ -2,7 +2,7 @@
 // The stage of the window, and in a comparison a second one. A is left and B is right, whichever is shown.
 #pragma once
 
-#include "engine/lab/view_kind.h"
+#include "engine/simulator/lab/view_kind.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/shell/workbench.h"
 

@@ -2,7 +2,7 @@
 // Decides which views are shown: the user's choice, the lesson's, or the one that follows the action; alone or split.
 #pragma once
 
-#include "engine/lab/view_kind.h"
+#include "engine/simulator/lab/view_kind.h"
 
 #include <QObject>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/paint/stage_painter.h"
-#include "ui/scene/timeline_scene.h"
+#include "ui/timeline/timeline_scene.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -2,7 +2,7 @@
 // The window: the engine's thread, the shell, and the list of features.
 #pragma once
 
-#include "engine/host/engine_thread.h"
+#include "engine/runtime/host/engine_thread.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QMainWindow>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Watching a live ensemble in the window, with mock servers on loopback.
-#include "tests/engine/live/mock_server.h"
-#include "tests/engine/live/watching.h"
+#include "tests/engine/real_ensemble/live/mock_server.h"
+#include "tests/engine/real_ensemble/live/watching.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/attach/attachment.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every question that people ask has its moment in a run that holds, and the page leads there in both languages.
-#include "engine/lesson/trial.h"
+#include "engine/teaching/questions/trial.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/help/search_dialog.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From the menu to a violation: rules are switched off, a hunt runs beside the window, what it finds opens where the property falls.
-#include "engine/script/script_player.h"
-#include "tests/engine/host/hole_in_a_log.h"
+#include "engine/script/player/script_player.h"
+#include "tests/engine/runtime/host/hole_in_a_log.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views of recorded incidents are legible, and mark what is only inferred or unknown.
-#include "engine/incident/incident_observations.h"
-#include "engine/incident/load_incident.h"
-#include "engine/observed/observed_run.h"
+#include "engine/real_ensemble/incident/incident_observations.h"
+#include "engine/real_ensemble/incident/load_incident.h"
+#include "engine/real_ensemble/observed/observed_run.h"
 #include "tests/ui/views/view_fixture.h"
 
 using namespace zab;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The properties and the broken seals through the real window: a run that violates properties, its list of them, its cause chain, there and back.
-#include "engine/zab/variants.h"
-#include "tests/engine/host/hole_in_a_log.h"
+#include "engine/zookeeper/zab/variants.h"
+#include "tests/engine/runtime/host/hole_in_a_log.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"

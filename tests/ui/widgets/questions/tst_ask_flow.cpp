@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One key makes the lab ask about the present moment, in the language of the window; another one goes back.
-#include "engine/lesson/quiz.h"
-#include "tests/engine/script/quiz_states.h"
+#include "engine/teaching/quiz/quiz.h"
+#include "tests/engine/teaching/quiz/quiz_states.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/text/engine_text.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Registries panel: what the tables say of a run, and what the lecturer's buttons do to it.
-#include "engine/host/engine_thread.h"
-#include "engine/script/script_player.h"
+#include "engine/runtime/host/engine_thread.h"
+#include "engine/script/player/script_player.h"
 #include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"

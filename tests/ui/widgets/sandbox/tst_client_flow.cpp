@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Tree view in the real window: a watch is followed through its three steps, znodes are edited, and a large tree
 // is unfolded, panned and zoomed.
-#include "engine/script/script.h"
-#include "engine/zab/rules.h"
+#include "engine/script/language/script.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"

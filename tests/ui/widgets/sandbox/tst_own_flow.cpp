@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An ensemble of one's own through the real window: building it, calls and their answers, the console's order, the
 // search.
-#include "engine/script/played_run.h"
+#include "engine/script/player/played_run.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/console_panel.h"

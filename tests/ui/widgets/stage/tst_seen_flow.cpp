@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is seen is the answer: the letters that the real window paints, on a desk and on a projector.
-#include "engine/script/script.h"
+#include "engine/script/language/script.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/shell/documents.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The time line: what it tells is what the stage showed, and the run follows the hand on it.
-#include "engine/lab/plot_history.h"
-#include "engine/script/played_run.h"
+#include "engine/script/player/played_run.h"
+#include "engine/simulator/lab/plot_history.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/paint/timeline_painter.h"
 #include "ui/scene/shape_builder.h"

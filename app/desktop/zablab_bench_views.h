@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How long each view takes to build and paint a frame.
+#pragma once
+
+#include "engine/simulator/lab/cluster_view.h"
+#include "ui/theme/theme.h"
+
+#include <QJsonObject>
+
+namespace zab {
+
+/// By view and by kind of run, at 1920x1080. `largeTrees`: servers whose trees replace those of one of the runs.
+QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeTrees, int frames);
+
+}  // namespace zab

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/testing/assignments/grade_table.h"
+
+#include <QRegularExpression>
+
+namespace zab {
+namespace {
+
+struct GradeText {
+    Q_DECLARE_TR_FUNCTIONS(Assignment)
+};
+
+/// Even in quotes, a spreadsheet drops leading zeros, shows twelve digits as 2.02E+11, and takes 3-12 for a date.
+bool wouldChangeAsNumber(const QString& cell) {
+    static const QRegularExpression number(QStringLiteral(R"(\A(0\d+|\d{12,}|\d+([-./:eE]\d+)+)\z)"));
+    return number.match(cell).hasMatch();
+}
+
+QByteArray csvRow(QStringList cells) {
+    for (QString& cell : cells) {
+        // Students choose their file names and their error messages. A Chinese Excel takes a full-width = as well.
+        const QString start = cell.trimmed().left(1).normalized(QString::NormalizationForm_KC);
+        const bool isFormula = !start.isEmpty() && QLatin1String("=+-@").contains(start.front());
+        if (isFormula || wouldChangeAsNumber(cell)) cell.prepend(u'\'');
+        cell = u'"' + cell.replace(u'"', QLatin1String("\"\"")) + u'"';
+    }
+    return cells.join(u',').toUtf8() + "\r\n";
+}
+
+}  // namespace
+
+QString verdictWord(Grade::Verdict verdict) {
+    switch (verdict) {
+        case Grade::Verdict::Passed: return GradeText::tr("passed");
+        case Grade::Verdict::Sampled: return GradeText::tr("incomplete");
+        case Grade::Verdict::Failed: return GradeText::tr("failed");
+        case Grade::Verdict::Missing: return GradeText::tr("no solution file");
+        case Grade::Verdict::NotGraded: return GradeText::tr("not graded");
+    }
+    return {};
+}
+
+QByteArray gradeTable(const std::vector<Grade>& grades, QString (*printable)(const QString&)) {
+    const auto lines = [printable](QStringList texts) {
+        for (QString& text : texts) text = printable(text);
+        return texts.join(u'\n');
+    };
+    QByteArray table = "\xEF\xBB\xBF";
+    table += csvRow({GradeText::tr("Student"), GradeText::tr("Result"), GradeText::tr("Runs passed"),
+                     GradeText::tr("Runs"), GradeText::tr("Not tried"), GradeText::tr("Causes"),
+                     GradeText::tr("Records"), GradeText::tr("File"), GradeText::tr("Other files")});
+    for (const Grade& grade : grades) {
+        QStringList causes, records;
+        if (!grade.sweep.problem.isEmpty()) causes << grade.sweep.problem;
+        for (const SweepFailure& failure : grade.sweep.failures) {
+            causes << failure.sentence;
+            records << failure.record;
+        }
+        table += csvRow({printable(grade.submission.student), verdictWord(grade.verdict),
+                         QString::number(grade.passedRuns()), QString::number(grade.runs()),
+                         QString::number(grade.sweep.skipped), lines(causes), lines(records),
+                         printable(grade.submission.origin), lines(grade.submission.otherFiles)});
+    }
+    return table;
+}
+
+}  // namespace zab

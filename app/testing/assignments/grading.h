@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Grades solutions: runs an assignment's grader under the sweep.
+#pragma once
+
+#include "app/testing/assignments/assignment.h"
+#include "app/testing/assignments/submissions.h"
+#include "app/testing/sweep/sweep.h"
+
+#include <QTemporaryDir>
+
+namespace zab {
+
+/// The path of the first Python that has kazoo: `wanted`, or if that is empty, one on the PATH.
+/// Empty if there is none; `problem` then says what to do.
+QString findPythonWithKazoo(const QString& wanted, QString& problem);
+
+struct Grade {
+    enum class Verdict : std::uint8_t {
+        Passed,
+        Sampled,  ///< it passed each run, but the budget did not suffice for all faults
+        Failed,
+        Missing,    ///< there is no solution file
+        NotGraded,  ///< see SweepResult::problem
+    };
+    Submission submission;
+    Verdict verdict = Verdict::Missing;
+    SweepResult sweep{};
+
+    /// The first run, and those whose fault found its request.
+    int runs() const;
+    int passedRuns() const;
+};
+
+class AssignmentGrader {
+    Q_DECLARE_TR_FUNCTIONS(Assignment)
+public:
+    /// `options` has the budget and the number of jobs. Returns why it cannot grade, or nothing.
+    QString prepare(const Assignment& assignment, const QString& python, const QString& language, SweepOptions options);
+    /// As findSubmissions(). Their files last as long as this object.
+    std::vector<Submission> submissionsAt(const QString& path, HandedInBy who, QString& problem) const {
+        return findSubmissions(m_search, path, who, problem);
+    }
+    Grade grade(const Submission& submission, const QString& recordFolder,
+                const std::function<void(const SweepProgress&)>& progress = {}) const;
+
+private:
+    QTemporaryDir m_scratch;
+    SweepOptions m_options;
+    SubmissionSearch m_search;
+};
+
+}  // namespace zab

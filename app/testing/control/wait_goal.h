@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a line "wait CONDITION [within TIME]" waits for.
+#pragma once
+
+#include "engine/script/language/script.h"
+
+#include <QCoreApplication>
+
+namespace zab {
+
+class Serving;
+
+class WaitGoal {
+    Q_DECLARE_TR_FUNCTIONS(zab)
+public:
+    /// Takes the whole line. Empty, or the mistake in it.
+    QString read(const QString& text, const Scenario& scenario);
+    /// Empty if the goal is reached, or else what is there instead, as a clause: "S2 is LOOKING".
+    QString missing(const Serving& serving) const;
+    SimTime limit() const { return m_limit; }
+
+private:
+    enum class Kind : std::uint8_t { Serving, Fault, State };
+
+    Kind m_kind = Kind::State;
+    Expect m_state;
+    SimTime m_limit = sec(30);
+};
+
+}  // namespace zab

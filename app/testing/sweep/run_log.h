@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a program asked of the ensemble in one run, and where the fault hit.
+#pragma once
+
+#include "engine/runs/document/branch_info.h"
+#include "engine/simulator/world/request_fault.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace zab {
+
+class Trace;
+class World;
+
+/// A request that the program has sent.
+struct ProgramCall {
+    SessionId session{};
+    OpCode op = OpCode::None;  ///< a value of opFamily()
+    std::string path{};
+    std::optional<ErrorCode> result{};  ///< none: the server sent no reply
+    bool isSequential = false;          ///< a create that got another name than it asked for
+    bool setsWatch = false;
+    /// If the connection broke before the reply arrived: the index of the first call after that.
+    std::optional<std::size_t> interruptedAt{};
+    /// The client may now rely on an ephemeral znode without asking again: the request has created one, or its session
+    /// owns one and then pauses or sends nothing more.
+    bool leavesOwnerIdle = false;
+};
+
+struct FaultHit {
+    RunPlace place{};
+    SessionId session{};
+    std::size_t call = 0;                   ///< its index in RunLog::calls()
+    std::vector<std::string> ephemerals{};  ///< of the session, at that time
+    bool hasLearnedOfExpiry = false;
+    std::set<SessionId> newSessions{};  ///< opened after the client learned that its session had expired
+    /// The paths of the watches that have since ended with a connection, and that nobody has set again.
+    std::set<std::string> lostWatches{};
+};
+
+class RunLog {
+public:
+    static constexpr std::size_t kMostCalls = 1'000'000;  ///< later ones are not kept
+
+    explicit RunLog(std::optional<RequestFault> fault = {}) : m_fault(std::move(fault)) {}
+    /// `steps`: how many the run has made, including that of the event.
+    void observe(const Event& e, const Trace& trace, const World& world, std::int64_t steps);
+
+    const std::optional<RequestFault>& fault() const { return m_fault; }
+    const std::vector<ProgramCall>& calls() const { return m_calls; }
+    const std::optional<FaultHit>& hit() const { return m_hit; }
+    /// Where two clients first claimed one lock.
+    const std::optional<RunPlace>& overlap() const { return m_overlap; }
+    bool hasClaims() const { return m_hasClaims; }
+
+private:
+    /// A session that owned an ephemeral znode at its last reply.
+    struct Owner {
+        std::string znode;                    ///< any one of them
+        std::optional<std::size_t> lastCall;  ///< none if that call has created one, or another call has followed
+        SimTime repliedAt;
+    };
+
+    void observeCall(const Event& e, const std::string& path, const World& world);
+    void beginIdling(const Event& reply, const std::string& path, const World& world, std::size_t call);
+    void endIdling(SessionId session, SimTime now);
+    void observeWatch(const Event& e, const std::string& path);
+    void noteHit(const Event& e, const std::string& path, const World& world, RunPlace place);
+
+    std::optional<RequestFault> m_fault;
+    std::vector<ProgramCall> m_calls;
+    std::map<std::pair<ClientId, std::int64_t>, std::size_t> m_unanswered;  ///< by xid
+    std::map<SessionId, std::set<std::string>> m_watches;
+    bool m_hasJustSetWatch = false;  ///< so the next reply is that of the request which set it
+    std::set<SessionId> m_sessions;
+    std::map<SessionId, Owner> m_owners;
+    std::optional<FaultHit> m_hit;
+    std::optional<RunPlace> m_overlap;
+    bool m_hasClaims = false;
+};
+
+}  // namespace zab

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/testing/sweep/sweep.h"
+
+#include "app/testing/sweep/diagnosis.h"
+#include "app/testing/sweep/failure_document.h"
+#include "app/testing/sweep/fault_plan.h"
+#include "engine/core/platform/signals.h"
+#include "ui/files/whole_file.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QEventLoop>
+#include <QTemporaryDir>
+
+namespace zab {
+namespace {
+
+using namespace std::chrono_literals;
+
+class Sweeper : public QObject {
+    Q_DECLARE_TR_FUNCTIONS(Sweep)
+public:
+    Sweeper(const SweepOptions& options, const std::function<void(const SweepProgress&)>& progress)
+        : m_options(options), m_progress(progress) {}
+
+    SweepResult run() && {
+        if (!m_records.isValid())
+            return {.problem = tr("Cannot create a temporary folder in '%1'.").arg(QDir::tempPath())};
+        QTimer signalLook;
+        connect(&signalLook, &QTimer::timeout, this, [this] {
+            if (platform::isInterrupted()) stop(tr("The test was interrupted."));
+        });
+        signalLook.start(100ms);
+        m_clock.start();
+        start({}, {});
+        m_loop.exec();
+        noteSkipped();
+        m_running.clear();
+        if (m_options.confirms && m_plan && !m_groups.empty() && !m_groups.contains(QString())) confirm();
+        collect();
+        return std::move(m_result);
+    }
+
+private:
+    /// None for the run without faults, which sorts first.
+    using Place = std::optional<FaultPlan::Site>;
+    /// The earliest failed run of one cause.
+    struct Group {
+        Place place;
+        TrialResult trial;
+        QString sentence;
+        std::vector<Place> members;
+        bool isSporadic = false;
+    };
+
+    std::chrono::milliseconds timeout() const {
+        if (m_options.timeout) return *m_options.timeout;
+        if (m_cases.empty()) return 10min;
+        return 15s + std::chrono::milliseconds(static_cast<std::int64_t>(3000 * m_cases.begin()->second.seconds));
+    }
+
+    void noteSkipped() {
+        constexpr std::size_t kMostNamed = 1000;
+        m_result.skipped = std::ssize(m_running) + (m_plan ? m_plan->remaining() : 0);
+        if (!m_plan) return;
+        for (const auto& run : m_running)
+            if (const Place& place = run.first) m_plan->putBack(*place);
+        while (m_plan->remaining() > 0 && m_result.firstSkipped.size() < kMostNamed)
+            m_result.firstSkipped.push_back(m_plan->faultAt(m_plan->take()));
+    }
+
+    QString nextRecord() { return m_records.filePath(QStringLiteral("%1.lab").arg(m_started++)); }
+
+    /// Nothing if the sweep has been stopped.
+    std::optional<TrialResult> runAlone(const std::optional<RequestFault>& fault) {
+        std::optional<TrialResult> result;
+        if (!m_result.problem.isEmpty()) return result;
+        const Trial trial(m_options, fault, nextRecord(), timeout(), [this, &result](TrialResult done) {
+            stop(done.problem);
+            if (done.problem.isEmpty()) result = std::move(done);
+        });
+        m_loop.exec();
+        return result;
+    }
+
+    // A program that leaves a file behind may fail in every run but the first. No fault is to blame for that.
+    void confirm() {
+        if (std::optional<TrialResult> again = runAlone({}); again && !again->hasPassed) {
+            m_groups.clear();
+            m_cases.erase(std::next(m_cases.begin()), m_cases.end());
+            m_cases[FaultPlan::Site()] = {{}, SweepCase::Verdict::Failed, again->seconds};
+            return addFailure(FaultPlan::Site(), std::move(*again));
+        }
+        for (auto& [cause, group] : m_groups) {
+            if (group.trial.hasHung) continue;  // that would cost a whole timeout
+            const std::optional<TrialResult> again = runAlone(group.trial.log.fault());
+            group.isSporadic = again && again->hasPassed;
+        }
+    }
+
+    void start(const Place& place, std::optional<RequestFault> fault) {
+        m_running[place] = std::make_unique<Trial>(m_options, std::move(fault), nextRecord(), timeout(),
+                                                   [this, place](TrialResult trial) {
+                                                       m_running.extract(place).mapped().release()->deleteLater();
+                                                       if (!trial.problem.isEmpty()) return stop(trial.problem);
+                                                       take(place, std::move(trial));
+                                                       startMore();
+                                                   });
+    }
+
+    void startMore() {
+        const auto hasBudget = [this] {
+            return std::ssize(m_cases) + std::ssize(m_running) <= m_options.mostRuns &&
+                   m_clock.elapsed() < m_options.mostTime.count();
+        };
+        const bool mayGoOn = m_plan && m_result.problem.isEmpty() && !m_groups.contains(QString());
+        while (mayGoOn && m_plan->remaining() > 0 && std::ssize(m_running) < m_options.jobs && hasBudget()) {
+            const FaultPlan::Site site = m_plan->take();
+            start(site, m_plan->faultAt(site));
+        }
+        const std::int64_t done = std::ssize(m_cases) - 1;
+        if (m_progress && m_plan) m_progress({done, done + std::ssize(m_running) + m_plan->remaining(), m_failed});
+        if (m_running.empty()) m_loop.quit();
+    }
+
+    void stop(const QString& problem) {
+        if (m_result.problem.isEmpty()) m_result.problem = problem;
+        m_loop.quit();
+    }
+
+    void take(const Place& place, TrialResult trial) {
+        using Verdict = SweepCase::Verdict;
+        const bool isPlaced = !place || trial.log.hit();
+        if (!trial.hasPassed) {
+            m_cases[place] = {trial.log.fault(), trial.hasHung ? Verdict::Hung : Verdict::Failed, trial.seconds};
+            if (!place) m_result.requests = std::ssize(trial.log.calls());
+            return addFailure(place, std::move(trial));
+        }
+        QFile::remove(trial.record);
+        if (!isPlaced && m_plan) {
+            m_plan->learnRandomNames(trial.log.calls());
+            // A request that depends on a race gets a second chance.
+            if (m_plan->faultAt(*place) != trial.log.fault() || m_missed.insert(*place).second)
+                return m_plan->putBack(*place);
+        }
+        m_cases[place] = {trial.log.fault(), isPlaced ? Verdict::Passed : Verdict::NotPlaced, trial.seconds};
+        if (place) return;
+        m_baseline = std::move(trial.log);
+        m_result.requests = std::ssize(m_baseline.calls());
+        if (m_options.only) start(FaultPlan::Site(), m_options.only);
+        else m_plan.emplace(m_baseline.calls(), m_options.kinds, m_options.seed);
+    }
+
+    void addFailure(const Place& place, TrialResult trial) {
+        ++m_failed;
+        const Diagnosis diagnosis = diagnose(trial, m_baseline, m_options.ownFaultsFailure);
+        Group& group = m_groups[diagnosis.cause];
+        group.members.push_back(place);
+        m_cases[place].sentence = diagnosis.sentence;
+        if (group.members.size() == 1 || place < group.place) {
+            std::swap(group.trial, trial);
+            group.place = place;
+            group.sentence = diagnosis.sentence;
+        }
+        if (!trial.record.isEmpty()) QFile::remove(trial.record);
+    }
+
+    void collect() {
+        std::vector<const Group*> groups;
+        for (const auto& [cause, group] : m_groups) groups.push_back(&group);
+        std::ranges::sort(groups, {},
+                          [](const Group* g) { return std::pair(g->trial.log.hit().has_value(), g->place); });
+        for (const Group* group : groups) {
+            for (const Place& member : group->members)
+                m_cases[member].failure = static_cast<int>(m_result.failures.size());
+            const TrialResult& trial = group->trial;
+            SweepFailure failure{trial.log.hit() ? trial.log.fault() : std::nullopt,
+                                 group->sentence,
+                                 trial.reason,
+                                 trial.output,
+                                 {},
+                                 static_cast<int>(group->members.size()),
+                                 {},
+                                 group->isSporadic};
+            if (const QString why = save(trial, failure); m_result.problem.isEmpty()) m_result.problem = why;
+            m_result.failures.push_back(std::move(failure));
+        }
+        for (const auto& [place, one] : m_cases) m_result.cases.push_back(one);
+        if (!m_options.only && !m_cases.empty()) removeOlderFailures();
+    }
+
+    QString pathOfFailure(std::size_t number) const {
+        const QString name = m_options.only ? QStringLiteral("repeated") : QStringLiteral("failure-%1").arg(number);
+        return QDir::toNativeSeparators(QDir(m_options.outFolder).filePath(name));
+    }
+
+    /// Empty, or why not.
+    QString save(const TrialResult& trial, SweepFailure& failure) const {
+        if (!QDir().mkpath(m_options.outFolder)) return tr("Cannot create the folder '%1'.").arg(m_options.outFolder);
+        const QString path = pathOfFailure(m_result.failures.size() + 1);
+        if (QString why = writeFailureDocument(trial, failure.sentence, path + ".lab"); !why.isEmpty()) return why;
+        failure.record = path + ".lab";
+        const QString why = writeWholeFile(path + ".txt", (failure.sentence + "\n\n" + trial.output).toUtf8());
+        if (!why.isEmpty()) return tr("Cannot write '%1': %2.").arg(path + ".txt", why);
+        failure.outputFile = path + ".txt";
+        return {};
+    }
+
+    // They would pass for results of this sweep.
+    void removeOlderFailures() const {
+        for (std::size_t number = m_result.failures.size() + 1; isFailureDocument(pathOfFailure(number) + ".lab");
+             ++number)
+            for (const char* suffix : {".lab", ".txt"}) QFile::remove(pathOfFailure(number) + QLatin1String(suffix));
+    }
+
+    const SweepOptions& m_options;
+    const std::function<void(const SweepProgress&)>& m_progress;
+    QTemporaryDir m_records;
+    QEventLoop m_loop;
+    QElapsedTimer m_clock;
+    RunLog m_baseline;
+    std::optional<FaultPlan> m_plan;
+    std::map<Place, std::unique_ptr<Trial>> m_running;
+    std::map<Place, SweepCase> m_cases;
+    std::set<FaultPlan::Site> m_missed;
+    std::map<QString, Group> m_groups;  ///< by cause; the empty one has the runs that failed without a fault
+    std::int64_t m_started = 0, m_failed = 0;
+    SweepResult m_result;
+};
+
+}  // namespace
+
+SweepResult runSweep(const SweepOptions& options, const std::function<void(const SweepProgress&)>& progress) {
+    return Sweeper(options, progress).run();
+}
+
+}  // namespace zab

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sweep: runs a client program once without faults, and then once for each of its requests and each kind of fault.
+#pragma once
+
+#include "engine/runtime/serve/served_scenario.h"
+#include "engine/simulator/world/request_fault.h"
+
+#include <QProcessEnvironment>
+#include <QStringList>
+
+#include <chrono>
+#include <functional>
+#include <optional>
+#include <vector>
+
+namespace zab {
+
+struct SweepOptions {
+    QStringList command;  ///< the program and its arguments
+    /// Each run adds ZK_HOSTS, ZAB_CONTROL (the URL of the control port), ZAB_RECORD (the record so far), ZAB (this
+    /// program), and ZAB_FAULT (the statement; empty in the first run).
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    Scenario scenario = servedScenario();
+    /// Only `kind` and `error` count. Those that follow a reply are tried where a request sets a watch, and the
+    /// expiry also where it leaves the owner of an ephemeral znode idle.
+    std::vector<RequestFault> kinds = {{.kind = FaultKind::LoseRequest},     {.kind = FaultKind::LoseReply},
+                                       {.kind = FaultKind::ExpireSession},   {.kind = FaultKind::CrashAfterCommit},
+                                       {.kind = FaultKind::DisconnectAfter}, {.kind = FaultKind::ExpireAfter}};
+    std::optional<RequestFault> only;  ///< the only fault to try after the first run
+    /// If runs have failed, a last one without faults checks that the program still works, and each cause is tried
+    /// again.
+    bool confirms = true;
+    /// For a command that injects faults of its own: the sentence if it fails with no other, with %1 for its reason.
+    QString ownFaultsFailure{};
+    int jobs = 1;
+    std::optional<std::chrono::milliseconds> timeout;  ///< for each run; by default, it follows from the first run
+    std::chrono::milliseconds mostTime = std::chrono::minutes(10);  ///< no run starts after it
+    std::int64_t mostRuns = 100'000;
+    std::uint64_t seed = 1;
+    QString outFolder = QStringLiteral("zab-test");  ///< is created when the first record is written
+};
+
+/// One run of the program with one fault, or the first run.
+struct SweepCase {
+    enum class Verdict : std::uint8_t { Passed, Failed, Hung, NotPlaced };
+    std::optional<RequestFault> fault;
+    Verdict verdict = Verdict::Passed;
+    double seconds = 0;
+    int failure = -1;    ///< its place in SweepResult::failures
+    QString sentence{};  ///< why it failed
+};
+
+/// The failed runs that have one cause. The fields describe the first of them.
+struct SweepFailure {
+    std::optional<RequestFault> fault;  ///< none: the program fails without any fault
+    QString sentence;                   ///< "Fails when the reply to its second create of /a is lost: ..."
+    /// The program's own explanation: what follows "FAIL:" in the first such line of its output. May be empty.
+    QString reason;
+    QString output;  ///< the end of its standard output and standard error
+    QString record;  ///< the path of a document that opens at the decisive step
+    int runs = 0;
+    QString outputFile{};     ///< beside the record
+    bool isSporadic = false;  ///< the same fault did not make it fail a second time
+};
+
+struct SweepResult {
+    QString problem{};               ///< why the sweep could not run or finish, as one sentence; empty if it did
+    std::vector<SweepCase> cases{};  ///< in the order of the plan, whatever the number of jobs
+    std::vector<SweepFailure> failures{};
+    std::int64_t requests = 0;                 ///< in the run without faults
+    std::int64_t skipped = 0;                  ///< the faults for which the budget did not suffice
+    std::vector<RequestFault> firstSkipped{};  ///< at most 1,000 of them, because naming one takes O(requests)
+
+    bool failsWithoutFault() const { return !failures.empty() && !failures.front().fault; }
+};
+
+struct SweepProgress {
+    std::int64_t done = 0, planned = 0, failed = 0;
+};
+
+/// Runs an event loop until the sweep ends. Call platform::deferSignals() first: Ctrl+C then ends all runs in order,
+/// and shows in `problem`. The sentences are in the current language.
+SweepResult runSweep(const SweepOptions& options, const std::function<void(const SweepProgress&)>& progress = {});
+
+}  // namespace zab

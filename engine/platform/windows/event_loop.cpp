@@ -1,9 +1,0 @@
-// SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/platform/event_loop.h"
-
-namespace zab::platform {
-
-// Windows already tells Qt's event loop which sockets are ready.
-void prepareEventLoopForManySockets() {}
-
-}  // namespace zab::platform

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The likely causes of an incident, found by two tables of rules. summary_causes.cpp puts them into words.
+#pragma once
+
+#include "engine/real_ensemble/diagnosis/incident_events.h"
+
+namespace zab::real {
+
+enum class Cause : std::uint8_t {
+    // Of a period without a leader:
+    LeaderFrozen,
+    FatalTrouble,  ///< a server that was needed logged an error of its own
+    Rollover,
+    AllDown,
+    FollowersFirst,  ///< all went down, and the leader lived to see its followers go
+    SeveralDown,     ///< the leader and others, in an unknown order
+    LeaderDown,      ///< its process ended, and its connections were closed
+    LeaderHostDown,  ///< its followers timed out, and it started again later
+    FollowersGone,   ///< too many were down or frozen
+    SlowDisks,
+    LeaderResigned,  ///< for a reason other than its quorum
+    Network,         ///< both sides kept running
+    QuorumLost,      ///< only the leader's side is known
+    LeaderSilent,    ///< only the followers' side is known: they timed out
+    LeaderHungUp,    ///< only the followers' side is known: the connections were closed
+    NoElection,      ///< the logs show no leader at all
+    NotJoined,       ///< a server said that it led, and the others went on looking
+    Unexplained,
+    // Of other things:
+    FailedElections,  ///< they made an outage last
+    DataLost,
+    TwoWinners,
+    ClientAhead,
+    ClientsSilent,
+    SessionsCutOff,  ///< they expired while their server had no contact with the leader
+    ServerTrouble,
+    SlowDisk,
+    LearnerFrozen,
+    LearnerDown,
+    LearnerAbsent,  ///< it was never seen to run
+    LearnerDropped,
+    LearnerLost,
+    MinorTrouble,
+    OnlyQuotes,  ///< nothing shows but errors or warnings that no rule explains
+    ColdStart,
+    NothingWrong,
+    ElectionOnly,  ///< no line shows what led to it
+    TooLittle,     ///< no line shows a fault, or that a leader served
+};
+
+struct Diagnosis {
+    Cause cause = Cause::Unexplained;
+    std::vector<MyId> servers = {};  ///< where the cause lies
+    std::vector<Happening> clues = {};
+    std::int64_t ms = 0;  ///< how long a freeze, an fsync or an absence took; 0 = unknown
+    WallTime from = 0, to = 0;
+    const LeaderlessPeriod* outage = nullptr;
+    std::optional<WallTime> stalledFrom = {};  ///< no quorum could write from here on, though there was a leader
+    std::int64_t alike = 0;                    ///< how many more cases have this cause
+    bool isLowerBound = false;                 ///< it may have taken much longer than `ms`
+    std::optional<TroubleKind> trouble = {};   ///< if the cause is an error that a server logged
+    LineRef shownBy = {};                      ///< the line to cite first, if it is not that of the first clue
+    std::int64_t times = 0;                    ///< how many elections failed
+};
+
+/// One for each cause, with its worst case, and the gravest first. Never empty. It points into `incident`.
+std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Happening>& happenings);
+
+}  // namespace zab::real

@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The rules that explain a period without a leader.
+#include "engine/real_ensemble/diagnosis/diagnosis_rules.h"
+
+#include <map>
+
+namespace zab::real {
+namespace {
+
+Clues joined(Clues first, const Clues& second) {
+    first.insert(first.end(), second.begin(), second.end());
+    return first;
+}
+
+/// Its first interval of that role that overlaps the time.
+const Interval* roleDuring(const ServerHistory& server, Role role, WallTime from, WallTime to) {
+    auto it = std::ranges::lower_bound(server.intervals, from, {}, &Interval::to);
+    for (; it != server.intervals.end() && it->from <= to; ++it)
+        if (it->role == role) return &*it;
+    return nullptr;
+}
+
+/// What is known about the beginning of one period without a leader.
+struct Onset {
+    const Incident& incident;
+    const std::vector<Happening>& all;
+    const LeaderlessPeriod& outage;
+    MyId leader = outage.before;
+    WallTime patience = patienceOf(incident);
+    WallTime earliest = std::min(outage.from, outage.earliestFrom > 0 ? outage.earliestFrom : outage.from);
+    WallTime latest = std::max(outage.from, outage.latestFrom);
+
+    template <class Wanted>
+    [[nodiscard]] Clues find(Happened what, WallTime from, WallTime to, Wanted wanted) const {
+        Clues found;
+        for (const Happening& one : happeningsBetween(all, from, to))
+            if (one.what == what && wanted(one)) found.push_back(one);
+        return found;
+    }
+    /// Lost connections between the leader and its learners, as either side logged them.
+    [[nodiscard]] Clues contacts(Happened what) const {
+        return find(what, earliest - patience, std::min(latest + 2 * patience, outage.to),
+                    [&](auto& h) { return h.peer == leader || h.peer == kNoServer; });
+    }
+    [[nodiscard]] Clues stepDown() const {
+        return find(Happened::SteppedDown, earliest - kSlackMs, latest + 2 * patience,
+                    [&](auto& h) { return involves(h, leader); });
+    }
+    [[nodiscard]] const ServerHistory* history(MyId id) const {
+        const auto it = std::ranges::find(incident.servers, id, &ServerHistory::id);
+        return it == incident.servers.end() ? nullptr : &*it;
+    }
+    [[nodiscard]] bool isVoter(MyId id) const { return history(id) && !history(id)->isObserver; }
+    [[nodiscard]] std::ptrdiff_t voters() const {
+        return std::ranges::count(incident.servers, false, &ServerHistory::isObserver);
+    }
+    [[nodiscard]] bool breaksQuorum(const std::vector<MyId>& gone) const {
+        return 2 * (voters() - std::ranges::count_if(gone, [&](MyId id) { return isVoter(id); })) <= voters();
+    }
+    [[nodiscard]] const Interval* downTime(MyId id) const {
+        return isVoter(id) ? roleDuring(*history(id), Role::Down, outage.from, latest + kSlackMs) : nullptr;
+    }
+    [[nodiscard]] Clues wentDown(MyId id) const {
+        const Interval* down = downTime(id);
+        if (down && down->beganEarlier && !history(id)->hasLog)
+            return {{Happened::WasDown, down->from, {id}, down->evidence}};
+        return down ? Clues{downHappening(id, *down)} : Clues{};
+    }
+    [[nodiscard]] Clues followersDown() const {
+        Clues down;
+        for (const ServerHistory& server : incident.servers)
+            if (server.id != leader) down = joined(std::move(down), wentDown(server.id));
+        return down;
+    }
+    [[nodiscard]] Clues leaderRestart() const {
+        const Interval* down = downTime(leader);
+        const Interval* start = down ? roleDuring(*history(leader), Role::Starting, down->to, down->to) : nullptr;
+        return start ? Clues{{Happened::Started, start->from, {leader}, start->evidence, kNoServer, 1}} : Clues{};
+    }
+    /// Freezes and fsyncs that were long enough to matter, and had not ended long before.
+    [[nodiscard]] Clues stalls(Happened what) const {
+        return find(what, earliest - 3 * patience, latest + kSlackMs,
+                    [&](auto& h) { return 2 * h.number >= patience && h.at + h.number >= earliest - patience; });
+    }
+};
+
+Verdict leaderFrozen(const Onset& o) {
+    const Clues frozen = o.find(Happened::Froze, o.earliest - 3 * o.patience, o.latest + kSlackMs,
+                                [&](auto& h) { return involves(h, o.leader) && h.at + h.number > o.outage.from; });
+    if (frozen.empty()) return {};
+    const Happening& freeze = frozen.front();
+    const WallTime thawed = freeze.at + freeze.number;
+    const auto isLeader = [&](auto& h) { return involves(h, o.leader); };
+    Clues clues = joined(o.contacts(Happened::TimedOutOnLeader), o.stalls(Happened::SlowFsync));
+    clues = joined(std::move(clues), o.find(Happened::Thawed, thawed - o.patience, thawed, isLeader));
+    clues = joined(std::move(clues), o.find(Happened::SteppedDown, thawed - kSlackMs, thawed + o.patience, isLeader));
+    Diagnosis found{Cause::LeaderFrozen, {o.leader}, clues, freeze.number};
+    found.isLowerBound = freeze.isLowerBound;
+    if (!freeze.evidence.lines.empty()) found.shownBy = freeze.evidence.lines.front();
+    return found;
+}
+
+Verdict fatalTrouble(const Onset& o) {
+    std::vector<MyId> needed = serversOf(o.followersDown());
+    if (!o.breaksQuorum(needed)) needed.clear();
+    // A leader that loses its quorum often logs errors as a result.
+    if (o.contacts(Happened::LeaderTimedOut).empty() && needed.empty()) needed.push_back(o.leader);
+    const Clues errors = o.find(Happened::Trouble, o.earliest - o.patience, o.latest + kSlackMs, [&](auto& h) {
+        return canStopAServer(h.trouble) && std::ranges::any_of(needed, [&](MyId id) { return involves(h, id); });
+    });
+    if (errors.empty()) return {};
+    if (errors.front().trouble == TroubleKind::ZxidRollover)
+        return Diagnosis{Cause::Rollover, {o.leader}, {errors.front()}};
+    const Clues after = joined(o.wentDown(o.leader), o.stepDown());
+    Diagnosis found{Cause::FatalTrouble, errors.front().servers, joined({errors.front()}, after)};
+    found.trouble = errors.front().trouble;
+    return found;
+}
+
+/// The leader lived to log the loss of its quorum, and went down before it could step down.
+Verdict followersFirst(const Onset& o) {
+    if (!o.downTime(o.leader)) return {};
+    Clues lost = o.contacts(Happened::LeaderLost);
+    const std::vector<MyId> down = serversOf(o.followersDown());
+    std::erase_if(lost, [&](auto& h) { return std::ranges::find_first_of(h.servers, down) == h.servers.end(); });
+    if (!o.breaksQuorum(serversOf(lost)) || !o.breaksQuorum(down)) return {};
+    const Clues starts = o.find(Happened::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
+    return Diagnosis{Cause::FollowersFirst, down, joined(joined(lost, o.wentDown(o.leader)), starts)};
+}
+
+Verdict allDown(const Onset& o) {
+    Happening down{Happened::WentDown, o.latest, {}, {Certainty::Logged}};
+    WallTime last = 0;
+    for (const ServerHistory& server : o.incident.servers) {
+        if (server.isObserver || !server.hasLog) continue;
+        const Interval* time = o.downTime(server.id);
+        if (!time) return {};
+        down.servers.push_back(server.id);
+        const Happening one = downHappening(server.id, *time);
+        down.at = std::min(down.at, one.at);
+        last = std::max(last, one.at + one.number);
+        down.evidence = bothOf(down.evidence, time->evidence);
+    }
+    if (down.servers.size() < 2 || std::ssize(down.servers) < o.voters()) return {};
+    const Clues starts = o.find(Happened::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
+    down.number = last - down.at < kSlackMs ? 0 : last - down.at;
+    return Diagnosis{Cause::AllDown, down.servers, joined({down}, starts)};
+}
+
+/// Nobody saw the leader go, because those with a log were down at some time as well. Any of them may have been first.
+Verdict downWithLeader(const Onset& o) {
+    Clues down;
+    for (const ServerHistory& server : o.incident.servers) {
+        const Interval* time = roleDuring(server, Role::Down, o.earliest, o.latest);
+        if (time && server.hasLog && !server.isObserver && server.id != o.leader)
+            down.push_back(downHappening(server.id, *time));
+    }
+    if (down.empty() || o.history(o.leader)->hasLog) return {};
+    down = joined(std::move(down), o.wentDown(o.leader));
+    return Diagnosis{Cause::SeveralDown, serversOf(down), down};
+}
+
+Verdict leaderDown(const Onset& o) {
+    if (!o.downTime(o.leader)) return {};
+    const Clues timeouts = o.contacts(Happened::TimedOutOnLeader), restart = o.leaderRestart();
+    if (!timeouts.empty() && restart.empty()) return {};  // it may be frozen to this day
+    const Clues lost = timeouts.empty() ? o.contacts(Happened::LostLeader) : timeouts;
+    if (Verdict several = lost.empty() ? downWithLeader(o) : Verdict()) return several;
+    // Other servers that were down matter only if no quorum was left without them.
+    Clues others = o.followersDown();
+    std::vector<MyId> gone = serversOf(others);
+    addServers(gone, {o.leader});
+    if (!o.breaksQuorum(gone)) others.clear();
+    return Diagnosis{timeouts.empty() ? Cause::LeaderDown : Cause::LeaderHostDown,
+                     {o.leader},
+                     joined(joined(lost, restart.empty() ? o.wentDown(o.leader) : restart), others)};
+}
+
+Verdict followersGone(const Onset& o) {
+    const Clues gone = joined(o.followersDown(), o.stalls(Happened::Froze));
+    if (gone.empty() || !o.breaksQuorum(serversOf(gone))) return {};
+    return Diagnosis{Cause::FollowersGone, serversOf(gone), joined(gone, o.stepDown())};
+}
+
+Verdict slowDisks(const Onset& o) {
+    const Clues slow = o.stalls(Happened::SlowFsync);
+    if (slow.empty()) return {};
+    Diagnosis found{Cause::SlowDisks, serversOf(slow)};
+    std::vector<MyId> gone = serversOf(o.followersDown());
+    for (const Happening& fsync : slow) {
+        found.ms = std::max(found.ms, fsync.number);
+        addServers(gone, fsync.servers);
+        if (!found.stalledFrom && o.breaksQuorum(gone) && fsync.at + fsync.number >= o.earliest - o.patience / 2)
+            found.stalledFrom = fsync.at;
+    }
+    // One slow follower costs no quorum, unless the others were slow too and their logs are missing.
+    for (const ServerHistory& server : o.incident.servers)
+        if (!server.hasLog && server.id != o.leader) addServers(gone, {server.id});
+    if (!o.breaksQuorum(gone) && !std::ranges::binary_search(found.servers, o.leader)) return {};
+    found.clues = joined(joined({slow.front()}, o.contacts(Happened::LeaderTimedOut)), o.stepDown());
+    return found;
+}
+
+Verdict leaderResigned(const Onset& o) {
+    const Clues reasons = o.stepDown();
+    if (reasons.empty() || reasons.front().text.empty()) return {};
+    for (const char* quorumWord : {"sufficient", "followers", "synced"})
+        if (reasons.front().text.find(quorumWord) != std::string::npos) return {};
+    return Diagnosis{Cause::LeaderResigned, {o.leader}, {reasons.front()}};
+}
+
+Verdict quorumLost(const Onset& o) {
+    const Clues leaderSide = joined(o.contacts(Happened::LeaderTimedOut), o.stepDown());
+    if (leaderSide.empty()) return {};
+    Clues broken = o.contacts(Happened::LostLeader);
+    std::erase_if(broken, [](const Happening& one) { return one.number == 0; });
+    if (!broken.empty())
+        return Diagnosis{
+            Cause::Network, {o.leader}, joined(joined(broken, o.contacts(Happened::LeaderLost)), leaderSide)};
+    const Clues timeouts = o.contacts(Happened::TimedOutOnLeader);
+    if (!timeouts.empty()) {
+        // Both sides wait equally long, so a leader that runs notices a cut at about the same time.
+        const bool keptRunning =
+            std::ranges::min(leaderSide, {}, &Happening::at).at <= timeouts.front().at + o.patience / 2;
+        return Diagnosis{keptRunning ? Cause::Network : Cause::LeaderSilent, {o.leader}, joined(timeouts, leaderSide)};
+    }
+    return Diagnosis{Cause::QuorumLost, {o.leader}, joined(leaderSide, o.contacts(Happened::LeaderLost))};
+}
+
+Verdict leaderOutOfSight(const Onset& o) {
+    if (const Clues timeouts = o.contacts(Happened::TimedOutOnLeader); !timeouts.empty())
+        return Diagnosis{Cause::LeaderSilent, {o.leader}, timeouts};
+    const Clues closed = o.contacts(Happened::LostLeader);
+    return closed.empty() ? Verdict() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
+}
+
+/// For logs in which the servers look for a leader, and none ever serves.
+Verdict noElection(const Onset& o) {
+    constexpr WallTime kUsualElectionMs = 2000;
+    if (!o.outage.isOpen || o.leader != kNoServer || o.outage.to - o.outage.from < kUsualElectionMs) return {};
+    Diagnosis found{Cause::NoElection};
+    for (const ServerHistory& server : o.incident.servers) {
+        const Interval* search = server.hasLog ? roleDuring(server, Role::Looking, o.outage.to, o.outage.to) : nullptr;
+        if (!search) continue;
+        found.servers.push_back(server.id);
+        found.clues.push_back({Happened::Looked, search->from, {server.id}, search->evidence});
+    }
+    Clues claims;
+    for (const Happened what : {Happened::WasLeading, Happened::Elected, Happened::FailedToLead})
+        claims = joined(std::move(claims), o.find(what, o.outage.from, o.outage.to, [](auto&) { return true; }));
+    if (!claims.empty() && !found.servers.empty()) found = {Cause::NotJoined, serversOf(claims), found.clues};
+    found.clues = joined(joined(claims, o.followersDown()), found.clues);
+    const Clues errors = o.find(Happened::Trouble, o.incident.begin, o.outage.to,
+                                [](auto& h) { return h.trouble != TroubleKind::TooManyConnections; });
+    if (!errors.empty()) found.clues.insert(found.clues.begin(), errors.front());
+    return found.servers.empty() ? Verdict() : found;
+}
+
+/// The first rule that applies wins, so those that need more evidence come first.
+constexpr Verdict (*kOutageRules[])(const Onset&) = {
+    leaderFrozen, fatalTrouble,   followersFirst, allDown,          leaderDown, followersGone,
+    slowDisks,    leaderResigned, quorumLost,     leaderOutOfSight, noElection,
+};
+
+}  // namespace
+
+Diagnosis explainOutage(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage) {
+    const Onset onset{incident, all, outage};
+    Verdict verdict;
+    for (const auto rule : kOutageRules)
+        if (!verdict) verdict = rule(onset);
+    Diagnosis found = verdict.value_or(Diagnosis{Cause::Unexplained, outage.onlyFor});
+    found.outage = &outage;
+    found.from = outage.from;
+    found.to = outage.to;
+    return found;
+}
+
+Verdict explainDelay(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage) {
+    const Onset o{incident, all, outage};
+    const Clues wins = o.find(Happened::FailedToLead, outage.from, outage.to, [](auto&) { return true; });
+    Diagnosis found{Cause::FailedElections};
+    // The winner that held up the others for longest is where to look.
+    std::map<MyId, std::int64_t> lostTo;
+    for (const Happening& win : wins) {
+        found.ms += std::min(win.number, outage.to - win.at);
+        lostTo[win.servers.front()] += win.number;
+        found.times += win.count;
+    }
+    found.ms = std::min(found.ms, outage.to - outage.from);
+    if (2 * found.ms < o.patience || 3 * found.ms < outage.to - outage.from) return {};
+    const MyId winner = std::ranges::max_element(lostTo, {}, [](auto& one) { return one.second; })->first;
+    const auto isOfWinner = [&](auto& h) { return involves(h, winner); };
+    found.servers = {winner};
+    found.clues = {*std::ranges::find_if(wins, isOfWinner)};
+    found.from = found.clues.front().at;
+    found.to = outage.to;
+    const Clues errors = o.find(Happened::Trouble, found.from, outage.to, isOfWinner);
+    if (!errors.empty()) found.clues.push_back(errors.front());
+    return found;
+}
+
+}  // namespace zab::real

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the two tables of rules share: those for outages, and those for everything else.
+#pragma once
+
+#include "engine/real_ensemble/diagnosis/diagnosis.h"
+
+#include <algorithm>
+
+namespace zab::real {
+
+using Clues = std::vector<Happening>;
+using Verdict = std::optional<Diagnosis>;
+
+/// For lines that two servers write about one event.
+constexpr WallTime kSlackMs = 500;
+
+/// How long a leader and a follower wait for each other; zoo_sample.cfg's value if the logs do not tell.
+inline WallTime patienceOf(const Incident& incident) {
+    const bool isKnown = incident.tickTimeMs > 0 && incident.tickTimeMs < 1'000'000 && incident.syncLimit > 0 &&
+                         incident.syncLimit < 1'000'000;
+    return isKnown ? incident.tickTimeMs * incident.syncLimit : 10'000;
+}
+
+inline bool involves(const Happening& one, MyId server) { return std::ranges::binary_search(one.servers, server); }
+
+inline std::vector<MyId> serversOf(const Clues& clues) {
+    std::vector<MyId> servers;
+    for (const Happening& clue : clues) addServers(servers, clue.servers);
+    return servers;
+}
+
+/// The other kinds mostly concern one client, and some logs are full of them.
+inline bool canStopAServer(TroubleKind kind) {
+    return kind != TroubleKind::TooManyConnections && kind != TroubleKind::Authentication &&
+           kind != TroubleKind::PacketTooLarge && kind != TroubleKind::UnknownHost;
+}
+
+/// Why the leader was lost.
+Diagnosis explainOutage(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage);
+/// Why it took so long to get the next one, if elections failed.
+Verdict explainDelay(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage);
+
+}  // namespace zab::real

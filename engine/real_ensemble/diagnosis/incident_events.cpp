@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/real_ensemble/diagnosis/incident_events.h"
+
+#include "engine/core/base/split.h"
+
+#include <algorithm>
+
+namespace zab::real {
+namespace {
+
+constexpr WallTime kSameMomentMs = 2000;
+/// Several servers share one time only if it is nearly true of each.
+constexpr WallTime kTogetherMs = 250;
+constexpr std::size_t kMostLinesKept = 6;
+
+bool isLearning(const Interval& interval) {
+    return interval.role == Role::Following || interval.role == Role::Observing;
+}
+
+void addRoles(const ServerHistory& server, std::vector<Happening>& all) {
+    const std::vector<Interval>& roles = server.intervals;
+    // Some releases and log levels never say that a learner serves. Then silence about it means nothing.
+    const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearning(r) && r.servesFrom; });
+    bool hasRun = false;
+    for (std::size_t i = 0; i < roles.size(); ++i) {
+        const Interval& role = roles[i];
+        const auto add = [&](Happened what) { all.push_back({what, role.from, {server.id}, role.evidence}); };
+        const bool hadRun = hasRun;
+        hasRun = hasRun || (role.role != Role::Down && role.role != Role::Unknown);
+        if (role.beganEarlier && role.role != Role::Down && role.role != Role::Looking) continue;
+        if (role.role == Role::Starting) {
+            add(Happened::Started);
+            all.back().number = hadRun ? 1 : 0;
+        }
+        if (role.role == Role::Down && role.beganEarlier && !hasRun) {
+            add(Happened::WasDown);
+            all.back().number = i + 1 == roles.size() ? 1 : 0;
+        } else if (role.role == Role::Down) {
+            all.push_back(downHappening(server.id, role));
+        }
+        if (role.role == Role::Looking) add(Happened::Looked);
+        if (!isLearning(role)) continue;
+        const bool failed = tellsServing && !role.servesFrom && i > 0 && roles[i - 1].role == Role::Looking &&
+                            i + 1 < roles.size() && roles[i + 1].role == Role::Looking;
+        add(failed ? Happened::FailedToJoin : Happened::Followed);
+        all.back().peer = role.leader;
+        if (failed) all.back().evidence.certainty = Certainty::Inferred;
+    }
+}
+
+void addElection(const Election& election, WallTime end, std::vector<Happening>& all) {
+    if (election.beganEarlier) {
+        all.push_back({Happened::WasLeading, election.decided, {election.leader}, election.evidence});
+        all.back().number = election.established ? 0 : 1;
+    } else if (election.established) {
+        all.push_back({Happened::Established,
+                       *election.established,
+                       {election.leader},
+                       bothOf(election.establishedEvidence, election.evidence),
+                       kNoServer,
+                       *election.established - election.decided,
+                       {},
+                       election.epoch.value_or(0)});
+    } else {
+        const Happened what = election.ended < end ? Happened::FailedToLead : Happened::Elected;
+        all.push_back({what, election.decided, {election.leader}, election.evidence});
+        if (what == Happened::FailedToLead) {
+            all.back().evidence.certainty = Certainty::Inferred;
+            all.back().number = election.ended - election.decided;
+        }
+    }
+    for (const LearnerSync& learner : election.learners) {
+        if (learner.sync == SyncMode::None) continue;
+        const Happened what = learner.sync == SyncMode::Diff   ? Happened::GotDiff
+                              : learner.sync == SyncMode::Snap ? Happened::GotSnap
+                                                               : Happened::GotTrunc;
+        all.push_back({what, learner.at, {learner.server}, learner.evidence, election.leader});
+    }
+}
+
+/// Only a leader that served can step down.
+bool neverServed(const Incident& incident, const LostContact& lost) {
+    constexpr std::size_t kMostRivals = 4;
+    const std::vector<Election>& elections = incident.elections;
+    auto last = std::ranges::upper_bound(elections, lost.at, {}, &Election::decided);
+    for (std::size_t i = 0; i < kMostRivals && last != elections.begin(); ++i)
+        if ((--last)->leader == lost.server) return !last->established && !last->beganEarlier;
+    return false;
+}
+
+Happening ofLostContact(const Incident& incident, const LostContact& lost) {
+    if (!lost.isLeader) {
+        const Happened what = lost.isTimeout ? Happened::TimedOutOnLeader : Happened::LostLeader;
+        return {what, lost.at, {lost.server}, lost.evidence, lost.peer, lost.isBroken ? 1 : 0};
+    }
+    if (lost.isStepDown) {
+        const Happened what = neverServed(incident, lost) ? Happened::GaveUpLeading : Happened::SteppedDown;
+        return {what, lost.at, {lost.server}, lost.evidence, kNoServer, 0, lost.reason};
+    }
+    const Happened what = lost.isTimeout ? Happened::LeaderTimedOut : Happened::LeaderLost;
+    Happening one{what, lost.at, {lost.peer}, lost.evidence, lost.server};
+    // "GOODBYE" does not show that it was a timeout.
+    const auto isGoodbye = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
+    if (lost.isTimeout) std::ranges::stable_sort(one.evidence.lines, {}, isGoodbye);
+    return one;
+}
+
+void addFreeze(const Incident& incident, const Pause& pause, std::vector<Happening>& all) {
+    Evidence evidence = pause.evidence;
+    // The server's own lines around the silence come last, and show it best.
+    if (evidence.certainty != Certainty::Logged) std::ranges::reverse(evidence.lines);
+    all.push_back({Happened::Froze, pause.from, {pause.server}, evidence, kNoServer, pause.to - pause.from});
+    all.back().isLowerBound = pause.isLowerBound;
+    if (const auto server = std::ranges::find(incident.servers, pause.server, &ServerHistory::id);
+        server != incident.servers.end()) {
+        const auto next = std::ranges::lower_bound(server->intervals, pause.to, {}, &Interval::from);
+        if (next != server->intervals.end() && next->from == pause.to && next->role == Role::Down) return;
+    }
+    all.push_back({Happened::Thawed, pause.to, {pause.server}, evidence});
+}
+
+void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
+    for (const Pause& pause : incident.paused) addFreeze(incident, pause, all);
+    for (const LostContact& lost : incident.lostContacts) {
+        const bool hadNoContact = lost.reason.find("Failed connect") != std::string::npos ||
+                                  lost.reason.find("ConnectException") != std::string::npos;
+        if (!hadNoContact) all.push_back(ofLostContact(incident, lost));
+    }
+    for (const SlowFsync& f : incident.slowFsyncs)
+        all.push_back({Happened::SlowFsync, f.at - f.ms, {f.server}, f.evidence, kNoServer, f.ms});
+    for (const Trouble& t : incident.troubles)
+        all.push_back({Happened::Trouble, t.at, {t.server}, t.evidence, kNoServer, 0, t.text, 0, 1, t.kind});
+    for (const SessionHistory& s : incident.sessions) {
+        if (s.why != SessionEnd::Expired || !s.end) continue;
+        const MyId server = s.servers.empty() ? kNoServer : s.servers.back();
+        all.push_back(
+            {Happened::Expired, *s.end, {}, s.endEvidence, server, s.timeoutMs, "0x" + zab::hexText(s.id.value)});
+    }
+    for (const VoidExpiry& v : incident.voidExpiries)
+        all.push_back({Happened::VoidExpiry, v.at, {v.server}, v.evidence});
+    for (const RefusedClient& r : incident.refused) {
+        all.push_back({Happened::Refused, r.from, {}, r.evidence, kNoServer, r.seen.value, r.address});
+        addServers(all.back().servers, r.by);
+    }
+}
+
+/// Every start and every lost connection leads to LOOKING, and every synchronization follows FOLLOWING.
+bool goesWithoutSaying(const Happening& one, const std::vector<Happening>& all) {
+    if (one.what != Happened::Looked && one.what != Happened::Followed) return false;
+    constexpr WallTime kReachMs = 30000;
+    const bool looked = one.what == Happened::Looked;
+    const auto explains = [&](const Happening& other) {
+        if (other.servers != one.servers) return false;
+        switch (other.what) {
+            case Happened::Started:
+            case Happened::TimedOutOnLeader:
+            case Happened::LostLeader:
+            case Happened::SteppedDown:
+            case Happened::GaveUpLeading:
+            case Happened::FailedToJoin:
+            case Happened::FailedToLead: return looked;
+            case Happened::GotDiff:
+            case Happened::GotSnap:
+            case Happened::GotTrunc: return !looked;
+            default: return false;
+        }
+    };
+    return std::ranges::any_of(looked ? happeningsBetween(all, one.at - kReachMs, one.at)
+                                      : happeningsBetween(all, one.at - kSameMomentMs, one.at + kReachMs),
+                               explains);
+}
+
+bool canMerge(const Happening& first, const Happening& next) {
+    if (first.what != next.what || first.peer != next.peer) return false;
+    switch (first.what) {
+        case Happened::Established:
+        case Happened::Elected:
+        case Happened::WasLeading:
+        case Happened::Froze: return false;
+        case Happened::Expired: return true;
+        case Happened::FailedToLead: return first.servers == next.servers;
+        case Happened::Trouble:  // an error is often logged again, wrapped in another one
+            return first.text == next.text || (first.servers == next.servers && first.trouble == next.trouble &&
+                                               first.trouble != TroubleKind::Other);
+        case Happened::Started:
+        case Happened::WasDown:
+        case Happened::WentDown: return (first.number > 0) == (next.number > 0);
+        default: return first.text == next.text;
+    }
+}
+
+void mergeInto(std::vector<Happening>& merged, const Happening& next) {
+    for (auto it = merged.rbegin(); it != merged.rend() && next.at - it->at <= kSameMomentMs; ++it) {
+        if (it->what == Happened::Started && next.what != Happened::Started &&
+            std::ranges::find_first_of(it->servers, next.servers) != it->servers.end())
+            break;
+        if (!canMerge(*it, next)) continue;
+        const bool isRepeat = std::ranges::includes(it->servers, next.servers);
+        if (!isRepeat && next.at - it->at > kTogetherMs) continue;
+        const std::size_t before = it->servers.size();
+        addServers(it->servers, next.servers);
+        if (it->servers.size() > before || it->count < 3) {
+            // One line for each server comes before any second line.
+            Evidence& kept = it->evidence;
+            kept.certainty = std::max(kept.certainty, next.evidence.certainty);
+            const auto place = std::min<std::ptrdiff_t>(it->count, std::ssize(kept.lines));
+            if (!next.evidence.lines.empty()) kept.lines.insert(kept.lines.begin() + place, next.evidence.lines[0]);
+        }
+        it->number = std::max(it->number, next.number);
+        ++it->count;
+        return;
+    }
+    merged.push_back(next);
+}
+
+}  // namespace
+
+Happening downHappening(MyId server, const Interval& down) {
+    const WallTime from = down.earliestFrom.value_or(down.from), doubt = down.latestFrom.value_or(from) - from;
+
+    if (doubt < 1000) return {Happened::WentDown, down.from, {server}, down.evidence};
+    return {Happened::WentDown, from, {server}, down.evidence, kNoServer, doubt};
+}
+
+std::vector<Happening> happeningsOf(const Incident& incident) {
+    std::vector<Happening> all;
+    for (const Election& election : incident.elections) addElection(election, incident.end, all);
+    addSymptoms(incident, all);
+    for (const ServerHistory& server : incident.servers) addRoles(server, all);
+    std::ranges::stable_sort(all, {}, &Happening::at);
+    std::vector<Happening> merged;
+    for (const Happening& one : all)
+        if (!goesWithoutSaying(one, all)) mergeInto(merged, one);
+    return merged;
+}
+
+std::span<const Happening> happeningsBetween(const std::vector<Happening>& all, WallTime from, WallTime to) {
+    const auto first = std::ranges::lower_bound(all, from, {}, &Happening::at);
+    return {first, std::ranges::upper_bound(first, all.end(), to, {}, &Happening::at)};
+}
+
+Evidence bothOf(const Evidence& first, const Evidence& second) {
+    Evidence both{std::max(first.certainty, second.certainty)};
+    for (std::size_t i = 0; i < kMostLinesKept; ++i)
+        for (const Evidence* one : {&first, &second})
+            if (i < one->lines.size() && both.lines.size() < kMostLinesKept) both.lines.push_back(one->lines[i]);
+    return both;
+}
+
+void addServers(std::vector<MyId>& sorted, const std::vector<MyId>& more) {
+    for (const MyId server : more) {
+        const auto place = std::ranges::lower_bound(sorted, server);
+        if (place == sorted.end() || *place != server) sorted.insert(place, server);
+    }
+}
+
+}  // namespace zab::real

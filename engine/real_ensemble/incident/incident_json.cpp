@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Writes an incident as JSON: the keys in the order of the recordings, and one line for each item of a list.
+#include "engine/real_ensemble/incident/incident_json.h"
+
+#include "engine/core/base/split.h"
+
+#include <algorithm>
+#include <map>
+
+namespace zab::real {
+namespace {
+
+using Json = std::string;
+using JsonMembers = std::vector<std::pair<std::string, Json>>;
+
+Json jsonText(std::string_view text) {
+    Json json = "\"";
+    for (const char c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        if (c == '"' || c == '\\') json += '\\';
+        if (byte < 0x20 || byte == 0x7f) json.append(byte < 0x10 ? "\\u000" : "\\u00").append(hexText(byte));
+        else json += c;
+    }
+    return json + '"';
+}
+
+Json jsonOf(std::int64_t number) { return std::to_string(number); }
+Json jsonOf(Zxid zxid) { return jsonText("0x" + hexText(zxid.value)); }
+Json jsonOf(SessionId session) { return jsonText("0x" + hexText(session.value)); }
+Json jsonFlag(bool flag) { return flag ? "true" : "false"; }
+Json jsonServer(MyId id) { return id == kNoServer ? "null" : jsonText(std::to_string(id)); }
+Json jsonIfKnown(const std::string& text) { return text.empty() ? "null" : jsonText(text); }
+Json jsonIfKnown(std::int64_t number) { return number == 0 ? "null" : jsonOf(number); }
+
+template <class Value>
+Json jsonOf(const std::optional<Value>& value) {
+    return value ? jsonOf(*value) : "null";
+}
+
+Json jsonOf(const Evidence& evidence) {
+    constexpr const char* kNames[] = {"logged", "inferred", "unknown"};
+    return jsonText(kNames[static_cast<int>(evidence.certainty)]);
+}
+
+/// On one line if that is short enough to read, or else one part to a line.
+Json jsonJoined(const std::vector<Json>& parts, char open, char close) {
+    constexpr std::size_t kLongestLine = 200;
+    std::size_t size = 0;
+    for (const Json& part : parts) size += part.size();
+    const bool isTall = size > kLongestLine;
+    Json json(1, open);
+    for (const Json& part : parts) {
+        if (json.size() > 1) json += isTall ? "," : ", ";
+        if (isTall) json += "\n  ";
+        for (const char c : part) {
+            json += c;
+            if (c == '\n') json += "  ";
+        }
+    }
+    if (isTall) json += '\n';
+    return json + close;
+}
+
+Json jsonObject(const JsonMembers& members) {
+    std::vector<Json> parts;
+    parts.reserve(members.size());
+    for (const auto& [key, value] : members) parts.push_back(jsonText(key) + ": " + value);
+    return jsonJoined(parts, '{', '}');
+}
+
+template <class Items, class Write>
+Json jsonList(const Items& items, Write write) {
+    std::vector<Json> parts;
+    parts.reserve(items.size());
+    for (const auto& item : items) parts.push_back(write(item));
+    return jsonJoined(parts, '[', ']');
+}
+
+/// An object that ends with how well it is known, and from which lines.
+Json jsonItem(JsonMembers members, const Evidence& evidence) {
+    members.emplace_back("certainty", jsonOf(evidence));
+    members.emplace_back(
+        "lines", jsonList(evidence.lines, [](const LineRef& line) {
+            return line ? jsonText(line->file + (line->number > 0 ? ":" + std::to_string(line->number) : "")) : "null";
+        }));
+    return jsonObject(members);
+}
+
+Json intervalJson(const Interval& interval) {
+    constexpr const char* kNames[] = {"STARTING", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN", "UNKNOWN"};
+    JsonMembers members{{"state", jsonText(kNames[static_cast<int>(interval.role)])},
+                        {"from", jsonOf(interval.from)},
+                        {"to", jsonOf(interval.to)}};
+    if (interval.beganEarlier) members.emplace_back("began_earlier", jsonFlag(true));
+    if (interval.earliestFrom) members.emplace_back("earliest_from", jsonOf(interval.earliestFrom));
+    if (interval.latestFrom) members.emplace_back("latest_from", jsonOf(interval.latestFrom));
+    if (interval.leader != kNoServer) members.emplace_back("leader", jsonServer(interval.leader));
+    if (interval.servesFrom) {
+        members.emplace_back("serves_from", jsonOf(interval.servesFrom));
+        members.emplace_back("serves_certainty", jsonOf(interval.serves));
+    }
+    return jsonItem(std::move(members), interval.evidence);
+}
+
+Json serversJson(const Incident& incident) {
+    JsonMembers servers;
+    for (const ServerHistory& server : incident.servers) {
+        const bool hasOffset = server.clock.evidence.certainty != Certainty::Unknown;
+        servers.emplace_back(std::to_string(server.id),
+                             jsonObject({{"clock_offset_ms", hasOffset ? jsonOf(server.clock.offsetMs) : "null"},
+                                         {"zone_minutes", hasOffset ? jsonOf(server.clock.zoneMinutes) : "null"},
+                                         {"observer", jsonFlag(server.isObserver)},
+                                         {"has_log", jsonFlag(server.hasLog)},
+                                         {"id_certainty", jsonOf(server.identity)},
+                                         {"standalone", jsonFlag(server.isStandalone)},
+                                         {"release", jsonIfKnown(server.release)},
+                                         {"intervals", jsonList(server.intervals, intervalJson)}}));
+    }
+    return jsonObject(servers);
+}
+
+Json votesJson(const Election& election) {
+    std::map<MyId, std::vector<Json>> byVoter;
+    for (const CastVote& vote : election.votes)
+        byVoter[vote.voter].push_back(jsonObject({{"round", jsonOf(vote.round)},
+                                                  {"for", jsonServer(vote.candidate)},
+                                                  {"zxid", jsonOf(vote.zxid)},
+                                                  {"epoch", jsonOf(vote.epoch)}}));
+    JsonMembers voters;
+    for (const auto& [voter, votes] : byVoter) voters.emplace_back(std::to_string(voter), jsonJoined(votes, '[', ']'));
+    return jsonObject(voters);
+}
+
+Json learnerJson(const LearnerSync& sync) {
+    return jsonItem({{"server", jsonServer(sync.server)},
+                     {"at", jsonOf(sync.at)},
+                     {"sync", sync.sync == SyncMode::None ? "null" : jsonText(syncName(sync.sync))},
+                     {"had", jsonOf(sync.had)},
+                     {"got", jsonOf(sync.got)},
+                     {"serves_from", jsonOf(sync.servesFrom)}},
+                    sync.evidence);
+}
+
+Json electionJson(const Election& election) {
+    return jsonItem({{"decided", election.beganEarlier ? "null" : jsonOf(election.decided)},
+                     {"round", jsonOf(election.round)},
+                     {"leader", jsonServer(election.leader)},
+                     {"epoch", jsonOf(election.epoch)},
+                     {"established", jsonOf(election.established)},
+                     {"established_certainty", jsonOf(election.establishedEvidence)},
+                     {"ended", jsonOf(election.ended)},
+                     {"votes", votesJson(election)},
+                     {"learners", jsonList(election.learners, learnerJson)}},
+                    election.evidence);
+}
+
+Json periodJson(const LeaderlessPeriod& period) {
+    return jsonItem({{"from", jsonOf(period.from)},
+                     {"to", jsonOf(period.to)},
+                     {"earliest_from", jsonOf(period.earliestFrom)},
+                     {"latest_from", jsonOf(period.latestFrom)},
+                     {"stalled_from", jsonOf(period.stalledFrom)},
+                     {"before", jsonServer(period.before)},
+                     {"after", jsonServer(period.after)},
+                     {"open", jsonFlag(period.isOpen)},
+                     {"may_have_ended_earlier", jsonFlag(period.isUpperBound)},
+                     {"only_for", jsonList(period.onlyFor, jsonServer)},
+                     {"to_certainty", jsonOf(period.end)}},
+                    period.begin);
+}
+
+Json pauseJson(const Pause& pause) {
+    return jsonItem({{"server", jsonServer(pause.server)},
+                     {"from", jsonOf(pause.from)},
+                     {"to", jsonOf(pause.to)},
+                     {"may_have_begun_earlier", jsonFlag(pause.isLowerBound)}},
+                    pause.evidence);
+}
+
+Json sessionJson(const SessionHistory& session, bool hasAllLogs) {
+    constexpr const char* kWhy[] = {"open at the end", "closed by the client", "expired",
+                                    "forgotten: the data were wiped"};
+    const bool isOpen = session.begin && !session.end && hasAllLogs;  // only its own server logs that a client closes
+    Evidence evidence = session.endEvidence;
+    evidence.lines.insert(evidence.lines.end(), session.beginEvidence.lines.begin(), session.beginEvidence.lines.end());
+    return jsonItem(
+        {{"session", jsonOf(session.id)},
+         {"begin", jsonOf(session.begin)},
+         {"end", jsonOf(session.end)},
+         {"why",
+          session.why == SessionEnd::Unknown && !isOpen ? "null" : jsonText(kWhy[static_cast<int>(session.why)])},
+         {"timeout_ms", jsonIfKnown(session.timeoutMs)},
+         {"servers", jsonList(session.servers, jsonServer)},
+         {"address", jsonIfKnown(session.address)}},
+        evidence);
+}
+
+Json epochJson(const EpochTransactions& epoch) {
+    JsonMembers kinds;
+    for (const auto& [kind, count] : epoch.kinds) kinds.emplace_back(kind, jsonOf(count));
+    return jsonObject({{"epoch", jsonOf(epoch.epoch)}, {"last", jsonOf(epoch.last)}, {"kinds", jsonObject(kinds)}});
+}
+
+Json neverCommittedJson(const NeverCommitted& range) {
+    return jsonItem({{"server", jsonServer(range.server)},
+                     {"from", jsonOf(range.from)},
+                     {"to", jsonOf(range.to)},
+                     {"still_on_disk", range.stillOnDisk ? jsonFlag(*range.stillOnDisk) : "null"}},
+                    range.evidence);
+}
+
+Json refusedJson(const RefusedClient& client) {
+    return jsonItem({{"address", jsonText(client.address)},
+                     {"seen", jsonOf(client.seen)},
+                     {"from", jsonOf(client.from)},
+                     {"to", jsonOf(client.to)},
+                     {"by", jsonList(client.by, jsonServer)},
+                     {"times", jsonOf(client.times)}},
+                    client.evidence);
+}
+
+Json fsyncJson(const SlowFsync& fsync) {
+    return jsonItem({{"server", jsonServer(fsync.server)}, {"at", jsonOf(fsync.at)}, {"ms", jsonOf(fsync.ms)}},
+                    fsync.evidence);
+}
+
+Json lostContactJson(const LostContact& lost) {
+    return jsonItem({{"server", jsonServer(lost.server)},
+                     {"at", jsonOf(lost.at)},
+                     {"peer", jsonServer(lost.peer)},
+                     {"timeout", jsonFlag(lost.isTimeout)},
+                     {"reason", jsonIfKnown(lost.reason)}},
+                    lost.evidence);
+}
+
+Json voidExpiryJson(const VoidExpiry& expiry) {
+    return jsonItem(
+        {{"server", jsonServer(expiry.server)}, {"at", jsonOf(expiry.at)}, {"session", jsonOf(expiry.session)}},
+        expiry.evidence);
+}
+
+Json troubleJson(const Trouble& trouble) {
+    return jsonItem(
+        {{"server", jsonServer(trouble.server)}, {"at", jsonOf(trouble.at)}, {"text", jsonText(trouble.text)}},
+        trouble.evidence);
+}
+
+Json quoteJson(const QuotedError& quote) {
+    constexpr const char* kSeverities[] = {"exit", "error", "warning"};
+    return jsonItem({{"severity", jsonText(kSeverities[static_cast<int>(quote.severity)])},
+                     {"quotes", jsonList(quote.parts, jsonText)},
+                     {"times", jsonOf(quote.times)}},
+                    quote.evidence);
+}
+
+Json causeJson(const IncidentRemarks::LikelyCause& cause) {
+    return jsonItem({{"at", jsonOf(cause.at)}, {"text", jsonText(cause.text)}}, cause.evidence);
+}
+
+Json countsJson(const LineCounts& counts) {
+    return jsonObject({{"read", jsonOf(counts.lines)},
+                       {"zookeeper", jsonOf(counts.zooKeeper)},
+                       {"not_understood", jsonOf(counts.notUnderstood)},
+                       {"of_no_known_server", jsonOf(counts.unattributed)},
+                       {"dropped_facts", jsonOf(counts.droppedFacts)}});
+}
+
+}  // namespace
+
+std::string incidentJson(const Incident& incident, const IncidentRemarks& remarks) {
+    const bool hasAllLogs = std::ranges::all_of(incident.servers, &ServerHistory::hasLog);
+    const auto session = [&](const SessionHistory& history) { return sessionJson(history, hasAllLogs); };
+    return jsonObject({{"begin", jsonOf(incident.begin)},
+                       {"end", jsonOf(incident.end)},
+                       {"zone_known", jsonFlag(incident.hasZone)},
+                       {"servers", serversJson(incident)},
+                       {"elections", jsonList(incident.elections, electionJson)},
+                       {"without_leader", jsonList(incident.withoutLeader, periodJson)},
+                       {"paused", jsonList(incident.paused, pauseJson)},
+                       {"sessions", jsonList(incident.sessions, session)},
+                       {"transactions", incident.stored ? jsonList(incident.stored->epochs, epochJson) : "null"},
+                       {"never_committed", jsonList(incident.neverCommitted, neverCommittedJson)},
+                       {"refused", jsonList(incident.refused, refusedJson)},
+                       {"slow_fsyncs", jsonList(incident.slowFsyncs, fsyncJson)},
+                       {"lost_contacts", jsonList(incident.lostContacts, lostContactJson)},
+                       {"void_expiries", jsonList(incident.voidExpiries, voidExpiryJson)},
+                       {"troubles", jsonList(incident.troubles, troubleJson)},
+                       {"unexplained", jsonList(incident.unexplained.quotes, quoteJson)},
+                       {"unexplained_count", jsonOf(incident.unexplained.records)},
+                       {"likely_causes", jsonList(remarks.causes, causeJson)},
+                       {"warnings", jsonList(remarks.warnings, jsonText)},
+                       {"line_counts", countsJson(incident.counts)}}) +
+           '\n';
+}
+
+}  // namespace zab::real

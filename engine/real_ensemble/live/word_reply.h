@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a server has replied to a four-letter word, or why it has not.
+#pragma once
+
+#include "engine/real_ensemble/observed/evidence.h"
+
+#include <QStringList>
+
+namespace zab::real::live {
+
+/// None of them changes anything in a server.
+enum class FourLetterWord : std::uint8_t { Srvr, Conf, Mntr };
+QString nameOf(FourLetterWord word);
+
+struct WordReply {
+    enum class Outcome : std::uint8_t {
+        Answered,
+        NotServing,
+        NotWhitelisted,
+        Refused,      ///< nothing listens on the port
+        Unreachable,  ///< no reply in time, an unknown name, or a connection that was closed without a reply
+    };
+    QString host;
+    FourLetterWord word = FourLetterWord::Srvr;
+    Outcome outcome = Outcome::Unreachable;
+    QStringList lines = {};  ///< without control characters; for the last two outcomes, one line that says why
+    QString request = {};    ///< how the lines were asked for, if not by the word
+
+    static WordReply ofBytes(const QString& host, FourLetterWord word, const QByteArray& bytes);
+
+    /// What follows `key` in the first line that begins with it; a null string if there is none.
+    QString value(const char* key) const;
+    /// The first line that begins with each of the keys. The key "" stands for the reply's first line.
+    std::vector<LineRef> cite(std::initializer_list<const char*> keys) const;
+};
+
+}  // namespace zab::real::live

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A warning is quoted unless it is known to be routine, so a message that nobody foresaw is never lost.
+#include "engine/real_ensemble/logs/error_tally.h"
+
+#include "engine/real_ensemble/logs/log_piece.h"
+#include "engine/real_ensemble/logs/text_scan.h"
+
+#include <utility>
+
+namespace zab::real {
+
+namespace {
+
+/// Healthy servers log these, or they only accompany an election or a lost connection that the facts show.
+constexpr std::string_view kRoutineWarnings[] = {
+    "maxCnxns is not configured",
+    "is relative. Prepend ./",
+    "No server failure will be tolerated",
+    "Non-optimial configuration",  // ZooKeeper's spelling
+    "Non-optimal configuration",
+    "contextPath ends with /",
+    "Empty contextPath",
+    "Connection request from old client",
+    "PeerState set to ",
+    "Restarting Leader Election",
+    "Interrupting SendWorker",
+    "Send worker leaving thread",
+    "Interrupted while waiting for message on queue",
+    "Exception when using channel",
+    "Unexpected exception, tries=",
+    "Unexpected exception, retries exceeded",
+    "Failed connect to ",
+    "Cannot send TRUNC to peer",
+    "Unhandled scenario for peer sid",
+    "Unhandled proposal scenario",
+    "First is 0x",
+};
+
+/// These say nothing themselves, and are as routine as their exception.
+constexpr std::string_view kExceptionCarriers[] = {
+    "Unexpected exception",
+    "Unexpected Exception",
+    "Ignoring unexpected",
+    "caught end of stream exception",
+    "Exception caught",
+    "Exception while shutting down acceptor",
+    "Closing connection to leader",
+    "Exception while sending packets in LearnerHandler",
+};
+
+/// How connections and threads ordinarily end.
+constexpr std::string_view kRoutineExceptions[] = {
+    "EndOfStreamException",
+    "ConnectException",
+    "EOFException",
+    "SocketException",
+    "SocketTimeoutException",
+    "InterruptedException",
+    "CancelledKeyException",
+    "ClosedChannelException",
+    "AsynchronousCloseException",
+    "ZooKeeperServer not running",
+    "Connection reset",
+    "Broken pipe",
+    "Failed connect to ",
+    "Channel eof",
+    "java.lang.Exception: shutdown ",
+    "as it has seen zxid",
+};
+
+bool mentionsAny(std::string_view text, std::span<const std::string_view> phrases) {
+    return std::ranges::any_of(phrases, [text](std::string_view phrase) { return scan::contains(text, phrase); });
+}
+
+bool isNamedTrouble(const LogMatch& match) {
+    return match.fact.kind == FactKind::Trouble && match.fact.trouble != TroubleKind::Other;
+}
+
+bool isExitReason(std::string_view message, const LogMatch* match) {
+    if (match == nullptr) return scan::contains(message, "exiting abnormally");
+    return match->fact.kind == FactKind::Stopping && !message.ends_with("with code 0") &&
+           !message.ends_with("thread exited");
+}
+
+/// Before 3.6, the reason for closing a client's connection is part of the message.
+bool hasUnusualReasonInline(std::string_view message) {
+    return scan::begins(message, "Exception causing close") && !message.ends_with("null") &&
+           !mentionsAny(message, kRoutineExceptions);
+}
+
+/// Ids, addresses and sizes differ between repetitions of one error.
+void appendWithoutNumbers(std::string& wording, std::string_view text) {
+    while (!text.empty()) {
+        wording += scan::takeWhile(text, [](char c) { return !scan::isDigit(c); });
+        scan::takeWhile(text, [](char c) { return scan::isDigit(c) || scan::isLetter(c); });
+    }
+}
+
+}  // namespace
+
+void SuspectRecord::begin(const LogLine& line, std::int64_t number, const LogMatch* match, bool isAttributed) {
+    using Severity = QuotedError::Severity;
+    const std::string_view message = line.message;
+    m_severity = line.isError ? Severity::Error : Severity::Warning;
+    if (isExitReason(message, match)) m_severity = Severity::Exit;
+    m_verdict = Verdict::Unexplained;
+    if (match == nullptr) {
+        if (mentionsAny(message, kRoutineWarnings)) m_verdict = Verdict::Routine;
+        else if (mentionsAny(message, kExceptionCarriers)) m_verdict = Verdict::DependsOnException;
+    } else if (match->fact.kind != FactKind::Trouble) {
+        if (!hasUnusualReasonInline(message)) m_verdict = Verdict::Routine;
+    } else if (isAttributed && isNamedTrouble(*match)) {
+        m_verdict = Verdict::KnownTrouble;
+    }
+    addPart(message, line.text, number);
+}
+
+void SuspectRecord::addException(std::string_view exception, std::string_view wholeLine, std::int64_t number,
+                                 bool isAttributed) {
+    if (!isOpen()) {
+        m_severity = QuotedError::Severity::Error;
+        m_verdict = Verdict::Routine;
+    }
+    addPart(exception, wholeLine, number);
+    if (m_verdict == Verdict::KnownTrouble) return;
+    if (m_verdict != Verdict::Unexplained && mentionsAny(exception, kRoutineExceptions)) {
+        m_verdict = Verdict::Routine;
+        return;
+    }
+    LogMatch match;
+    const bool isKnown = isAttributed && matchLogTrouble(exception, match) && isNamedTrouble(match);
+    m_verdict = isKnown ? Verdict::KnownTrouble : Verdict::Unexplained;
+}
+
+/// In a long chain of causes, each replaces the one before it.
+void SuspectRecord::addPart(std::string_view text, std::string_view line, std::int64_t number) {
+    constexpr std::size_t kKeptBytes = kLongestQuote + 4;  // a character at the limit may have four bytes
+    m_size = std::min(m_size + 1, m_parts.size());
+    Part& part = m_parts[m_size - 1];
+    part.text = text.substr(0, kKeptBytes);
+    part.line = line.substr(0, kKeptBytes);
+    part.number = number;
+}
+
+void ErrorTally::close(SuspectRecord& record, const std::string& file) {
+    using Verdict = SuspectRecord::Verdict;
+    const auto parts = std::span(record.m_parts).first(std::exchange(record.m_size, 0));
+    const bool isExplained = record.m_verdict == Verdict::Routine || record.m_verdict == Verdict::KnownTrouble;
+    if (isExplained && record.m_severity != QuotedError::Severity::Exit) return;
+    ++m_errors.records;
+    m_wording.clear();
+    for (const SuspectRecord::Part& part : parts) appendWithoutNumbers(m_wording, part.text);
+    auto& places = m_places[static_cast<std::size_t>(record.m_severity)];
+    if (const auto known = places.find(m_wording); known != places.end()) {
+        ++m_errors.quotes[known->second].times;
+    } else if (places.size() < kMostQuotes) {
+        places.emplace(m_wording, m_errors.quotes.size());
+        QuotedError quote{record.m_severity, {}, {Certainty::Logged}, 1};
+        for (const SuspectRecord::Part& part : parts) {
+            quote.parts.push_back(quotableText(scan::trimmed(part.text)));
+            quote.evidence.lines.push_back(quoteLogLine(file, part.number, part.line));
+        }
+        m_errors.quotes.push_back(std::move(quote));
+    }
+}
+
+UnexplainedErrors ErrorTally::finish() {
+    std::ranges::stable_sort(m_errors.quotes, {}, &QuotedError::severity);
+    return std::move(m_errors);
+}
+
+}  // namespace zab::real

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns bytes, in chunks of any size, into lines.
+#include "engine/real_ensemble/logs/line_stream.h"
+
+#include "engine/core/base/utf8.h"
+#include "engine/real_ensemble/logs/text_scan.h"
+
+#include <zlib.h>
+#include <algorithm>
+#include <utility>
+
+namespace zab::real {
+
+struct LineStream::Gzip {
+    z_stream stream = {};
+    bool isReady = inflateInit2(&stream, 16 + MAX_WBITS) == Z_OK;
+    bool isBetweenMembers = false;
+    std::string output = std::string(std::size_t{128} * 1024, '\0');
+
+    ~Gzip() { inflateEnd(&stream); }
+};
+
+LineStream::LineStream(std::function<void(std::string_view)> onLine) : m_onLine(std::move(onLine)) {}
+
+LineStream::~LineStream() = default;
+
+void LineStream::feed(std::string_view bytes) {
+    if (m_isPlain) return decode(bytes);
+    if (m_gzip) return unpack(bytes);
+    const std::size_t taken = std::min(bytes.size(), 2 - m_magic.size());
+    m_magic.append(bytes.substr(0, taken));
+    if (m_magic.size() < 2) return;
+    m_isPlain = m_magic != "\x1f\x8b";
+    if (!m_isPlain) m_gzip = std::make_unique<Gzip>();
+    feed(std::exchange(m_magic, {}));
+    feed(bytes.substr(taken));
+}
+
+void LineStream::finish() {
+    decode(std::exchange(m_magic, {}), true);
+    if (m_gzip && !m_gzip->isBetweenMembers && m_damage.empty()) m_damage = "unexpected end of file";
+    if (!m_partial.empty()) emitLine(std::exchange(m_partial, {}));
+}
+
+void LineStream::unpack(std::string_view bytes) {
+    Gzip& gzip = *m_gzip;
+    z_stream& stream = gzip.stream;
+    if (!gzip.isReady) m_damage = zError(Z_MEM_ERROR);
+    for (bool isFull = false; m_damage.empty() && (isFull || !bytes.empty());) {
+        if (gzip.isBetweenMembers) {
+            bytes.remove_prefix(std::min(bytes.find_first_not_of('\0'), bytes.size()));  // padding
+            if (bytes.empty()) return;
+            // "cat zookeeper.log*" puts plain text behind gzip.
+            m_isPlain = bytes.front() != '\x1f';
+            if (m_isPlain) return decode(bytes);
+            gzip.isBetweenMembers = false;
+            inflateReset(&stream);
+        }
+        const auto offered = static_cast<uInt>(std::min<std::size_t>(bytes.size(), 1U << 30));
+        stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
+        stream.avail_in = offered;
+        stream.next_out = reinterpret_cast<Bytef*>(gzip.output.data());
+        stream.avail_out = static_cast<uInt>(gzip.output.size());
+        const int result = inflate(&stream, Z_NO_FLUSH);
+        bytes.remove_prefix(offered - stream.avail_in);
+        decode(std::string_view(gzip.output).substr(0, gzip.output.size() - stream.avail_out));
+        isFull = stream.avail_out == 0;
+        gzip.isBetweenMembers = result == Z_STREAM_END;
+        if (result != Z_OK && result != Z_STREAM_END && result != Z_BUF_ERROR)
+            m_damage = stream.msg != nullptr ? stream.msg : zError(result);
+    }
+}
+
+void LineStream::decode(std::string_view bytes, bool isEnd) {
+    m_bytes += static_cast<std::int64_t>(bytes.size());
+    if (m_encoding == Encoding::Undecided) {
+        const std::size_t taken = std::min(bytes.size(), 4 - m_undecoded.size());
+        m_undecoded.append(bytes.substr(0, taken));
+        bytes.remove_prefix(taken);
+        if (m_undecoded.size() < 4 && !isEnd) return;
+        const std::string head = std::exchange(m_undecoded, {});
+        const auto hasZerosAt = [&](std::size_t i) {
+            return head.size() == 4 && head[i] == 0 && head[i + 2] == 0 && head[1 - i] != 0 && head[3 - i] != 0;
+        };
+        m_encoding = head.starts_with("\xff\xfe") || hasZerosAt(1)   ? Encoding::Utf16Little
+                     : head.starts_with("\xfe\xff") || hasZerosAt(0) ? Encoding::Utf16Big
+                                                                     : Encoding::Utf8;
+        m_encoding == Encoding::Utf8 ? split(head) : decodeUtf16(head);
+    }
+    m_encoding == Encoding::Utf8 ? split(bytes) : decodeUtf16(bytes);
+}
+
+void LineStream::decodeUtf16(std::string_view bytes) {
+    m_undecoded.append(bytes);
+    m_decoded.clear();
+    const std::size_t high = m_encoding == Encoding::Utf16Little ? 1 : 0;
+    const auto byteAt = [&](std::size_t i) { return char32_t{static_cast<unsigned char>(m_undecoded[i])}; };
+    std::size_t at = 0;
+    for (; at + 1 < m_undecoded.size(); at += 2) {
+        const char32_t unit = byteAt(at + high) << 8 | byteAt(at + 1 - high);
+        const char32_t before = std::exchange(m_highSurrogate, unit >> 10 == 0x36 ? unit : 0);
+        if (m_highSurrogate != 0) continue;
+        const bool isPair = before != 0 && unit >> 10 == 0x37;
+        appendUtf8(m_decoded, isPair ? 0x10000 + ((before & 0x3ff) << 10 | (unit & 0x3ff)) : unit);
+    }
+    m_undecoded.erase(0, at);
+    split(m_decoded);
+}
+
+void LineStream::split(std::string_view text) {
+    while (!text.empty()) {
+        // logrotate's copytruncate leaves a hole of zeros in front of the first line.
+        if (m_partial.empty() && text.front() == '\0')
+            text.remove_prefix(std::min(text.find_first_not_of('\0'), text.size()));
+        const std::size_t end = text.find('\n');
+        const std::string_view part = text.substr(0, std::min(end, kLongestLine - m_partial.size()));
+        if (end == std::string_view::npos) {
+            m_partial.append(part);
+            return;
+        }
+        emitLine(m_partial.empty() ? part : std::string_view(m_partial.append(part)));
+        m_partial.clear();
+        text.remove_prefix(end + 1);
+    }
+}
+
+void LineStream::emitLine(std::string_view line) {
+    scan::take(line, "\xef\xbb\xbf");
+    while (line.ends_with('\r')) line.remove_suffix(1);
+    m_onLine(line);
+}
+
+}  // namespace zab::real

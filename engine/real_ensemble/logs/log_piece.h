@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A stretch of lines that one server wrote in one go. A log is read in pieces, because who wrote a piece and where it
+// belongs may only show later, or in another file.
+#pragma once
+
+#include "engine/real_ensemble/logs/fact_drafts.h"
+
+#include <deque>
+#include <string_view>
+
+namespace zab::real {
+
+/// A gap of at least one default tick becomes a Silence.
+constexpr WallTime kShortestSilence = 2000;
+
+struct LogPiece {
+    MyId id = kNoServer;
+    Evidence identity;
+    std::string file, origin;
+    std::size_t source = 0;  ///< equal for pieces of the same file and origin with no divider between them
+    std::string release;
+    bool hasZone = true, isStandalone = false;
+    bool isGivenUp = false;  ///< its lines may be those of several servers
+    WallTime firstStamp = 0, lastStamp = 0;
+    LineRef firstLine;
+    std::int64_t records = 0, lastNumber = 0;
+    std::string lastText;  ///< not yet a SourceLine, since nearly every line replaces it
+    FactDrafts drafts;
+    std::vector<Fact> facts;  ///< made of the drafts once all input is read
+
+    LineRef lastLine() const;
+};
+
+using LogPieces = std::deque<LogPiece>;
+
+constexpr std::size_t kLongestQuote = 1000;
+/// Not inline: where GCC knows a limit for the size, it copies with an instruction that is slow to start.
+[[gnu::noinline]] void appendBytes(std::string& result, std::string_view bytes);
+/// Valid UTF-8 without control characters other than tabs, and cut after kLongestQuote bytes.
+std::string quotableText(std::string_view text);
+void appendQuotable(std::string& result, std::string_view text);
+LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_view text);
+/// Whether two facts say the same, at whatever time and in whatever form. A client's port does not count.
+bool saysTheSame(const Fact& a, const Fact& b);
+bool saysTheSame(const FactValues& a, std::string_view textOfA, const FactValues& b, std::string_view textOfB);
+std::string_view addressWithoutPort(std::string_view address);
+
+/// Log viewers list the newest line first. That makes a piece of each moment, whose facts are then put in order.
+void turnNewestFirstPieces(LogPieces& pieces);
+/// Gives an id to each piece that did not log one: that of its neighbors, of its name, or a stand-in.
+void identifyLogPieces(LogPieces& pieces);
+/// Puts each server's pieces in order, without what they have twice.
+std::vector<ServerLog> joinLogPieces(LogPieces& pieces);
+
+}  // namespace zab::real

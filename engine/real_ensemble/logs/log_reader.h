@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Streams logs from files, folders, gzip files or standard input, and keeps only their facts.
+#pragma once
+
+#include "engine/real_ensemble/logs/log_facts.h"
+
+#include <functional>
+#include <string_view>
+
+namespace zab::real {
+
+/// Called a few times a second with the bytes read and the bytes in all (0 if unknown). Returns false to cancel.
+using ReadProgress = std::function<bool(std::int64_t done, std::int64_t total)>;
+
+struct ReadProblem {
+    enum class Kind : std::uint8_t { Missing, Unreadable, DamagedGzip, Canceled } kind = Kind::Missing;
+    std::string path, reason;  ///< reason: the system's words
+};
+
+struct LogReading {
+    LogFacts facts;
+    std::optional<ReadProblem> problem;  ///< it stopped here
+    std::vector<ReadProblem> warnings;   ///< files that it read in part, or skipped
+};
+
+/// "-" is standard input.
+LogReading readLogs(const std::vector<std::string>& paths, const ReadProgress& progress = {});
+/// For pasted text. `name` stands for the file in citations.
+LogFacts readLogText(std::string_view text, const std::string& name);
+
+}  // namespace zab::real

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/real_ensemble/observed/observed_run.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace zab::real {
+
+ObservedRun::ObservedRun(ObservedInput input, Describe describe)
+    : m_input(std::move(input)), m_describe(std::move(describe)), m_newest(m_input.source, m_input.servers) {
+    redescribe();
+}
+
+void ObservedRun::redescribe() {
+    m_trace = Trace();
+    m_trace.keepNewest(INT32_MAX);
+    m_trace.markAsObserved(0);
+    m_newest = ObservedState(m_input.source, m_input.servers);
+    m_checkpoints.assign(1, m_newest);
+    for (Observation& seen : std::exchange(m_input.observations, {})) append(std::move(seen));
+}
+
+void ObservedRun::append(Observation seen) {
+    if (size() == 0) m_trace.markAsObserved(seen.at / 1000 * 1000 - (seen.at < 0 ? 1000 : 0));
+    else seen.at = std::max(seen.at, m_input.observations.back().at);
+    Event event = eventOf(seen, m_newest);
+    event.time = msec(seen.at - zero());
+    event.text = m_trace.addText(m_describe(seen));
+    m_trace.append(event);
+    m_newest.take(seen);
+    m_input.observations.push_back(std::move(seen));
+    if (size() % kCheckpointEvery == 0) m_checkpoints.push_back(m_newest);
+}
+
+SimTime ObservedRun::timeAt(EventId position) const { return position > 0 ? m_trace.at(position - 1).time : SimTime(); }
+
+EventId ObservedRun::positionAt(SimTime time) const {
+    const auto& all = observations();
+    return std::ranges::upper_bound(all, zero() + time.us / 1000, {}, &Observation::at) - all.begin();
+}
+
+EventId ObservedRun::stepFrom(EventId position, StepSize size, bool isForward) const {
+    const EventId end = isForward ? this->size() : 0, direction = isForward ? 1 : -1;
+    while (position != end) {
+        position += direction;
+        if (position > 0 && endsStep(size, m_trace.at(position - 1))) break;
+    }
+    return position;
+}
+
+Trace ObservedRun::traceAt(EventId position) const {
+    Trace trace = m_trace;
+    trace.moveTo(position, Digest());
+    return trace;
+}
+
+ClusterView ObservedRun::viewAt(EventId position) const {
+    ObservedState state = m_checkpoints.at(static_cast<std::size_t>(position / kCheckpointEvery));
+    for (EventId id = position - position % kCheckpointEvery; id < position; ++id)
+        state.take(observations()[static_cast<std::size_t>(id)]);
+    ClusterView view = state.view(m_input.treeAt);
+    view.knowsVoters = m_input.knowsVoters;
+    view.step = view.events = position;
+    view.now = timeAt(position);
+    return view;
+}
+
+}  // namespace zab::real

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The stages of recreateRun(): choose a part of the incident, plan faults and load, play them, and compare.
+#pragma once
+
+#include "engine/real_ensemble/recreation/recreated.h"
+
+namespace zab::real::recreation {
+
+using Step = RecreatedStep;
+using Kind = RecreatedStep::Kind;
+
+/// Faults on several servers that are this close are taken for one.
+constexpr WallTime kSameMomentMs = 100;
+
+/// The time for which one leader served.
+struct Term {
+    MyId leader = kNoServer;
+    std::optional<Epoch> epoch;
+    WallTime from = 0, to = 0;
+    const Election* election = nullptr;  ///< nullptr if the logs only name this leader
+};
+
+struct Plan {
+    const Incident& incident;
+    std::int64_t tickMs = 2000, initLimit = 10, syncLimit = 5;
+    WallTime from = 0, to = 0;
+    bool isExcerpt = false, hasFewerSessions = false;
+    std::vector<Term> terms = {};
+    bool beginsWithLeader = false;   ///< the first term began before `from`
+    std::vector<MyId> running = {};  ///< at `from`
+    std::vector<Step> steps = {};    ///< in order of time
+    /// What the chosen sessions and writes came to in the real ensemble.
+    std::int64_t expiries = 0, voidExpiries = 0, lostWrites = 0;
+    bool refusesClient = false;
+
+    [[nodiscard]] bool covers(WallTime at) const { return at >= from && at <= to; }
+    [[nodiscard]] std::int64_t syncMs() const { return tickMs * syncLimit; }
+    /// Longer than any timeout, so that nothing depends on how much longer a quiet stretch was.
+    [[nodiscard]] std::int64_t quietMs() const {
+        return tickMs * std::max<std::int64_t>(30, 2 * (initLimit + syncLimit));
+    }
+    /// The newest term that began by then; nullptr if there is none.
+    [[nodiscard]] const Term* termAt(WallTime at) const;
+    void sortSteps();
+};
+
+/// Sets the settings, the part of the incident and its terms.
+Plan choosePart(const Incident& incident, WallTime notBefore);
+void planFaults(Plan& plan);
+void planLoad(Plan& plan);
+/// The `disk` lines that give the servers their epochs and zxids at the beginning.
+std::vector<std::string> initialDisks(const Plan& plan);
+
+struct PlayedTerm {
+    MyId leader = kNoServer;
+    Epoch epoch = 0;
+    std::int64_t outageMs = 0;  ///< before it
+    std::int64_t cutOffMs = 0;  ///< since the leader before it lost a link, which it noticed only later
+    std::map<MyId, std::vector<SyncMode>> syncs = {};
+};
+
+struct Outcome {
+    std::vector<PlayedTerm> terms;
+    std::int64_t openOutageMs = 0;  ///< at the end
+    std::int64_t expiries = 0, voidExpiries = 0, lostWrites = 0;
+    bool refusesClient = false;
+    std::vector<MyId> keepers;  ///< end in a newer epoch with some of the lost writes still in their logs
+};
+
+/// From the incident's time to the simulator's milliseconds, with quiet stretches shortened.
+class TimeMap {
+public:
+    explicit TimeMap(const Plan& plan);
+    [[nodiscard]] std::int64_t operator()(WallTime at) const;
+    [[nodiscard]] bool shortens() const { return m_shortens; }
+
+private:
+    std::map<WallTime, std::int64_t> m_marks;
+    bool m_shortens = false;
+};
+
+/// Plays the plan, and writes its lines into `run`. How many writes a step needs depends on the run so far.
+Outcome play(const Plan& plan, const TimeMap& times, RecreatedRun& run);
+RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Outcome& outcome);
+/// Whether two runs differ from the logs in the same ways, apart from fractions of a second.
+bool turnOutAlike(const RecreatedComparison& one, const RecreatedComparison& other);
+
+inline Evidence inferredFrom(const Evidence& evidence) { return {Certainty::Inferred, evidence.lines}; }
+/// " S1 S2"
+std::string serverWords(const std::vector<MyId>& servers);
+
+}  // namespace zab::real::recreation

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The opened lesson, and the futures that a person has made beside it, as a tree. One of them is shown, and another one
+// may stand beside it.
+#pragma once
+
+#include "engine/runs/branches/asking.h"
+#include "engine/runs/branches/notice.h"
+#include "engine/runs/compare/lock_step.h"
+#include "engine/runs/document/document.h"
+#include "engine/runs/document/moment.h"
+#include "engine/script/player/played_run.h"
+
+#include <map>
+#include <memory>
+#include <vector>
+
+namespace zab {
+
+class Branches {
+public:
+    static constexpr std::size_t kMost = 100;          ///< that nobody has kept; the oldest goes
+    static constexpr std::int64_t kShortRun = 50'000;  ///< steps: about 200,000 events, 20 MB
+
+    bool empty() const { return m_all.empty(); }
+    /// Not while it is empty().
+    PlayedRun& shown() const { return *m_shown; }
+    int shownId() const { return m_shownId; }
+    PlayedRun& run(int id) const { return *m_all.at(id).run; }
+
+    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept, saved and short
+    /// runs of one's own stay, and so does a lesson that has marks or votes, or is saved. `text`: what the script was
+    /// read from.
+    void open(Script script, std::string text = {});
+    /// An ensemble of one's own; all else stays.
+    void openBeside(Script script);
+    /// To the beginning of what is shown. What a person has done is not lost by that.
+    void startOver();
+    /// See ShowBranch, KeepBranch and PruneBranch. An id that is not there changes nothing.
+    void show(int id, bool dropShown);
+    void keep(int id, std::string name, std::string note);
+    void prune(int id);
+    /// A command of a person; empty = done. Done in the past, or in a script that tells something, it begins a new
+    /// future, and the old one stays.
+    Phrase execute(const Command& command);
+    /// The same for time that a person is about to let pass in a script that tells something.
+    void leaveLesson();
+    /// A future of the shown one that plays this script, up to its first text.
+    void addTrial(Script script);
+    /// A future that leaves originOfSequel() and goes on with these statements, up to the first text among them.
+    void addSequel(const std::vector<Statement>& statements);
+    /// What a sequel leaves: the shown one. If that is a sequel whose question is still open, the one that it has left:
+    /// the new one takes its place.
+    int originOfSequel() const;
+    /// Finds the answers of the scripts that were opened or added since; says which questions have none. See
+    /// questionsAhead.
+    std::vector<Phrase> answerQuestions(const std::function<bool()>& givesUp);
+    std::optional<Asking> askingOf(int id) const;
+    /// The view that its script asks for. In a comparison, the script that tells decides for both.
+    std::optional<ViewKind> chosenView(int id) const;
+    /// A class cannot vote or try an option while two branches are compared, so askingOf() then reports no question. An
+    /// export needs them all.
+    void askWhileComparing() { m_asksWhileComparing = true; }
+    /// At a reveal of the shown one: looks for a change that makes one more of the wrong options right. False if none
+    /// was left. Costs a trialOf().
+    bool seekTrial();
+    /// The lesson first. O(branches).
+    std::vector<BranchInfo> infos() const;
+
+    // What is kept in a file (branches_document.cpp).
+    /// Instead of all that there is. No run is played yet: playSaved() brings each to where it was, or as far as
+    /// `givesUp` lets it.
+    void load(const Document& document);
+    /// What is to be said of it: lines that fail, and futures that go another way now.
+    std::vector<Notice> playSaved(const Document& document, const std::function<bool()>& givesUp);
+    /// O(commands of the runs that have changed since the last call).
+    Document document();
+    /// No branch that there is now goes by itself.
+    void noteSaved();
+    /// Of the shown one; the note of a bookmark at that step is replaced.
+    void setBookmark(Bookmark bookmark);
+    void markHere();
+    void dropBookmark(std::int64_t step);
+    /// Without any the question has none.
+    void setVotes(int id, std::int64_t step, std::vector<int> counts);
+    /// The shown run, and the one beside it.
+    SharedMoment moment(std::span<const ShippedScript> shipped) const;
+    /// Shows it, in futures of the lesson if that is the one that it has come from. False if a run goes another way
+    /// than when it was told.
+    bool retell(const SharedMoment& moment, const std::function<bool()>& givesUp);
+
+    /// See Compare, Vary and SwapShown.
+    void compare(int id);
+    void compareWith(Script varied, const Variation& variation);
+    void swapShown();
+    /// BranchInfo::kNone and nullptr while nothing is compared.
+    int besideId() const { return m_besideId; }
+    LockStep* both() { return m_both ? &*m_both : nullptr; }
+    const std::optional<Parting>& parting() const { return m_parting; }
+
+private:
+    struct Answered {
+        std::shared_ptr<const Question> question;
+        std::bitset<Option::kMost> canBeTried{};
+        std::size_t sought = 0;  ///< so many of its options
+    };
+    struct Branch {
+        BranchInfo info;
+        std::unique_ptr<PlayedRun> run;
+        std::shared_ptr<const Script> lesson;              ///< that was open when it began
+        std::optional<std::vector<Answered>> questions{};  ///< none: nobody has looked yet
+        bool isSequel = false, isReplaced = false;         ///< one that is replaced goes when another one is shown
+        bool isSaved = false;
+        std::string source{};  ///< what its script was read from, if its run is nothing but that script's
+        /// Its run as it was written last, and how far that had come.
+        std::string written{};
+        std::tuple<std::size_t, RunPlace, bool> writtenAt{};
+    };
+    BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
+    BranchInfo& addCopy(int of);
+    void fork();
+    /// As a future of its own, under a new id.
+    void keepAsEarlier(Branch lesson);
+    /// The lesson is about to be replaced by `next`; gives the marks that go over to that.
+    std::vector<Bookmark> retireLesson(const Script& next);
+    static const std::string& linesOf(Branch& branch);
+    int retell(const ToldRun& told, const std::function<bool()>& givesUp);
+    static std::unique_ptr<PlayedRun> runOf(Script script);
+    /// A branch of a file, as the file has it.
+    static bool isOfFile(const BranchInfo& info);
+    void setShown(int id);
+    void pairUp();
+    void endComparison();
+    void stayInLesson();
+    /// The second branch of the lesson's file; kNone if it has none.
+    int partner() const;
+    SimTime sharedUntil(int a, int b) const;
+
+    std::map<int, Branch> m_all;
+    int m_shownId = BranchInfo::kLesson, m_besideId = BranchInfo::kNone;
+    PlayedRun* m_shown = nullptr;  ///< asked for at every input
+    std::optional<LockStep> m_both;
+    std::optional<Parting> m_parting;
+    std::unique_ptr<PlayedRun> m_lessonAsLeft;  ///< while a comparison moves the lesson
+    std::int64_t m_lessonPairedAt = 0;          ///< the step to which the start of the comparison has moved it
+    bool m_asksWhileComparing = false;
+    int m_nextId = BranchInfo::kLesson + 1;
+    std::vector<int> m_loaded;  ///< the ids of the futures of the document that was loaded last
+};
+
+}  // namespace zab

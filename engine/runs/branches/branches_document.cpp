@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The tree of futures as a document, and a moment of it.
+#include "engine/core/base/phrases.h"
+#include "engine/runs/branches/branches.h"
+#include "engine/runs/document/fingerprint.h"
+#include "engine/runs/document/run_place.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+/// Where they are in the run as it goes now; after Home they may stand beyond what it has played. Notes that come to
+/// one step are joined.
+std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>& marks,
+                                      const std::function<bool()>& givesUp) {
+    std::map<std::int64_t, Bookmark> found;
+    for (const Bookmark& mark : marks) {
+        if (!goTo(run, mark.at, givesUp)) return marks;
+        Bookmark& there = found[run.lab.step()];
+        there = {placeOf(run), there.note + (there.note.empty() || mark.note.empty() ? "" : " ") + mark.note};
+    }
+    std::vector<Bookmark> inOrder;
+    inOrder.reserve(found.size());
+    for (auto& [step, mark] : found) inOrder.push_back(std::move(mark));
+    return inOrder;
+}
+
+}  // namespace
+
+void Branches::keepAsEarlier(Branch lesson) {
+    lesson.info.id = m_nextId++;
+    lesson.info.kept = lesson.info.wasLesson = true;
+    m_all.emplace(lesson.info.id, std::move(lesson));
+}
+
+std::vector<Bookmark> Branches::retireLesson(const Script& next) {
+    if (empty()) return {};
+    if (Branch& lesson = m_all.at(BranchInfo::kLesson); lesson.info.hasWork() || lesson.isSaved)
+        keepAsEarlier(std::exchange(lesson, {}));
+    const auto earlier = std::ranges::find_if(
+        m_all, [&](const auto& b) { return b.second.info.wasLesson && isSameScript(*b.second.info.script, next); });
+    if (earlier == m_all.end()) return {};
+    BranchInfo& info = earlier->second.info;
+    if (!info.votes.empty() || !info.name.empty() || !info.note.empty())
+        return info.bookmarks;  // the next class votes anew
+    std::vector<Bookmark> bookmarks = std::move(info.bookmarks);
+    prune(info.id);
+    return bookmarks;
+}
+
+void Branches::load(const Document& document) {
+    endComparison();
+    m_all.clear();
+    m_loaded.clear();
+    open(*document.futures.front().info.script, document.futures.front().text);
+    if (document.isScript) return;
+    endComparison();
+    m_all.erase(std::next(m_all.begin()),
+                m_all.end());  // the branches of its file: the document says which are left, and in which order
+    for (const SavedFuture& future : document.futures) {
+        const int parent = future.info.parent == BranchInfo::kNone
+                               ? BranchInfo::kNone
+                               : m_loaded.at(static_cast<std::size_t>(future.info.parent));
+        const int id = m_loaded.empty() ? BranchInfo::kLesson : add(runOf(*future.info.script), parent).id;
+        Branch& branch = m_all.at(m_loaded.emplace_back(id));
+        BranchInfo info = future.info;
+        info.id = id, info.parent = branch.info.parent, info.script = branch.info.script;
+        branch.info = std::move(info);
+        branch.isSaved = true;
+        if (future.info.wasLesson) branch.source = future.text;
+        if (future.unscripted) branch.questions.emplace();
+    }
+    setShown(m_loaded.at(static_cast<std::size_t>(document.shown)));
+}
+
+std::vector<Notice> Branches::playSaved(const Document& document, const std::function<bool()>& givesUp) {
+    std::vector<Notice> said;
+    for (std::size_t i = 0; i < m_loaded.size(); ++i) {
+        const SavedFuture& future = document.futures[i];
+        PlayedRun& its = run(m_loaded[i]);
+        // To its last command by its lines, not by `played`: in a later release it may need other steps.
+        while (future.unscripted && !its.player.atEnd() && !its.lab.isFull()) {
+            if (givesUp()) return said;
+            its.player.next();
+        }
+        if (placeOf(its) < future.played && !goTo(its, future.played, givesUp)) return said;
+        if (!its.player.problem().empty()) said.push_back({Notice::Kind::Stopped, its.player.problem()});
+        std::vector<Bookmark>& marks = m_all.at(m_loaded[i]).info.bookmarks;
+        std::vector<Bookmark> found = marksFoundAgain(its, marks, givesUp);
+        const auto stepOf = [](const Bookmark& mark) { return mark.at.step; };
+        if ((!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) ||
+            !std::ranges::equal(found, marks, {}, stepOf, stepOf)) {
+            said.push_back({Notice::Kind::OtherWay, say::futureDiffers(static_cast<int>(i) + 1)});
+            marks = std::move(found);
+        }
+        if (future.unscripted && m_loaded[i] != BranchInfo::kLesson) its.player.leave();
+        if (i == 0 && future.resumes && document.beside != BranchInfo::kNone && goTo(its, *future.resumes, givesUp))
+            m_lessonAsLeft = std::make_unique<PlayedRun>(its);
+        if (!goTo(its, future.cursor, givesUp)) return said;
+    }
+    if (m_loaded.empty() || document.beside == BranchInfo::kNone) return said;
+    const auto beside = static_cast<std::size_t>(document.beside);
+    compare(m_loaded.at(beside));
+    goTo(run(m_loaded.at(beside)), document.futures.at(beside).cursor,
+         givesUp);  // within one instant it may have been ahead
+    return said;
+}
+
+const std::string& Branches::linesOf(Branch& branch) {
+    if (!branch.source.empty()) return branch.source;
+    const ScriptPlayer& player = branch.run->player;
+    const std::tuple at(branch.run->lab.commands().size(), RunPlace{player.frontier(), player.frontierTime()},
+                        player.isLeft());
+    if (std::exchange(branch.writtenAt, at) != at || branch.written.empty()) branch.written = player.document();
+    return branch.written;
+}
+
+Document Branches::document() {
+    Document document;
+    std::map<int, int> places{{BranchInfo::kNone, BranchInfo::kNone}};
+    const Branch& lesson = m_all.at(BranchInfo::kLesson);
+    const std::vector<Script>& ofFile = lesson.info.script->others;
+    for (BranchInfo& info : infos()) {
+        Branch& branch = m_all.at(info.id);
+        const ScriptPlayer& player = branch.run->player;
+        const auto same =
+            std::ranges::find_if(ofFile, [&](const Script& other) { return isSameScript(other, *info.script); });
+        const bool isInFile =
+            isOfFile(info) && info.parent == BranchInfo::kLesson && same != ofFile.end() && !lesson.source.empty();
+        const int id = places[info.id] = static_cast<int>(document.futures.size());
+        info.id = id, info.parent = places.at(info.parent);
+        document.futures.push_back({std::move(info),
+                                    isInFile ? std::string() : linesOf(branch),
+                                    isInFile ? static_cast<int>(same - ofFile.begin()) + 2 : 0,
+                                    player.isLeft(),
+                                    placeOf(*branch.run),
+                                    {player.frontier(), player.frontierTime()}});
+    }
+    if (m_lessonAsLeft) document.futures.front().resumes = placeOf(*m_lessonAsLeft);
+    document.shown = places.at(m_shownId);
+    document.beside = places.at(m_besideId);
+    return document;
+}
+
+void Branches::noteSaved() {
+    for (auto& each : m_all) each.second.isSaved = true;
+}
+
+void Branches::setBookmark(Bookmark bookmark) {
+    dropBookmark(bookmark.at.step);
+    BranchInfo& info = m_all.at(m_shownId).info;
+    info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, bookmark.at, {}, &Bookmark::at),
+                          std::move(bookmark));
+    info.kept = info.id != BranchInfo::kLesson;
+}
+
+void Branches::markHere() {
+    const RunPlace here = placeOf(shown());
+    if (std::ranges::none_of(m_all.at(m_shownId).info.bookmarks,
+                             [&](const Bookmark& mark) { return mark.at.step == here.step; }))
+        setBookmark({here, {}});
+}
+
+void Branches::dropBookmark(std::int64_t step) {
+    std::erase_if(m_all.at(m_shownId).info.bookmarks, [step](const Bookmark& mark) { return mark.at.step == step; });
+}
+
+void Branches::setVotes(int id, std::int64_t step, std::vector<int> counts) {
+    if (!m_all.contains(id)) return;
+    BranchInfo& info = m_all.at(id).info;
+    info.votes.erase(step);
+    if (std::ranges::all_of(counts, [](int count) { return count == 0; })) return;
+    info.votes[step] = std::move(counts);
+    info.kept = id != BranchInfo::kLesson;
+}
+
+SharedMoment Branches::moment(std::span<const ShippedScript> shipped) const {
+    SharedMoment moment;
+    for (const auto& [id, branch] : m_all) {
+        if (id == m_shownId) moment.shown = moment.runs.size();
+        if (id == m_shownId || id == m_besideId) moment.runs.push_back(toldRun(*branch.run, shipped));
+    }
+    return moment;
+}
+
+int Branches::retell(const ToldRun& told, const std::function<bool()>& givesUp) {
+    const auto isItsScript = [&](const auto& b) {
+        const bool isOfLesson = b.first == BranchInfo::kLesson ||
+                                (isOfFile(b.second.info) && b.second.lesson == m_all.at(BranchInfo::kLesson).lesson);
+        return isOfLesson && isSameScript(*b.second.info.script, told.script());
+    };
+    const auto found = std::ranges::find_if(m_all, isItsScript);
+    setShown(found != m_all.end() ? found->first : add(runOf(told.script()), BranchInfo::kNone).id);
+    if (told.leftAt) m_all.at(m_shownId).questions = m_all.at(m_shownId).questions.value_or(std::vector<Answered>());
+    answerQuestions(givesUp);
+    if (!goToStep(shown(), told.leftAt.value_or(0), givesUp)) return m_shownId;
+    if (told.leftAt) {
+        fork();
+        shown().player.leave();
+    }
+    for (const ToldRun::Deed& deed : told.deeds) {
+        if (!follow(shown(), deed.way, givesUp)) return m_shownId;
+        execute(deed.command);
+    }
+    follow(shown(), told.cursor, givesUp);
+    return m_shownId;
+}
+
+bool Branches::retell(const SharedMoment& moment, const std::function<bool()>& givesUp) {
+    endComparison();
+    std::vector<std::pair<int, RunPlace>> places;
+    const RunPlace lessonWasAt = placeOf(run(BranchInfo::kLesson));
+    bool isSame = true;
+    for (const ToldRun& told : moment.runs) {
+        const int id = retell(told, givesUp);
+        if (!places.empty() && id == places.front().first)
+            setShown(addCopy(id).id);  // a lesson beside an earlier time of itself
+        places.emplace_back(m_shownId, placeOf(shown()));
+        isSame = isSame && isAsTold(told, shown());
+    }
+    if (lessonWasAt.step > 0 && std::ranges::count(places, BranchInfo::kLesson, &std::pair<int, RunPlace>::first) == 0)
+        goTo(run(BranchInfo::kLesson), lessonWasAt, givesUp);
+    const auto [id, place] = places.at(moment.shown);
+    setShown(id);
+    goTo(shown(), place, givesUp);  // B has left it somewhere else
+    if (places.size() > 1) {
+        const auto [beside, itsPlace] = places[1 - moment.shown];
+        compare(beside);
+        goTo(run(beside), itsPlace, givesUp);
+    }
+    return isSame || givesUp();
+}
+
+}  // namespace zab

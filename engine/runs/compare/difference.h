@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The exact difference of two worlds. Event ids, texts, the clock and the configuration are no state, and make none.
+#pragma once
+
+#include "engine/runs/compare/write_stops.h"
+#include "engine/simulator/lab/cluster_view.h"
+
+#include <array>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace zab {
+
+class Lab;
+
+/// What can differ, the most important first. In brackets: what tells one from another, besides the actor.
+enum class Aspect : std::uint8_t {
+    Property,  ///< (name) violated in one future only
+    Leader,
+    Epoch,
+    Write,       ///< (zxid) what it is, or what has become of it
+    Role,        ///< a server's life and state, or that it exists at all
+    Znode,       ///< (name) its data, or that it exists, at a server
+    Connection,  ///< a client's life and server, or that it exists at all
+    Answer,
+    Holder,  ///< (name) of a lock or an election
+    Eureka,  ///< at a server: whether it runs, its leases, its self-preservation
+    Cut,     ///< (other) a link; without `other` a client's own network
+    // The fields of a card.
+    Followed,
+    ServerEpoch,
+    Phase,
+    Serving,
+    Applied,
+    Committed,
+    OnDisk,
+    LogCell,  ///< (zxid)
+    Vote,
+    Round,
+    Tally,
+    Barriers,
+    Learners,
+    Proposals,
+    Sessions,
+    Watches,
+    Disk,
+    Tree,  ///< any znode, with all of its Stat
+    // Of a client.
+    Calls,
+    Seen,
+    Callbacks,
+    ClientWatches,
+    Cache,
+    RecipePart,  ///< (name)
+    Resource,    ///< (name) what a lock protects
+    Link,        ///< (other) latency, loss and duplicates, where a command has set them
+    Packet,      ///< (other, zxid, name: the type) from the actor
+    Timing,      ///< when the pending inputs are due, if nothing else differs
+    Inner        ///< what has no field on the stage, of an actor of whom nothing else differs
+};
+
+struct DifferenceKey {
+    Aspect aspect = Aspect::Inner;
+    ActorId actor = {}, other = {};
+    Zxid zxid = {};
+    std::string name = {};
+    bool operator==(const DifferenceKey&) const = default;
+    bool operator<(const DifferenceKey& o) const;  ///< by aspect; servers before clients, both by their numbers
+};
+
+/// What has become of a write in one future.
+struct WriteFate {
+    enum class Stage : std::uint8_t { Absent, Logged, Proposed, Committed } stage = Stage::Absent;
+    int count = 0, needed = 0;  ///< Logged: in how many logs; Proposed: ACKs
+    std::string what;           ///< "setData /a 7"
+    bool wasCommitted = false;  ///< Absent, Logged: but one of the newest 20,000 events has committed it
+};
+
+/// Every array has A, then B.
+struct Differences {
+    /// With a fingerprint of each value; 0: that future has no such thing.
+    std::map<DifferenceKey, std::array<std::uint64_t, 2>> entries;
+    /// The values themselves, without what only a trace can tell. Of `cap`: the leases and the clients' caches.
+    std::array<ClusterView, 2> views;
+    std::map<Zxid, std::array<WriteFate, 2>> writes;
+    /// Since the branches parted. This is history and no state, so differencesOf() leaves it to its caller.
+    std::array<std::optional<WriteStops>, 2> stops{};
+
+    bool empty() const { return entries.empty(); }
+    bool has(const DifferenceKey& key) const { return entries.contains(key); }
+};
+
+/// O(servers² + clients + pending inputs), whatever the trees hold and however long the runs are. So of a large tree
+/// only the znodes of the newest writes are named; any other shows as Aspect::Tree. Only where all else of a server is
+/// equal, the part of its log that it has not applied is read.
+Differences differencesOf(const Lab& a, const Lab& b);
+
+/// The futures have just parted, or a class would notice something that it has not seen `before`: an aspect up to
+/// Aspect::Cut.
+bool hasNews(const Differences& before, const Differences& now);
+
+/// nullptr where that future has no such server, client or recipe.
+const ServerView* serverIn(const ClusterView& view, ActorId actor);
+const ClientView* clientIn(const ClusterView& view, ActorId actor);
+const RecipeView* recipeIn(const ClusterView& view, const std::string& path);
+/// Its process is there, if only frozen.
+inline bool hasProcess(const ServerView& s) { return s.life == ServerLife::Up || s.life == ServerLife::Frozen; }
+
+}  // namespace zab

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The history of a run in statements that another run can follow.
+#pragma once
+
+#include "engine/script/player/played_run.h"
+
+namespace zab {
+
+struct Retold {
+    /// Its commands. Between them stand the goals that its script has reached, and else how long nothing was done.
+    std::vector<Statement> statements;
+    std::size_t past = 0;  ///< so many of them end with the newest command where the run stands
+    ServerId firstLeader;
+};
+
+/// To the end of its script; nothing if that is more than two million steps ahead. In the same scenario they give the
+/// same events, but for texts.
+std::optional<Retold> retold(const PlayedRun& run);
+/// "run 2ms"; `steps` as RunUntil::count.
+Statement waitFor(SimTime time, std::int64_t steps = 0);
+
+}  // namespace zab

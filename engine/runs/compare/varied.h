@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A run once more, with one thing changed.
+#pragma once
+
+#include "engine/runs/compare/variation.h"
+#include "engine/script/player/played_run.h"
+
+#include <variant>
+
+namespace zab {
+
+/// The whole history of the run, with what its script still has to do, as a lenient script without texts and
+/// expectations; or one sentence why not. The fault that moves is the newest one where the run stands, or else the
+/// first to come. Costs about two plays of the run.
+std::variant<Script, Phrase> varied(const PlayedRun& run, const Variation& variation);
+
+}  // namespace zab

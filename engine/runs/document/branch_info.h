@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// All that is known of a future beside its run: whose it is, and what a person has added to it.
+#pragma once
+
+#include "engine/core/base/event.h"
+#include "engine/core/base/phrase.h"
+#include "engine/runs/compare/variation.h"
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace zab {
+
+struct Script;
+
+/// Where one run stands: so many steps are made, and the clock may have gone on since the last.
+struct RunPlace {
+    std::int64_t step = 0;
+    SimTime time;
+    auto operator<=>(const RunPlace&) const = default;
+};
+
+struct Bookmark {
+    RunPlace at;
+    std::string note;
+    bool operator==(const Bookmark&) const = default;
+};
+
+/// The opened lesson, a future of one's own that has left it, or an ensemble of one's own beside it.
+struct BranchInfo {
+    static constexpr int kLesson = 0, kNone = -1;
+    static constexpr std::size_t kMostDeeds = 3;
+    /// A command of a person.
+    struct Deed {
+        std::int64_t step = 0;  ///< so many steps were before it
+        std::string line;
+        bool operator==(const Deed&) const = default;
+    };
+    int id = kLesson;
+    std::shared_ptr<const Script> script;
+    int parent = kNone;  ///< whose future it is; none for the lesson, an ensemble of one's own, and a future of a
+                         ///< lesson that is closed
+    EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the run that it has left ...
+    int text = 0;                ///< ... and so many of its texts,
+    SimTime leftTime;            ///< ... up to this time
+    SimTime end;                 ///< how far it has been played
+    std::vector<Phrase> broken;  ///< where and why questions of its script have no answer
+    std::string name,
+        note;  ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
+    std::optional<Variation> variation;  ///< of its parent
+    std::vector<Deed> deeds;             ///< since it has left its parent: the first and the newest, oldest first
+    std::string path;                    ///< of the last call that a person has made
+    bool tells = false;                  ///< it is its script's own history, and that has texts
+    bool kept = false;                   ///< it stays until it is pruned
+    bool wasLesson = false;              ///< it was the lesson, and has stayed when another one was opened
+    std::vector<Bookmark> bookmarks;     ///< in the order of the run, at most one for a step
+    std::map<std::int64_t, std::vector<int>> votes;  ///< for each option, by the step of the question
+
+    /// A person has put something into it that no script has.
+    bool hasWork() const { return kept || !deeds.empty() || !bookmarks.empty() || !votes.empty(); }
+    bool operator==(const BranchInfo&) const = default;
+};
+
+}  // namespace zab

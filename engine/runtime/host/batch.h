@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What crosses from the engine thread to the window, once a frame: values only.
+#pragma once
+
+#include "engine/runs/branches/asking.h"
+#include "engine/runs/branches/notice.h"
+#include "engine/runs/compare/alignment.h"
+#include "engine/runs/document/branch_info.h"
+#include "engine/runtime/serve/gateway_options.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/lab/view_kind.h"
+#include "engine/simulator/trace/trace.h"
+#include "engine/teaching/badges/caption.h"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace zab {
+
+struct Differences;
+
+/// Two futures side by side: the shown one, which takes the commands, and one beside it. A is the one with the smaller id.
+struct SideBySide {
+    int beside = BranchInfo::kNone;
+    Alignment alignment = Alignment::Time;
+    std::optional<Parting> parting;      ///< none: not as far as both have been looked at
+    std::optional<EventKind> meeting;    ///< Alignment::Moment: both stand right behind such an event, see trait::Row::meeting
+    bool operator==(const SideBySide&) const = default;
+};
+
+/// Where play stands in the opened script.
+struct Progress {
+    bool playing = false;
+    bool broken = false;        ///< a broken promise stopped this run for good
+    int beat = 0, beats = 0;    ///< sentences of the script that were said, sentences there are
+    std::string title;          ///< of the script
+    std::string nextBeat;       ///< the source of the statement that comes next, empty at the end
+    std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
+    bool asks = false;          ///< it stands at a question
+    ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
+    bool choosesView = false;   ///< it is the lesson's choice
+    std::optional<Asking> asking;
+    std::optional<Caption> caption;     ///< the standing condition, where no lesson speaks
+    BranchInfo branch;          ///< the one that is shown
+    std::vector<BranchInfo> branches;   ///< all, the lesson first
+    std::optional<SideBySide> comparison;
+    std::optional<GatewayState> gateway;   ///< while it is open
+    bool operator==(const Progress&) const = default;
+};
+
+/// The run as it is now. The trace shares its events with the engine's, so none is copied.
+struct Batch {
+    std::uint64_t run = 0;               ///< number of the opened document as the requester counted; older ones are stale
+    EventId first = 0;                   ///< from here on events are new since the last hand-over; older ones that stood there were undone
+    Trace trace;
+    std::shared_ptr<const ClusterView> view;
+    std::vector<Notice> notices;
+    std::vector<PlotSample> samples;     ///< up to `view`, if they were asked for; a newer batch drops them
+    Progress progress;
+    std::uint64_t answered = 0;          ///< requests that were carried out so far, see EngineThread::posted
+    std::vector<std::function<void()>> answers;   ///< to requests that bring a function: the taker calls them, also of a run that is over
+    std::shared_ptr<Batch> beside;       ///< in a comparison the other future; its `run` changes whenever it is another one
+    std::shared_ptr<const Differences> differences;   ///< between A and B now
+};
+
+/// One place for one batch, shared by two threads. A newer batch is merged into one that was not taken yet, so the taker never
+/// falls behind by more than one batch.
+class BatchSlot {
+public:
+    /// True if the slot was empty before: then the taker has to be told.
+    bool put(Batch batch);
+    std::optional<Batch> take();
+    bool empty() const;
+
+private:
+    mutable std::mutex m_mutex;
+    std::optional<Batch> m_batch;
+};
+
+}  // namespace zab

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/host/lab_host.h"
+
+#include "engine/core/base/phrases.h"
+#include "engine/core/platform/process.h"
+#include "engine/runtime/serve/gateway.h"
+#include "engine/script/language/lexer.h"
+#include "engine/simulator/lab/plot_history.h"
+#include "engine/simulator/lab/view_of_action.h"
+
+#include <algorithm>
+#include <exception>
+#include <utility>
+
+namespace zab {
+namespace {
+
+constexpr std::chrono::milliseconds kSlice{16};
+constexpr int kDropMs = 1000;
+constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
+
+template <class... Kinds>
+bool isOneOf(const EngineRequest& request) { return (std::holds_alternative<Kinds>(request) || ...); }
+
+}  // namespace
+
+LabHost::LabHost(BatchSlot& slot)
+    : m_slot(slot), m_timer(new QTimer(this)),
+      m_playback(m_branches, [this] { return m_clock.nsecsElapsed() / 1000; }, [this](Notice said) { m_notices.push_back(std::move(said)); }),
+      m_journalTimer(new QTimer(this)) {
+    m_journalTimer->setSingleShot(true);
+    connect(m_journalTimer, &QTimer::timeout, this, [this] { writeJournal(true); });
+    m_timer->setTimerType(Qt::PreciseTimer);
+    m_timer->setInterval(kSlice);
+    connect(m_timer, &QTimer::timeout, this, &LabHost::slice);
+    m_clock.start();
+}
+
+LabHost::~LabHost() = default;
+
+void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
+    m_request = number;
+    try {
+        const bool needsNoRun = isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, StartOver, ShowBranch, SwapShown, SetPacing, KeepJournal>(request);
+        const bool writes = isOneOf<WriteDocument, FetchDocument>(request);
+        if (needsNoRun || (!m_branches.empty() && (!m_playback.hasFailed() || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+    } catch (const std::exception& e) {
+        broken(e.what());
+    }
+    m_loads = false;
+    if (m_playback.isPlaying() && !m_timer->isActive()) m_timer->start();
+    serveClients();
+    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) writeJournal(true);   // the next request may take long
+    m_changed = true;
+    m_answered = number;
+    handOver();
+}
+
+bool LabHost::interrupted() {
+    if (m_answered == m_request) return false;   // play is no request
+    if (!m_loads) keepClientsAlive();
+    if (m_cancelled.load(std::memory_order_relaxed) >= m_request || lab().isFull()) return true;
+    if ((++m_looks & 63) != 0 || m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs <= kShowEveryUs) return false;
+    if (!m_branches.both() && m_slot.empty()) handOver();
+    else writeJournal(false);
+    return false;
+}
+
+void LabHost::carryOutRequest(const OpenScript& r) {
+    m_branches.open(r.script, r.text);
+    m_playback.setAlignment(Alignment::Time);
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const OpenBeside& r) {
+    if (r.replaces) m_branches.show(BranchInfo::kLesson, true);
+    m_branches.openBeside(r.script);
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const ShowBranch& r) {
+    if (m_branches.empty()) return;
+    m_branches.show(r.id, r.dropShown || m_playback.hasFailed());
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const StartOver& r) {
+    if (m_branches.empty()) return;
+    m_branches.startOver();
+    begin(r.run);
+}
+
+/// What is shown is another run for the window.
+void LabHost::begin(std::uint64_t run) {
+    m_playback.reset();
+    m_whole = true;
+    m_captioner = {};
+    m_beside.id = BranchInfo::kNone;
+    m_run = run;
+    m_notices.clear();
+    QTimer::singleShot(kDropMs, this, platform::releaseFreeMemory);   // by then the window has dropped the old run as well
+    m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
+    attach();
+    m_gateway.reset();
+    for (Phrase& problem : m_branches.answerQuestions([this] { return m_cancelled.load(std::memory_order_relaxed) >= m_request; }))
+        notice(Notice::Kind::BrokenLesson, std::move(problem));
+}
+
+/// A branch is born without a host.
+void LabHost::attach() {
+    player().setInterrupt([this] { return interrupted(); });
+    if (m_branches.both()) m_branches.run(m_branches.besideId()).player.setInterrupt([this] { return interrupted(); });
+    tapClients();
+    lab().setCarrier([this](World& world, Trace& trace) {
+        if (&world == &lab().world()) m_network->carryNext(world, trace);
+        else world.fireNext(trace);   // it is not shown any more, and the network is that of another ensemble
+    });
+}
+
+void LabHost::carryOutRequest(const Execute& r) {
+    Phrase problem = m_gateway ? m_gateway->refusal(r.command) : Phrase();
+    if (problem.empty()) problem = m_branches.execute(r.command);
+    attach();
+    m_playback.endReadingPause();
+    if (problem.empty()) notice(Notice::Kind::Done, formatCommand(r.command, m_branches.shown().lab.scenario().ensemble.myIds));
+    else notice(Notice::Kind::Refused, std::move(problem));
+}
+
+void LabHost::carryOutRequest(const RunStatement& r) {
+    if (const auto* command = std::get_if<Command>(&r.statement.what)) return carryOutRequest(Execute{*command});
+    if (!std::holds_alternative<Expect>(r.statement.what)) {   // time that passes otherwise changes the story, too
+        m_branches.leaveLesson();
+        attach();
+    }
+    if (const auto* until = std::get_if<RunUntil>(&r.statement.what); until && !r.atOnce) return m_playback.playUntil(*until, r.statement.source, r.pace);
+    Phrase outcome = player().carryOutNow(r.statement);
+    if (!std::holds_alternative<Expect>(r.statement.what)) m_playback.playhead()->follow(m_branches.shown());
+    notice(Notice::Kind::Outcome, outcome.empty() ? Phrase(r.statement.source) : std::move(outcome));
+}
+
+void LabHost::carryOutRequest(const StepForwardBy& r) { m_playback.stepForward(r.size); }
+void LabHost::carryOutRequest(const StepBackBy& r) { m_playback.stepBack(r.size); }
+void LabHost::carryOutRequest(const GoOn& r) { m_playback.next(r.size); }
+void LabHost::carryOutRequest(const PlayScript&) { m_playback.playScript(); }
+void LabHost::carryOutRequest(const NextBeat& r) { m_playback.nextCaption(r.asStep); }
+void LabHost::carryOutRequest(const PreviousBeat&) { m_playback.previousCaption(); }
+void LabHost::carryOutRequest(const SeekToCaption& r) { m_playback.seekCaption(r.number); }
+void LabHost::carryOutRequest(const SeekTo& r) { m_playback.jump([&](PlayedRun& run) { run.player.seek(r.step); }); }
+void LabHost::carryOutRequest(const SeekToEvent& r) { carryOutRequest(SeekTo{lab().stepOf(r.event)}); }
+void LabHost::carryOutRequest(const ToViolation& r) { m_playback.toViolation(r.wanted); }
+void LabHost::carryOutRequest(const Play& r) { m_playback.play(r.toText); }
+void LabHost::carryOutRequest(const Pause&) { m_playback.pause(); }
+void LabHost::carryOutRequest(const Cancel&) { m_playback.cancel(); }
+void LabHost::carryOutRequest(const SetPacing& r) { m_playback.setPacing(r.pacing, r.readingPauses); }
+
+void LabHost::carryOutRequest(const SeekToTime& r) {
+    m_playback.pause();
+    m_playback.playhead()->seekTime(r.time);
+}
+
+void LabHost::carryOutRequest(const WriteDocument&) { notice(Notice::Kind::Document, player().document(progressOf(m_branches.shownId()).branch.name)); }
+
+void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
+
+void LabHost::notice(Notice::Kind kind, Phrase text) { m_notices.push_back({kind, std::move(text)}); }
+
+void LabHost::broken(const std::string& what) {
+    m_playback.fail();
+    notice(Notice::Kind::BrokenPromise, what);
+}
+
+void LabHost::slice() {
+    const std::function<bool()> isGreeting = [this] { return m_gateway->isAnybodyGreeting(); };
+    bool hasMoved = true;
+    try {
+        hasMoved = m_playback.run(m_gateway ? isGreeting : nullptr);
+    } catch (const std::exception& e) {
+        broken(e.what());
+    }
+    if (hasMoved) {
+        serveClients();
+        m_changed = true;
+    }
+    if (!m_playback.isPlaying()) m_timer->stop();
+    // A window that has not taken the last batch yet gets no newer one: making it would only cost time.
+    if (m_changed && (m_slot.empty() || !m_playback.isPlaying())) handOver();
+    else writeJournal(false);
+}
+
+Progress LabHost::progressOf(int branch) {
+    const ScriptPlayer& its = m_branches.run(branch).player;
+    Progress p;
+    p.playing = m_playback.isPlaying();
+    p.broken = m_playback.hasFailed();
+    const auto& statements = its.script().statements;
+    p.beat = its.saysDone();
+    p.beats = its.says();
+    p.title = its.script().title;
+    const std::optional<ViewKind> chosen = m_branches.chosenView(branch);
+    p.choosesView = chosen.has_value();
+    p.view = chosen ? *chosen : viewOfAction(m_branches.run(branch).lab);
+    if (its.hasGoal()) p.goal = m_playback.goal();
+    if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
+    if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();
+    p.asking = m_branches.askingOf(branch);
+    p.branches = m_branches.infos();
+    p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
+    p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
+    const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();
+    if (const LockStep* both = m_branches.both()) p.comparison = {other, m_playback.alignment(), m_branches.parting(), both->meeting()};
+    return p;
+}
+
+Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
+    PlayedRun& its = m_branches.run(branch);
+    Batch batch;
+    batch.run = run;
+    batch.first = its.lab.takeFirstChanged();
+    batch.trace = its.lab.trace();
+    auto view = std::make_shared<ClusterView>(its.lab.view());
+    view->playing = m_playback.isPlaying();
+    view->run += run << 32U;   // each document is a run of its own, and so is what follows a change in the past
+    batch.view = std::move(view);
+    for (Phrase& note : its.player.takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
+    batch.progress = progressOf(branch);
+    const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();
+    if (!lessonSpeaks) batch.progress.caption = captioner.update(its.lab, *batch.view, m_playback.isPlaying(), m_lastHandOverUs);
+    batch.answered = m_answered;
+    return batch;
+}
+
+void LabHost::handOver() {
+    m_changed = false;
+    m_lastHandOverUs = m_clock.nsecsElapsed() / 1000;
+    if (m_branches.empty()) {   // the window still waits for its requests
+        Batch none;
+        none.answered = m_answered;
+        if (m_slot.put(std::move(none))) emit batchReady();
+        return;
+    }
+    Batch batch = batchOf(m_branches.shownId(), m_run, m_captioner);
+    if (std::exchange(m_whole, false)) batch.first = 0;
+    addBeside(batch);
+    batch.samples = std::exchange(m_samples, {});
+    batch.notices = std::exchange(m_notices, {});
+    batch.answers = std::exchange(m_answers, {});
+    if (batch.progress.asking && batch.progress.asking->stage == Asking::Stage::Revealed) QTimer::singleShot(0, this, &LabHost::seekTrials);
+    if (m_slot.put(std::move(batch))) emit batchReady();
+    writeJournal(false);
+}
+
+}  // namespace zab

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lives in the engine thread and owns the Lab. Requests come as queued calls, batches go out through the slot.
+#pragma once
+
+#include "engine/runs/branches/branches.h"
+#include "engine/runs/compare/write_stops.h"
+#include "engine/runs/playback/pacing.h"
+#include "engine/runs/playback/playback.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/runtime/host/loopback_network.h"
+#include "engine/runtime/host/request.h"
+#include "engine/teaching/badges/captioner.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QTimer>
+
+#include <atomic>
+#include <memory>
+#include <optional>
+
+namespace zab {
+
+class Gateway;
+
+class LabHost : public QObject {
+    Q_OBJECT
+
+public:
+    explicit LabHost(BatchSlot& slot);
+    ~LabHost() override;
+
+    /// Carries out one request and hands over what came of it. A broken promise ends the run, not the thread. `number` counts
+    /// the requests from 1.
+    void handle(const EngineRequest& request, std::uint64_t number);
+    /// The requests up to this number end where they are. From any thread, while another one is inside handle().
+    void cancelUpTo(std::uint64_t number) { m_cancelled.store(number); }
+    void askWhileComparing() { m_branches.askWhileComparing(); }   ///< see Branches
+
+signals:
+    /// The slot was filled while it was empty. At most one of these is on its way at any time.
+    void batchReady();
+
+private:
+    void carryOutRequest(const OpenScript& r);
+    void carryOutRequest(const OpenBeside& r);
+    void carryOutRequest(const ShowBranch& r);
+    void carryOutRequest(const PlayScript& r);
+    void carryOutRequest(const StartOver& r);
+    void carryOutRequest(const Execute& r);
+    void carryOutRequest(const RunStatement& r);
+    void carryOutRequest(const StepForwardBy& r);
+    void carryOutRequest(const StepBackBy& r);
+    void carryOutRequest(const NextBeat& r);
+    void carryOutRequest(const PreviousBeat& r);
+    void carryOutRequest(const GoOn& r);
+    void carryOutRequest(const SeekToCaption& r);
+    void carryOutRequest(const SeekTo& r);
+    void carryOutRequest(const SeekToEvent& r);
+    void carryOutRequest(const ToViolation& r);
+    void carryOutRequest(const Play& r);
+    void carryOutRequest(const Pause& r);
+    void carryOutRequest(const Cancel& r);
+    void carryOutRequest(const SetPacing& r);
+    void carryOutRequest(const WriteDocument& r);
+    void carryOutRequest(const SeekToTime& r);
+    void carryOutRequest(const SamplePlots& r);
+    // Two futures (lab_host_futures.cpp)
+    void carryOutRequest(const KeepBranch& r);
+    void carryOutRequest(const PruneBranch& r);
+    void carryOutRequest(const Compare& r);
+    void carryOutRequest(const Vary& r);
+    void carryOutRequest(const SwapShown& r);
+    void carryOutRequest(const Align& r);
+    void carryOutRequest(const ToParting& r);
+    void carryOutRequest(const ToDifference& r);
+    // Documents (lab_host_documents.cpp)
+    void carryOutRequest(const OpenDocument& r);
+    void carryOutRequest(const OpenMoment& r);
+    void carryOutRequest(const SeekToPlace& r);
+    void carryOutRequest(const SetBookmark& r);
+    void carryOutRequest(const MarkHere& r);
+    void carryOutRequest(const DropBookmark& r);
+    void carryOutRequest(const SetVotes& r);
+    void carryOutRequest(const FetchDocument& r);
+    void carryOutRequest(const FetchMoment& r);
+    void carryOutRequest(const KeepJournal& r);
+    /// Now, or when the last time is long enough ago.
+    void writeJournal(bool atOnce);
+
+    // Real clients (lab_host_gateway.cpp)
+    void carryOutRequest(const SetGateway& r);
+    void openGateway(GatewayOptions options);
+    /// Takes in what they have sent, and sends what the run has come to.
+    void serveClients();
+    /// The shown run is not the one that they know.
+    void tapClients();
+    void keepClientsAlive();
+    // Questions (lab_host_questions.cpp)
+    void carryOutRequest(const TryOption& r);
+    void carryOutRequest(const BranchOff& r);
+    /// For one option at a time, between the requests of a person.
+    void seekTrials();
+    void addBeside(Batch& batch);
+
+    Lab& lab() const { return m_branches.shown().lab; }
+    ScriptPlayer& player() const { return m_branches.shown().player; }
+    void begin(std::uint64_t run);
+    void attach();
+    void slice();
+    /// Asked in the middle of a request that takes long: shows how far it is; true if it shall end here.
+    bool interrupted();
+    void notice(Notice::Kind kind, Phrase text);
+    void broken(const std::string& what);
+    void handOver();
+    Progress progressOf(int branch);
+    Batch batchOf(int branch, std::uint64_t run, Captioner& captioner);
+
+    BatchSlot& m_slot;
+    QTimer* m_timer;
+    QElapsedTimer m_clock;
+    bool m_whole = false;             ///< the next hand-over is of another run: all its events are new
+    bool m_changed = false;           ///< something has happened since the last hand-over
+    std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
+    Branches m_branches;
+    Playback m_playback;
+    std::unique_ptr<Gateway> m_gateway;
+    std::int64_t m_toldStep = 0;      ///< real clients have heard what came of the steps before this one
+    bool m_isServingDue = false;
+    Captioner m_captioner;
+    /// What the window has been told of the future beside the shown one.
+    struct Beside {
+        int id = BranchInfo::kNone;
+        std::uint64_t run = 0;
+        Captioner captioner;
+        std::array<WriteStopLog, 2> stopLogs{};   ///< of the shown branch, and of this one
+    } m_beside;
+    std::uint64_t m_run = 0;
+    std::vector<Notice> m_notices;
+    std::vector<PlotSample> m_samples;
+    std::vector<std::function<void()>> m_answers;
+    std::function<void(const std::string&)> m_journal;
+    QTimer* m_journalTimer;
+    std::int64_t m_journalUs = 0;     ///< when it was written last
+    bool m_loads = false;             ///< the runs are not yet what their document says
+    std::atomic<std::uint64_t> m_cancelled{0};
+    std::uint64_t m_request = 0;      ///< number of the request that is being carried out, or was
+    std::uint64_t m_answered = 0;
+    std::uint32_t m_looks = 0;
+    std::int64_t m_lastHandOverUs = 0;
+};
+
+}  // namespace zab

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the host does with the tree of futures, and with two of them side by side.
+#include "engine/core/base/phrases.h"
+#include "engine/runs/compare/difference.h"
+#include "engine/runs/compare/varied.h"
+#include "engine/runtime/host/lab_host.h"
+
+namespace zab {
+
+void LabHost::carryOutRequest(const KeepBranch& r) { m_branches.keep(r.id, r.name, r.note); }
+
+void LabHost::carryOutRequest(const PruneBranch& r) { m_branches.prune(r.id); }
+
+void LabHost::carryOutRequest(const Compare& r) {
+    m_playback.pause();
+    m_branches.compare(r.id);
+    attach();
+}
+
+void LabHost::carryOutRequest(const Vary& r) {
+    m_playback.pause();
+    auto script = varied(m_branches.shown(), r.variation);
+    if (auto* why = std::get_if<Phrase>(&script)) return notice(Notice::Kind::Refused, std::move(*why));
+    m_branches.compareWith(std::get<Script>(std::move(script)), r.variation);
+    attach();
+}
+
+void LabHost::carryOutRequest(const SwapShown& r) {
+    if (m_branches.empty()) return;
+    m_branches.swapShown();
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const Align& r) {
+    m_playback.setAlignment(r.alignment);
+    if (m_branches.both() && r.alignment == Alignment::Time) m_branches.both()->join();
+}
+
+void LabHost::carryOutRequest(const ToParting&) {
+    m_playback.pause();
+    if (const std::optional<Parting>& parting = m_branches.parting(); parting && m_branches.both())
+        m_branches.both()->seek({parting->time, parting->steps});
+}
+
+void LabHost::carryOutRequest(const ToDifference&) {
+    m_playback.pause();
+    LockStep* both = m_branches.both();
+    if (!both) return;
+    both->join();
+    Differences before = differencesOf(lab(), m_branches.run(m_branches.besideId()).lab);
+    const std::optional<Instant> found = both->find([&](const Lab& shown, const Lab& beside) {
+        Differences now = differencesOf(shown, beside);
+        const bool isNews = hasNews(before, now);
+        before = std::move(now);
+        return isNews || interrupted();
+    });
+    if (!found) notice(Notice::Kind::Stopped, say::noNewDifference);
+    else if (!interrupted()) both->seek(*found);
+}
+
+void LabHost::addBeside(Batch& batch) {
+    const bool isAnother = m_beside.id != m_branches.besideId();
+    if (isAnother) m_beside = {m_branches.besideId(), m_beside.run + 1, {}};
+    if (!m_branches.both()) return;
+    batch.beside = std::make_shared<Batch>(batchOf(m_beside.id, m_beside.run, m_beside.captioner));
+    if (isAnother) batch.beside->first = 0;
+    const auto [a, b] = std::minmax({m_branches.shownId(), m_beside.id});
+    auto differences = std::make_shared<Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));
+    for (const Batch* each : {&batch, batch.beside.get()}) {
+        const int id = each->progress.branch.id;
+        WriteStopLog& log = m_beside.stopLogs.at(each == &batch ? 0 : 1);
+        log.follow(each->trace, each->first, m_branches.run(id).lab.world().config());
+        differences->stops.at(id == a ? 0 : 1) =
+            log.stops(m_branches.parting().value_or(Parting()).time, each->view->now);
+    }
+    batch.differences = batch.beside->differences = std::move(differences);
+}
+
+}  // namespace zab

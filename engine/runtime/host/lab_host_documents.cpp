@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the host does with documents, moments, marks and the journal.
+#include "engine/core/base/phrases.h"
+#include "engine/runs/document/run_place.h"
+#include "engine/runtime/host/lab_host.h"
+
+#include <QTimer>
+
+namespace zab {
+
+void LabHost::carryOutRequest(const OpenDocument& r) {
+    m_loads = true;
+    m_branches.load(r.document);
+    m_playback.setAlignment(Alignment::Time);
+    begin(r.run);
+    lab().setCarrier({});  // nobody watches: the direct way is the quicker one
+    for (Notice& said : m_branches.playSaved(r.document, [this] { return interrupted(); }))
+        notice(said.kind, std::move(said.text));
+    attach();
+}
+
+void LabHost::carryOutRequest(const OpenMoment& r) {
+    const ToldRun& first = r.moment.runs.at(0);
+    m_loads = true;
+    if (r.alone) m_branches.load(documentOf(*first.file, first.text));
+    else if (m_branches.empty() || !isSameScript(*m_branches.infos().front().script, *first.file))
+        m_branches.open(*first.file, first.text);
+    m_playback.setAlignment(Alignment::Time);
+    begin(r.run);
+    lab().setCarrier({});
+    const bool isSame = m_branches.retell(r.moment, [this] {
+        m_whole = true;  // now one run is shown, now another
+        return interrupted();
+    });
+    begin(r.run);
+    if (!isSame) notice(Notice::Kind::OtherWay, say::momentDiffers);
+}
+
+void LabHost::carryOutRequest(const SeekToPlace& r) {
+    m_playback.jump([&](PlayedRun& run) { goTo(run, r.place, [this] { return interrupted(); }); });
+}
+
+void LabHost::carryOutRequest(const SetBookmark& r) { m_branches.setBookmark(r.bookmark); }
+
+void LabHost::carryOutRequest(const MarkHere&) { m_branches.markHere(); }
+
+void LabHost::carryOutRequest(const DropBookmark& r) { m_branches.dropBookmark(r.step); }
+
+void LabHost::carryOutRequest(const SetVotes& r) { m_branches.setVotes(r.id, r.step, r.counts); }
+
+void LabHost::carryOutRequest(const FetchDocument& r) {
+    if (r.saves) m_branches.noteSaved();
+    m_answers.emplace_back([take = r.take, document = m_branches.document()] { take(document); });
+}
+
+void LabHost::carryOutRequest(const FetchMoment& r) {
+    m_answers.emplace_back([take = r.take, moment = m_branches.moment(r.shipped)] { take(moment); });
+}
+
+void LabHost::carryOutRequest(const KeepJournal& r) { m_journal = r.write; }
+
+void LabHost::writeJournal(bool atOnce) {
+    constexpr int kEveryMs = 300;
+    if (!m_journal || m_branches.empty() || m_loads) return;
+    const std::int64_t nowUs = m_clock.nsecsElapsed() / 1000;
+    if (!atOnce && nowUs - m_journalUs < kEveryMs * 1000LL) {
+        if (!m_journalTimer->isActive()) m_journalTimer->start(kEveryMs);
+        return;
+    }
+    m_journalTimer->stop();
+    m_journalUs = nowUs;
+    try {
+        m_journal(formatDocument(m_branches.document()));
+    } catch (const std::exception& e) {  // the last one that could be written stays
+        if (!m_playback.hasFailed()) broken(e.what());
+    }
+}
+
+}  // namespace zab

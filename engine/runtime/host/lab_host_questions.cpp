@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The branches that a question leads to.
+#include "engine/core/base/phrases.h"
+#include "engine/runtime/host/lab_host.h"
+#include "engine/teaching/questions/trial.h"
+
+namespace zab {
+
+void LabHost::carryOutRequest(const TryOption& r) {
+    const std::optional<Asking> at = m_branches.askingOf(m_branches.shownId());
+    if (!at) return;
+    m_playback.pause();
+    auto script = trialOf(m_branches.shown(), *at->question, r.option, r.wording);
+    if (auto* why = std::get_if<Phrase>(&script)) return notice(Notice::Kind::Refused, std::move(*why));
+    m_branches.addTrial(std::get<Script>(std::move(script)));
+    notice(Notice::Kind::Branch, {});
+}
+
+void LabHost::carryOutRequest(const BranchOff& r) {
+    m_playback.pause();
+    auto statements = r.make(m_branches.run(m_branches.originOfSequel()));
+    if (auto* why = std::get_if<Phrase>(&statements)) return notice(Notice::Kind::Refused, std::move(*why));
+    m_branches.addSequel(std::get<std::vector<Statement>>(statements));
+    notice(Notice::Kind::Branch, {});
+}
+
+void LabHost::seekTrials() {
+    try {
+        if (m_playback.hasFailed() || m_playback.isPlaying() || !m_branches.seekTrial()) return;
+    } catch (const std::exception& e) {
+        broken(e.what());
+    }
+    handOver();
+}
+
+}  // namespace zab

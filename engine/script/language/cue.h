@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lines of a lesson that change nothing in its run: the options of a question, and what stands beside a text.
+#pragma once
+
+#include "engine/script/language/condition.h"
+#include "engine/simulator/lab/view_kind.h"
+
+#include <string>
+#include <variant>
+
+namespace zab {
+
+/// An answer to the question before it.
+struct Option {
+    static constexpr std::size_t kLeast = 2, kMost = 4;
+    std::string text;
+    std::string belief;  ///< what leads to it, if its author takes it for wrong
+    Expect holds;        ///< at the reveal; without conditions: if no other option does
+    bool operator==(const Option&) const = default;
+};
+
+/// One change of the lesson, which with its fellows makes the option before it right.
+struct Try {
+    enum class Kind : std::uint8_t {
+        Setup,  ///< a line of the set-up
+        First,  ///< a line right after the question
+        Last,   ///< a line right before the reveal
+        Omit,   ///< the newest such line before the reveal is left out
+    } kind = Kind::First;
+    std::string line;
+    std::string words{};  ///< what a class is told of it; without any in all its fellows, the lines themselves
+    bool operator==(const Try&) const = default;
+};
+
+/// For who studies alone, at the question before it.
+struct Hint {
+    std::string text;
+    bool operator==(const Hint&) const = default;
+};
+
+/// For the lecturer's own screen, at the text before it.
+struct LecturerNote {
+    std::string text;
+    bool operator==(const LecturerNote&) const = default;
+};
+
+/// A text of the file in Simplified Chinese.
+struct Translation {
+    std::string english, chinese;
+    bool operator==(const Translation&) const = default;
+};
+
+/// The view for the lines that follow.
+struct ViewChoice {
+    std::optional<ViewKind> kind;  ///< none: the view follows the action
+    bool operator==(const ViewChoice&) const = default;
+};
+
+using Cue = std::variant<Option, Try, Hint, LecturerNote, Translation, ViewChoice>;
+
+}  // namespace zab

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The names by which the znodes of real programs' locks and elections are known.
+#pragma once
+
+#include "engine/zookeeper/client/recipes/recipe_options.h"
+#include "engine/zookeeper/tree/paths.h"
+
+#include <algorithm>
+#include <cctype>
+
+namespace zab {
+
+/// The part before the sequence number. Only znodes of one `line` wait for each other.
+struct ContenderName {
+    std::string_view text;
+    int line = 0;
+    RecipeKind kind = RecipeKind::Lock;
+    RecipeRole role = RecipeRole::None;
+    RecipeLibrary like = RecipeLibrary::Curator;
+};
+inline constexpr ContenderName kContenderNames[] = {
+    {"__lock__", 0, RecipeKind::Lock, RecipeRole::None, RecipeLibrary::Kazoo},
+    {"__rlock__", 0, RecipeKind::ReadWriteLock, RecipeRole::Read, RecipeLibrary::Kazoo},
+    {"lock-", 1},
+    {"latch-", 2, RecipeKind::Election},
+    {"__READ__", 3, RecipeKind::ReadWriteLock, RecipeRole::Read},
+    {"__WRIT__", 3, RecipeKind::ReadWriteLock, RecipeRole::Write},
+};
+
+inline const ContenderName* contenderNameOf(std::string_view znode) {
+    constexpr std::size_t kDigits = 10;
+    if (znode.size() <= kDigits || znode.find_last_not_of("0123456789") != znode.size() - kDigits - 1) return nullptr;
+    znode.remove_suffix(kDigits);
+    const auto* found = std::ranges::find_if(kContenderNames,
+                                             [znode](const ContenderName& name) { return znode.ends_with(name.text); });
+    return found == std::end(kContenderNames) ? nullptr : found;
+}
+
+/// Whether a word in the last name of the path begins like this: "/my-locks" has "lock", and "/blocks" does not.
+inline bool hasWordInName(std::string_view path, std::string_view beginning) {
+    std::string name(baseName(path));
+    for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    for (std::size_t at = name.find(beginning); at != std::string::npos; at = name.find(beginning, at + 1))
+        if (at == 0 || name[at - 1] < 'a' || name[at - 1] > 'z') return true;
+    return false;
+}
+
+inline bool isNamedLikeElection(std::string_view path) {
+    return hasWordInName(path, "elect") || hasWordInName(path, "leader");
+}
+
+inline bool isNamedLikeLock(std::string_view path) {
+    return hasWordInName(path, "lock") || hasWordInName(path, "mutex") || isNamedLikeElection(path);
+}
+
+}  // namespace zab

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Steps and positions in a run, for code that names them without needing the whole Lab.
+#pragma once
+
+#include "engine/core/base/types.h"
+#include "engine/simulator/lab/view_kind.h"
+
+#include <cstdint>
+
+namespace zab {
+
+enum class StepSize : std::uint8_t {
+    Event,
+    Packet,
+    VoteRound,  ///< a vote changes
+    Phase,
+    Commit,
+    Vote,      ///< a vote arrives
+    Exchange,  ///< all votes in flight arrive
+    Round,
+    Milestone,
+    // The key moments, and what one view is about.
+    OfElection,
+    OfWrites,
+    OfLogs,
+    OfTree,
+    OfLocks,
+};
+
+/// Steps of these sizes are the ones that a class follows.
+constexpr bool stopsAtKeyMoments(StepSize size) { return size >= StepSize::Milestone; }
+
+constexpr StepSize stepSizeOf(ViewKind view) {
+    switch (view) {
+        case ViewKind::Election: return StepSize::OfElection;
+        case ViewKind::Writes: return StepSize::OfWrites;
+        case ViewKind::Logs: return StepSize::OfLogs;
+        case ViewKind::Tree: return StepSize::OfTree;
+        case ViewKind::Locks: return StepSize::OfLocks;
+        default: return StepSize::Milestone;
+    }
+}
+
+/// A position that another run has as well: a time, and how many steps were made at that time. Captions do not count.
+struct Instant {
+    static constexpr std::int64_t kAll = INT64_MAX;
+    SimTime time;
+    std::int64_t steps = 0;
+    /// No input that is due later comes before this instant.
+    SimTime lastDue() const { return steps > 0 ? time : time - usec(1); }
+    auto operator<=>(const Instant&) const = default;
+};
+
+}  // namespace zab

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/trace/event_chunk.h"
+
+#include <algorithm>
+#include <memory>
+#include <numeric>
+
+namespace zab {
+namespace {
+
+template <class Places, class Key>
+void sortBy(Places& places, Key key) {
+    std::iota(places.begin(), places.end(), std::uint16_t{0});
+    std::sort(places.begin(), places.end(),
+              [key](std::uint16_t a, std::uint16_t b) { return std::pair(key(a), a) < std::pair(key(b), b); });
+}
+
+template <class Places, class Key, class Value>
+std::span<const std::uint16_t> placesOf(const Places& places, Key key, Value value) {
+    const auto first =
+        std::lower_bound(places.begin(), places.end(), value, [key](std::uint16_t i, Value v) { return key(i) < v; });
+    const auto last =
+        std::upper_bound(first, places.end(), value, [key](Value v, std::uint16_t i) { return v < key(i); });
+    return {first, last};
+}
+
+}  // namespace
+
+const EventChunk::Index& EventChunk::index() const {
+    if (const Index* known = m_index.load(std::memory_order_acquire)) return *known;
+    auto made = std::make_unique<Index>();
+    sortBy(made->byCause, [this](std::uint16_t i) { return m_events[i].cause; });
+    sortBy(made->byActor, [this](std::uint16_t i) { return m_events[i].actor.value; });
+    const Index* other = nullptr;
+    return m_index.compare_exchange_strong(other, made.get(), std::memory_order_acq_rel) ? *made.release() : *other;
+}
+
+std::span<const std::uint16_t> EventChunk::causedBy(EventId cause) const {
+    return placesOf(
+        index().byCause, [this](std::uint16_t i) { return m_events[i].cause; }, cause);
+}
+
+std::span<const std::uint16_t> EventChunk::ofActor(ActorId actor) const {
+    return placesOf(
+        index().byActor, [this](std::uint16_t i) { return m_events[i].actor.value; }, actor.value);
+}
+
+}  // namespace zab

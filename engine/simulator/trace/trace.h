@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The append-only record of a run. A cache: it can be computed again from the document.
+#pragma once
+
+#include "engine/core/base/digest.h"
+#include "engine/core/base/event.h"
+#include "engine/core/base/persistent_map.h"
+#include "engine/core/base/shared_log.h"
+#include "engine/simulator/trace/event_chunk.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace zab {
+
+/// A value: a copy shares all events and texts, for a few pointers. Copies may be read and go on in different threads.
+class Trace {
+public:
+    /// keep = false: count and digest, and only the newest events can be read (benchmarks, hunts), see firstKept().
+    explicit Trace(bool keep = true);
+
+    /// Gives the event its id. O(1). After moveTo() the same events come again, and are only counted.
+    EventId append(const Event& e) { return append(e, e.time, e.cause); }
+    /// The same with this time and cause in place of the event's own.
+    EventId append(const Event& e, SimTime time, EventId cause);
+    std::int32_t addText(std::string_view text);   ///< index for Event::text; equal texts share one index
+    EventId size() const { return m_size; }
+    bool keeps() const { return m_keep; }
+    /// The oldest event that at() can still give: 0 unless there are more than are to be kept.
+    EventId firstKept() const { return static_cast<EventId>(m_events.first()); }
+    /// Events up to this one are known, those that were undone included.
+    EventId known() const { return static_cast<EventId>(m_events.end()); }
+    bool has(EventId id) const { return id >= firstKept() && id < m_size; }
+    const Event& at(EventId id) const { return m_events[static_cast<std::size_t>(id)]; }
+    /// An event that has happened and is kept, or is a moment that matters; else nullptr. O(log moments).
+    const Event* find(EventId id) const;
+    const std::string& text(std::int32_t index) const;   ///< "" for -1
+    std::int32_t textCount() const { return static_cast<std::int32_t>(m_texts.end()); }
+    std::uint64_t digest() const { return m_digest.value(); }
+    Digest digestState() const { return m_digest; }
+
+    /// The events were seen in a real ensemble, and time 0 was `zero` ms after 1970. See engine/real_ensemble/observed.
+    void markAsObserved(std::int64_t zero) { m_observedSince = zero; }
+    std::optional<std::int64_t> observedSince() const { return m_observedSince; }
+
+    /// From now on nothing is appended, and texts have no index.
+    void mute() { m_isMute = true; }
+    /// From now on at least the newest `events` are kept, and not many more.
+    void keepNewest(EventId events) { m_most = static_cast<std::size_t>(events); }
+    /// To where there are `size` events; `digest` is the digest there (kept in checkpoints). What stands behind comes again, or goes with forgetUndone().
+    void moveTo(EventId size, Digest digest);
+    /// Events from `first` on are those of another future.
+    void forgetUndone(EventId first);
+    /// The chain of causes that ends at `id`, oldest first.
+    std::vector<EventId> causes(EventId id) const;
+    /// What the event has led to directly, oldest first, at most `most`. O(size / 4096), as the next one.
+    std::vector<EventId> effects(EventId id, std::size_t most) const;
+    /// The newest event before `before` that happened at that actor; kNoEvent if none is kept.
+    EventId lastOf(ActorId actor, EventId before) const;
+    /// The moments that matter, oldest first: commands, sentences, faults, leaders, violations. They are never forgotten.
+    const SharedLog<Event, 8>& moments() const { return m_moments; }
+    /// The newest moment of that kind before `before`; nullptr if there is none.
+    const Event* lastMoment(EventKind kind, EventId before) const;
+    /// When the decisive event of a violation happened, also where it has left memory.
+    SimTime timeOfViolation(EventId decisive) const;
+
+private:
+    std::size_t momentsBefore(EventId id) const;
+    void addMoment(const Event& e);
+    bool comesAgain(const Event& event, EventId id, SimTime time, EventId cause);
+    /// All events of the chunk that begins there are written, for good.
+    bool isFull(EventId first) const { return static_cast<std::size_t>(first) + EventChunk::kSize <= m_events.end(); }
+
+    struct Text {
+        std::string text;
+        std::uint64_t digest = 0;   ///< the trace's digest must not depend on the order of texts
+    };
+    bool m_keep, m_isMute = false;
+    std::size_t m_most;
+    std::optional<std::int64_t> m_observedSince;
+    EventId m_size = 0;
+    Digest m_digest;
+    SharedLog<Event, EventChunk::kBits, EventChunk> m_events;   ///< also those that were undone, and may come again
+    SharedLog<Event, 8> m_moments;                              ///< these, too
+    SharedLog<Text, 8> m_texts;
+    PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
+    std::int32_t m_lastText = -1;
+};
+
+/// One JSON object for one event, without line end: {"id":…,"cause":…,"t":…,"kind":…,…}; documented in docs/file-formats.md.
+std::string toJson(const Event& e, const Trace& trace);
+
+}  // namespace zab

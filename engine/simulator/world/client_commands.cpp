@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/world/client_commands.h"
+
+namespace zab {
+
+Phrase ClientCommands::operator()(const ConnectClient& c) {
+    if (c.server) {
+        if (auto why = unknown(c.server); !why.empty()) return why;
+    }
+    const auto check = [&](const ConnectClient& one) -> Phrase {
+        if (one.client.value < 1 || isRealClient(one.client)) return say::clientsAreNumbered;
+        const bool there = one.client.value <= static_cast<int>(m_w.m_clients.size());
+        return there && host(one.client).frozen ? say::isFrozen(one.client) : Phrase();
+    };
+    return each(c, check, [&](const ConnectClient& one) {
+        make(one.client);
+        onClient(one.client, [&](Client& client) {
+            if (one.readOnly) client.allowReadOnly();
+            if (one.tracksList) client.trackList();
+            client.connect(m_w.m_now, one.server, one.timeout, m_w.m_effects);
+        });
+    });
+}
+
+Phrase ClientCommands::operator()(const ClientCall& c) {
+    return clientCommand(c, [&](Client& client) { client.call(m_w.m_now, c.request, m_w.m_effects, c.manner); });
+}
+
+Phrase ClientCommands::operator()(const CloseClient& c) {
+    const auto check = [&](const CloseClient& one) {
+        auto why = noSession(one.client);
+        const bool never = why.empty() && host(one.client).client.state() == Client::State::Idle;   // there because one with a larger number is
+        return never ? noProcess(one.client) : why;
+    };
+    return each(c, check, [&](const CloseClient& one) {
+        tell(one, [&](Client& client) { client.close(m_w.m_now, m_w.m_effects); });
+        if (!host(one.client).frozen) m_w.leaveServices(one.client, {}, false, m_command, m_trace);
+    });
+}
+
+Phrase ClientCommands::operator()(const CrashClient& c) {
+    return each(c, [&](const CrashClient& one) { return noSession(one.client); }, [&](const CrashClient& one) {
+        ClientHost& h = m_w.editClient(one.client);
+        h.frozen = false;
+        h.arrived.clear();
+        h.told.clear();
+        onClient(one.client, [&](Client& client) { client.die(m_w.m_effects); });
+        m_w.leaveServices(one.client, {}, true, m_command, m_trace);
+    });
+}
+
+Phrase ClientCommands::operator()(const StartRecipe& c) {
+    const auto check = [&](const StartRecipe& one) {
+        if (auto why = noSession(one.client); !why.empty()) return why;
+        if (host(one.client).client.state() == Client::State::AuthFailed) return say::clientHasNoSession(one.client);
+        const RecipePart* part = host(one.client).client.recipes().find(one.options.path);
+        if (!part || host(one.client).client.recipes().takes(one.options)) return Phrase();
+        return say::takesPartAlready(one.client, one.options.path);
+    };
+    return each(c, check, [&](const StartRecipe& one) {
+        tell(one, [&](Client& client) { client.startRecipe(m_w.m_now, one.options, m_w.m_effects); });
+        const bool provides = one.options.kind == RecipeKind::Service && one.options.role == RecipeRole::Provide;
+        if (provides && !host(one.client).frozen) m_w.provideService(one.client, one.options, m_command, m_trace);
+    });
+}
+
+Phrase ClientCommands::operator()(const LeaveRecipe& c) {
+    const auto check = [&](const LeaveRecipe& one) {
+        if (auto why = noSession(one.client); !why.empty()) return why;
+        const RecipePart* part = host(one.client).client.recipes().find(one.path);
+        if (host(one.client).frozen) return Phrase();   // what it will find when it goes on nobody knows
+        if (!part) return say::takesNoPart(one.client, one.path);
+        const std::string_view word = recipeEndWord(recipeEnd(part->kind, part->role));
+        return recipeEnd(part->kind, part->role) == one.end ? Phrase() : say::partEndsOtherwise(one.client, one.path, word);
+    };
+    return each(c, check, [&](const LeaveRecipe& one) {
+        tell(one, [&](Client& client) { client.leaveRecipe(m_w.m_now, one.path, m_w.m_effects); });
+        if (!host(one.client).frozen) m_w.leaveServices(one.client, one.path, false, m_command, m_trace);
+    });
+}
+
+Phrase ClientCommands::operator()(const UseResource& c) {
+    const auto check = [&](const UseResource& one) {
+        if (isRealClient(one.client)) return say::isRealClient(one.client);
+        if (auto why = noClient(one.client); !why.empty()) return why;
+        return host(one.client).client.state() == Client::State::Dead ? say::clientIsDead(one.client) : Phrase();
+    };
+    return each(c, check, [&](const UseResource& one) {
+        if (!m_thawing && host(one.client).frozen) m_w.editClient(one.client).told.push_back(one);
+        else m_w.useResource(one, m_command, m_trace);
+    });
+}
+
+Phrase ClientCommands::operator()(const ClientLoad& c) {
+    return clientCommand(c, [&](Client& client) {
+        client.setLoad(m_w.m_now, Load{c.outstanding, c.bytes, c.total, 0}, m_w.m_effects);
+    });
+}
+
+Phrase ClientCommands::operator()(const SetCallbackTime& c) {
+    if (auto why = noSession(c.client); !why.empty()) return why;
+    begin();
+    return onClient(c.client, [&](Client& client) { client.setCallbackTime(c.takes); });
+}
+
+Phrase ClientCommands::operator()(const FreezeClient& c) {
+    if (auto why = noSession(c.client); !why.empty()) return why;
+    if (c.frozen && host(c.client).frozen) return say::isFrozenAlready(c.client);
+    if (!c.frozen && !host(c.client).frozen) return say::isNotFrozen(c.client);
+    begin();
+    m_w.editClient(c.client).frozen = c.frozen;
+    m_command = note(c.frozen ? EventKind::ClientFrozen : EventKind::ClientThawed, c.client, {});
+    if (!c.frozen) thaw(m_w.editClient(c.client));
+    return {};
+}
+
+Phrase ClientCommands::operator()(const StandAt& c) {
+    if (c.server) {
+        if (auto why = unknown(c.server); !why.empty()) return why;
+    }
+    if (c.client.value < 1 || isRealClient(c.client)) return say::clientsAreNumbered;
+    begin();
+    make(c.client);
+    m_w.standAt(c.client, c.server, m_trace, m_command);
+    return {};
+}
+
+Phrase ClientCommands::operator()(const LookupService& c) {
+    return serviceCommand(c, [&] { m_w.lookUp(c, m_command, m_trace); });
+}
+
+Phrase ClientCommands::operator()(const RealOpen& c) {
+    if (auto why = unknown(c.server); !why.empty()) return why;
+    if (!isRealClient(c.client) || c.client.value > kMostClients || c.address.empty()) return say::realClientsAreNumbered(kMostOwnClients + 1, kMostClients);
+    make(c.client);
+    const Handshake handshake{c.seen, c.timeoutMs, c.session, c.wrongPassword ? std::string() : passwordOf(c.session), c.readOnly};
+    return onClient(c.client, [&](Client& client) { client.openReal(m_w.m_now, c.server, c.address, handshake, m_w.m_effects); });
+}
+
+Phrase ClientCommands::operator()(const RealSend& c) {
+    if (auto why = noSocket(c.client); !why.empty()) return why;
+    return onClient(c.client, [&](Client& client) { client.sendReal(m_w.m_now, c.xid, c.request, m_w.m_effects); });
+}
+
+Phrase ClientCommands::operator()(const RealHangUp& c) {
+    if (auto why = noSocket(c.client); !why.empty()) return why;
+    if (m_w.m_tap.call) {  // if somebody else has hung up for it, its socket is still open
+        PendingInput end;
+        end.to = c.client;
+        end.connection = host(c.client).client.connection();
+        end.message = Disconnect{};
+        m_w.m_tap.call(end);
+    }
+    return onClient(c.client, [&](Client& client) { client.hangUp(m_w.m_now, m_w.m_effects); });
+}
+
+}  // namespace zab

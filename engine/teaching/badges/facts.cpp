@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/badges/facts.h"
+
+#include <algorithm>
+
+namespace zab::caption {
+namespace {
+
+/// What a leader knows of that learner; nullptr unless both have the same connection.
+const Learner* learnerAt(const Replica& leader, const Replica& learner) {
+    const auto* role = std::get_if<Learning>(&learner.role());
+    if (!role || role->leader != leader.self()) return nullptr;
+    for (const Learner& known : std::get<Leading>(leader.role()).learners)
+        if (known.id == learner.self() && known.connection == role->connection) return &known;
+    return nullptr;
+}
+
+bool isAtRest(const Facts& f) {
+    const DataTree& tree = f.leader->tree;
+    const auto isEqual = [&](const ServerView& s) {
+        return s.tree.digest() == tree.digest() && s.tree.sessionsDigest() == tree.sessionsDigest();
+    };
+    const auto waits = [](const ClientView& c) { return c.outstanding > 0; };
+    return f.those(f.joined, isEqual) == f.all && f.leader->outstanding.empty() &&
+           std::ranges::none_of(f.view.clients, waits);
+}
+
+}  // namespace
+
+ServerSet operator+(ServerSet a, ServerSet b) {
+    b.forEach([&](ServerId s) { a.add(s); });
+    return a;
+}
+
+ServerSet operator+(ServerSet a, ServerId b) {
+    a.add(b);
+    return a;
+}
+
+ServerSet operator-(ServerSet a, ServerSet b) {
+    b.forEach([&](ServerId s) { a.remove(s); });
+    return a;
+}
+
+ServerSet setOf(const std::vector<ServerId>& servers) {
+    ServerSet set;
+    for (const ServerId s : servers) set.add(s);
+    return set;
+}
+
+Facts::Facts(const Lab& lab, const ClusterView& view) : lab(lab), view(view), config(&lab.world().config()) {
+    for (const ServerView& s : view.servers) all.add(s.id);
+    up = those(all, [](const ServerView& s) { return s.life == ServerLife::Up; });
+    frozen = those(all, [](const ServerView& s) { return s.life == ServerLife::Frozen; });
+    if (const ServerId first = firstOf(up + frozen)) config = &lab.world().configOf(first);
+    voters = votersOf(*config, all);
+    dissenters =
+        those(up + frozen, [&](const ServerView& s) { return votersOf(lab.world().configOf(s.id), all) != voters; });
+    serving = those(up, [](const ServerView& s) { return s.serving; });
+    looking = those(up, [](const ServerView& s) { return s.state == ServerState::Looking; });
+    crowns = those(serving, [](const ServerView& s) { return s.state == ServerState::Leading; });
+    elected = those(up, [&](const ServerView& s) {
+        const auto* role = std::get_if<Leading>(&replica(s.id).role());
+        return role && !role->established;
+    });
+    const ServerId l = firstOf(those(crowns, [&](const ServerView& s) { return hasQuorum(teamOf(s.id)); }));
+    if (!l) return;
+    leader = &server(l);
+    team = teamOf(l);
+    joined = those(linkedWith(l, serving), [&](const ServerView& s) { return s.leader == l; });
+}
+
+bool Facts::is(Given given) const {
+    if (any(dissenters)) return given == Given::Anything;
+    switch (given) {
+        case Given::Anything:
+        case Given::OneList: return true;
+        case Given::NoCrown: return !any(crowns);
+        case Given::NobodyElected: return !any(crowns + elected);
+        case Given::Election: return !any(crowns + elected) && canGather();
+        case Given::Leader: return leader != nullptr;
+        case Given::Rest: return leader && isAtRest(*this);
+    }
+    return false;
+}
+
+bool Facts::linked(ServerId a, ServerId b) const {
+    return a == b || (!lab.world().line(a, b).cut && !lab.world().line(b, a).cut);
+}
+
+ServerSet Facts::linkedWith(ServerId s, ServerSet among) const {
+    return those(among, [&](const ServerView& other) { return linked(s, other.id); });
+}
+
+ServerSet Facts::followersOf(ServerId l) const {
+    return those(linkedWith(l, up),
+                 [&](const ServerView& s) { return s.state == ServerState::Following && s.leader == l; });
+}
+
+ServerSet Facts::teamOf(ServerId l) const {
+    return those(followersOf(l),
+                 [&](const ServerView& s) {
+                     return s.phase >= Phase::Synchronization && learnerAt(replica(l), replica(s.id));
+                 }) +
+           l;
+}
+
+// The learner itself knows it only between two packets that come together.
+SyncMode Facts::planFor(ServerId s) const {
+    const Learner* known = learnerAt(replica(leader->id), replica(s));
+    return known ? known->mode : SyncMode::None;
+}
+
+// A write that was acknowledged before the cut can still be committed after it, and so can one whose ACK a one-way cut
+// will let through.
+bool Facts::isAlone(const ServerView& crowned) const {
+    ServerSet help = followersOf(crowned.id) + crowned.id;
+    if (!lacksQuorum(help)) return false;
+    for (const ProposalView& p : crowned.outstanding) help = help + setOf(p.acks);
+    const auto owesAck = [&](const ServerView& s) {
+        return s.leader == crowned.id && replica(s.id).fsyncing() && !lab.world().line(s.id, crowned.id).cut;
+    };
+    help = help + those(up - help, owesAck);
+    for (const PacketView& p : view.packets)
+        if (p.type == MessageType::Ack && p.to == ActorId(crowned.id) && !p.held) help.add(p.from.server());
+    return lacksQuorum(help);
+}
+
+bool Facts::canGather() const {
+    return any(those(up, [&](const ServerView& s) { return voters.has(s.id) && !lacksQuorum(linkedWith(s.id, up)); }));
+}
+
+Zxid Facts::inherited() const {
+    const Event* e = lab.trace().lastMoment(EventKind::LeaderEstablished, view.events);
+    return e && e->actor == ActorId(leader->id) ? Zxid{e->args[1]}
+                                                : std::get<Leading>(replica(leader->id).role()).startZxid;
+}
+
+bool Facts::lacksData(const ServerView& s) const {
+    return s.lastProcessed < leader->lastCommitted && replica(s.id).history() != replica(leader->id).history() &&
+           s.tree.digest() != leader->tree.digest();
+}
+
+bool Facts::hasSurplus(const ServerView& s) const {
+    return s.diskLast.epoch() < leader->currentEpoch && s.diskLast > inherited();
+}
+
+bool Facts::isNews(EventId event) const {
+    const Event* command = lab.trace().lastMoment(EventKind::Command, view.events);
+    return !command || command->id <= event;
+}
+
+}  // namespace zab::caption

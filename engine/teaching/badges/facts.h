@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The words in which the conditions of captions are written, for one moment of a run.
+#pragma once
+
+#include "engine/simulator/lab/lab.h"
+#include "engine/teaching/badges/caption.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstdint>
+#include <vector>
+
+namespace zab::caption {
+
+/// What a condition may take for granted.
+enum class Given : std::uint8_t {
+    Anything,
+    OneList,        ///< all running servers have the same list of voters, so "quorum" means one thing; part of all that
+                    ///< follow
+    NoCrown,        ///< no server that is up thinks that it leads
+    NobodyElected,  ///< nor is one about to
+    Election,       ///< and yet a quorum could come together
+    Leader,         ///< Facts::leader is there
+    Rest,           ///< all serve under it with the same data, and no write or call waits
+};
+
+ServerSet operator+(ServerSet a, ServerSet b);
+ServerSet operator+(ServerSet a, ServerId b);
+ServerSet operator-(ServerSet a, ServerSet b);
+ServerSet setOf(const std::vector<ServerId>& servers);
+inline bool any(ServerSet set) { return set.bits() != 0; }
+inline ServerId firstOf(ServerSet set) { return {any(set) ? std::countr_zero(set.bits()) : 0}; }
+
+/// Lives for one look at a lab and its view.
+struct Facts {
+    Facts(const Lab& lab, const ClusterView& view);
+    bool is(Given given) const;
+
+    const ServerView& server(ServerId s) const { return view.servers[static_cast<std::size_t>(s.value - 1)]; }
+    const Replica& replica(ServerId s) const { return lab.world().host(s).server.replica(); }
+    const Client& client(ClientId c) const {
+        return lab.world().clients()[static_cast<std::size_t>(c.value - 1)]->client;
+    }
+    template <class Is>
+    ServerSet those(ServerSet among, Is isOne) const {
+        ServerSet found;
+        among.forEach([&](ServerId s) {
+            if (isOne(server(s))) found.add(s);
+        });
+        return found;
+    }
+
+    /// Where half is enough because that rule is off, half of the voters neither have a quorum nor lack one.
+    bool hasQuorum(ServerSet set) const { return isMajority(*config, set); }
+    bool lacksQuorum(ServerSet set) const { return !isQuorum(*config, set); }
+    Caption::Voters voterCount() const { return {voters.count(), voters == all}; }
+    bool linked(ServerId a, ServerId b) const;  ///< in both directions; each is with itself
+    ServerSet linkedWith(ServerId s, ServerSet among) const;
+    ServerSet followersOf(ServerId l) const;        ///< up, linked and following it, however far they have come
+    ServerSet teamOf(ServerId l) const;             ///< itself, and those of them that get its proposals
+    bool isAlone(const ServerView& crowned) const;  ///< not even its next write can find a quorum
+    bool canGather() const;                         ///< some voter is linked with a quorum that is up
+
+    // Only where there is a leader. The data is what it has: the tree of a server that does not serve may hold what
+    // nobody has committed.
+    bool lives(SessionId session) const { return leader->tree.sessionTimeout(session).has_value(); }
+    SyncMode planFor(ServerId s) const;          ///< how it brings that server up to date, or has
+    Zxid inherited() const;                      ///< the last transaction that it has of older epochs
+    bool lacksData(const ServerView& s) const;   ///< it is behind by transactions that have changed a znode
+    bool hasSurplus(const ServerView& s) const;  ///< its log ends with a later one of those epochs
+
+    /// No command has been given since that event.
+    bool isNews(EventId event) const;
+    // What a frame can afford to read: of what lies beyond, nothing is said.
+    static constexpr int kLookBack = 512;  ///< records of a log, children of a znode
+    static constexpr EventId kEventsInSight = 8192;
+    /// The newest such event of that actor; nullptr if none is in sight.
+    template <class Is>
+    const Event* newest(ActorId actor, Is isIt) const {
+        const Trace& trace = lab.trace();
+        const EventId oldest = std::max(trace.firstKept(), trace.size() - kEventsInSight);
+        for (EventId id = trace.size(); id-- > oldest;)
+            if (const Event& e = trace.at(id); e.actor == actor && isIt(e)) return &e;
+        return nullptr;
+    }
+
+    const Lab& lab;
+    const ClusterView& view;
+    const EnsembleConfig* config;  ///< as the first running server has read it
+    ServerSet dissenters;          ///< they run with another list of voters
+    ServerSet all, voters, up, frozen;
+    ServerSet serving, looking;          ///< of those that are up, as the next two
+    ServerSet crowns;                    ///< they think that they lead
+    ServerSet elected;                   ///< they have won and do not serve yet
+    const ServerView* leader = nullptr;  ///< the crown whose team is a quorum: only this one is called "the leader"
+    ServerSet team;                      ///< of the leader
+    ServerSet joined;  ///< they serve under the leader and are linked with it, itself and observers included
+};
+
+}  // namespace zab::caption

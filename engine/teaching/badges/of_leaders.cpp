@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Captions of who leads, why nobody does, and how far an election has come.
+#include "engine/teaching/badges/situations.h"
+
+#include <algorithm>
+
+namespace zab::caption {
+namespace {
+
+ServerSet lonelyCrowns(const Facts& f) {
+    return f.those(f.crowns, [&](const ServerView& s) { return f.isAlone(s); });
+}
+
+ServerSet frozenCrowns(const Facts& f) {
+    return f.those(f.frozen, [](const ServerView& s) { return s.serving && s.state == ServerState::Leading; });
+}
+
+/// Names the first of `leaders` that some of `among` follow, and these.
+Said tellFollowed(const Facts& f, CaptionId id, ServerSet leaders, ServerSet among) {
+    const ServerId first = firstOf(f.those(among, [&](const ServerView& s) { return leaders.has(s.leader); }));
+    if (!first) return {};
+    const ServerId l = f.server(first).leader;
+    return tell(id, l, allOf(f.those(among, [&](const ServerView& s) { return s.leader == l; })));
+}
+
+/// With groups and weights no number says what a quorum is.
+bool countsHeads(const Facts& f) {
+    return std::ranges::all_of(f.config->members, [](const MemberConfig& m) { return m.group == 0; });
+}
+
+ServerSet electedWithQuorum(const Facts& f, Phase phase) {
+    return f.those(f.elected,
+                   [&](const ServerView& s) { return s.phase == phase && f.hasQuorum(f.followersOf(s.id) + s.id); });
+}
+
+ServerSet votesFor(const Facts& f, ServerId candidate) {
+    return f.those(f.looking, [&](const ServerView& s) { return f.voters.has(s.id) && s.vote.leader == candidate; });
+}
+
+bool anyFinalizes(const Facts& f, ServerSet among) {
+    return any(f.those(among, [](const ServerView& s) { return s.finalizing; }));
+}
+
+}  // namespace
+
+Said twoLeadOneQuorum(const Facts& f) {
+    const int crowns = f.crowns.count();
+    if (crowns < 2 || lonelyCrowns(f) + f.leader->id != f.crowns) return {};
+    return crowns == 2 ? tell(CaptionId::TwoLeadOneQuorum, f.leader->id)
+                       : tell(CaptionId::ManyLeadOneQuorum, f.leader->id, crowns);
+}
+
+Said frozenReplaced(const Facts& f) { return tellOfFirst(CaptionId::FrozenReplaced, frozenCrowns(f), f.leader->id); }
+
+Said twoLeadNoQuorum(const Facts& f) {
+    const int crowns = f.crowns.count();
+    if (crowns < 2 || lonelyCrowns(f) != f.crowns) return {};
+    return crowns == 2 ? tell(CaptionId::TwoLeadNoQuorum) : tell(CaptionId::ManyLeadNoQuorum, crowns);
+}
+
+Said aloneWithAWrite(const Facts& f) {
+    if (f.crowns.count() != 1 || f.server(firstOf(f.crowns)).outstanding.empty()) return {};
+    return tellOfFirst(CaptionId::AloneWithWrite, lonelyCrowns(f));
+}
+
+Said alone(const Facts& f) {
+    if (f.crowns.count() != 1) return {};
+    return tellOfFirst(CaptionId::Alone, lonelyCrowns(f));
+}
+
+Said frozenFollowed(const Facts& f) { return tellFollowed(f, CaptionId::FrozenFollowed, frozenCrowns(f), f.serving); }
+
+Said goneUnnoticed(const Facts& f) {
+    if (Said said = tellFollowed(f, CaptionId::GoneUnnoticed, f.all - f.up - f.frozen, f.serving)) return said;
+    return tellFollowed(f, CaptionId::DeposedUnnoticed, f.up - f.elected, f.serving);
+}
+
+Said nothingRuns(const Facts& f) {
+    if (any(f.up)) return {};
+    return tell(CaptionId::NothingRuns);
+}
+
+Said tooFewWork(const Facts& f) {
+    if (!any(f.up) || !f.lacksQuorum(f.up)) return {};
+    const int working = votersOf(*f.config, f.up).count();
+    return countsHeads(f) && working > 0 ? tell(CaptionId::TooFewWork, working, f.voterCount(), quorumSize(*f.config))
+                                         : tell(CaptionId::NoQuorumWorks);
+}
+
+Said noSideIsEnough(const Facts& f) {
+    if (f.lacksQuorum(f.up) || f.canGather()) return {};
+    return countsHeads(f) ? tell(CaptionId::NoSideIsEnough, quorumSize(*f.config), f.voterCount())
+                          : tell(CaptionId::NoSideIsQuorum);
+}
+
+Said electedOutOfReach(const Facts& f) {
+    const ServerSet willing = f.those(
+        f.up, [](const ServerView& s) { return s.state == ServerState::Following && s.phase == Phase::Discovery; });
+    if (Said said = tellFollowed(f, CaptionId::WantedIsDown, f.all - f.up - f.frozen, willing)) return said;
+    if (Said said = tellFollowed(f, CaptionId::WantedIsFrozen, f.frozen, willing)) return said;
+    return tellFollowed(f, CaptionId::WantedIsCutOff, f.up,
+                        f.those(willing, [&](const ServerView& s) { return !f.linked(s.id, s.leader); }));
+}
+
+Said electedWaits(const Facts& f) {
+    return tellOfFirst(CaptionId::ElectedWaits, f.those(f.elected, [&](const ServerView& s) {
+        return f.lacksQuorum(f.followersOf(s.id) + s.id);
+    }));
+}
+
+Said electedAsks(const Facts& f) { return tellOfFirst(CaptionId::ElectedAsks, electedWithQuorum(f, Phase::Discovery)); }
+Said electedPrepares(const Facts& f) {
+    return tellOfFirst(CaptionId::ElectedPrepares, electedWithQuorum(f, Phase::Synchronization));
+}
+
+Said electionLastWait(const Facts& f) {
+    const auto wins = [&](const ServerView& s) {
+        return f.hasQuorum(votesFor(f, s.id)) && anyFinalizes(f, votesFor(f, s.id));
+    };
+    return tellOfFirst(CaptionId::ElectionLastWait, f.those(f.voters, wins));
+}
+
+Said electionAhead(const Facts& f) {
+    if (anyFinalizes(f, f.looking)) return {};
+    int most = 2;
+    f.voters.forEach([&](ServerId s) { most = std::max(most, votesFor(f, s).count()); });
+    const ServerSet ahead = f.those(f.voters, [&](const ServerView& s) { return votesFor(f, s.id).count() == most; });
+    if (ahead.count() != 1) return {};
+    return tell(CaptionId::ElectionAhead, firstOf(ahead), most, f.voterCount());
+}
+
+Said electionSilent(const Facts& f) {
+    if (!any(f.looking) || anyFinalizes(f, f.looking)) return {};
+    const SimTime soon = f.view.now + msec(500);
+    bool stirs = std::ranges::any_of(f.view.packets, [&](const PacketView& p) {
+        return p.type == MessageType::Notification && !p.held && p.departs <= soon;
+    });
+    const World& world = f.lab.world();
+    world.pending().forEach([&](const PendingInput& in) {
+        stirs = stirs || (in.kind == InputKind::Timer && in.timer == TimerKind::Notification && in.due <= soon &&
+                          !world.isVoid(in));
+    });
+    if (stirs) return {};
+    return tell(CaptionId::ElectionSilent);
+}
+
+Said electionOpen(const Facts& f) { return tellOfAll(CaptionId::ElectionOpen, f.looking); }
+
+}  // namespace zab::caption

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Captions of the locks and elections of clients: what a client thinks, held against the znodes of the leader.
+#include "engine/teaching/badges/situations.h"
+
+#include <algorithm>
+
+namespace zab::caption {
+namespace {
+
+bool isContested(const RecipeView& r) { return r.kind <= RecipeKind::Election; }
+CaptionId lockOrJob(const RecipeView& r, CaptionId lock, CaptionId job) {
+    return r.kind == RecipeKind::Election ? job : lock;
+}
+
+const RecipePartView* partIn(const RecipeView& r, RecipeState state) {
+    const auto part = std::ranges::find(r.parts, state, &RecipePartView::state);
+    return part == r.parts.end() ? nullptr : &*part;
+}
+
+/// The part that has the lowest znode; nullptr also where that is a znode of which no client knows.
+const RecipePartView* trueHolder(const Facts& f, const RecipeView& r) {
+    if (!isContested(r)) return nullptr;
+    const DataTree& tree = f.leader->tree;
+    const auto first =
+        std::ranges::find_if(r.parts, [&](const RecipePartView& p) { return !p.znode.empty() && tree.find(p.znode); });
+    if (first == r.parts.end() || tree.find(r.path)->numChildren > Facts::kLookBack) return nullptr;
+    const Zxid made = tree.find(first->znode)->czxid;
+    for (const std::string& child : tree.children(r.path))
+        if (const Znode* z = tree.find(joinPath(r.path, child)); z->isEphemeral() && z->czxid < made) return nullptr;
+    return &*first;
+}
+
+}  // namespace
+
+Said lockTwoHolders(const Facts& f) {
+    for (const RecipeView& r : f.view.recipes) {
+        for (const RecipePartView& p : r.parts) {
+            if (p.state != RecipeState::Holding || p.znode.empty() || f.leader->tree.find(p.znode)) continue;
+            const RecipePartView* holder = trueHolder(f, r);
+            if (!holder || holder->state != RecipeState::Holding ||
+                (p.options.role == RecipeRole::Read && holder->options.role == RecipeRole::Read))
+                continue;
+            return tell(lockOrJob(r, CaptionId::LockTwoHolders, CaptionId::JobTwoHolders), p.client, holder->client);
+        }
+    }
+    return {};
+}
+
+Said lockDeadHolder(const Facts& f) {
+    for (const RecipeView& r : f.view.recipes) {
+        const RecipePartView* holder =
+            partIn(r, RecipeState::Lost) && partIn(r, RecipeState::Waiting) ? trueHolder(f, r) : nullptr;
+        if (holder && f.client(holder->client).state() == Client::State::Dead)
+            return tell(lockOrJob(r, CaptionId::LockDeadHolder, CaptionId::JobDeadHolder), holder->client);
+    }
+    return {};
+}
+
+Said lockSleepingHolder(const Facts& f) {
+    const auto sleeps = [&](const RecipePartView& p) {
+        return p.state == RecipeState::Holding && !isRealClient(p.client) &&
+               f.view.clients[static_cast<std::size_t>(p.client.value - 1)].frozen;
+    };
+    for (const RecipeView& r : f.view.recipes) {
+        const RecipePartView* next = partIn(r, RecipeState::Waiting);
+        const RecipePartView* holder = next && std::ranges::any_of(r.parts, sleeps) ? trueHolder(f, r) : nullptr;
+        if (holder && sleeps(*holder))
+            return tell(lockOrJob(r, CaptionId::LockFrozenHolder, CaptionId::JobFrozenHolder), holder->client,
+                        next->client);
+    }
+    return {};
+}
+
+Said lockUnsureHolder(const Facts& f) {
+    for (const RecipeView& r : f.view.recipes)
+        if (const RecipePartView* p = partIn(r, RecipeState::Unsure); p && isContested(r) && !isRealClient(p->client))
+            return tell(lockOrJob(r, CaptionId::LockUnsureHolder, CaptionId::JobUnsureHolder), p->client);
+    return {};
+}
+
+}  // namespace zab::caption

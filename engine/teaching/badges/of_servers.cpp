@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Captions of a server that does not take part, and of the others that go on.
+#include "engine/teaching/badges/situations.h"
+
+namespace zab::caption {
+namespace {
+
+std::optional<CaptionId> refusalOf(const ServerView& s) {
+    if (s.life != ServerLife::Refused) return {};
+    switch (s.refusal) {
+        case RuleId::StartDamagedRecord: return CaptionId::RefusesDamaged;
+        case RuleId::StartLogWithoutSnapshot:
+        case RuleId::StartEmptyLogFile: return CaptionId::RefusesIncomplete;
+        case RuleId::StartCurrentEpochBehind:
+        case RuleId::StartAcceptedEpochBehind: return CaptionId::RefusesEpochs;
+        case RuleId::StartNotInList:
+        case RuleId::StartObserversAlone: return CaptionId::RefusesZooCfg;
+        default: return {};
+    }
+}
+
+/// The files of a server that has refused to start were replaced since: the reason may be gone.
+bool wasRepaired(const Facts& f, ServerId s) {
+    const auto repairs = [](const Event& e) {
+        return e.kind == EventKind::DiskWiped || e.kind == EventKind::DiskRestored ||
+               e.kind == EventKind::ZooCfgChanged;
+    };
+    const Event* e =
+        f.newest(s, [&](const Event& one) { return one.kind == EventKind::ServerRefused || repairs(one); });
+    return !e || repairs(*e);
+}
+
+ServerSet catchingUp(const Facts& f, SyncMode mode) {
+    const ServerId l = f.leader->id;
+    return f.those(f.linkedWith(l, f.up),
+                   [&](const ServerView& s) { return s.phase == Phase::Synchronization && f.planFor(s.id) == mode; });
+}
+
+}  // namespace
+
+Said refusesToStart(const Facts& f) {
+    for (const ServerView& s : f.view.servers)
+        if (const auto id = refusalOf(s); id && !wasRepaired(f, s.id)) return tell(*id, s.id);
+    return {};
+}
+
+Said gaveUp(const Facts& f) {
+    for (const ServerView& s : f.view.servers)
+        if (s.life == ServerLife::Exited || s.life == ServerLife::Refused)
+            return tell(s.dataDirFull || s.dataLogDirFull ? CaptionId::GaveUpFull : CaptionId::GaveUp, s.id);
+    return {};
+}
+
+Said catchUpSnap(const Facts& f) {
+    return tellOfFirst(CaptionId::CatchUpSnap, catchingUp(f, SyncMode::Snap), f.leader->id);
+}
+Said catchUpTrunc(const Facts& f) {
+    return tellOfFirst(CaptionId::CatchUpTrunc, catchingUp(f, SyncMode::Trunc), f.leader->id);
+}
+
+Said catchUpDiff(const Facts& f) {
+    if (!f.config->variants.holds(Seal::SyncBeforeServe)) return {};
+    const auto missed = [&](const ServerView& s) { return f.lacksData(s); };
+    return tellOfFirst(CaptionId::CatchUpDiff, f.those(catchingUp(f, SyncMode::Diff), missed));
+}
+
+Said linkToLeaderCut(const Facts& f) {
+    const ServerId l = f.leader->id;
+    const auto isBarred = [&](const ServerView& s) {
+        const bool wants = f.looking.has(s.id) || (s.leader == l && s.phase == Phase::Discovery);
+        return wants && !f.linked(s.id, l) && any(f.linkedWith(s.id, f.team));
+    };
+    return tellOfFirst(CaptionId::LinkToLeaderCut, f.those(f.up, isBarred), l);
+}
+
+Said hearsTooFew(const Facts& f) {
+    const auto hearsFew = [&](const ServerView& s) {
+        return !s.finalizing && f.lacksQuorum(f.linkedWith(s.id, f.team));
+    };
+    return tellOfFirst(CaptionId::HearsTooFew, f.those(f.linkedWith(f.leader->id, f.looking), hearsFew));
+}
+
+Said cutOffUnnoticed(const Facts& f) {
+    return tellOfAll(CaptionId::CutOffUnnoticed,
+                     f.those(f.serving - f.joined, [&](const ServerView& s) { return s.leader == f.leader->id; }),
+                     f.leader->id);
+}
+
+Said cutOff(const Facts& f) {
+    const ServerSet apart =
+        f.those(f.up - f.serving, [&](const ServerView& s) { return !any(f.linkedWith(s.id, f.team)); });
+    return tellOfAll(apart + f.joined == f.all ? CaptionId::CutOff : CaptionId::CutOffFromQuorum, apart);
+}
+
+Said notJoined(const Facts& f) {
+    return tellOfAll(CaptionId::NotJoined,
+                     f.those(f.up, [&](const ServerView& s) { return !s.serving || s.leader != f.leader->id; }),
+                     f.leader->id);
+}
+
+Said oneMoreFailure(const Facts& f) {
+    const ServerSet working = votersOf(*f.config, f.up);
+    const auto isSpare = [&](const ServerView& s) { return !f.lacksQuorum(working - (ServerSet() + s.id)); };
+    if (f.voters.count() < 2 || any(f.those(working, isSpare))) return {};
+    return tell(CaptionId::OneMoreFailure, working.count(), f.voterCount());
+}
+
+Said oneDown(const Facts& f) {
+    if (f.joined != f.up) return {};
+    const ServerSet away = f.all - f.up;
+    if (!any(f.frozen)) return tellOfAll(CaptionId::OneDown, away);
+    return tellOfAll(away == f.frozen ? CaptionId::OneFrozen : CaptionId::SomeAway, away);
+}
+
+Said cutHarmless(const Facts& f) {
+    for (const LinkView& link : f.view.links)
+        if ((link.cutAB || link.cutBA) && f.joined.has(link.a) && f.joined.has(link.b))
+            return tell(CaptionId::CutHarmless, link.a, link.b, f.leader->id);
+    return {};
+}
+
+Said allEqual(const Facts& f) {
+    return f.all.count() == 1 ? tell(CaptionId::OnlyServer, f.leader->id)
+                              : tell(CaptionId::AllEqual, f.all.count(), f.leader->id);
+}
+
+}  // namespace zab::caption

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Captions of writes, and of the disks and links that they wait for.
+#include "engine/teaching/badges/situations.h"
+
+namespace zab::caption {
+namespace {
+
+bool hasSlowDisk(const ServerView& s) { return s.fsyncLatency >= msec(100); }
+
+/// The leader's team, as far as a slow disk is still busy with a record up to `zxid`.
+ServerSet slowlyWriting(const Facts& f, Zxid zxid) {
+    return f.those(f.team, [&](const ServerView& s) {
+        const Replica& r = f.replica(s.id);
+        const auto unsynced = static_cast<std::int64_t>(r.disk().log.unsynced());
+        if (!hasSlowDisk(s) || !r.fsyncing()) return false;
+        return unsynced > 0 ? s.lastLogged.value - unsynced < zxid.value
+                            : !r.syncQueue().empty() && r.syncQueue().front()->zxid <= zxid;
+    });
+}
+
+/// Those of `among` with any one of whom `have` is a quorum.
+ServerSet completing(const Facts& f, ServerSet have, ServerSet among) {
+    return f.those(among - have, [&](const ServerView& s) { return !f.lacksQuorum(have + s.id); });
+}
+
+}  // namespace
+
+Said fullDiskMatters(const Facts& f) {
+    const auto isStuck = [&](const ServerView& s) {
+        return (s.dataDirFull || s.dataLogDirFull) && (!s.serving || f.replica(s.id).disk().log.refused());
+    };
+    return tellOfFirst(CaptionId::FullDiskMatters, f.those(f.up, isStuck));
+}
+
+Said slowDiskMatters(const Facts& f) {
+    if (f.leader->outstanding.empty()) return {};
+    const ProposalView& oldest = f.leader->outstanding.front();
+    const ServerSet slow = slowlyWriting(f, oldest.zxid) - setOf(oldest.acks);
+    const ServerSet quick = f.team + setOf(oldest.acks) - slow;
+    if (!f.lacksQuorum(quick)) return {};
+    const ServerSet enough = completing(f, quick, slow);
+    return any(enough) ? tell(CaptionId::SlowDiskMatters, oneOf(enough))
+                       : tell(CaptionId::SlowDisksMatter, allOf(slow));
+}
+
+Said writeWaits(const Facts& f) {
+    if (f.leader->outstanding.empty()) return {};
+    const ProposalView& oldest = f.leader->outstanding.front();
+    const ServerSet acks = setOf(oldest.acks);
+    if (!f.lacksQuorum(acks) || f.config->standalone()) return {};
+    const ServerSet enough = completing(f, acks, f.team);
+    return any(enough) ? tell(CaptionId::WriteWaits, oneOf(enough))
+                       : tell(CaptionId::WriteCounts, acks.count(), oldest.needed);
+}
+
+Said writeLeftBehind(const Facts& f) {
+    const auto hasIt = [&](const ServerView& s) { return f.planFor(s.id) == SyncMode::None && f.hasSurplus(s); };
+    return tellOfFirst(CaptionId::WriteLeftBehind, f.those(f.all - f.joined, hasIt), f.leader->id);
+}
+
+/// Every healthy write leaves the followers behind for a moment. That is no standing condition.
+bool isAboutToCatchUp(const Facts& f, const ServerView& server) {
+    return std::ranges::any_of(f.view.packets, [&](const PacketView& p) {
+        return (p.type == MessageType::Commit || p.type == MessageType::Inform) && p.to == ActorId(server.id) &&
+               !p.held && p.due - f.view.now < msec(100);
+    });
+}
+
+Said oldReads(const Facts& f) {
+    const auto isOld = [&](const ServerView& s) { return s.sessions > 0 && f.lacksData(s) && !isAboutToCatchUp(f, s); };
+    return tellOfFirst(CaptionId::OldReads, f.those(f.serving, isOld));
+}
+
+Said slowDiskHarmless(const Facts& f) {
+    return tellOfFirst(CaptionId::SlowDiskHarmless, slowlyWriting(f, f.leader->lastCommitted));
+}
+
+Said diskLies(const Facts& f) {
+    return tellOfFirst(CaptionId::DiskLies,
+                       f.those(f.up, [&](const ServerView& s) { return f.replica(s.id).disk().log.claimed() > 0; }));
+}
+
+Said badDiskIdle(const Facts& f) {
+    if (Said said = tellOfFirst(CaptionId::FullDiskIdle,
+                                f.those(f.all, [](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; })))
+        return said;
+    return tellOfAll(CaptionId::SlowDiskIdle, f.those(f.all, hasSlowDisk));
+}
+
+Said badLinkIdle(const Facts& f) {
+    for (const LinkView& link : f.view.links) {
+        if (link.slow) return tell(CaptionId::SlowLinkIdle, link.a, link.b);
+        if (link.lossPpm > f.lab.scenario().network.lossPpm) return tell(CaptionId::LossyLinkIdle, link.a, link.b);
+    }
+    return {};
+}
+
+}  // namespace zab::caption

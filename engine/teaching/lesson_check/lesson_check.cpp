@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/lesson_check/lesson_check.h"
+
+#include "engine/core/base/phrases.h"
+#include "engine/script/language/lexer.h"
+#include "engine/script/language/spelling.h"
+#include "engine/script/player/played_branches.h"
+#include "engine/teaching/lesson_check/claim_judge.h"
+#include "engine/teaching/questions/options.h"
+#include "engine/teaching/questions/trial.h"
+
+#include <algorithm>
+#include <climits>
+
+namespace zab {
+namespace {
+
+/// ZabLab wrote it. Its captions and `try` lines were written for the lesson, which it may have left at any point, and
+/// its commands have fixed times instead of goals. So only its expectations and answers are checked.
+bool isRecording(const Script& script) { return script.version > 0; }
+
+/// What a person gets to see of a statement.
+std::vector<std::string> shownTextsOf(const Statement& statement) {
+    std::vector<std::string> texts;
+    if (const Say* said = textOf(statement)) texts = {said->text};
+    if (const auto* option = cueOf<Option>(statement)) texts = {option->text, option->belief};
+    if (const auto* change = cueOf<Try>(statement)) texts = {change->words};
+    if (const auto* hint = cueOf<Hint>(statement)) texts = {hint->text};
+    if (const auto* note = cueOf<LecturerNote>(statement)) texts = {note->text};
+    std::erase(texts, std::string());
+    return texts;
+}
+
+/// Options, beliefs, hints and notes speak of what is not so, too: only who they name has to exist. A line `try` may
+/// add servers.
+std::vector<Claim> claimsOfStatement(const Statement& statement, const MyIds& myIds) {
+    if (const Say* said = textOf(statement)) return claimsIn(said->text, myIds);
+    std::vector<Claim> claims;
+    if (cueOf<Try>(statement)) return claims;
+    for (const std::string& text : shownTextsOf(statement))
+        for (const Mention& named : mentionsIn(text))
+            if (named.kind == Mention::Kind::Server || named.kind == Mention::Kind::Client)
+                claims.push_back({Claim::Fact::Exists, Claim::Due::Ever, named.name(), named});
+    return claims;
+}
+
+bool hasChineseLetters(std::string_view text) {
+    return std::ranges::any_of(
+        text, [](unsigned char c) { return c >= 0xe4 && c <= 0xe9; });  // UTF-8 of U+4000 to U+9FFF begins so
+}
+
+/// "S3", "2.1" and "NONODE" are the same in both languages.
+bool hasEnglishWords(std::string_view text) {
+    return std::ranges::adjacent_find(text, [](char a, char b) {
+               return b >= 'a' && b <= 'z' && (a | 0x20) >= 'a' && (a | 0x20) <= 'z';
+           }) != text.end();
+}
+
+std::string beginningOf(const std::string& text) {
+    std::size_t end = std::min<std::size_t>(text.size(), 60);
+    while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80U) ++end;
+    return script::quoted(end < text.size() ? text.substr(0, end) + "…" : text);
+}
+
+class LessonChecker {
+public:
+    LessonChecker(const Script& script, std::string_view source) : m_file(script.file), m_branches(branchesOf(script)) {
+        findTexts(source);
+    }
+
+    LessonCheck check(const ChineseOf& chineseOf) {
+        for (const Script& branch : m_branches)
+            play(m_runs.emplace_back(branch), m_judges.emplace_back(branch.scenario));
+        for (std::size_t i = 0; i < m_branches.size(); ++i) addRefuted(m_branches[i], m_judges[i]);
+        for (const Script& branch : m_branches) m_result.expectations += static_cast<int>(branch.comparisons.size());
+        if (!m_result.isBadInput)
+            for (const auto& [why, branch] : failedComparisons(m_runs)) add(INT_MAX, why);
+        if (chineseOf && !isRecording(m_branches.front())) checkLanguages(chineseOf);
+        for (LessonCheck::Finding& finding : m_result.findings)
+            if (finding.branches.size() == m_branches.size()) finding.branches.clear();
+        std::ranges::stable_sort(m_result.findings, {}, &LessonCheck::Finding::line);
+        return std::move(m_result);
+    }
+
+private:
+    /// The script keeps no place of a title, and none within a line.
+    void findTexts(std::string_view source) {
+        try {
+            std::string held;
+            std::string_view rest = script::asUtf8(source, held);
+            for (int line = 1; !rest.empty(); ++line)
+                for (const script::Token& token : script::takeLine(rest))
+                    if (token.kind == script::Token::Kind::String)
+                        m_places.emplace(token.text, std::pair(line, token.column));
+        } catch (const script::ParseFailure&) {
+            return;  // what stands behind this line is told by its line alone
+        }
+    }
+
+    void add(int line, const Phrase& text, const Script* branch = nullptr) {
+        std::vector<LessonCheck::Finding>& all = m_result.findings;
+        auto same =
+            std::ranges::find_if(all, [&](const LessonCheck::Finding& f) { return f.line == line && f.text == text; });
+        if (same == all.end()) same = all.insert(same, {line, text, {}});
+        if (branch && std::ranges::count(same->branches, branch->branch) == 0) same->branches.push_back(branch->branch);
+    }
+
+    /// `line` 0: the first that has the text.
+    void addAtText(int line, const std::string& text, const Phrase& what, const Script* branch = nullptr) {
+        const auto [first, end] = m_places.equal_range(text);
+        const auto place = std::find_if(first, end, [&](const auto& p) { return line == 0 || p.second.first == line; });
+        const auto [row, column] = place == end ? std::pair(std::max(line, 1), 1) : place->second;
+        add(row, ScriptError{m_file, row, column, what}.phrase(), branch);
+    }
+
+    void play(PlayedRun& run, ClaimJudge& judge) {
+        auto& [lab, player] = run;
+        const Script& script = player.script();
+        lab.keepNewest();
+        std::vector<Question> questions;
+        while (!player.atEnd()) {
+            const std::size_t at = player.beat();
+            const Statement& statement = script.statements[at];
+            if (questionLinesAt(script, at)) questions.push_back(questionAt(run));
+            if (textOf(statement)) judge.nextText(lab);
+            const std::vector<Claim> claims = isRecording(script)
+                                                  ? std::vector<Claim>()
+                                                  : claimsOfStatement(statement, script.scenario.ensemble.myIds);
+            judge.hear(claims, at, lab);
+            m_result.claims += static_cast<int>(claims.size());
+            m_result.expectations += std::holds_alternative<Expect>(statement.what) ? 1 : 0;
+            if (!player.playStatement()) add(statement.line, player.problem(), &script);
+            if (player.isBadInput()) break;
+            judge.look(lab);
+        }
+        if (player.isBadInput()) m_result.isBadInput = true;
+        else judge.finish();
+        for (const Question& question : questions) checkQuestion(run, question);
+    }
+
+    void checkQuestion(const PlayedRun& run, const Question& question) {
+        const Script& script = run.player.script();
+        const std::optional<QuestionLines> lines = questionLinesAt(script, question.askAt);
+        ++m_result.questions;
+        if (!lines || !question.problem.empty())
+            return add(script.statements[question.askAt].line, question.problem, &script);
+        for (std::size_t i = 0; i < lines->choices.size() && !isRecording(script); ++i) {
+            if (lines->choices[i].tries.empty()) continue;
+            ++m_result.trials;
+            const Statement& first = *lines->choices[i].tries.front();
+            const std::variant<Script, Phrase> trial = trialOf(run, question, i, english);
+            if (const auto* why = std::get_if<Phrase>(&trial))
+                add(first.line,
+                    why->id == say::at.id ? *why : ScriptError{m_file, first.line, first.column, *why}.phrase(),
+                    &script);
+        }
+    }
+
+    /// Branches stand side by side, so a text may name what only another one has.
+    void addRefuted(const Script& branch, const ClaimJudge& judge) {
+        for (const auto& [claim, at, seen] : judge.refuted()) {
+            const auto isElsewhere = [&judge, named = claim.named](const ClaimJudge& other) {
+                return &other != &judge && other.knows(named) && !judge.knows(named);
+            };
+            if (claim.fact == Claim::Fact::Exists && std::ranges::any_of(m_judges, isElsewhere)) continue;
+            const Statement& statement = branch.statements[at];
+            const std::vector<std::string> texts = shownTextsOf(statement);
+            const bool inFirst = texts.front().find(claim.words) != std::string::npos;
+            addAtText(statement.line, inFirst ? texts.front() : texts.back(), say::claimIsFalse(claim.words, seen),
+                      &branch);
+        }
+    }
+
+    void checkLanguages(const ChineseOf& chineseOf) {
+        std::map<std::string, int> texts{{m_branches.front().title, 0}};  // with their first lines
+        std::map<std::string, const Statement*> own;
+        for (const Script& branch : m_branches) {
+            texts.emplace(branch.branch, 0);
+            for (const Statement& statement : branch.statements) {
+                for (const std::string& text : shownTextsOf(statement)) texts.emplace(text, statement.line);
+                if (const auto* translation = cueOf<Translation>(statement)) own[translation->english] = &statement;
+            }
+        }
+        texts.erase("");
+        m_result.texts = static_cast<int>(texts.size());
+        for (const auto& [text, line] : texts)
+            checkText(line, text, own.contains(text) ? cueOf<Translation>(*own[text])->chinese : chineseOf(text));
+        for (const auto& [text, statement] : own)
+            if (!texts.contains(text)) addAtText(statement->line, text, say::translatesNothing(beginningOf(text)));
+    }
+
+    void checkText(int line, const std::string& text, const std::string& chinese) {
+        if (chinese.empty()) {
+            if (hasChineseLetters(text)) addAtText(line, text, say::lacksEnglish(beginningOf(text)));
+            else if (hasEnglishWords(text)) addAtText(line, text, say::lacksChinese(beginningOf(text)));
+            return;
+        }
+        for (const Mention& named : mentionsMissing(text, chinese))
+            addAtText(line, text, say::onlyEnglishNames(named.name(), script::quoted(chinese)));
+        for (const Mention& named : mentionsMissing(chinese, text))
+            addAtText(line, text, say::onlyChineseNames(named.name(), script::quoted(chinese)));
+    }
+
+    std::string m_file;
+    std::vector<Script> m_branches;
+    std::multimap<std::string, std::pair<int, int>> m_places;  ///< line and column of whatever stands in quotes
+    std::deque<PlayedRun> m_runs;
+    std::deque<ClaimJudge> m_judges;
+    LessonCheck m_result;
+};
+
+}  // namespace
+
+LessonCheck checkLesson(const Script& script, std::string_view source, const ChineseOf& chineseOf) {
+    return LessonChecker(script, source).check(chineseOf);
+}
+
+}  // namespace zab

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options of a question in its script, and which of them holds.
+#pragma once
+
+#include "engine/script/language/script.h"
+
+#include <optional>
+
+namespace zab {
+
+/// The lines that belong to one question. They point into the script.
+struct QuestionLines {
+    struct Choice {
+        const Option* option = nullptr;
+        std::vector<const Statement*> tries;
+    };
+    std::vector<Choice> choices;
+    std::size_t askAt = 0, revealAt = 0;
+    std::string hint;
+    const Expect* because = nullptr;
+};
+
+/// Nothing unless that statement is an `ask` with options and a reveal. O(statements up to the reveal).
+std::optional<QuestionLines> questionLinesAt(const Script& script, std::size_t askAt);
+/// The one option that holds now, or why there is not exactly one. `since`: the first event behind the question.
+std::variant<std::size_t, Phrase> optionThatHolds(const QuestionLines& lines, const Lab& lab, EventId since);
+
+}  // namespace zab

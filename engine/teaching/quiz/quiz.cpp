@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/quiz/quiz.h"
+
+#include "engine/script/language/lexer.h"
+#include "engine/script/player/expectation.h"
+#include "engine/script/player/played_run.h"
+#include "engine/teaching/questions/options.h"
+#include "engine/teaching/questions/question.h"
+#include "engine/teaching/quiz/quiz_dry_run.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace zab {
+namespace {
+
+constexpr std::array kQuizKinds{
+    quiz::election,  quiz::openProposal, quiz::staleRead, quiz::start,        quiz::write,     quiz::newcomer,
+    quiz::sync,      quiz::lockHeir,     quiz::herd,      quiz::leaderCrash,  quiz::ephemeral, quiz::watch,
+    quiz::partition, quiz::slowDisks,    quiz::nextZxid,  quiz::readAfterCut, quiz::crashes,   quiz::applied};
+static_assert(kQuizKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
+
+/// Of the answers that may be offered, the one that holds where the rehearsal has ended; nullptr unless there is
+/// exactly one.
+const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers, const Lab& lab, EventId since) {
+    const quiz::Answer *holds = nullptr, *otherwise = nullptr;
+    for (const quiz::Answer& answer : answers) {
+        if (answer.holds == "otherwise") {
+            otherwise = &answer;
+            continue;
+        }
+        const auto parsed =
+            parseLine(lab.scenario().ensemble.myIds.inLines(quiz::lineOf("expect", answer.holds)), lab.scenario());
+        const auto* statement = std::get_if<Statement>(&parsed);
+        if (!statement) return nullptr;
+        if (script::check(std::get<Expect>(statement->what), lab, since).empty() && std::exchange(holds, &answer))
+            return nullptr;
+    }
+    return holds ? holds : otherwise;
+}
+
+/// The right one, and the most tempting of the others.
+std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const quiz::Answer& right,
+                                             quiz::Rehearsal& rehearsal) {
+    std::vector<const quiz::Answer*> options;
+    std::size_t wrong = 0;
+    for (const quiz::Answer& answer : draft.answers)
+        if (&answer == &right || (!answer.belief.empty() && ++wrong < Option::kMost)) options.push_back(&answer);
+    if (!draft.keepsOrder) rehearsal.shuffle(options);
+    return options;
+}
+
+/// The question as a person would write it into a file; nothing if a text is too long.
+std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::Rehearsal& rehearsal,
+                                     const Wording& wording) {
+    bool fits = true;
+    const auto text = [&](const Phrase& phrase, std::size_t longest = QuizAttempt::kLongestSentence) {
+        const std::string words = wording(rehearsal.config().myIds.in(phrase));
+        const auto characters =
+            std::ranges::count_if(words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; });
+        fits = fits && static_cast<std::size_t>(characters) <= longest;
+        return script::quoted(words);
+    };
+    std::string lines = "ask " + text(rehearsal.told(draft.ask), QuizAttempt::kLongestQuestion);
+    for (const quiz::Answer* option : quizOptions(draft, right, rehearsal)) {
+        lines.append("\noption ").append(text(option->text, QuizAttempt::kLongestOption));
+        if (option != &right) lines.append(" believes ").append(text(option->belief));
+        lines.append(" holds ").append(option->holds);
+    }
+    lines.append("\nhint ")
+        .append(text(draft.hint))
+        .append("\n")
+        .append(rehearsal.lines())
+        .append("reveal ")
+        .append(text(right.reason));
+    if (!right.because.empty()) lines.append("\nbecause ").append(right.because);
+    return fits ? std::optional(lines) : std::nullopt;
+}
+
+/// Through the parser, so that a saved run has the very same. Empty where the draft makes no question.
+std::vector<Statement> quizStatements(quiz::Draft draft, quiz::Rehearsal& rehearsal, EventId since,
+                                      const Wording& wording) {
+    std::vector<quiz::Answer> distinct;
+    for (quiz::Answer& answer : draft.answers)
+        if (std::ranges::count(distinct, answer.holds, &quiz::Answer::holds) == 0)
+            distinct.push_back(std::move(answer));
+    draft.answers = std::move(distinct);
+    const quiz::Answer* right = quizAnswerThatHolds(draft.answers, rehearsal.lab(), since);
+    const std::optional<std::string> lines =
+        right && !right->reason.empty() ? quizLines(draft, *right, rehearsal, wording) : std::nullopt;
+    if (!lines) return {};
+    const std::string servers = quiz::namesOf(quiz::serversWhere(rehearsal.world(), [](ServerId) { return true; }));
+    auto parsed = parseScript(rehearsal.config().myIds.inLines(quiz::lineOf("servers", servers) + "\n" + *lines), {});
+    auto* script = std::get_if<Script>(&parsed);
+    if (!script) return {};
+    const auto* because = std::get_if<Expect>(&script->statements.back().what);
+    if (because && !script::check(*because, rehearsal.lab()).empty()) return {};
+    return std::move(script->statements);
+}
+
+/// `here` has left its script.
+QuizAttempt attemptQuiz(const PlayedRun& here, QuizKind kind, std::uint64_t variation, const Wording& wording) {
+    using enum QuizAttempt::Outcome;
+    quiz::Rehearsal rehearsal(here.lab, variation);
+    std::optional<quiz::Draft> draft = kQuizKinds.at(static_cast<std::size_t>(kind))(rehearsal);
+    if (!draft || rehearsal.failed()) return {Unfit, {}, rehearsal.steps()};
+    std::vector<Statement> statements = quizStatements(std::move(*draft), rehearsal, here.lab.trace().size(), wording);
+    if (statements.empty()) return {Unclear, {}, rehearsal.steps()};
+    PlayedRun asked(here);
+    asked.player.goOnWith(statements);
+    const Question question = questionAt(asked);
+    const std::int64_t steps = rehearsal.steps() * (2 + Question::kOtherSeeds);
+    // The reason was checked where the rehearsal ended, so the lines have to end there too: two texts later.
+    if (question.revealedStep != rehearsal.lab().step() + 2) return {Unclear, {}, steps};
+    if (!question.problem.empty()) return {Chance, {}, steps};
+    return {Asked, std::move(statements), steps};
+}
+
+}  // namespace
+
+QuizAttempt quizOf(const PlayedRun& run, QuizKind kind, std::uint64_t variation, const Wording& wording) {
+    PlayedRun here(run);
+    here.player.goOnWith({});
+    return attemptQuiz(here, kind, variation, wording);
+}
+
+std::variant<std::vector<Statement>, Phrase> Quizmaster::ask(const PlayedRun& run, const Wording& wording) {
+    PlayedRun here(run);
+    here.player.goOnWith({});
+    const std::uint64_t inputs = here.lab.world().events();
+    if (std::exchange(m_inputs, inputs) != inputs)
+        for (const QuizKind fleeting : {QuizKind::Election, QuizKind::OpenProposal, QuizKind::StaleRead})
+            m_askedAt.at(static_cast<std::size_t>(fleeting)) = 0;
+    std::array<std::size_t, kQuizKinds.size()> order{};
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, {}, [this](std::size_t kind) { return m_askedAt.at(kind); });
+    ++m_turn;
+    Prng variations(inputs << 16U ^ m_turn);
+    std::int64_t steps = 0;
+    // Each kind twice: what one choice of servers does not give, another may.
+    for (std::size_t i = 0; i < 2 * order.size() && steps < kMostSteps; ++i) {
+        const std::size_t kind = order.at(i / 2);
+        QuizAttempt attempt = attemptQuiz(here, static_cast<QuizKind>(kind), variations.next(), wording);
+        steps += attempt.steps;
+        if (attempt.steps >= QuizAttempt::kMostSteps) i |= 1U;  // too dear for a second try
+        if (attempt.outcome != QuizAttempt::Outcome::Asked) continue;
+        m_askedAt.at(kind) = m_turn;
+        return std::move(attempt.statements);
+    }
+    return quiz::soleLeader(here.lab.world()) ? say::quizNeedsCalm : say::quizNeedsLeader;
+}
+
+}  // namespace zab

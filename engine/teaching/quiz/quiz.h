@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "Ask about any moment": the lab makes a question with options for the state that a run is in.
+#pragma once
+
+#include "engine/script/language/script.h"
+#include "engine/teaching/questions/wording.h"
+
+#include <array>
+#include <variant>
+#include <vector>
+
+namespace zab {
+
+struct PlayedRun;
+
+/// The more a kind needs a special moment, the earlier it stands, and the sooner it is asked.
+enum class QuizKind : std::uint8_t {
+    Election,      ///< who wins the one that is running
+    OpenProposal,  ///< is it kept if the leader crashes
+    StaleRead,     ///< what does a client read at a server that is behind
+    Start,         ///< who leads if servers that are down start
+    Write,         ///< does it succeed, with servers missing or slow
+    Newcomer,      ///< does a larger id take over
+    Sync,          ///< DIFF, TRUNC or SNAP
+    LockHeir,      ///< who gets a lock
+    Herd,          ///< how many does its release wake
+    LeaderCrash,   ///< who leads next
+    Ephemeral,     ///< is it there after its client has gone
+    Watch,         ///< how often is the watcher called for two changes
+    Partition,     ///< which side has a leader
+    SlowDisks,     ///< does a write wait for them
+    NextZxid,      ///< after a change of leader
+    ReadAfterCut,  ///< with or without sync
+    Crashes,       ///< is there a leader after them
+    Applied,       ///< which trees have a write at its commit
+    Count_,
+};
+
+struct QuizAttempt {
+    /// In characters: what is longer is not read from the back row.
+    static constexpr std::size_t kLongestQuestion = 115, kLongestOption = 42, kLongestSentence = 125;
+    /// From a question to its reveal. With dozens of clients or hundreds of open calls a step takes longer, and counts
+    /// as several.
+    static constexpr std::int64_t kMostSteps = 4'000;
+    enum class Outcome : std::uint8_t {
+        Asked,
+        Unfit,    ///< not in this state: it does not apply, the answer is on the screen, or it takes too many steps
+        Unclear,  ///< it was played, but the lab has no reason that is true here, no wrong answer that somebody
+                  ///< believes, or no words short enough
+        Chance,   ///< another seed gives another answer
+    } outcome = Outcome::Unfit;
+    std::vector<Statement> statements;  ///< if Asked: from `ask` to `reveal` and `because`, for ScriptPlayer::goOnWith
+    std::int64_t steps = 0;             ///< what the attempt has cost at most, all copies together
+};
+
+/// One question of that kind. `variation` chooses servers, deeds and the order of options: the same one gives the same
+/// question. Plays one copy of the run, and if that makes a question, those of questionAt.
+QuizAttempt quizOf(const PlayedRun& run, QuizKind kind, std::uint64_t variation, const Wording& wording);
+
+/// Chooses the kind, and remembers what it has asked.
+class Quizmaster {
+public:
+    /// No further kind is tried after so many steps.
+    static constexpr std::int64_t kMostSteps = 60'000;
+
+    /// What only this moment offers comes first, then the kind that was asked longest ago. Else one sentence that says
+    /// what to do.
+    std::variant<std::vector<Statement>, Phrase> ask(const PlayedRun& run, const Wording& wording);
+
+private:
+    std::array<std::uint64_t, static_cast<std::size_t>(QuizKind::Count_)>
+        m_askedAt{};  ///< the turn, from 1; 0: not yet
+    std::uint64_t m_turn = 0;
+    std::uint64_t m_inputs = 0;  ///< of the world at the last turn
+};
+
+}  // namespace zab

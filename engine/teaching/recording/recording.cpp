@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// From a run to its deeds, its texts and their moments.
+#include "engine/teaching/recording/recording.h"
+
+#include "engine/core/base/digest.h"
+#include "engine/core/base/phrases.h"
+#include "engine/script/language/lexer.h"
+#include "engine/script/language/words.h"
+#include "engine/script/player/played_run.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace zab::recording {
+namespace {
+
+struct Pasts {
+    std::vector<std::uint64_t> before;  ///< each command, and last what comes next
+    std::int64_t texts = 0;
+};
+
+Pasts pastsOf(const Scenario& scenario, const Trace& trace) {
+    Scenario unadorned = scenario;
+    unadorned.shown = {};
+    Digest digest;
+    digest.add(std::string_view(formatScript(unadorned, {}, {})));
+    Pasts pasts{{digest.value()}};
+    const auto& moments = trace.moments();
+    for (std::size_t i = moments.first(); i < moments.end() && moments[i].id < trace.size(); ++i) {
+        const Event& e = moments[i];
+        if (isLessonText(e.kind)) ++pasts.texts;
+        if (e.kind != EventKind::Command) continue;
+        digest.add(static_cast<std::int64_t>(e.id) - pasts.texts);
+        digest.add(e.time.us);
+        digest.add(std::string_view(trace.text(e.text)));
+        pasts.before.push_back(digest.value());
+    }
+    return pasts;
+}
+
+Choice choiceOf(const Option& option, const std::string& source) {
+    const std::string_view word = " holds ";
+    const std::size_t behindTexts =
+        script::quoted(option.text).size() +
+        (option.belief.empty() ? 0 : script::quoted(option.belief).size() + std::string_view(" believes ").size());
+    const std::size_t at = script::lowered(source).find(word, behindTexts + std::string_view("option ").size());
+    return {option.text, at == std::string::npos ? std::string() : source.substr(at + word.size()), option.belief};
+}
+
+void takeRemark(Entry& entry, const Statement& statement) {
+    if (const auto* option = cueOf<Option>(statement)) entry.choices.push_back(choiceOf(*option, statement.source));
+    if (cueOf<Try>(statement) && !entry.choices.empty()) entry.choices.back().tries.push_back(statement.source);
+    if (const auto* hint = cueOf<Hint>(statement)) entry.hint = hint->text;
+    if (const auto* note = cueOf<LecturerNote>(statement))
+        entry.note.append(entry.note.empty() ? "" : " ").append(note->text);
+    if (const auto* expect = std::get_if<Expect>(&statement.what); expect && expect->explains)
+        entry.because = statement.source;
+}
+
+/// The log has the texts, and only the script what stands beside them.
+void takeRemarks(Tape& tape, const ScriptPlayer& player) {
+    Entry* spoken = nullptr;
+    std::string view;
+    std::size_t next = 0;
+    for (std::size_t i = 0; i < player.beat(); ++i) {
+        const Statement& statement = player.script().statements[i];
+        if (const auto* translation = cueOf<Translation>(statement)) {
+            tape.translations.push_back(*translation);
+        } else if (cueOf<ViewChoice>(statement)) {
+            view = statement.source;
+        } else if (const Say* text = textOf(statement)) {
+            const bool isLogged = next < tape.texts.size() &&
+                                  tape.texts[next].text == text->text;  // else the script has stepped back over it
+            spoken = isLogged ? &tape.texts[next++] : nullptr;
+            if (spoken) spoken->view = std::exchange(view, {});
+        } else if (spoken) {
+            takeRemark(*spoken, statement);
+        }
+    }
+}
+
+Tape takenApart(const PlayedRun& run) {
+    Tape tape{run.lab.scenario(), run.player.script().title, {}, {}, {}, {}};
+    const Pasts pasts = pastsOf(tape.scenario, run.lab.trace());
+    for (const LoggedCommand& logged : run.lab.commands()) {
+        if (logged.step >= run.lab.step()) break;
+        const Moment at{logged.step - std::ssize(tape.texts), logged.time, pasts.before.at(tape.deeds.size())};
+        if (const auto* text = std::get_if<Say>(&logged.command)) tape.texts.push_back({text->kind, at, text->text});
+        else tape.deeds.push_back({at, logged.command});
+    }
+    tape.end = {run.lab.step() - pasts.texts, run.lab.world().now(), pasts.before.back()};
+    takeRemarks(tape, run.player);
+    return tape;
+}
+
+}  // namespace
+
+Moment momentOf(const Scenario& scenario, const Trace& trace, std::int64_t step, SimTime now) {
+    const Pasts pasts = pastsOf(scenario, trace);
+    return {step - pasts.texts, now, pasts.before.back()};
+}
+
+std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry) {
+    const auto [first, last] = std::equal_range(entries.begin(), entries.end(), entry,
+                                                [](const Entry& a, const Entry& b) { return a.at.steps < b.at.steps; });
+    const auto isQuestion = [](const Entry& e) { return e.kind == Say::Kind::Question; };
+    const auto before = std::find_if(std::make_reverse_iterator(first), entries.rend(),
+                                     [](const Entry& e) { return e.kind != Say::Kind::Sentence; });
+    auto place = last;
+    if (entry.kind == Say::Kind::Sentence) place = std::find_if(first, last, isQuestion);
+    if (entry.kind == Say::Kind::Reveal && before != entries.rend() && isQuestion(*before)) place = first;
+    return static_cast<std::size_t>(place - entries.begin());
+}
+
+bool Tape::passes(const Moment& moment) const {
+    const auto next = std::ranges::lower_bound(deeds, moment.steps, {}, [](const Deed& deed) { return deed.at.steps; });
+    return moment.past == (next == deeds.end() ? end : next->at).past;
+}
+
+std::int64_t Tape::stepOf(const Moment& moment) const {
+    return moment.steps + std::ranges::count_if(texts, [&](const Entry& text) { return text.at.steps < moment.steps; });
+}
+
+std::variant<Tape, Phrase> tapeOf(const std::string& document, const GivesUp& givesUp) {
+    constexpr std::int64_t kMostSteps = 2'000'000;
+    auto parsed = parseScript(document, {});
+    if (const auto* error = std::get_if<ScriptError>(&parsed)) return error->phrase();
+    PlayedRun run(std::move(std::get<Script>(parsed)));
+    run.lab.keepNewest();
+    while (!run.player.atEnd()) {
+        if (run.lab.step() > kMostSteps || (givesUp && givesUp())) return Phrase(say::draftIsTooLong);
+        run.player.next();
+    }
+    return takenApart(run);
+}
+
+}  // namespace zab::recording

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/worksheet/worksheet.h"
+
+#include "engine/script/player/played_run.h"
+#include "engine/teaching/lesson_check/claims.h"
+#include "engine/teaching/questions/options.h"
+#include "engine/zookeeper/zab/quorum.h"
+#include "engine/zookeeper/zab/rules.h"
+#include "engine/zookeeper/zab/vote.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace zab {
+namespace {
+
+bool isPlainDisk(const DiskImage& disk) {
+    return !disk.currentEpochTmp && disk.snapshots.empty() && disk.emptySnapshot && disk.log.size() <= 1 &&
+           !disk.torn && !disk.damaged;
+}
+
+/// What the document of this scenario has, and that of a usual one has not.
+std::vector<std::string> unusualSetup(Scenario scenario) {
+    Scenario usual;
+    usual.ensemble.members = scenario.ensemble.members, usual.ensemble.myIds = scenario.ensemble.myIds;
+    for (MemberConfig& member : usual.ensemble.members) member.weight = 1, member.group = 0;
+    usual.ensemble.tickTime = scenario.ensemble.tickTime, usual.ensemble.initLimit = scenario.ensemble.initLimit,
+    usual.ensemble.syncLimit = scenario.ensemble.syncLimit;
+    usual.network.latency = scenario.network.latency, usual.network.jitter = scenario.network.jitter;
+    usual.disk = scenario.disk, usual.seed = scenario.seed, usual.clientTimeout = scenario.clientTimeout,
+    usual.shown = scenario.shown, usual.explore = scenario.explore;
+    std::erase_if(scenario.disks, [](const auto& disk) { return isPlainDisk(disk.second); });
+    const std::string known = formatScript(usual, {}, {}), own = formatScript(scenario, {}, {});
+    std::vector<std::string> lines;
+    for (std::size_t at = 0, end = 0; (end = own.find('\n', at)) != std::string::npos; at = end + 1)
+        if (const std::string line = own.substr(at, end - at + 1);
+            known.find(line) == std::string::npos && !line.starts_with("without "))
+            lines.push_back(own.substr(at, end - at));
+    return lines;
+}
+
+/// The reveal of a question, or else the next sentence.
+std::optional<std::size_t> answerAt(const Script& script, std::size_t askAt) {
+    std::optional<std::size_t> next;
+    for (std::size_t i = askAt + 1; i < script.statements.size(); ++i) {
+        const Say* text = textOf(script.statements[i]);
+        if (text && text->asks()) break;
+        if (text && text->kind == Say::Kind::Reveal) return i;
+        if (text && !next) next = i;
+    }
+    return next;
+}
+
+/// A script that steps back is told as the run that it leaves.
+Script straightened(const Script& script, const std::function<bool()>& givesUp) {
+    const auto stepsBack = [](const Statement& s) {
+        return std::holds_alternative<StepBy>(s.what) && std::get<StepBy>(s.what).back;
+    };
+    if (std::ranges::none_of(script.statements, stepsBack)) return script;
+    PlayedRun run(script);
+    while (!run.player.atEnd() && run.lab.step() < Worksheet::kMostSteps && !(givesUp && givesUp()))
+        if (run.player.next() == Unit::Failed && run.player.isBadInput()) return script;
+    auto parsed = parseScript(run.player.document(), script.file);
+    return std::holds_alternative<Script>(parsed) ? std::get<Script>(std::move(parsed)) : script;
+}
+
+class SheetWriter {
+public:
+    SheetWriter(const Script& script, Worksheet& sheet) : m_run(script), m_sheet(sheet) { m_run.lab.keepNewest(); }
+
+    void play(const std::function<bool()>& givesUp) {
+        auto& [lab, player] = m_run;
+        while (!player.atEnd() && !m_sheet.isBadInput) {
+            const bool isFull = m_lines >= Worksheet::kMostLines * (isAsking() ? 2 : 1);
+            m_sheet.isCut = isFull || lab.step() >= Worksheet::kMostSteps || (givesUp && givesUp());
+            if (m_sheet.isCut) break;
+            if (!player.isOnItsWay()) readStatement(player.beat());
+            const EventId first = lab.trace().size();
+            if (player.next() == Unit::Failed && (m_sheet.problem.empty() || player.isBadInput()))
+                m_sheet.problem = player.problem(), m_sheet.isBadInput = player.isBadInput();
+            lab.anyEvent(std::min(first, lab.trace().size()), [this](const Event& e) { return read(e), false; });
+        }
+        m_sheet.end = lab.world().now();
+        if (m_needed > 0 && !m_sheet.isCut) m_sheet.items.resize(m_needed);
+        for (const auto& [zxid, open] : m_open) settle(open, !m_sheet.isCut);
+        for (const auto& [item, session] : m_sessionOfWrite) writeAt(item).client = m_clients[session];
+    }
+
+private:
+    struct Looker {
+        Worksheet::Election::Voter voter;
+        ServerId choice;
+        EventId began = 0, decided = kNoEvent;
+    };
+    struct Reign {
+        int election = 0;
+        Zxid last;
+    };
+    /// A proposal on the page that is not committed yet.
+    struct OpenWrite {
+        std::size_t item = 0;
+        std::int64_t reachable = 0;  ///< voters that could acknowledge it when it was made
+        bool disturbed = false;      ///< something was done to a server or a link since
+    };
+
+    bool isAsking() const { return m_answerAt && m_run.player.beat() <= *m_answerAt; }
+    Worksheet::Write& writeAt(std::size_t item) { return std::get<Worksheet::Write>(m_sheet.items[item]); }
+    void add(Worksheet::Item item, int lines) {
+        if (isAsking() ||
+            !(std::holds_alternative<Worksheet::Deed>(item) || std::holds_alternative<Worksheet::NewPage>(item)))
+            m_needed = m_sheet.items.size() + 1;
+        m_sheet.items.push_back(std::move(item));
+        m_lines += lines;
+    }
+
+    void readStatement(std::size_t at) {
+        const Script& script = m_run.player.script();
+        const Say* text = textOf(script.statements[at]);
+        if (!text) return;
+        if (!text->asks()) {
+            m_context = m_answerAt == at ? std::string() : text->text;
+            return;
+        }
+        Worksheet::Asked asked{++m_questions, std::exchange(m_context, {}), {}};
+        if (questionLinesAt(script, at)) asked.question = questionAt(m_run);
+        if (!asked.question.problem.empty()) asked.question.choices.clear();
+        if (m_sheet.problem.empty()) m_sheet.problem = asked.question.problem;
+        m_answerAt = answerAt(script, at);
+        asked.question.text = text->text;
+        if (m_answerAt) asked.question.reveal = textOf(script.statements[*m_answerAt])->text;
+        const auto optionTells = [this](const Question::Choice& choice) { return givesAway(choice.text); };
+        if (m_pageAsks || givesAway(asked.context) || givesAway(text->text) ||
+            std::ranges::any_of(asked.question.choices, optionTells))
+            turnPage();
+        const int lines = 6 + static_cast<int>(asked.question.choices.size());
+        add(std::move(asked), lines);
+        m_pageAsks = true;
+    }
+
+    /// It names a leader, an epoch or a zxid that is a blank on this page. Steps name the losers as well, so a server
+    /// says nothing there.
+    bool givesAway(const std::string& text, bool butServers = false) const {
+        return std::ranges::any_of(mentionsIn(text), [&](const Mention& m) {
+            return !(butServers && m.kind == Mention::Kind::Server) && m_blanks.contains({m.kind, m.value});
+        });
+    }
+
+    void turnPage() {
+        add(Worksheet::NewPage{}, 8);
+        m_blanks.clear();
+        m_pageAsks = false;
+    }
+
+    void read(const Event& e) {
+        if (e.kind == EventKind::Command) readCommand(e);
+        const ServerId at = e.actor.server();
+        if (e.rule == RuleId::RoundBegins && m_run.lab.world().configOf(at).isVoter(at)) {
+            const Epoch accepted = m_run.lab.world().host(at).server.replica().disk().acceptedEpoch.value_or(e.args[3]);
+            m_lookers[at] = {{at, e.args[3], accepted, Zxid{e.args[2]}}, at, e.id};
+        }
+        const auto looker = m_lookers.find(at);
+        switch (e.kind) {
+            case EventKind::VoteChanged:
+            case EventKind::LeaderElected:
+                if (looker == m_lookers.end()) break;
+                looker->second.choice = ServerId{static_cast<std::int32_t>(e.args[0])};
+                if (e.kind == EventKind::LeaderElected) looker->second.decided = e.id;
+                break;
+            case EventKind::LeaderEstablished: readLeader(e); break;
+            case EventKind::ServerServing:
+            case EventKind::ServerExited:
+            case EventKind::ServerCrashed: m_lookers.erase(at); break;
+            case EventKind::SessionOpened: m_clients[e.args[0]] = e.peer.client(); break;
+            case EventKind::RequestReceived:
+                m_request = {e.args[0], e.args[1], static_cast<OpCode>(e.args[2]), m_run.lab.trace().text(e.text)};
+                break;
+            case EventKind::ProposalMade: readProposal(e); break;
+            case EventKind::AckCounted:
+            case EventKind::Committed: readAck(e); break;
+            default: break;
+        }
+    }
+
+    void readCommand(const Event& e) {
+        const std::string& line = m_run.lab.trace().text(e.text);
+        const bool ofClient = line.starts_with('C') || line.starts_with("client ");
+        for (auto& [zxid, open] : m_open) open.disturbed = open.disturbed || !ofClient;
+        m_context.clear();
+        if (line.starts_with("deliver ") && !isAsking()) {
+            m_sheet.skipsDeliveries = true;
+            return;
+        }
+        if ((m_pageAsks && !isAsking()) || (!ofClient && givesAway(line, true))) turnPage();
+        m_writesInRow = 0;
+        add(Worksheet::Deed{e.time, line}, 1);
+    }
+
+    void readLeader(const Event& e) {
+        const ServerId leader = e.actor.server();
+        const auto own = m_lookers.find(leader);
+        if (own == m_lookers.end()) return;  // it runs standalone
+        if (m_pageAsks) turnPage();
+        Worksheet::Election election{++m_elections, e.time, {}, leader, e.args[0], true, false};
+        const auto voteOf = [](const Worksheet::Election::Voter& v) { return Vote{v.id, v.zxid, v.epoch}; };
+        Epoch promised = 0;
+        for (const auto& [id, looker] : m_lookers) {
+            if (looker.choice != leader || looker.began > own->second.decided) continue;  // it has only joined
+            election.voters.push_back(looker.voter);
+            promised = std::max(promised, looker.voter.acceptedEpoch);
+            if (id != leader &&
+                compareVotes(m_run.lab.world().configOf(leader), voteOf(looker.voter), voteOf(own->second.voter))
+                    .firstWins)
+                election.leaderFollows = false;
+        }
+        election.epochFollows = election.epoch == promised + 1;
+        m_blanks.insert({{Mention::Kind::Server, m_sheet.scenario.ensemble.myIds.of(leader)},
+                         {Mention::Kind::Epoch, election.epoch}});
+        m_reigns[leader] = {election.number, Zxid::make(election.epoch, 0)};
+        m_writesInRow = 0;
+        const int lines = 5 + static_cast<int>(election.voters.size());
+        add(std::move(election), lines);
+    }
+
+    void readProposal(const Event& e) {
+        if (m_pageAsks) turnPage();
+        Worksheet::Write write;
+        write.time = e.time, write.zxid = Zxid{e.args[0]};
+        Reign& reign = m_reigns[e.actor.server()];
+        write.zxidFollows = write.zxid == std::exchange(reign.last, write.zxid).next();
+        write.olderElection = reign.election < m_elections ? reign.election : 0;
+        const std::int64_t session = e.args[3];
+        const bool isNew = session != 0 && m_sessions.insert(session).second;
+        if (++m_writesInRow > Worksheet::kMostWritesInRow) {
+            const auto* last = std::get_if<Worksheet::Write>(&m_sheet.items.back());
+            if (!last || last->untold == 0) add(write, 1);
+            ++writeAt(m_sheet.items.size() - 1).untold;
+            return;
+        }
+        if (e.args[4] != 0 && m_request.session == session && m_request.xid == e.args[4])
+            write.op = m_request.op, write.path = m_request.path;
+        else if (e.args[4] == 0)
+            write.op = session == 0 ? OpCode::DeleteContainer : isNew ? OpCode::CreateSession : OpCode::CloseSession;
+        write.expires = e.args[4] == 0 && write.op == OpCode::CloseSession;
+        write.number = ++m_writes;
+        const ServerSet reachable = reachableBy(e.actor.server());
+        write.needed = quorumSize(m_run.lab.world().configOf(e.actor.server()), reachable);
+        if (const auto same = m_open.find({write.zxid, e.actor.server()}); same != m_open.end())
+            settle(same->second, false);
+        m_open[{write.zxid, e.actor.server()}] = {m_sheet.items.size(), reachable.count()};
+        m_sessionOfWrite[m_sheet.items.size()] = session;
+        m_blanks.insert({Mention::Kind::Zxid, write.zxid.value});
+        add(std::move(write), m_writesInRow == 1 ? 3 : 1);
+    }
+
+    /// As the page tells it: voters that run, and whose link to the leader is whole.
+    ServerSet reachableBy(ServerId leader) const {
+        const ClusterView view = m_run.lab.view();
+        ServerSet set;
+        for (const ServerView& s : view.servers)
+            if (!s.observer && s.life == ServerLife::Up) set.add(s.id);
+        for (const LinkView& link : view.links)
+            if ((link.cutAB || link.cutBA) && (link.a == leader || link.b == leader))
+                set.remove(link.a == leader ? link.b : link.a);
+        return set;
+    }
+
+    void readAck(const Event& e) {
+        const auto open = m_open.find({Zxid{e.args[0]}, e.actor.server()});
+        if (open == m_open.end()) return;
+        Worksheet::Write& write = writeAt(open->second.item);
+        write.counted = e.args[1], write.needed = e.args[2];
+        write.committed = e.kind == EventKind::Committed;
+        if (!write.committed) return;
+        settle(open->second, true);
+        m_open.erase(open);
+    }
+
+    /// `isOver`: no more ACKs will be counted for it in this run.
+    void settle(const OpenWrite& open, bool isOver) {
+        Worksheet::Write& write = writeAt(open.item);
+        const bool byWeight =
+            m_sheet.scenario.ensemble.members.front().group != 0;  // then it matters whose ACK comes first
+        write.countFollows = isOver && !byWeight && write.counted == std::min(open.reachable, write.needed) &&
+                             (!open.disturbed || !write.committed);
+    }
+
+    PlayedRun m_run;
+    Worksheet& m_sheet;
+    int m_lines = 0, m_elections = 0, m_writes = 0, m_questions = 0;
+    std::int64_t m_writesInRow = 0;
+    std::size_t m_needed = 0;  ///< items up to the last that has to do with a blank
+    bool m_pageAsks =
+        false;  ///< then it takes only the steps of that question: whatever comes of them tells something of its answer
+    std::string m_context;
+    std::optional<std::size_t> m_answerAt;
+    std::set<std::pair<Mention::Kind, std::int64_t>> m_blanks;  ///< of this page
+    std::map<ServerId, Looker> m_lookers;  ///< voters that have looked for a leader, and do not serve yet
+    std::map<std::pair<Zxid, ServerId>, OpenWrite> m_open;  ///< two leaders may give out one zxid
+    std::map<ServerId, Reign> m_reigns;
+    /// The newest that a server has received: a leader proposes in the same step.
+    struct {
+        std::int64_t session = 0, xid = 0;
+        OpCode op = OpCode::None;
+        std::string path;
+    } m_request;
+    std::set<std::int64_t> m_sessions;
+    std::map<std::int64_t, ClientId> m_clients;            ///< by session; known only when that is committed
+    std::map<std::size_t, std::int64_t> m_sessionOfWrite;  ///< by item
+};
+
+}  // namespace
+
+Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp) {
+    Worksheet sheet;
+    sheet.file = script.file, sheet.title = script.title, sheet.branch = script.branch;
+    sheet.scenario = script.scenario;
+    sheet.unusual = unusualSetup(script.scenario);
+    SheetWriter(straightened(script, givesUp), sheet).play(givesUp);
+    return sheet;
+}
+
+}  // namespace zab

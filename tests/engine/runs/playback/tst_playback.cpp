@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Playback with a clock that the test moves: how fast it plays, where it waits, and where it stops.
+#include "engine/runs/playback/playback.h"
+#include "tests/engine/script_of.h"
+
+#include <QtTest>
+
+using namespace zab;
+
+namespace {
+
+constexpr const char* kLongElection = "servers 9\nstart all\nrun 10s\n";
+constexpr const char* kTwoCaptions = "servers 3\nsay \"0123456789\"\nstart all\nrun 1s\nsay \"two\"\nrun 1s\n";
+constexpr const char* kWhoLeads = R"(servers 3
+start all
+ask "Who leads?"
+option "S1" holds leader S1
+option "S3" holds leader S3
+run 1s
+reveal "S3"
+run 1s
+say "The end"
+)";
+
+/// A Playback, and all that it needs.
+struct Deck {
+    explicit Deck(const std::string& script) {
+        branches.open(tests::scriptOf(script));
+        branches.answerQuestions([] { return false; });
+    }
+    /// Lets that much real time pass, in slices of 10 ms.
+    void pass(int ms) {
+        for (int i = 0; i < ms / 10; ++i) {
+            nowUs += 10'000;
+            playback.run();
+        }
+    }
+    /// Puts a second run of the same script beside the shown one.
+    void compareWithItself() {
+        branches.openBeside(branches.shown().player.script());
+        const int second = branches.shownId();
+        branches.show(BranchInfo::kLesson, false);
+        branches.compare(second);
+    }
+    const Lab& lab() const { return branches.shown().lab; }
+    std::int64_t step() const { return lab().step(); }
+    int captions() const { return branches.shown().player.saysDone(); }
+    bool isAt(Asking::Stage stage) const {
+        const std::optional<Asking> asking = branches.askingOf(branches.shownId());
+        return asking && asking->stage == stage;
+    }
+
+    Branches branches;
+    std::int64_t nowUs = 0;
+    std::vector<Notice> notices;
+    Playback playback{branches, [this] { return nowUs; }, [this](Notice said) { notices.push_back(std::move(said)); }};
+};
+
+}  // namespace
+
+class TestPlayback : public QObject {
+    Q_OBJECT
+
+private slots:
+    void theUsersPaceReturnsAfterAGoal() {
+        Deck deck("servers 3\nstart all\nrun until leader\nC1 connect S1 timeout 6s\nrun 1s\nC1 crash\n");
+        deck.playback.playScript();
+        deck.playback.setPacing({Pacing::Mode::Events, 1}, false);
+        const auto line = parseLine("run until no session C1", deck.lab().scenario());
+        deck.playback.playUntil(std::get<RunUntil>(std::get<Statement>(line).what), "goal",
+                                Pacing{Pacing::Mode::VirtualTime, 4});
+        deck.pass(1000);
+        QVERIFY(deck.playback.isPlaying());
+        deck.pass(2000);
+        QVERIFY(!deck.playback.isPlaying());
+        const std::int64_t before = deck.step();
+        deck.playback.play(false);
+        deck.pass(600);
+        QCOMPARE(deck.step(), before);
+    }
+
+    void playsSoManyInputsPerSecond() {
+        for (const std::int64_t rate : {4, 16}) {
+            Deck deck(kLongElection);
+            deck.playback.setPacing({Pacing::Mode::Events, static_cast<double>(rate)}, true);
+            deck.playback.play(false);
+            deck.pass(1000);
+            const std::int64_t before = deck.step();
+            deck.pass(3000);
+            QVERIFY2(std::abs(deck.step() - before - 3 * rate) <= 1, qPrintable(QString::number(deck.step() - before)));
+        }
+    }
+
+    void keepsTimeToScale() {
+        Deck deck(kLongElection);
+        deck.playback.setPacing({Pacing::Mode::VirtualTime, 0.25}, true);
+        deck.playback.play(false);
+        deck.pass(2000);
+        QCOMPARE(deck.lab().world().now(), msec(500));
+    }
+
+    void doesNotMakeUpForAPauseOrAStall() {
+        Deck deck(kLongElection);
+        deck.playback.setPacing({Pacing::Mode::VirtualTime, 1}, true);
+        deck.playback.play(false);
+        deck.pass(100);
+        deck.playback.pause();
+        deck.pass(5000);
+        QCOMPARE(deck.lab().world().now(), msec(100));
+        deck.playback.play(false);
+        deck.pass(100);
+        QCOMPARE(deck.lab().world().now(), msec(200));
+        deck.nowUs += 5'000'000;
+        deck.playback.run();
+        QCOMPARE(deck.lab().world().now(), msec(300));
+    }
+
+    // Ten letters take 1.35 s to read.
+    void waitsAtACaptionForAsLongAsReadingTakes() {
+        Deck deck(kTwoCaptions);
+        deck.playback.setPacing({.unlimited = true}, true);
+        deck.playback.play(false);
+        deck.pass(1340);
+        QVERIFY(deck.playback.isPlaying());
+        QCOMPARE(deck.captions(), 1);
+        QCOMPARE(deck.lab().world().now(), SimTime());
+        deck.pass(30);
+        QCOMPARE(deck.captions(), 2);
+    }
+
+    void aReadingPauseCanBeEndedOrSwitchedOff() {
+        Deck deck(kTwoCaptions);
+        deck.playback.setPacing({.unlimited = true}, true);
+        deck.playback.play(false);
+        deck.pass(100);
+        QCOMPARE(deck.captions(), 1);
+        deck.playback.endReadingPause();
+        deck.pass(10);
+        QCOMPARE(deck.captions(), 2);
+
+        Deck hurried(kTwoCaptions);
+        hurried.playback.setPacing({.unlimited = true}, false);
+        hurried.playback.play(false);
+        hurried.pass(10);
+        QVERIFY(!hurried.playback.isPlaying());
+        QCOMPARE(hurried.lab().world().now(), sec(2));
+        QCOMPARE(std::ranges::count(hurried.notices, Notice::Kind::LessonEnded, &Notice::kind), 1);
+    }
+
+    void stopsAtAQuestionAndAtItsAnswer() {
+        Deck deck(kWhoLeads);
+        deck.playback.play(false);
+        deck.pass(60'000);
+        QVERIFY(!deck.playback.isPlaying() && deck.isAt(Asking::Stage::Open));
+        const std::int64_t asked = deck.step();
+
+        deck.playback.next(StepSize::Milestone);
+        deck.pass(1000);
+        QVERIFY(deck.playback.isPlaying() && deck.isAt(Asking::Stage::Playing));
+        deck.pass(20'000);
+        QVERIFY(!deck.playback.isPlaying() && deck.isAt(Asking::Stage::Revealed));
+
+        deck.playback.stepBack(StepSize::Milestone);
+        QVERIFY(deck.isAt(Asking::Stage::Open));
+        QCOMPARE(deck.step(), asked);
+    }
+
+    void nextOnTheWayToAnAnswerSkipsToIt() {
+        Deck deck(kWhoLeads);
+        deck.playback.nextCaption(false);
+        deck.playback.next({});
+        deck.pass(500);
+        deck.playback.next({});
+        QVERIFY(!deck.playback.isPlaying() && deck.isAt(Asking::Stage::Revealed));
+    }
+
+    void aFailedExpectationStopsPlayAndSaysWhy() {
+        Deck deck("servers 3\nstart all\nrun 1s\nexpect leader S1\nrun 1s\n");
+        deck.playback.setPacing({.unlimited = true}, true);
+        deck.playback.play(false);
+        deck.pass(100);
+        QVERIFY(!deck.playback.isPlaying() && !deck.playback.hasFailed());
+        QCOMPARE(deck.lab().world().now(), sec(1));
+        QCOMPARE(deck.notices.size(), std::size_t{1});
+        QCOMPARE(deck.notices.front().kind, Notice::Kind::Stopped);
+        QVERIFY(english(deck.notices.front().text).find("S1") != std::string::npos);
+    }
+
+    void aFailedRunDoesNotPlayUntilItIsReset() {
+        Deck deck(kLongElection);
+        deck.playback.play(false);
+        deck.pass(1000);
+        deck.playback.fail();
+        const std::int64_t failedAt = deck.step();
+        deck.playback.pause();
+        deck.playback.play(false);
+        deck.pass(1000);
+        QVERIFY(deck.playback.hasFailed() && !deck.playback.isPlaying());
+        QCOMPARE(deck.step(), failedAt);
+
+        deck.playback.reset();
+        QVERIFY(!deck.playback.hasFailed() && !deck.playback.isPlaying());
+        deck.playback.play(false);
+        deck.pass(1000);
+        QVERIFY(deck.step() > failedAt);
+    }
+
+    void twoEqualRunsTakeTheStepsOfOne_data() {
+        QTest::addColumn<StepSize>("size");
+        QTest::newRow("packet") << StepSize::Packet;
+        QTest::newRow("phase") << StepSize::Phase;
+        QTest::newRow("key moment") << StepSize::Milestone;
+    }
+    void twoEqualRunsTakeTheStepsOfOne() {
+        QFETCH(StepSize, size);
+        const auto forward = [size](Deck& deck) { deck.playback.stepForward(size); };
+        const auto back = [size](Deck& deck) { deck.playback.stepBack(size); };
+        compareMoves({forward, forward, forward, back, forward});
+    }
+
+    void twoEqualRunsSeekAndPlayLikeOne() {
+        const auto next = [](Deck& deck) { deck.playback.nextCaption(false); };
+        const auto play = [](Deck& deck) {
+            deck.playback.setPacing({Pacing::Mode::VirtualTime, 0.25}, false);
+            deck.playback.play(false);
+            deck.pass(1000);
+        };
+        compareMoves({next, play, next, [](Deck& deck) { deck.playback.previousCaption(); },
+                      [](Deck& deck) { deck.playback.seekCaption(2); },
+                      [](Deck& deck) { deck.playback.playhead()->seekTime(msec(100)); },
+                      [](Deck& deck) { deck.playback.playScript(); }});
+    }
+
+private:
+    /// After each move, both compared runs are where a single one is.
+    static void compareMoves(const std::vector<std::function<void(Deck&)>>& moves) {
+        Deck one(kTwoCaptions), two(kTwoCaptions);
+        two.compareWithItself();
+        const auto both = two.playback.playhead();
+        QVERIFY(both->compares());
+        for (const auto& move : moves) {
+            const std::int64_t before = one.step();
+            move(one);
+            move(two);
+            QVERIFY(one.step() != before);
+            QCOMPARE(two.captions(), one.captions());
+            for (const PlayedRun* run : both->runs()) {
+                QCOMPARE(run->lab.instant().steps, one.lab().instant().steps);
+                QCOMPARE(run->lab.world().now().us, one.lab().world().now().us);
+            }
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPlayback)
+#include "tst_playback.moc"

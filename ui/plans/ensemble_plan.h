@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The choices for an ensemble of one's own, and the script that builds it.
+#pragma once
+
+#include "engine/script/language/script.h"
+
+namespace zab {
+
+struct EnsemblePlan {
+    enum class Disks { Empty, Equal, OneBehind, OneAhead };
+    static constexpr int kKindsOfDisks = 4, kMostWrites = 6, kMostOwnClients = 20;
+
+    int voters = 5, observers = 0, clients = 2;
+    Disks disks = Disks::Equal;
+    int odd = 3;  ///< the voter that is behind or ahead
+    bool running = true;
+
+    /// The nearest plan that can be built.
+    EnsemblePlan bounded() const;
+    /// How many transactions are in the log of that server.
+    int writesOf(int server) const;
+    /// Of a bounded plan. Its first text marks the moment at which a person takes over.
+    Script script() const;
+    bool operator==(const EnsemblePlan&) const = default;
+};
+
+}  // namespace zab

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The commands behind the one-click requests: who asks, and what must be there first so that the request succeeds.
+#pragma once
+
+#include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/world/command.h"
+
+namespace zab {
+
+struct RequestPlan {
+    /// Groups of commands. Each group must be done before the next, and all of them before `request`.
+    std::vector<std::vector<Command>> preparation;
+    Command request;
+};
+
+/// `at`: the selected client or server; none lets the plan choose.
+class RequestPlanner {
+public:
+    RequestPlanner(const ClusterView& view, ActorId at) : m_view(view), m_at(at) {}
+
+    /// Creates the znode and its parents if they are missing.
+    RequestPlan write(const std::string& path, const std::string& data);
+    RequestPlan read(const std::string& path, const std::string& dataIfMissing);
+    /// By another client than the one that write() chooses, so that the notification is seen to travel.
+    RequestPlan watch(const std::string& path, const std::string& dataIfMissing);
+    /// One more client asks for the newest lock. A new lock gets a holder and a waiter first, so that there is a line.
+    RequestPlan lock();
+    RequestPlan addClient();
+
+    /// The holder of the newest lock releases it; nothing if no lock is held.
+    static std::optional<Command> release(const ClusterView& view);
+    /// The id for one more simulated client.
+    static ClientId newClient(const ClusterView& view);
+
+private:
+    /// A connected client that is not one of `taken`; a new one if there is none.
+    ClientId client(const std::vector<ClientId>& taken, bool followsSelection);
+    ConnectClient connectNew(ServerId server);
+    const DataTree& tree() const;
+    /// Creates the missing ones of `path` and its parents.
+    void ensure(ClientId by, std::string_view path, const std::string& data);
+
+    const ClusterView& m_view;
+    ActorId m_at;
+    std::vector<Command> m_connects, m_creates;
+};
+
+}  // namespace zab

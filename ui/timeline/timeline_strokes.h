@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The packets, timers and fsyncs of a run in flat arrays, one for each kind, so that a kind that is hidden costs
+// nothing.
+#pragma once
+
+#include "engine/core/base/event.h"
+
+#include <algorithm>
+#include <bitset>
+#include <limits>
+#include <vector>
+
+namespace zab {
+
+/// What a chip of the time line shows or hides.
+enum class Traffic : std::uint8_t { Votes, Sync, Proposals, Acks, Commits, Clients, Connections, Disk, Pings, Timers };
+constexpr std::size_t kTrafficKinds = 10;
+using TrafficSet = std::bitset<kTrafficKinds>;
+/// Of an event about a packet, a timer or an fsync.
+Traffic trafficOf(const Event& e);
+
+/// The order of lanes: servers by their numbers, then clients by theirs.
+constexpr int kClientRanks = 1000;
+constexpr int laneRank(ActorId actor) { return actor.isClient() ? kClientRanks - actor.value : actor.value; }
+
+/// The first and the last of some lanes, as ranks.
+struct LaneReach {
+    int low = std::numeric_limits<int>::max(), high = 0;
+    void add(LaneReach other) { *this = {std::min(low, other.low), std::max(high, other.high)}; }
+};
+
+/// A packet from its sending to its arrival or loss; a timer or an fsync has a beginning only.
+struct Stroke {
+    EventId begin = kNoEvent, end = kNoEvent;
+    LaneReach lanes;
+};
+
+/// In the order of their beginnings, with a summary for every 64 of them.
+class Strokes {
+public:
+    void add(const Stroke& stroke);
+    void finish(std::size_t index, EventId end);
+    void forgetBefore(EventId first);
+
+    const std::vector<Stroke>& all() const { return m_all; }
+    /// So many begin before that event. O(log n).
+    std::size_t before(EventId event) const;
+    /// The one that begins with that event, or nullptr. O(log n).
+    const Stroke* find(EventId begin) const;
+    /// The lanes that strokes first..end-1 touch. O(n / 64), as the next one.
+    LaneReach reach(std::size_t first, std::size_t end) const;
+    /// Adds those that begin before the event and end with it or later.
+    void addCrossing(EventId event, std::vector<Stroke>& found) const;
+
+private:
+    static constexpr std::size_t kBlock = 64;
+    std::vector<Stroke> m_all;
+    std::vector<Stroke> m_blocks;  ///< the first beginning, the last end and all lanes
+};
+
+}  // namespace zab

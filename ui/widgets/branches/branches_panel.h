@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The tree of futures: each hangs at the run that it has left, in the order of leaving.
+#pragma once
+
+#include "engine/runtime/host/batch.h"
+#include "ui/widgets/controls/card.h"
+#include "ui/widgets/shell/workbench.h"
+
+class QLabel;
+class QTreeWidget;
+class QTreeWidgetItem;
+
+namespace zab {
+
+class BranchActions;
+
+class FuturesPanel : public Card {
+    Q_OBJECT
+
+public:
+    FuturesPanel(const Workbench& bench, BranchActions& actions);
+
+protected:
+    void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void follow();
+    void showRows();
+    void addFuturesOf(int parent, QTreeWidgetItem& row);
+    void openMenu();
+    int current() const;
+
+    Workbench m_bench;
+    BranchActions& m_actions;
+    QTreeWidget* m_tree;
+    QLabel* m_hint;
+    std::vector<BranchInfo> m_branches;  ///< as the rows show them
+    int m_shown = BranchInfo::kNone, m_beside = BranchInfo::kNone;
+};
+
+}  // namespace zab
