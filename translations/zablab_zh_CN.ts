@@ -18724,7 +18724,7 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
-    <name>TwinWords</name>
+    <name>ComparisonWords</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -24086,7 +24086,7 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::Errand</name>
+    <name>zab::PendingRequest</name>
     <message>
         <source>%1 %2&apos;s watch fired: %3.</source>
         <translation>%1%2 的监听已触发：%3。</translation>
@@ -24708,7 +24708,7 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::FuturesPanel</name>
+    <name>zab::BranchesPanel</name>
     <message>
         <source>Open by itself</source>
         <translation>单独打开</translation>
@@ -27198,7 +27198,7 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::TwinAxis</name>
+    <name>zab::ComparisonAxis</name>
     <message>
         <source>Time axis for both branches</source>
         <translation>两个分支的时间轴</translation>
@@ -27213,7 +27213,7 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::TwinPanel</name>
+    <name>zab::ComparisonPanel</name>
     <message>
         <source>Current differences</source>
         <translation>此刻的差异</translation>

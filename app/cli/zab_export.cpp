@@ -50,9 +50,9 @@ public:
             remark(QCoreApplication::translate(
                 "zab",
                 "This range is too long to show in full, so part of it is omitted. Choose a shorter range to see every step."));
-        for (const BranchFailure& one : m_reel->remarks()) remark(sentenceOf(one));
+        for (const BranchFailure& one : m_exportedRun->remarks()) remark(sentenceOf(one));
         if (m_damage) return badInput(damageSentence(*m_damage));
-        return m_reel->hasFailed() ? kExpectationFailed : kAllGood;
+        return m_exportedRun->hasFailed() ? kExpectationFailed : kAllGood;
     }
 
 private:
@@ -76,29 +76,29 @@ private:
             if (!moment) return m_problem = engineSentence(std::get<Phrase>(read)), false;
             for (const ToldRun& run : moment->runs) addOwnTranslations(*run.file);
             view = moment->view;
-            m_reel = std::make_unique<Reel>(OpenMoment{1, std::move(*moment), true});
+            m_exportedRun = std::make_unique<ExportedRun>(OpenMoment{1, std::move(*moment), true});
         } else {
             std::optional<Document> document = readDocument(m_words.file, m_problem);
             const std::optional<std::size_t> which =
-                document && m_words.branch ? chooseFuture(*document, m_words.branch, m_problem) : std::nullopt;
+                document && m_words.branch ? chooseBranch(*document, m_words.branch, m_problem) : std::nullopt;
             if (!document || !m_problem.isEmpty()) return false;
             view = which ? std::string() : document->view;
             m_damage = document->damage, m_isScript = document->isScript;
             BranchResults branches;
             if (!which && isOfFile(document->futures.front().info)) branches = resultsOf(scriptOfAll(*document));
-            m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)}, std::move(branches));
-            if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
+            m_exportedRun = std::make_unique<ExportedRun>(OpenDocument{1, std::move(*document)}, std::move(branches));
+            if (which) m_exportedRun->show(m_exportedRun->now().progress.branches.at(*which).id);
         }
-        useMyIds(m_reel->now().progress.branch.script->scenario.ensemble.myIds);
+        useMyIds(m_exportedRun->now().progress.branch.script->scenario.ensemble.myIds);
         if (!view.empty())
-            m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());
+            m_look.view = parseView(view, m_exportedRun->now().progress.branch.script->scenario.ensemble.serverCount());
         return true;
     }
 
     bool findPlaces() {
         const auto add = [this](const QString& name, std::vector<RunPlace>& to) {
             if (const std::optional<RunPlace> place =
-                    m_problem.isEmpty() ? m_reel->placeNamed(name, m_problem) : std::nullopt)
+                    m_problem.isEmpty() ? m_exportedRun->placeNamed(name, m_problem) : std::nullopt)
                 to.push_back(*place);
         };
         for (const QString& at : std::as_const(m_words.at)) {
@@ -111,12 +111,12 @@ private:
             if (ends.size() < 2) continue;
             if (ends[1] < ends[0])
                 m_problem = QCoreApplication::translate("zab", "The range '%1' ends before it starts.").arg(at);
-            else if (m_passage = {ends[0], ends[1]}; m_words.isPicture() && !m_words.timeline)
-                std::ranges::copy(m_reel->stops(*m_passage), std::back_inserter(m_places));
+            else if (m_range = {ends[0], ends[1]}; m_words.isPicture() && !m_words.timeline)
+                std::ranges::copy(m_exportedRun->stops(*m_range), std::back_inserter(m_places));
         }
         if (m_words.at.isEmpty() && m_words.isPicture()) add(QLatin1String(m_isScript ? "end" : "here"), m_places);
         if (!m_words.isPicture() && !m_places.empty())
-            m_passage = {m_places.front(), std::max(m_places.front(), m_reel->whole().to)};
+            m_range = {m_places.front(), std::max(m_places.front(), m_exportedRun->whole().to)};
         return m_problem.isEmpty();
     }
 
@@ -128,11 +128,12 @@ private:
                 .arg(kMostInStrip)
                 .arg(m_places.size());
         std::vector<Batch> stills;
-        if (m_words.timeline && m_passage) m_places = {m_passage->from, m_passage->to};
-        for (const RunPlace place : m_places) stills.push_back(m_reel->goTo(place));
+        if (m_words.timeline && m_range) m_places = {m_range->from, m_range->to};
+        for (const RunPlace place : m_places) stills.push_back(m_exportedRun->goTo(place));
         Picture picture;
         if (m_words.timeline)
-            picture = timelinePicture(m_reel->goTo(m_reel->whole().to), stills.front(), stills.back(), m_look);
+            picture =
+                timelinePicture(m_exportedRun->goTo(m_exportedRun->whole().to), stills.front(), stills.back(), m_look);
         else picture = stills.size() > 1 ? stripPicture(stills, m_look) : stagePicture(stills.front(), m_look);
         if (m_words.format == QLatin1String("svg")) return svgOf(picture);
         if (m_words.format == QLatin1String("pdf")) return pdfOf(picture);
@@ -155,22 +156,23 @@ private:
         if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
         if (m_words.isPicture()) return picture();
         if (is("html") || is("markdown")) {
-            const Prelude prelude = m_passage ? Prelude::WithSteps : Prelude::InWords;
-            if (!m_passage && m_words.branch) m_passage = m_reel->whole();
-            const Lecture lecture = lectureOf(*m_reel, m_passage, prelude);
+            const Prelude prelude = m_range ? Prelude::WithSteps : Prelude::InWords;
+            if (!m_range && m_words.branch) m_range = m_exportedRun->whole();
+            const Lecture lecture = lectureOf(*m_exportedRun, m_range, prelude);
             m_isWhole = lecture.isWhole();
             return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse()) : markdownOf(lecture);
         }
-        const Passage passage = m_passage ? *m_passage : m_reel->whole();
+        const ExportRange range = m_range ? *m_range : m_exportedRun->whole();
         if (is("mermaid") || is("shiviz")) {
-            const EventId first = m_reel->goTo(passage.from).trace.size() - (isAtText(m_reel->now()) ? 1 : 0);
-            const Trace& trace = m_reel->goTo(passage.to).trace;
+            const EventId first =
+                m_exportedRun->goTo(range.from).trace.size() - (isAtText(m_exportedRun->now()) ? 1 : 0);
+            const Trace& trace = m_exportedRun->goTo(range.to).trace;
             m_isWhole = first >= trace.firstKept();
             return is("mermaid") ? mermaidOf(trace, first, m_isWhole) : shivizOf(trace, first);
         }
-        const Film film(*m_reel, passage, m_look);
-        m_isWhole = film.isWhole();
-        return is("gif") ? film.gif(pulse()) : film.webm(pulse());
+        const Video video(*m_exportedRun, range, m_look);
+        m_isWhole = video.isWhole();
+        return is("gif") ? video.gif(pulse()) : video.webm(pulse());
     }
 
     bool write(const QString& path, const QByteArray& bytes) {
@@ -199,11 +201,11 @@ private:
     ExportWords m_words;
     Language& m_texts;
     QString m_language, m_problem;
-    std::unique_ptr<Reel> m_reel;
+    std::unique_ptr<ExportedRun> m_exportedRun;
     std::optional<ScriptError> m_damage;
     Look m_look;
     std::vector<RunPlace> m_places;  ///< of a picture
-    std::optional<Passage> m_passage;
+    std::optional<ExportRange> m_range;
     bool m_isScript = false, m_isWhole = true;
     int m_percent = -1;
 };

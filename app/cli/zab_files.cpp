@@ -36,7 +36,7 @@ std::optional<Document> readDocument(const QString& file, QString& problem) {
     return std::move(*document);
 }
 
-std::optional<std::size_t> chooseFuture(const Document& document, const std::optional<QString>& wanted,
+std::optional<std::size_t> chooseBranch(const Document& document, const std::optional<QString>& wanted,
                                         QString& problem) {
     const std::vector<Script> all = branchesOf(scriptOfAll(document));
     if (!wanted && (!document.isScript || all.size() == 1)) return static_cast<std::size_t>(document.shown);
@@ -61,7 +61,7 @@ std::optional<std::size_t> chooseFuture(const Document& document, const std::opt
 }
 
 std::optional<Script> oneScriptOf(const Document& document, const std::optional<QString>& wanted, QString& problem) {
-    const std::optional<std::size_t> which = chooseFuture(document, wanted, problem);
+    const std::optional<std::size_t> which = chooseBranch(document, wanted, problem);
     if (!which) return std::nullopt;
     Script script = std::move(branchesOf(scriptOfAll(document)).at(*which));
     useMyIds(script.scenario.ensemble.myIds);

@@ -11,9 +11,9 @@ namespace zab {
 /// damaged run of an older version is refused, as it always was.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 
-/// Which of its futures, by its name or its number from 1; of a script, which of its branches. Without `wanted` the
+/// Which of its branches, by its name or its number from 1; of a script, which of its branches. Without `wanted` the
 /// shown one, but a script with branches has none.
-std::optional<std::size_t> chooseFuture(const Document& document, const std::optional<QString>& wanted,
+std::optional<std::size_t> chooseBranch(const Document& document, const std::optional<QString>& wanted,
                                         QString& problem);
 std::optional<Script> oneScriptOf(const Document& document, const std::optional<QString>& wanted, QString& problem);
 

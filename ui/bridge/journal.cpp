@@ -44,7 +44,7 @@ void addDraft(Document& document, const std::string& text, const std::string& na
     info.script = std::make_shared<const Script>(std::get<Script>(std::move(parsed)));
     if (info.script->title.empty()) info.name = name;
     info.kept = info.wasLesson = true;
-    document.shown = info.id;  // among the futures nobody looks for it
+    document.shown = info.id;  // among the branches nobody looks for it
     document.beside = BranchInfo::kNone;
     document.view.clear();
 }

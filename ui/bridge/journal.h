@@ -16,9 +16,9 @@ namespace files {
 class FileLock;
 }
 
-/// Each program has files of its own there, and a lock that says that it still runs. The whole document is written anew
-/// and renamed: so there is always a whole one. It is not synced: that would stall the engine, and is needless against
-/// the end of a program.
+/// Each program has files of its own there, and a lock that says that it still runs. The whole document is written
+/// again and renamed: so there is always a whole one. It is not synced: that would stall the engine, and is needless
+/// against the end of a program.
 class Journal {
 public:
     /// What a program has left that runs no more. Nobody else is offered it while this lives.

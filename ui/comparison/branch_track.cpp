@@ -8,7 +8,7 @@
 
 namespace zab {
 
-void FutureTrack::read(const Trace& trace, int texts) {
+void BranchTrack::read(const Trace& trace, int texts) {
     const auto takeMomentsUpTo = [&](EventId end) {
         const auto& all = trace.moments();
         for (std::size_t i = all.partitionPoint([this](const Event& e) { return e.id < m_next; });
@@ -20,15 +20,15 @@ void FutureTrack::read(const Trace& trace, int texts) {
     takeMomentsUpTo(INT64_MAX);
 }
 
-FutureTrack FutureTrack::upTo(EventId events, SimTime time) const {
-    FutureTrack past = *this;
+BranchTrack BranchTrack::upTo(EventId events, SimTime time) const {
+    BranchTrack past = *this;
     std::erase_if(past.m_bands, [time](const Band& band) { return band.from >= time && band.from > SimTime(); });
     std::erase_if(past.m_marks, [events](const Event& mark) { return mark.id >= events; });
     std::erase_if(past.m_silences, [time](SimTime end) { return end > time; });
     return past;
 }
 
-void FutureTrack::take(const Event& e, int texts) {
+void BranchTrack::take(const Event& e, int texts) {
     constexpr SimTime kSilence = msec(20);
     constexpr std::size_t kMostEnds = 2000;
     m_next = e.id + 1;
@@ -55,7 +55,7 @@ void FutureTrack::take(const Event& e, int texts) {
     }
 }
 
-void FutureTrack::setBand(SimTime from) {
+void BranchTrack::setBand(SimTime from) {
     const auto anyIs = [this](ServerState state) {
         return std::ranges::any_of(m_running, [state](const auto& server) { return server.second == state; });
     };

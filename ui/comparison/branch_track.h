@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A future in one line: who leads when, and what has befallen it.
+// A branch in one line: who leads when, and what has befallen it.
 #pragma once
 
 #include "engine/simulator/trace/trace.h"
@@ -9,7 +9,7 @@
 
 namespace zab {
 
-class FutureTrack {
+class BranchTrack {
 public:
     /// It lasts until the next one begins.
     struct Band {
@@ -24,7 +24,7 @@ public:
     void read(const Trace& trace, int texts);
 
     /// Without what comes after that moment; for looking at, not for reading on.
-    FutureTrack upTo(EventId events, SimTime time) const;
+    BranchTrack upTo(EventId events, SimTime time) const;
 
     const std::vector<Band>& bands() const { return m_bands; }
     /// Faults, repairs, violations and the last text of the lesson, oldest first.

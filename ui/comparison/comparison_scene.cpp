@@ -15,11 +15,11 @@ namespace zab {
 namespace {
 
 /// All lengths are made of the size of the letters.
-class TwinPen : public ShapeBuilder {
+class ComparisonPen : public ShapeBuilder {
 public:
     static constexpr double kRow = 1.4, kBadge = 1.25;
 
-    TwinPen(const Theme& theme, int pixels) : ShapeBuilder(theme, 1), m_em(pixels) {}
+    ComparisonPen(const Theme& theme, int pixels) : ShapeBuilder(theme, 1), m_em(pixels) {}
     double em(double times = 1) const { return m_em * times; }
     double width(const QString& text, FontRole role = FontRole::Body) const {
         return textWidth(role, m_em, text) + em(0.7);
@@ -28,7 +28,7 @@ public:
                FontRole role = FontRole::Body) const {
         labelAt(g, box, text, {role, ink(color), ink(on), Qt::AlignCenter, false}, m_em);
     }
-    /// In the colour of that future.
+    /// In the colour of that branch.
     void badge(ShapeGroup& g, const QRectF& box, std::size_t side, const QString& text,
                FontRole role = FontRole::Strong) const {
         const Ink ground = side == 0 ? Ink::Text : Ink::Accent;
@@ -41,9 +41,9 @@ private:
 };
 
 /// Four rows: times, A, notes, B.
-class TwinAxisPicture {
+class ComparisonAxisPicture {
 public:
-    TwinAxisPicture(const TwinTracks& tracks, const TwinScale& scale, const TwinPen& pen)
+    ComparisonAxisPicture(const ComparisonTracks& tracks, const ComparisonScale& scale, const ComparisonPen& pen)
         : m_tracks(tracks), m_scale(scale), m_pen(pen) {}
 
     std::vector<ShapeGroup> draw() {
@@ -61,7 +61,7 @@ private:
     static std::size_t rowOf(std::size_t side) { return 1 + 2 * side; }
     double right() const { return m_scale.xOf(kNever); }
     QRectF box(std::size_t row, double x, double width) const {
-        return {x, m_pen.em(1.45) * static_cast<double>(row), width, m_pen.em(TwinPen::kRow)};
+        return {x, m_pen.em(1.45) * static_cast<double>(row), width, m_pen.em(ComparisonPen::kRow)};
     }
     QRectF around(std::size_t row, double x, double width) const {
         return box(row, std::max(0.0, std::min(x - width / 2, right() + m_pen.em(0.7) - width)), width);
@@ -93,7 +93,7 @@ private:
     /// Marks that would cover each other become one, with their number.
     void marks(std::size_t side) {
         const auto room = [&](const Event& e) {
-            return around(rowOf(side), m_scale.xOf(e.time), m_pen.em(2 * TwinPen::kRow));
+            return around(rowOf(side), m_scale.xOf(e.time), m_pen.em(2 * ComparisonPen::kRow));
         };
         const std::vector<Event>& all = m_tracks.sides[side].track.marks();
         for (auto first = all.begin(); first != all.end();) {
@@ -109,7 +109,7 @@ private:
         const EventKind kind = std::ranges::max_element(events, {}, [](const Event& e) {
                                    return std::pair(e.kind == EventKind::Violation, e.kind == EventKind::ServerCrashed);
                                })->kind;
-        const double size = m_pen.em(TwinPen::kRow), inset = m_pen.em(0.22);
+        const double size = m_pen.em(ComparisonPen::kRow), inset = m_pen.em(0.22);
         const Ink edge = isLessonText(kind) ? Ink::Text : Ink::DownText;
         const InkPair inks =
             kind == EventKind::Violation ? InkPair{Ink::OnDown, Ink::Down} : InkPair{edge, Ink::Surface};
@@ -139,9 +139,9 @@ private:
                                             {Ink::OnLooking, Ink::Looking},
                                             {Ink::OnSync, Ink::Sync},
                                             {Ink::OnLeading, Ink::Leading}};
-        const TwinTracks::Side& its = m_tracks.sides[side];
-        const std::vector<FutureTrack::Band>& all = its.track.bands();
-        m_pen.badge(m_over, box(rowOf(side), 0, m_pen.em(TwinPen::kRow)), side, TwinWords::letter(side));
+        const ComparisonTracks::Side& its = m_tracks.sides[side];
+        const std::vector<BranchTrack::Band>& all = its.track.bands();
+        m_pen.badge(m_over, box(rowOf(side), 0, m_pen.em(ComparisonPen::kRow)), side, ComparisonWords::letter(side));
         double x = m_scale.xOf({});
         for (std::size_t i = 0; i < all.size(); ++i) {
             const SimTime until = i + 1 < all.size() ? all[i + 1].from : its.end;
@@ -149,10 +149,11 @@ private:
             if (to - x < 2) continue;
             const InkPair inks = all[i].leaders.size() > 1 ? InkPair{Ink::OnDown, Ink::Down}
                                                            : kInks[static_cast<std::size_t>(all[i].kind)];
-            const QStringList ways = TwinWords::band(all[i]);
+            const QStringList ways = ComparisonWords::band(all[i]);
             ShapeGroup& g = m_groups.emplace_back();
             g.bounds = box(rowOf(side), x, to - x - 1);
-            g.tip = TwinWords::of(side, QStringLiteral("%1 · %2").arg(ways.front(), durationText(until - all[i].from)));
+            g.tip = ComparisonWords::of(side,
+                                        QStringLiteral("%1 · %2").arg(ways.front(), durationText(until - all[i].from)));
             m_pen.rect(g, g.bounds, std::min(m_pen.em(0.25), g.bounds.width() / 2), m_pen.ink(inks.background));
             name(g, ways, inks.text, inks.background);
             x = to;
@@ -161,7 +162,7 @@ private:
         ShapeGroup& rest = m_groups.emplace_back();
         rest.bounds = box(rowOf(side), x, right() - x);
         m_pen.rect(rest, rest.bounds, m_pen.em(0.25), {}, m_pen.ink(Ink::LineStrong)).dash = {4, 3};
-        name(rest, {TwinWords::tr("not played yet")}, Ink::TextSoft, Ink::Surface);
+        name(rest, {ComparisonWords::tr("not played yet")}, Ink::TextSoft, Ink::Surface);
     }
 
     void note(SimTime time, const QString& text) {
@@ -173,11 +174,11 @@ private:
     void notes() {
         if (const std::optional<SimTime> parting = m_tracks.parting) {
             upright(m_scale.xOf(*parting), rowOf(0), rowOf(1), Ink::Text, {0.5, 2});
-            note(*parting, TwinWords::tr("diverge here"));
+            note(*parting, ComparisonWords::tr("diverge here"));
         }
         for (std::size_t side = 0; side < 2; ++side)
             for (const Event& e : m_tracks.sides[side].track.marks())
-                if (isLessonText(e.kind)) note(e.time, TwinWords::of(side, TwinWords::tr("last step")));
+                if (isLessonText(e.kind)) note(e.time, ComparisonWords::of(side, ComparisonWords::tr("last step")));
         double free = 0;
         for (const SimTime time : m_scale.knots()) {
             const double x = m_scale.xOf(time);
@@ -193,9 +194,9 @@ private:
         }
     }
 
-    const TwinTracks& m_tracks;
-    const TwinScale& m_scale;
-    const TwinPen& m_pen;
+    const ComparisonTracks& m_tracks;
+    const ComparisonScale& m_scale;
+    const ComparisonPen& m_pen;
     std::vector<ShapeGroup> m_groups, m_marks;
     ShapeGroup m_over;  ///< above the bands, below the marks
     std::vector<QRectF> m_taken;
@@ -203,12 +204,12 @@ private:
 
 }  // namespace
 
-TwinScale::TwinScale(const TwinTracks& tracks, double width, int pixels) {
+ComparisonScale::ComparisonScale(const ComparisonTracks& tracks, double width, int pixels) {
     constexpr double kUnitUs = 250, kWidestGap = 6, kLeastPast = 12;
     const SimTime parting = tracks.parting.value_or(SimTime());
     m_knots.insert(m_knots.end(), {parting, std::max({tracks.sides[0].end, tracks.sides[1].end, usec(1)})});
-    for (const TwinTracks::Side& side : tracks.sides) {
-        for (const FutureTrack::Band& band : side.track.bands()) m_knots.push_back(band.from);
+    for (const ComparisonTracks::Side& side : tracks.sides) {
+        for (const BranchTrack::Band& band : side.track.bands()) m_knots.push_back(band.from);
         for (const Event& mark : side.track.marks()) m_knots.push_back(mark.time);
         m_knots.insert(m_knots.end(), side.track.silences().begin(), side.track.silences().end());
     }
@@ -225,7 +226,7 @@ TwinScale::TwinScale(const TwinTracks& tracks, double width, int pixels) {
         x = left + room * (x < past ? x * shortened / past : x - past + shortened) / (shortened + since);
 }
 
-double TwinScale::xOf(SimTime time) const {
+double ComparisonScale::xOf(SimTime time) const {
     const auto i = static_cast<std::size_t>(std::ranges::upper_bound(m_knots, time) - m_knots.begin());
     if (i == m_knots.size()) return m_xs.back();
     return std::lerp(
@@ -233,7 +234,7 @@ double TwinScale::xOf(SimTime time) const {
         static_cast<double>((time - m_knots[i - 1]).us) / static_cast<double>((m_knots[i] - m_knots[i - 1]).us));
 }
 
-SimTime TwinScale::timeAt(double x) const {
+SimTime ComparisonScale::timeAt(double x) const {
     const auto i = static_cast<std::size_t>(std::ranges::upper_bound(m_xs, x) - m_xs.begin());
     if (i == 0) return {};
     if (i == m_xs.size()) return m_knots.back();
@@ -241,22 +242,22 @@ SimTime TwinScale::timeAt(double x) const {
                                               (x - m_xs[i - 1]) / (m_xs[i] - m_xs[i - 1])));
 }
 
-std::vector<ShapeGroup> twinAxisScene(const TwinTracks& tracks, const TwinScale& scale, const Theme& theme,
-                                      int pixels) {
-    return TwinAxisPicture(tracks, scale, TwinPen(theme, pixels)).draw();
+std::vector<ShapeGroup> comparisonAxisScene(const ComparisonTracks& tracks, const ComparisonScale& scale,
+                                            const Theme& theme, int pixels) {
+    return ComparisonAxisPicture(tracks, scale, ComparisonPen(theme, pixels)).draw();
 }
 
-std::vector<ShapeGroup> twinRowScene(const std::vector<DifferenceWords>& differences, double width, const Theme& theme,
-                                     int pixels) {
-    const TwinPen pen(theme, pixels);
-    const double height = pen.em(kTwinRowHeight) - 2, badge = pen.em(TwinPen::kBadge);
+std::vector<ShapeGroup> comparisonRowScene(const std::vector<DifferenceWords>& differences, double width,
+                                           const Theme& theme, int pixels) {
+    const ComparisonPen pen(theme, pixels);
+    const double height = pen.em(kComparisonRowHeight) - 2, badge = pen.em(ComparisonPen::kBadge);
     double x = 0;
     const auto write = [&](ShapeGroup& g, const QString& text, FontRole role, Ink on) {
         pen.write(g, {x, 1, pen.width(text, role), height}, text, Ink::Text, on, role);
         x += pen.width(text, role);
     };
     std::vector<ShapeGroup> groups(1);
-    write(groups.front(), TwinWords::tr("Differences:"), FontRole::Body, Ink::Surface);
+    write(groups.front(), ComparisonWords::tr("Differences:"), FontRole::Body, Ink::Surface);
     for (const DifferenceWords& d : differences) {
         const QRectF chip(x, 1, pen.width(d.subject, FontRole::Strong) + pen.width(d.a) + pen.width(d.b) + 2 * badge,
                           height);
@@ -268,7 +269,7 @@ std::vector<ShapeGroup> twinRowScene(const std::vector<DifferenceWords>& differe
         pen.rect(g, chip, pen.em(0.4), pen.ink(Ink::Highlight), pen.ink(Ink::Looking));
         write(g, d.subject, FontRole::Strong, Ink::Highlight);
         for (std::size_t side = 0; side < 2; ++side) {
-            pen.badge(g, {x, chip.center().y() - badge / 2, badge, badge}, side, TwinWords::letter(side));
+            pen.badge(g, {x, chip.center().y() - badge / 2, badge, badge}, side, ComparisonWords::letter(side));
             x += badge;
             write(g, side == 0 ? d.a : d.b, FontRole::Body, Ink::Highlight);
         }

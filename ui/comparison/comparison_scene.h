@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The pictures below two futures: what differs, and one axis with a track for each.
+// The pictures below two branches: what differs, and one axis with a track for each.
 #pragma once
 
 #include "ui/comparison/branch_track.h"
@@ -11,9 +11,9 @@
 
 namespace zab {
 
-struct TwinTracks {
+struct ComparisonTracks {
     struct Side {
-        FutureTrack track;
+        BranchTrack track;
         SimTime now, end;  ///< `end`: so far it has been played
     };
     std::array<Side, 2> sides;
@@ -22,12 +22,12 @@ struct TwinTracks {
 
 /// Time as pixels. Waiting takes hardly more room than a burst of packets, and the common past leaves most of it to
 /// what differs.
-class TwinScale {
+class ComparisonScale {
 public:
-    TwinScale() = default;
+    ComparisonScale() = default;
     /// For a picture of that width with letters of so many pixels. O(n log n) in bands and marks; the questions are
     /// O(log n).
-    TwinScale(const TwinTracks& tracks, double width, int pixels);
+    ComparisonScale(const ComparisonTracks& tracks, double width, int pixels);
     double xOf(SimTime time) const;
     SimTime timeAt(double x) const;
     /// Where something begins or ends, ascending; between two of them time is even.
@@ -39,13 +39,14 @@ private:
 };
 
 /// Heights of the two pictures, in sizes of their letters.
-inline constexpr double kTwinAxisHeight = 5.8, kTwinRowHeight = 1.7;
+inline constexpr double kComparisonAxisHeight = 5.8, kComparisonRowHeight = 1.7;
 
 /// Bands have bounds and a tip. Marks have bounds, and in their target the side as `sequence` and the event.
-std::vector<ShapeGroup> twinAxisScene(const TwinTracks& tracks, const TwinScale& scale, const Theme& theme, int pixels);
+std::vector<ShapeGroup> comparisonAxisScene(const ComparisonTracks& tracks, const ComparisonScale& scale,
+                                            const Theme& theme, int pixels);
 /// A heading, and as many of the first differences as have room, each with its server or client as its target. Empty if
 /// none has.
-std::vector<ShapeGroup> twinRowScene(const std::vector<DifferenceWords>& differences, double width, const Theme& theme,
-                                     int pixels);
+std::vector<ShapeGroup> comparisonRowScene(const std::vector<DifferenceWords>& differences, double width,
+                                           const Theme& theme, int pixels);
 
 }  // namespace zab

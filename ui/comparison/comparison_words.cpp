@@ -9,24 +9,24 @@
 
 namespace zab {
 
-std::size_t twinSideOf(const TraceFeed& feed) {
+std::size_t comparisonSideOf(const TraceFeed& feed) {
     const Progress& progress = feed.progress();
     return progress.comparison && progress.comparison->beside < progress.branch.id ? 1 : 0;
 }
 
 const TraceFeed& twinAt(const TraceFeed& shown, std::size_t side) {
-    return side == twinSideOf(shown) ? shown : shown.beside();
+    return side == comparisonSideOf(shown) ? shown : shown.beside();
 }
 
-QString TwinWords::of(std::size_t side, const QString& words) {
+QString ComparisonWords::of(std::size_t side, const QString& words) {
     return words.isEmpty() ? words : tr("%1: %2").arg(letter(side), words);
 }
 
-std::vector<DifferenceWords> TwinWords::differences(const TraceFeed& shown) {
+std::vector<DifferenceWords> ComparisonWords::differences(const TraceFeed& shown) {
     return shown.differences() ? differenceWords(*shown.differences()) : std::vector<DifferenceWords>();
 }
 
-QString TwinWords::summary(const TraceFeed& shown, const std::vector<DifferenceWords>& differences) {
+QString ComparisonWords::summary(const TraceFeed& shown, const std::vector<DifferenceWords>& differences) {
     constexpr std::size_t kMostTold = 4;
     QStringList told;
     for (const DifferenceWords& d : std::span(differences).first(std::min(kMostTold, differences.size())))
@@ -40,12 +40,12 @@ QString TwinWords::summary(const TraceFeed& shown, const std::vector<DifferenceW
     return tr("The two branches are identical at this point. They will diverge at %1.").arg(timeText(parting->time));
 }
 
-QString TwinWords::mainDifference(const TraceFeed& shown) {
+QString ComparisonWords::mainDifference(const TraceFeed& shown) {
     const QString sentence = shown.differences() ? mainDifferenceOf(*shown.differences()) : QString();
     return sentence.isEmpty() ? summary(shown, {}) : sentence;
 }
 
-QString TwinWords::clocks(const TraceFeed& shown) {
+QString ComparisonWords::clocks(const TraceFeed& shown) {
     const SimTime a = twinAt(shown, 0).view()->now, b = twinAt(shown, 1).view()->now;
     const QString when =
         a == b ? tr("A and B got there at the same time")
@@ -62,11 +62,11 @@ QString TwinWords::clocks(const TraceFeed& shown) {
     }
 }
 
-QStringList TwinWords::spoken(const TraceFeed& shown) {
+QStringList ComparisonWords::spoken(const TraceFeed& shown) {
     QStringList lines{
         tr("Two branches. A: %1. B: %2.")
             .arg(branchName(twinAt(shown, 0).progress().branch), branchName(twinAt(shown, 1).progress().branch)),
-        tr("Your actions apply to %1.").arg(letter(twinSideOf(shown))), clocks(shown)};
+        tr("Your actions apply to %1.").arg(letter(comparisonSideOf(shown))), clocks(shown)};
     for (std::size_t side = 0; side < 2; ++side) {
         const TraceFeed& feed = twinAt(shown, side);
         if (feed.progress().asks || !twinAt(shown, 1 - side).progress().asks)
@@ -75,8 +75,8 @@ QStringList TwinWords::spoken(const TraceFeed& shown) {
     return lines << summary(shown, differences(shown));
 }
 
-QStringList TwinWords::band(const FutureTrack::Band& band) {
-    using Kind = FutureTrack::Band::Kind;
+QStringList ComparisonWords::band(const BranchTrack::Band& band) {
+    using Kind = BranchTrack::Band::Kind;
     if (band.kind == Kind::NoLeader) return {tr("no leader")};
     if (band.kind == Kind::Election) return {QStringLiteral("ELECTION")};
     if (band.kind == Kind::Recovery) return {tr("discovery, synchronization"), tr("recovery")};

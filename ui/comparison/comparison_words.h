@@ -12,10 +12,10 @@ namespace zab {
 class TraceFeed;
 
 /// 0 if that feed has A, 1 if it has B.
-std::size_t twinSideOf(const TraceFeed& feed);
+std::size_t comparisonSideOf(const TraceFeed& feed);
 const TraceFeed& twinAt(const TraceFeed& shown, std::size_t side);
 
-struct TwinWords {
+struct ComparisonWords {
     static QString letter(std::size_t side) { return side == 0 ? QStringLiteral("A") : QStringLiteral("B"); }
     /// "B: ..."
     static QString of(std::size_t side, const QString& words);
@@ -29,9 +29,9 @@ struct TwinWords {
     /// All that the eye would catch, for a screen reader.
     static QStringList spoken(const TraceFeed& shown);
     /// The longest way to say it first.
-    static QStringList band(const FutureTrack::Band& band);
+    static QStringList band(const BranchTrack::Band& band);
 
-    Q_DECLARE_TR_FUNCTIONS(TwinWords)
+    Q_DECLARE_TR_FUNCTIONS(ComparisonWords)
 };
 
 }  // namespace zab

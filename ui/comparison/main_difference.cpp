@@ -12,7 +12,7 @@ namespace {
 
 /// Each function gives an empty text where its subject does not differ.
 class MainDifference {
-    Q_DECLARE_TR_FUNCTIONS(TwinWords)
+    Q_DECLARE_TR_FUNCTIONS(ComparisonWords)
 
 public:
     explicit MainDifference(const Differences& all) : m_all(all) {}
@@ -39,7 +39,7 @@ private:
     /// Adds the letter of `side` and then the other one to the words, all in one pass: a path may contain a "%1".
     template <class... Words>
     static QString onlyIn(std::size_t side, const QString& sentence, const Words&... words) {
-        return sentence.arg(words..., TwinWords::letter(side), TwinWords::letter(1 - side));
+        return sentence.arg(words..., ComparisonWords::letter(side), ComparisonWords::letter(1 - side));
     }
     static QString text(std::string_view s) { return QString::fromUtf8(s.data(), static_cast<qsizetype>(s.size())); }
     /// Two digits, and whole seconds from 10 s on.

@@ -63,12 +63,12 @@ QString sentenceOf(const BranchFailure& remark) {
                                  : ExportText::tr("%1: %2").arg(lessonText(remark.branch), engineSentence(remark.why));
 }
 
-Reel::Reel(const EngineRequest& opening, BranchResults branches)
+ExportedRun::ExportedRun(const EngineRequest& opening, BranchResults branches)
     : m_branches(std::move(branches)), m_hasFailed(!remarks().empty()) {
     m_here = placeOf(ask(opening));
 }
 
-const Batch& Reel::ask(const EngineRequest& request) {
+const Batch& ExportedRun::ask(const EngineRequest& request) {
     for (const Notice& notice : m_replay.ask(request).notices) {
         using enum Notice::Kind;
         const bool fails = notice.kind == BrokenPromise || notice.kind == BrokenLesson ||
@@ -81,13 +81,13 @@ const Batch& Reel::ask(const EngineRequest& request) {
     return now();
 }
 
-void Reel::show(int id) {
+void ExportedRun::show(int id) {
     m_here = placeOf(ask(ShowBranch{now().run + 1, id, false}));
     m_end.reset();
     m_openCalls = {};
 }
 
-Passage Reel::whole() {
+ExportRange ExportedRun::whole() {
     if (!m_end) {
         ask(SeekToTime{script::kLongestTime});
         m_end = placeOf(ask(PlayScript{}));
@@ -95,18 +95,18 @@ Passage Reel::whole() {
     return {{}, *m_end};
 }
 
-Passage Reel::own() {
+ExportRange ExportedRun::own() {
     const BranchInfo branch = now().progress.branch;
-    Passage passage = whole();
-    if (branch.leftAt > 0) passage.from = std::min(placeOf(ask(SeekToEvent{branch.leftAt - 1})), passage.to);
+    ExportRange range = whole();
+    if (branch.leftAt > 0) range.from = std::min(placeOf(ask(SeekToEvent{branch.leftAt - 1})), range.to);
     if (const auto end = isOfFile(branch) ? m_branches.ends.find(branch.script->branch) : m_branches.ends.end();
         end != m_branches.ends.end())
-        passage.to = {end->second.first, end->second.second};
-    if (branch.bookmarks.empty()) return passage;
-    return {std::min(passage.from, branch.bookmarks.front().at), std::max(passage.to, branch.bookmarks.back().at)};
+        range.to = {end->second.first, end->second.second};
+    if (branch.bookmarks.empty()) return range;
+    return {std::min(range.from, branch.bookmarks.front().at), std::max(range.to, branch.bookmarks.back().at)};
 }
 
-std::optional<RunPlace> Reel::placeOfText(int number) {
+std::optional<RunPlace> ExportedRun::placeOfText(int number) {
     const RunPlace end = whole().to;
     goTo({});
     for (int i = 0; i < number; ++i) {
@@ -116,7 +116,7 @@ std::optional<RunPlace> Reel::placeOfText(int number) {
     return number > 0 ? std::optional(placeOf(now())) : std::nullopt;
 }
 
-std::optional<RunPlace> Reel::placeNamed(const QString& name, QString& problem) {
+std::optional<RunPlace> ExportedRun::placeNamed(const QString& name, QString& problem) {
     static const QRegularExpression counted(QStringLiteral("^(text|mark|step)[ :]?(\\d{1,12})$")),
         seconds(QStringLiteral("^(\\d{1,6}(?:\\.\\d+)?) ?(ms|s|min|m|h)$"));
     const QString word =
@@ -155,18 +155,17 @@ std::optional<RunPlace> Reel::placeNamed(const QString& name, QString& problem) 
     return std::nullopt;
 }
 
-std::vector<RunPlace> Reel::stops(Passage passage) {
+std::vector<RunPlace> ExportedRun::stops(ExportRange range) {
     std::vector<RunPlace> found;
-    if (isAtText(goTo(passage.from)) || passage.from.step > 0 || !now().progress.branch.tells)
-        found.push_back(passage.from);
-    for (RunPlace at = passage.from; found.size() < kMostStops && at < passage.to;) {
+    if (isAtText(goTo(range.from)) || range.from.step > 0 || !now().progress.branch.tells) found.push_back(range.from);
+    for (RunPlace at = range.from; found.size() < kMostStops && at < range.to;) {
         const RunPlace next = placeOf(ask(NextBeat{}));
-        if (next <= std::exchange(at, next) || next > passage.to || !isAtText(now())) break;
+        if (next <= std::exchange(at, next) || next > range.to || !isAtText(now())) break;
         found.push_back(next);
     }
     for (const Bookmark& mark : now().progress.branch.bookmarks)
-        if (mark.at.step >= passage.from.step && mark.at.step <= passage.to.step) found.push_back(mark.at);
-    found.push_back(passage.to);
+        if (mark.at.step >= range.from.step && mark.at.step <= range.to.step) found.push_back(mark.at);
+    found.push_back(range.to);
     std::ranges::sort(found);
     found.erase(std::unique(found.begin(), found.end(), [](RunPlace a, RunPlace b) { return a.step == b.step; }),
                 found.end());
@@ -174,9 +173,9 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
     return found;
 }
 
-std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
-    const EventId first = goTo(passage.from).trace.size();
-    const Trace trace = goTo(passage.to).trace;
+std::vector<KeyMoment> ExportedRun::keyMoments(ExportRange range) {
+    const EventId first = goTo(range.from).trace.size();
+    const Trace trace = goTo(range.to).trace;
     std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first, m_openCalls), kMostMoments);
     for (KeyMoment& moment : moments) {
         const Event& e = *trace.find(moment.events.front());
@@ -190,12 +189,12 @@ std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
     return moments;
 }
 
-std::vector<Batch> Reel::steps(Passage passage, StepSize size, std::size_t most, bool& isAll) {
+std::vector<Batch> ExportedRun::steps(ExportRange range, StepSize size, std::size_t most, bool& isAll) {
     constexpr std::size_t kMostTried = 1000;
     std::vector<Batch> found;
-    goTo(passage.from);
-    while (found.size() < kMostTried && ask(StepForwardBy{size}).view->step < passage.to.step &&
-           now().view->now <= passage.to.time) {
+    goTo(range.from);
+    while (found.size() < kMostTried && ask(StepForwardBy{size}).view->step < range.to.step &&
+           now().view->now <= range.to.time) {
         if (!now().beside && !found.empty() && placeOf(now()) == placeOf(found.back())) break;
         found.push_back(now());
     }
@@ -208,7 +207,7 @@ std::vector<Batch> Reel::steps(Passage passage, StepSize size, std::size_t most,
         };
         some.push_back(found.size() < kMostTried
                            ? found[part(found.size())]
-                           : ask(SeekTo{passage.from.step + part(passage.to.step - passage.from.step)}));
+                           : ask(SeekTo{range.from.step + part(range.to.step - range.from.step)}));
     }
     return some;
 }

@@ -17,7 +17,7 @@ struct ExportText {
 /// How far a long export is, from 0 to 1. False: nobody wants it any more, and what comes out means nothing.
 using Pulse = std::function<bool(double part)>;
 
-struct Passage {
+struct ExportRange {
     RunPlace from, to;
 };
 
@@ -36,13 +36,13 @@ std::vector<int> votesAt(const Batch& still);
 /// With the name of its branch, if it has one.
 QString sentenceOf(const BranchFailure& remark);
 
-class Reel {
+class ExportedRun {
 public:
     static constexpr std::size_t kMostStops = 300, kMostMoments = 1000;
 
     /// With OpenDocument or OpenMoment. `branches`: of its file. Side by side a branch goes on past its end, and
     /// unjudged.
-    explicit Reel(const EngineRequest& opening, BranchResults branches = {});
+    explicit ExportedRun(const EngineRequest& opening, BranchResults branches = {});
 
     const Batch& now() const { return m_replay.now(); }
     const Batch& goTo(RunPlace place) { return ask(SeekToPlace{place}); }
@@ -51,20 +51,20 @@ public:
     void show(int id);
 
     /// To the end of its script, or as far as it has been played if that is further.
-    Passage whole();
+    ExportRange whole();
     /// The same from where it has left its parent, or from a mark of its own before that. A branch of the file ends
     /// with its script, or its last mark.
-    Passage own();
+    ExportRange own();
     /// "start", "end", "here", "text3", "mark2", "step839", "4.2s"; else nothing, and one sentence why.
     std::optional<RunPlace> placeNamed(const QString& name, QString& problem);
 
     /// Its texts and bookmarks, and its end; its beginning too, unless a text comes first. The first kMostStops.
-    std::vector<RunPlace> stops(Passage passage);
+    std::vector<RunPlace> stops(ExportRange range);
     /// Shortened to about kMostMoments, and reads with what was read.
-    std::vector<KeyMoment> keyMoments(Passage passage);
+    std::vector<KeyMoment> keyMoments(ExportRange range);
     /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes
     /// false.
-    std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
+    std::vector<Batch> steps(ExportRange range, StepSize size, std::size_t most, bool& isAll);
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.
     const std::vector<BranchFailure>& remarks() const { return m_branches.failures; }

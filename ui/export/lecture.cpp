@@ -26,20 +26,20 @@ bool isLesson(const Chapter& chapter) {
     return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson;
 }
 
-Stop stopAtEndOf(Reel& reel, Passage passage, bool withDetails) {
-    std::vector<KeyMoment> moments = reel.keyMoments(passage);
+Stop stopAtEndOf(ExportedRun& exportedRun, ExportRange range, bool withDetails) {
+    std::vector<KeyMoment> moments = exportedRun.keyMoments(range);
     if (!withDetails) std::erase_if(moments, [](const KeyMoment& m) { return m.weight == KeyMoment::Weight::Detail; });
     std::vector<std::size_t> places(moments.size());
     std::iota(places.begin(), places.end(), 0);
     std::map<std::size_t, Batch> pictures;
     for (const std::size_t place : weightiest(moments, std::move(places), Lecture::kMostPictures))
-        if (reel.goBehind(moments[place].events.back()).view->step < passage.to.step)
-            pictures.emplace(place, reel.now());
-    return {reel.goTo(passage.to), std::move(moments), std::move(pictures)};
+        if (exportedRun.goBehind(moments[place].events.back()).view->step < range.to.step)
+            pictures.emplace(place, exportedRun.now());
+    return {exportedRun.goTo(range.to), std::move(moments), std::move(pictures)};
 }
 
 /// In the order in which they were given; at least one.
-std::vector<BranchInfo> futuresToTell(const Progress& progress) {
+std::vector<BranchInfo> branchesToTell(const Progress& progress) {
     std::vector<BranchInfo> all = progress.branches;
     std::erase_if(all, [&](const BranchInfo& b) {
         return b.id != BranchInfo::kLesson && !isOfFile(b) && !b.hasWork() && b.name.empty() &&
@@ -56,15 +56,16 @@ std::vector<BranchInfo> futuresToTell(const Progress& progress) {
     return all;
 }
 
-Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
-    const std::vector<RunPlace> places = reel.stops(passage);
-    const bool hasSteps = prelude == Prelude::WithSteps || isOfFile(reel.now().progress.branch) || places.size() == 1;
-    Chapter chapter{{}, places.back().step != passage.to.step};
-    if (hasSteps && passage.from.step < places.front().step) chapter.stops.push_back({reel.goTo(passage.from)});
-    chapter.stops.push_back(stopAtEndOf(reel, {passage.from, places.front()}, hasSteps));
+Chapter chapterOf(ExportedRun& exportedRun, ExportRange range, Prelude prelude) {
+    const std::vector<RunPlace> places = exportedRun.stops(range);
+    const bool hasSteps =
+        prelude == Prelude::WithSteps || isOfFile(exportedRun.now().progress.branch) || places.size() == 1;
+    Chapter chapter{{}, places.back().step != range.to.step};
+    if (hasSteps && range.from.step < places.front().step) chapter.stops.push_back({exportedRun.goTo(range.from)});
+    chapter.stops.push_back(stopAtEndOf(exportedRun, {range.from, places.front()}, hasSteps));
     if (!hasSteps) chapter.stops.back().pictures.clear();
     for (std::size_t i = 1; i < places.size(); ++i)
-        chapter.stops.push_back(stopAtEndOf(reel, {places[i - 1], places[i]}, true));
+        chapter.stops.push_back(stopAtEndOf(exportedRun, {places[i - 1], places[i]}, true));
     const Stop& end = chapter.stops.back();
     if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.still) && noteOf(end.still).isEmpty() &&
         closingSentenceOf(end.still) == closingSentenceOf(chapter.stops.rbegin()[1].still))
@@ -126,12 +127,12 @@ QString markdownOfStop(const Batch& still) {
 
 }  // namespace
 
-Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude) {
+Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Prelude prelude) {
     Lecture lecture;
-    if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, prelude));
-    for (const BranchInfo& branch : passage ? std::vector<BranchInfo>() : futuresToTell(reel.now().progress)) {
-        reel.show(branch.id);
-        lecture.chapters.push_back(chapterOf(reel, reel.own(), prelude));
+    if (range) lecture.chapters.push_back(chapterOf(exportedRun, *range, prelude));
+    for (const BranchInfo& branch : range ? std::vector<BranchInfo>() : branchesToTell(exportedRun.now().progress)) {
+        exportedRun.show(branch.id);
+        lecture.chapters.push_back(chapterOf(exportedRun, exportedRun.own(), prelude));
     }
     for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
         const auto givesItAgain = [&](const Chapter& later) {
@@ -142,7 +143,7 @@ Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude) {
     }
     std::stable_partition(lecture.chapters.begin(), lecture.chapters.end(),
                           [](const Chapter& chapter) { return !chapter.isOfEarlierClass; });
-    lecture.remarks = reel.remarks();
+    lecture.remarks = exportedRun.remarks();
     return lecture;
 }
 
@@ -159,7 +160,7 @@ QStringList Lecture::closingWords() const {
     for (const Chapter& chapter : chapters)
         if (chapter.isCut)
             words << filled(ExportText::tr("“%1” has more than %2 captions and bookmarks. The rest are omitted."),
-                            {branchName(chapter.branch()), QString::number(Reel::kMostStops)});
+                            {branchName(chapter.branch()), QString::number(ExportedRun::kMostStops)});
     for (const BranchFailure& remark : remarks) words << sentenceOf(remark);
     return words;
 }

@@ -22,7 +22,7 @@ struct Stop {
 /// One future.
 struct Chapter {
     std::vector<Stop> stops;
-    bool isCut = false;             ///< it has more than Reel::kMostStops
+    bool isCut = false;             ///< it has more than ExportedRun::kMostStops
     bool isOfEarlierClass = false;  ///< the same lesson was given once more after it
 
     const BranchInfo& branch() const { return stops.front().still.progress.branch; }
@@ -33,7 +33,7 @@ struct Lecture {
     static constexpr std::size_t kMostPictures = 40;
 
     std::vector<Chapter> chapters;
-    std::vector<BranchFailure> remarks;  ///< as Reel::remarks
+    std::vector<BranchFailure> remarks;  ///< as ExportedRun::remarks
 
     /// It has every key moment.
     bool isWhole() const;
@@ -48,10 +48,10 @@ struct Lecture {
 /// What happens before the first text. In a lesson it only sets the stage.
 enum class Prelude : bool { InWords, WithSteps };
 
-/// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, is a
+/// Of that range of the shown branch. Without one: every lesson of the document, and each branch that is shown, is a
 /// branch of the file, has a name or has work in it, from where it begins. Lessons stand in the order in which they
 /// were given; what an earlier class has answered in the same lesson stands last.
-Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude);
+Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Prelude prelude);
 
 /// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.
 QByteArray markdownOf(const Lecture& lecture);

@@ -324,9 +324,9 @@ std::map<QString, QByteArray> lectureSite(const QString& language, Language& tex
             return pulse((static_cast<double>(i) + part) / static_cast<double>(wanted.size()));
         };
         if (!ofPage(0)) break;
-        Reel reel(OpenDocument{1, documentOf(*wanted[i]->script)});
+        ExportedRun exportedRun(OpenDocument{1, documentOf(*wanted[i]->script)});
         pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] =
-            lecturePage(lectureOf(reel, {}, Prelude::InWords), {language, true}, texts, ofPage);
+            lecturePage(lectureOf(exportedRun, {}, Prelude::InWords), {language, true}, texts, ofPage);
     }
     return pages;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages of a passage for other programs to draw. Pings and timers are left out, and no text of a user is
+// The messages of a range for other programs to draw. Pings and timers are left out, and no text of a user is
 // anything but text there.
 #pragma once
 
@@ -10,7 +10,7 @@ namespace zab {
 /// Mermaid refuses a diagram with more.
 constexpr int kMostMermaidLines = 450;
 
-/// A sequence diagram of the events from `first` on: each message where it arrives or is lost, with the texts, deeds
+/// A sequence diagram of the events from `first` on: each message where it arrives or is lost, with the texts, actions
 /// and leaders as notes. `isAll` becomes false if the diagram ends before the trace does.
 QByteArray mermaidOf(const Trace& trace, EventId first, bool& isAll);
 

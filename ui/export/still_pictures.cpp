@@ -126,11 +126,11 @@ Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, 
     const double letters = std::max(12, look.onScreen().leastPixels());
     options.size =
         QSizeF(look.size.width(), std::round(letters * (5.5 + (line.lanes() > 20 ? 1.6 : 4) * line.lanes())));
-    const bool isPassage = placeOf(from) < placeOf(to);
-    const double first = isPassage ? line.placeOf(spotOf(from), options.measure) : 0,
-                 length = std::max(10.0, line.placeOf(spotOf(isPassage ? to : whole), options.measure) - first);
+    const bool isRange = placeOf(from) < placeOf(to);
+    const double first = isRange ? line.placeOf(spotOf(from), options.measure) : 0,
+                 length = std::max(10.0, line.placeOf(spotOf(isRange ? to : whole), options.measure) - first);
     options.from = first - length / 50, options.span = length * 1.06;
-    if (look.view && look.view->axis && !isPassage) {
+    if (look.view && look.view->axis && !isRange) {
         options.measure = static_cast<AxisMeasure>(look.view->axis->measure);
         options.from = static_cast<double>(look.view->axis->from),
         options.span = std::max(10.0, static_cast<double>(look.view->axis->span));

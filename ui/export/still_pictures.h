@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A still as a picture: the stage, the time line, and the words below them.
+// A still as a picture: the stage, the timeline, and the words below them.
 #pragma once
 
 #include "ui/export/exported_run.h"

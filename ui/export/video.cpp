@@ -17,16 +17,16 @@
 namespace zab {
 namespace {
 
-constexpr int kFilmFrameMs = 80, kMotionFrames = 6;
+constexpr int kVideoFrameMs = 80, kMotionFrames = 6;
 
 int holdOf(const Batch& still, const Batch* before) {
     constexpr int kMilestoneMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
     const QString words = sentenceOf(still) + noteOf(still);
     if (isAtText(still) || !noteOf(still).isEmpty() || !before)
         return std::min(kLongestMs, kMilestoneMs + static_cast<int>(words.toUtf8().size()) * 10 / kFramesOfEnglishSign *
-                                                       kFilmFrameMs) +
+                                                       kVideoFrameMs) +
                (still.progress.asks ? 4000 : 0);
-    return sentenceOf(*before) == words ? kFilmFrameMs : kMilestoneMs;
+    return sentenceOf(*before) == words ? kVideoFrameMs : kMilestoneMs;
 }
 
 /// Of each picture only what differs from the one before.
@@ -107,18 +107,18 @@ private:
 
 }  // namespace
 
-Film::Film(Reel& reel, Passage passage, Look look) : m_look(std::move(look)) {
-    const std::vector<RunPlace> stops = reel.stops(passage);
+Video::Video(ExportedRun& exportedRun, ExportRange range, Look look) : m_look(std::move(look)) {
+    const std::vector<RunPlace> stops = exportedRun.stops(range);
     for (const StepSize size : {StepSize::Event, StepSize::Milestone}) {
         m_stills.clear();
-        m_isWhole = stops.back().step == passage.to.step;
+        m_isWhole = stops.back().step == range.to.step;
         const std::size_t each =
             size == StepSize::Event ? kMostStills : std::max<std::size_t>(kMostStills / stops.size(), 40);
         for (std::size_t i = 0;
              i < stops.size() && (size == StepSize::Milestone || (m_isWhole && m_stills.size() <= kMostStills)); ++i) {
-            m_stills.push_back(reel.goTo(stops[i]));
+            m_stills.push_back(exportedRun.goTo(stops[i]));
             if (i + 1 == stops.size()) continue;
-            for (Batch& still : reel.steps({stops[i], stops[i + 1]}, size, each, m_isWhole))
+            for (Batch& still : exportedRun.steps({stops[i], stops[i + 1]}, size, each, m_isWhole))
                 m_stills.push_back(std::move(still));
         }
         if (m_isWhole && m_stills.size() <= kMostStills) break;
@@ -129,7 +129,7 @@ Film::Film(Reel& reel, Passage passage, Look look) : m_look(std::move(look)) {
     m_size -= QSize(m_size.width() % 2, m_size.height() % 2);  // a video has its colours for two pixels at once
 }
 
-bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)>& take) const {
+bool Video::play(const Pulse& pulse, const std::function<bool(const QImage&, int)>& take) const {
     StagePainter painter;
     StageScene before;
     for (std::size_t i = 0; i < m_stills.size(); ++i) {
@@ -138,12 +138,12 @@ bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)
         const Picture words = wordsPicture(still, m_look, 2);
         StageScene after;
         after.things = stagePicture(still, m_look).groups;
-        const int frames = i == 0 ? 1 : hold > kFilmFrameMs ? kMotionFrames : 2;
+        const int frames = i == 0 ? 1 : hold > kVideoFrameMs ? kMotionFrames : 2;
         for (int frame = 1; frame <= frames; ++frame) {
             Picture picture = pictureOf(sceneBetween(before, after, static_cast<double>(frame) / frames), m_look.theme);
             picture.add(words, QPointF(0, m_look.size.height()));
             picture.size = m_size;
-            if (!take(imageOf(picture, 1, painter), frame < frames ? kFilmFrameMs : hold)) return false;
+            if (!take(imageOf(picture, 1, painter), frame < frames ? kVideoFrameMs : hold)) return false;
         }
         before = std::move(after);
         if (!pulse(static_cast<double>(i + 1) / static_cast<double>(m_stills.size()))) return false;
@@ -151,14 +151,14 @@ bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)
     return true;
 }
 
-Made Film::gif(const Pulse& pulse) const {
+Made Video::gif(const Pulse& pulse) const {
     GifWriter writer(m_size);
     if (!play(pulse, [&](const QImage& picture, int milliseconds) { return writer.add(picture, milliseconds); }))
         return ExportText::tr("Could not create the GIF.");
     return writer.finish();
 }
 
-Made Film::webm(const Pulse& pulse) const {
+Made Video::webm(const Pulse& pulse) const {
     const QString program = QStandardPaths::findExecutable(QStringLiteral("ffmpeg"));
     if (program.isEmpty())
         return ExportText::tr("WebM export requires ffmpeg, which is not installed. GIF export works without it.");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A passage as a moving picture: packets travel, and every sentence stays as long as it takes to read.
+// A range as a moving picture: packets travel, and every sentence stays as long as it takes to read.
 #pragma once
 
 #include "ui/export/still_pictures.h"
@@ -9,17 +9,17 @@ namespace zab {
 /// The bytes of a file, or one sentence why there are none.
 using Made = std::variant<QByteArray, QString>;
 
-class Film {
+class Video {
 public:
-    /// A longer passage shows its key moments only, and a still longer one some of those.
+    /// A longer range shows its key moments only, and a still longer one some of those.
     static constexpr std::size_t kMostStills = 400;
 
-    Film(Reel& reel, Passage passage, Look look);
+    Video(ExportedRun& exportedRun, ExportRange range, Look look);
 
     /// It shows every key moment.
     bool isWhole() const { return m_isWhole; }
 
-    /// Plays for ever. The same film gives the same bytes, as for the next one.
+    /// Plays for ever. The same video gives the same bytes, as for the next one.
     Made gif(const Pulse& pulse) const;
     /// VP9, by the program ffmpeg, which has to be on the PATH.
     Made webm(const Pulse& pulse) const;

@@ -38,11 +38,11 @@ bool lacksTimestamp(const QString& line) {
 }  // namespace
 
 Summary summarize(const Incident& incident) {
-    const std::vector<Happening> happenings = happeningsOf(incident);
-    const std::vector<Diagnosis> causes = diagnose(incident, happenings);
+    const std::vector<IncidentEvent> incidentEvents = incidentEventsOf(incident);
+    const std::vector<Diagnosis> causes = diagnose(incident, incidentEvents);
     Summary summary{titleOfIncident(incident),
                     {resultSection(incident, causes), causeSection(incident, causes), quoteSection(incident),
-                     eventSection(incident, happenings, causes), limitSection(incident, happenings)}};
+                     eventSection(incident, incidentEvents, causes), limitSection(incident, incidentEvents)}};
     std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
     for (SummarySection& section : summary.sections)
         for (Finding& finding : section.findings) dropRepeatedLines(finding.evidence);

@@ -230,7 +230,7 @@ constexpr TroubleWords kTroubleWords[] = {
 
 const CauseWords& tableWordsOf(Cause cause) { return *std::ranges::find(kCauseWords, cause, &CauseWords::cause); }
 
-bool isHearsayOfACrash(const Incident& incident, const Diagnosis& found) {
+bool isPeerReportOfACrash(const Incident& incident, const Diagnosis& found) {
     using enum Cause;
     constexpr Cause kCrashes[] = {LeaderDown, LearnerDown, SeveralDown, FollowersGone, FollowersFirst};
     return std::ranges::count(kCrashes, found.cause) > 0 && std::ranges::any_of(incident.servers, [&](auto& server) {
@@ -264,7 +264,7 @@ CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
             "Incident",
             "An exit reason is quoted below. If it is from another time or server, check the system log of %1.");
     }
-    if (isHearsayOfACrash(incident, found)) {
+    if (isPeerReportOfACrash(incident, found)) {
         words.doubt = QT_TRANSLATE_NOOP(
             "Incident",
             "To other servers, a crash, a stop, and a network fault that closes connections all look the same. Add the missing logs.");
@@ -319,7 +319,7 @@ void addCause(const Incident& incident, const Diagnosis& found, std::size_t most
     Evidence basis{words.doubt ? Certainty::Inferred : Certainty::Unknown};
     if (found.shownBy) basis.lines.push_back(found.shownBy);
     std::vector<Finding> clues;
-    for (const Happening& clue : found.clues) {
+    for (const IncidentEvent& clue : found.clues) {
         if (clues.size() == mostClues) break;
         if (!clue.evidence.lines.empty()) basis.lines.push_back(clue.evidence.lines.front());
         clues.push_back({findingOf(incident, clue).text, clue.evidence, clue.at, {}, true});

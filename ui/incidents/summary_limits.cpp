@@ -93,10 +93,12 @@ void addClocks(const Incident& incident, std::vector<Finding>& findings) {
         findings.push_back({QCoreApplication::translate("Incident", "The logs do not name their time zone."), {}});
 }
 
-void addSlowStart(const Incident& incident, const std::vector<Happening>& happenings, std::vector<Finding>& findings) {
-    const Happening* slowest = nullptr;
-    for (const Happening& one : happenings)
-        if (one.what == Happened::Established && one.number >= (slowest ? slowest->number : 5000)) slowest = &one;
+void addSlowStart(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents,
+                  std::vector<Finding>& findings) {
+    const IncidentEvent* slowest = nullptr;
+    for (const IncidentEvent& one : incidentEvents)
+        if (one.what == IncidentEventKind::Established && one.number >= (slowest ? slowest->number : 5000))
+            slowest = &one;
     if (!slowest) return;
     const QString text = QCoreApplication::translate(
         "Incident",
@@ -133,10 +135,10 @@ void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
 
 }  // namespace
 
-SummarySection limitSection(const Incident& incident, const std::vector<Happening>& happenings) {
+SummarySection limitSection(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents) {
     SummarySection section{QCoreApplication::translate("Incident", "What the input cannot tell"), {}};
     addMissingLogs(incident, section.findings);
-    addSlowStart(incident, happenings, section.findings);
+    addSlowStart(incident, incidentEvents, section.findings);
     addClocks(incident, section.findings);
     if (!incident.stored) {
         section.findings.push_back(

@@ -151,7 +151,7 @@ void addConsequences(const Incident& incident, const Diagnosis& found, std::vect
             "Incident",
             "Committed writes and open sessions were lost: at %1, a leader served an epoch that had been used before.");
         Evidence epochs{Certainty::Inferred};
-        for (const Happening& clue : found.clues)
+        for (const IncidentEvent& clue : found.clues)
             if (!clue.evidence.lines.empty()) epochs.lines.push_back(clue.evidence.lines.front());
         findings.insert(findings.begin(),
                         {text.arg(momentText(incident, found.from)), epochs, found.from, "scenarios/disk-restored"});

@@ -31,7 +31,7 @@ QString filledText(const char* text, const QStringList& values, int count = -1);
 /// The lesson about that kind of error, or "".
 const char* lessonOfTrouble(TroubleKind kind);
 /// The time, and one or two sentences.
-Finding findingOf(const Incident& incident, const Happening& happening);
+Finding findingOf(const Incident& incident, const IncidentEvent& incidentEvent);
 
 /// Whether it would mislead to name one time as its beginning.
 bool hasVagueBeginning(const LeaderlessPeriod& outage);
@@ -42,8 +42,8 @@ std::vector<Finding> longestAbsences(const Incident& incident);
 SummarySection resultSection(const Incident& incident, const std::vector<Diagnosis>& causes);
 SummarySection causeSection(const Incident& incident, const std::vector<Diagnosis>& causes);
 SummarySection quoteSection(const Incident& incident);
-SummarySection eventSection(const Incident& incident, const std::vector<Happening>& happenings,
+SummarySection eventSection(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents,
                             const std::vector<Diagnosis>& causes);
-SummarySection limitSection(const Incident& incident, const std::vector<Happening>& happenings);
+SummarySection limitSection(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents);
 
 }  // namespace zab::real

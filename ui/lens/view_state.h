@@ -13,7 +13,7 @@
 namespace zab {
 
 struct ViewState {
-    /// What the time line shows, as TimelineOptions has it.
+    /// What the timeline shows, as TimelineOptions has it.
     struct Axis {
         int measure = 0;
         std::int64_t from = 0, span = 0;

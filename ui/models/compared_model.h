@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One table of two futures: a row that both have alike once, any other for A and for B, one below the other.
+// One table of two branches: a row that both have alike once, any other for A and for B, one below the other.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -33,7 +33,7 @@ public:
 private:
     struct Row {
         QString header;
-        QStringList cells, others;  ///< others: of the other future; none if it has no such row
+        QStringList cells, others;  ///< others: of the other branch; none if it has no such row
     };
     static std::vector<Row> rowsOf(const QAbstractItemModel& model, bool headers);
 

@@ -58,7 +58,7 @@ bool LookupNews::isNews(const Event& e, const Trace& trace) {
         return false;
     }
     const auto asker = m_askers.find({e.actor.value, lookup.number()});
-    if (asker == m_askers.end()) return true;  // it has begun before the passage
+    if (asker == m_askers.end()) return true;  // it has begun before the range
     Told& told = m_told[asker->second];
     if (e.kind == LookupDone) return std::exchange(told.hasFound, lookup.hasFound()) != lookup.hasFound();
     if (e.kind == LookupJudged) return std::exchange(told.verdict, e.rule).value_or(RuleId::LookupFresh) != e.rule;
@@ -91,7 +91,7 @@ std::optional<Weight> KeyMomentFinder::weighTurn(const Event& e) {
         return fields::Call{e}.error() == ErrorCode::Ok ? Weight::Call : Weight::Error;
     if (isRealCall(e) || m_lookups.isNews(e, m_trace)) return Weight::Call;
     if (e.kind == EventKind::Command)
-        return doerOf(m_trace.text(e.text)) == Doer::Lecturer ? Weight::Deed : Weight::Call;
+        return doerOf(m_trace.text(e.text)) == Doer::Lecturer ? Weight::UserAction : Weight::Call;
     if (isOutcome(e)) return Weight::Outcome;
     return isRefusal(e) ? std::optional(Weight::Error) : std::nullopt;
 }
@@ -118,7 +118,7 @@ std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first, OpenCalls
         const std::optional<Weight> weight = finder.weigh(e);
         if (!weight) return;
         KeyMoment* last = found.empty() ? nullptr : &found.back();
-        if (weight == Weight::Deed && last && last->weight == weight && last->events.size() < kMostDeedsTold &&
+        if (weight == Weight::UserAction && last && last->weight == weight && last->events.size() < kMostActionsTold &&
             trace.find(last->events.back())->time == e.time)
             last->events.push_back(e.id);
         else found.push_back({{e.id}, *weight});
@@ -138,7 +138,7 @@ std::vector<KeyMoment> shortened(std::vector<KeyMoment> moments, std::size_t mos
     if (moments.size() <= most) return moments;
     const std::span middle = std::span(moments).subspan(most / 4, moments.size() - most / 4 * 2);
     std::optional<Weight> lightest;
-    for (const Weight weight : {Weight::Outcome, Weight::Deed, Weight::Error})
+    for (const Weight weight : {Weight::Outcome, Weight::UserAction, Weight::Error})
         if (std::cmp_less_equal(std::ranges::count_if(middle, [=](const KeyMoment& m) { return m.weight >= weight; }),
                                 most / 2))
             lightest = weight;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is told of a passage of a run: one list, for the exports and for the terminal.
+// What is told of a range of a run: one list, for the exports and for the terminal.
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
@@ -16,20 +16,20 @@ namespace zab {
 struct KeyMoment {
     /// From the lightest to the weightiest.
     enum class Weight : std::uint8_t {
-        Gap,      ///< it stands for moments that are not told
-        Detail,   ///< the first of its kind that a server does
-        Call,     ///< what a client does or learns
-        Error,    ///< the error that a client is told, or its expired session
-        Deed,     ///< any other command
-        Outcome,  ///< a new or lost leader, a new list, a server that ends by itself, a violation
+        Gap,         ///< it stands for moments that are not told
+        Detail,      ///< the first of its kind that a server does
+        Call,        ///< what a client does or learns
+        Error,       ///< the error that a client is told, or its expired session
+        UserAction,  ///< any other command
+        Outcome,     ///< a new or lost leader, a new list, a server that ends by itself, a violation
     };
-    std::vector<EventId> events;  ///< one, or deeds of one instant; of a gap its last event
+    std::vector<EventId> events;  ///< one, or actions of one instant; of a gap its last event
     Weight weight = Weight::Detail;
     AnswerView answer = {};               ///< of a read, if somebody has looked it up: the trace holds no data
     std::size_t leftOut = 0, errors = 0;  ///< of a gap; none left out: the trace has forgotten how many
 };
 
-/// The commanded calls that have no answer yet. It is carried from passage to passage of one run.
+/// The commanded calls that have no answer yet. It is carried from range to range of one run.
 struct OpenCalls {
     EventId before = 0;                                     ///< all events before this one have been seen
     std::set<std::pair<std::int32_t, std::int64_t>> calls;  ///< client and xid
@@ -59,7 +59,7 @@ public:
 
     /// None if the event is no key moment.
     std::optional<KeyMoment::Weight> weigh(const Event& e);
-    /// For an event before the passage. True of a commanded call, and of its answer.
+    /// For an event before the range. True of a commanded call, and of its answer.
     bool followCalls(const Event& e);
 
 private:

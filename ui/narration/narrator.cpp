@@ -41,7 +41,7 @@ Naming Narrator::namingAt(EventId event, bool isShort) const {
 }
 
 QString Narrator::deeds(const std::vector<EventId>& commands) const {
-    constexpr auto kMostTold = static_cast<qsizetype>(kMostDeedsTold);
+    constexpr auto kMostTold = static_cast<qsizetype>(kMostActionsTold);
     QStringList sentences;
     std::vector<ServerId> crashed;
     for (const EventId id : commands) {
@@ -69,7 +69,7 @@ QStringList Narrator::story(const std::vector<EventId>& events) const {
                     *asked = m_trace.lastMoment(EventKind::Ask, events.back());
         const bool isAfterGap = deed && asked && deed->id > std::max(asked->id, toldUpTo);
         const bool isCommand = e->kind == EventKind::Command;
-        const std::vector<EventId> told = isCommand ? deedsFrom(id, m_trace) : std::vector{id};
+        const std::vector<EventId> told = isCommand ? actionsFrom(id, m_trace) : std::vector{id};
         toldUpTo = isCommand ? told.back() : std::max(toldUpTo, id);
         sentences << (isAfterGap ? QStringLiteral("… ") : QString()) +
                          (isCommand ? deeds(told) : inStory(*e, id != events.back()));

@@ -32,7 +32,7 @@ constexpr int kProtocolStep = 58;
 /// From this importance on an event changes what a server or a client is or knows.
 constexpr int kChangeOfState = 60;
 
-constexpr std::size_t kMostDeedsTold = 20;  ///< more than an ensemble has servers
+constexpr std::size_t kMostActionsTold = 20;  ///< more than an ensemble has servers
 
 /// It speaks the current language and has no state of its own. The trace outlives it.
 class Narrator {
@@ -40,8 +40,8 @@ public:
     explicit Narrator(const Trace& trace) : m_trace(trace) {}
 
     QString sentence(const Event& event, Voice voice) const;
-    /// Commands, told in one go: crashes in a row are one sentence. Of more sentences than kMostDeedsTold the middle is
-    /// left out.
+    /// Commands, told in one go: crashes in a row are one sentence. Of more sentences than kMostActionsTold the middle
+    /// is left out.
     QString deeds(const std::vector<EventId>& commands) const;
     /// One sentence for each of these events, up to the first that the trace does not have. A decision is told with its
     /// reason.

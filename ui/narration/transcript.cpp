@@ -41,7 +41,8 @@ void Transcript::take(const Event& e, const QStringList& below) {
     const bool findsMoments = m_length == Length::Automatic || m_length == Length::KeyMoments;
     const std::optional<KeyMoment::Weight> weight = findsMoments ? m_finder.weigh(e) : std::nullopt;
     if (!passes) {
-        if (weight >= KeyMoment::Weight::Deed) endFolds();  // what follows a fault is no repeat of what came before
+        if (weight >= KeyMoment::Weight::UserAction)
+            endFolds();  // what follows a fault is no repeat of what came before
         return;
     }
     if (++m_matches > kMostLines && m_length == Length::Automatic) settle(Length::KeyMoments);
@@ -86,7 +87,7 @@ Transcript::Likeness Transcript::likenessOf(const Event& e) const {
 
 void Transcript::takeKeyMoment(const Event& e, std::optional<KeyMoment::Weight> weight, const QStringList& below) {
     constexpr std::size_t kMostByActor = 40, kMostFolds = 200;
-    if (isLessonText(e.kind) || weight >= KeyMoment::Weight::Deed) {
+    if (isLessonText(e.kind) || weight >= KeyMoment::Weight::UserAction) {
         endFolds();
         return tellKeyMoment(isLessonText(e.kind)
                                  ? entryOf(e, m_trace, below)

@@ -9,7 +9,7 @@
 namespace zab {
 
 /// Diagonal lines: pen and hatch stay the same at any zoom, unlike Qt's bitmap patterns. Cut by hand and not by a clip
-/// path: a part of the picture painted anew then equals the whole to the pixel.
+/// path: a part of the picture painted again then equals the whole to the pixel.
 QList<QLineF> hatchLines(const Shape& rect);
 double hatchWidth(const Shape& rect);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Paints the shapes of the time line within a frame, however long its lines are.
+// Paints the shapes of the timeline within a frame, however long its lines are.
 #pragma once
 
 #include "ui/paint/stage_painter.h"

@@ -114,7 +114,7 @@ struct PhoneServer::Private {
                              [&](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); }));
     }
 
-    /// The library's own timeout begins anew with every byte.
+    /// The library's own timeout begins again with every byte.
     void endOverdue(PhoneClock::time_point now) {
         for (auto line = lines.begin(); line != lines.end();)
             line = now - line->second.since > (line->second.asked ? limits.whole : limits.request) ? end(line)

@@ -42,9 +42,10 @@ const ClientView* clientIn(const ClusterView& view, ClientId client) {
     return it == view.clients.end() ? nullptr : &*it;
 }
 
-Errand::Errand(Command command, EventId events) : m_command(std::move(command)), m_first(events), m_next(events) {}
+PendingRequest::PendingRequest(Command command, EventId events)
+    : m_command(std::move(command)), m_first(events), m_next(events) {}
 
-void Errand::follow(const Trace& trace, const ClusterView& view) {
+void PendingRequest::follow(const Trace& trace, const ClusterView& view) {
     const auto* call = std::get_if<ClientCall>(&m_command);
     if (!call) return;
     const Request& request = call->request;
@@ -71,7 +72,7 @@ void Errand::follow(const Trace& trace, const ClusterView& view) {
     }
 }
 
-bool Errand::undo(EventId size) {
+bool PendingRequest::undo(EventId size) {
     m_next = std::min(m_next, size);
     for (std::optional<Event>* e : {&m_reply, &m_sent})
         if (*e && (*e)->id >= size) e->reset();
@@ -79,7 +80,7 @@ bool Errand::undo(EventId size) {
     return size > (m_request ? m_request->id : m_first);
 }
 
-const RecipeView* Errand::lockIn(const ClusterView& view) const {
+const RecipeView* PendingRequest::lockIn(const ClusterView& view) const {
     const auto* start = std::get_if<StartRecipe>(&m_command);
     const std::string& path = start ? start->options.path : std::get<LeaveRecipe>(m_command).path;
     const auto it =
@@ -87,7 +88,7 @@ const RecipeView* Errand::lockIn(const ClusterView& view) const {
     return it == view.recipes.end() ? nullptr : &*it;
 }
 
-bool Errand::isAnswered(const ClusterView& view) const {
+bool PendingRequest::isAnswered(const ClusterView& view) const {
     if (std::holds_alternative<ClientCall>(m_command)) return m_reply.has_value();
     if (const auto* connect = std::get_if<ConnectClient>(&m_command)) {
         const ClientView* client = clientIn(view, connect->client);
@@ -105,7 +106,7 @@ bool Errand::isAnswered(const ClusterView& view) const {
            (any(RecipeState::Holding) || !any(RecipeState::Waiting));
 }
 
-QString Errand::words(const ClusterView& view) const {
+QString PendingRequest::words(const ClusterView& view) const {
     if (const auto* call = std::get_if<ClientCall>(&m_command)) {
         const auto own = std::ranges::find(m_notifications, m_reply ? m_reply->args[4] : -1, &Notification::zxid);
         if (own == m_notifications.end()) return callWords(*call);
@@ -122,7 +123,7 @@ QString Errand::words(const ClusterView& view) const {
         .arg(actorText(client->id), actorText(client->server), actorText(connect->server));
 }
 
-QString Errand::lockWords(const ClusterView& view) const {
+QString PendingRequest::lockWords(const ClusterView& view) const {
     const RecipeView* lock = lockIn(view);
     if (!lock) return tr("No client holds the lock.");
     const auto holders = std::count_if(lock->parts.begin(), lock->parts.end(),
@@ -140,7 +141,7 @@ QString Errand::lockWords(const ClusterView& view) const {
 
 /// In all of its sentences %1 is the client, %2 the path, %3 the server, %4 the data, %5 the operation and %6 the
 /// error.
-QString Errand::callWords(const ClientCall& call) const {
+QString PendingRequest::callWords(const ClientCall& call) const {
     const Request& request = call.request;
     QString pattern = tr("%1 is still waiting for a reply to its %5 request for %2.");
     if (m_reply)
@@ -153,7 +154,7 @@ QString Errand::callWords(const ClientCall& call) const {
                             m_reply ? operandText(m_reply->args[3], OperandType::Error) : QString()});
 }
 
-QString Errand::successWords(const Request& request) const {
+QString PendingRequest::successWords(const Request& request) const {
     switch (request.op()) {
         case OpCode::Create: return tr("%1 created %2 with the value “%4” through %3.");
         case OpCode::SetData: return tr("%1 wrote “%4” to %2 through %3.");
@@ -168,7 +169,7 @@ QString Errand::successWords(const Request& request) const {
     }
 }
 
-QString Errand::failureWords(const Request& request) const {
+QString PendingRequest::failureWords(const Request& request) const {
     switch (error()) {
         case ErrorCode::NoNode:
             return request.op() == OpCode::Create ? tr("%3 told %1 that the parent of %2 does not exist (%6).")
@@ -190,7 +191,7 @@ QString Errand::failureWords(const Request& request) const {
     }
 }
 
-std::vector<Command> Errand::remedy(const ClusterView& view) const {
+std::vector<Command> PendingRequest::remedy(const ClusterView& view) const {
     if (!m_reply || error() != ErrorCode::NoNode) return {};
     ClientCall call = std::get<ClientCall>(m_command);
     if (call.request.op() != OpCode::SetData && call.request.op() != OpCode::Create) return {};

@@ -17,12 +17,12 @@ namespace zab {
 /// nullptr if that moment has no such client.
 const ClientView* clientIn(const ClusterView& view, ClientId client);
 
-class Errand {
-    Q_DECLARE_TR_FUNCTIONS(zab::Errand)
+class PendingRequest {
+    Q_DECLARE_TR_FUNCTIONS(zab::PendingRequest)
 
 public:
     /// `command` connects, calls, or takes or releases a lock. It is given when the run has `events` events.
-    Errand(Command command, EventId events);
+    PendingRequest(Command command, EventId events);
 
     /// Reads the events that are new since the last time.
     void follow(const Trace& trace, const ClusterView& view);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a future is called. Plain text: a person may have written it.
+// What a branch is called. Plain text: a person may have written it.
 #pragma once
 
 #include <QString>

@@ -336,7 +336,7 @@ struct Sentence {
     }
 };
 
-struct Deed {
+struct UserAction {
     static QString ends(ActorId a, ActorId b) {
         return b == ActorId() ? actorText(a) : QStringLiteral("%1–%2").arg(actorText(a), actorText(b));
     }
@@ -428,15 +428,15 @@ Doer doerOf(const std::string& line) { return wordsOf<DoerOf>(line); }
 QString commandSentence(const std::string& line) { return wordsOf<Sentence>(line); }
 
 QString lineWords(const std::string& line) {
-    const QString plain = QString::fromStdString(line), words = wordsOf<Deed>(line);
+    const QString plain = QString::fromStdString(line), words = wordsOf<UserAction>(line);
     if (line.starts_with("without "))
         return CommandText::tr("rule %1 disabled").arg(plain.section(QLatin1Char(' '), 1));
     return words.isEmpty() ? plain : words;
 }
 
-QString deedWords(const std::string& line) {
+QString actionWords(const std::string& line) {
     constexpr qsizetype kLongest = 20;
-    QString words = wordsOf<Deed>(line);
+    QString words = wordsOf<UserAction>(line);
     if (words.isEmpty()) words = QString::fromStdString(line);
     return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;
 }

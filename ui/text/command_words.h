@@ -31,6 +31,6 @@ QString crashSentence(const std::vector<ServerId>& servers);
 /// Of any line, as a part of a sentence: "S5 crashed", "the rule vote-order is off"; else the line itself.
 QString lineWords(const std::string& line);
 /// The same in two or three words, for a button: "S5 crashed"; else the beginning of the line.
-QString deedWords(const std::string& line);
+QString actionWords(const std::string& line);
 
 }  // namespace zab

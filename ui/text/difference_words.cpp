@@ -14,7 +14,7 @@
 namespace zab {
 namespace {
 
-/// What one future has where the two differ.
+/// What one branch has where the two differ.
 class DifferenceText {
     Q_DECLARE_TR_FUNCTIONS(Difference)
 
@@ -264,7 +264,7 @@ private:
     const ClusterView& m_view;
 };
 
-/// It stands all the time, or by chance: a server that one future lacks, another server for a client, the uuid in a
+/// It stands all the time, or by chance: a server that one branch lacks, another server for a client, the uuid in a
 /// name.
 bool isNoNews(const Differences& d, const DifferenceKey& key) {
     const auto isConnected = [&](const ClusterView& view) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The difference of two futures in words.
+// The difference of two branches in words.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -18,7 +18,7 @@ struct DifferenceWords {
     ActorId actor;  ///< whom it is about, of several the first; none: the ensemble
 };
 
-/// The most important first; empty exactly when the futures are equal. What several servers or clients have alike is
+/// The most important first; empty exactly when the branches are equal. What several servers or clients have alike is
 /// said once.
 std::vector<DifferenceWords> differenceWords(const Differences& differences);
 /// All that differs of one server or client, a line each, for tooltips and screen readers; empty if nothing does.

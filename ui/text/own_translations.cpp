@@ -44,8 +44,8 @@ protected:
     }
 
 private:
-    /// Qt asks the translator first that was installed last, and Language installs its own anew at every change. It has
-    /// set the locale by then, which another thread must not read.
+    /// Qt asks the translator first that was installed last, and Language installs its own again at every change. It
+    /// has set the locale by then, which another thread must not read.
     void goFirst() {
         m_isChinese = QLocale().language() == QLocale::Chinese;
         m_isMoving = true;

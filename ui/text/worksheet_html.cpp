@@ -222,7 +222,7 @@ private:
     }
 
     /// Where the window shows only the line, which a student may never have learnt to read.
-    QString rareDeedWords(const std::string& line) const {
+    QString rareActionWords(const std::string& line) const {
         const auto parsed = parseLine(line, m_sheet.scenario);
         const auto* statement = std::get_if<Statement>(&parsed);
         const AnyCommand* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
@@ -247,9 +247,9 @@ private:
         return tr("We run the command shown on the right.");
     }
 
-    void add(const Worksheet::Deed& deed) {
+    void add(const Worksheet::UserAction& deed) {
         const QString sentence = commandSentence(deed.line);
-        const QString words = plain(sentence.isEmpty() ? rareDeedWords(deed.line) : sentence);
+        const QString words = plain(sentence.isEmpty() ? rareActionWords(deed.line) : sentence);
         m_rows += row(cell("note", moment(deed.time), wide(11)) + cell("", words, wide(57)) +
                       cell("", code(deed.line), wide(32)));
     }

@@ -95,7 +95,7 @@ public:
     const Strokes& strokes(std::size_t traffic) const { return m_strokes[traffic]; }
     /// The stroke that the event begins or ends, or nullptr.
     const Stroke* strokeOf(const Event& e) const;
-    /// The time line as a list: the next or the previous event that begins a stroke of these kinds, a band or a mark.
+    /// The timeline as a list: the next or the previous event that begins a stroke of these kinds, a band or a mark.
     /// kNoEvent at its ends.
     EventId neighbour(EventId event, bool forward, TrafficSet shown) const;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lanes of the time line: bands, the lines between them, and marks.
+// The lanes of the timeline: bands, the lines between them, and marks.
 #include "engine/core/base/event_traits.h"
 #include "ui/text/event_text.h"
 #include "ui/timeline/timeline_pen.h"

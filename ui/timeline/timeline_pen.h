@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the files that draw the time line share.
+// What the files that draw the timeline share.
 #pragma once
 
 #include "ui/scene/shape_builder.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The time line as neutral shapes: the overview, the ruler with its flags, and the lanes.
+// The timeline as neutral shapes: the overview, the ruler with its flags, and the lanes.
 #pragma once
 
 #include "engine/runs/document/branch_info.h"

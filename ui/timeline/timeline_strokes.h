@@ -12,7 +12,7 @@
 
 namespace zab {
 
-/// What a chip of the time line shows or hides.
+/// What a chip of the timeline shows or hides.
 enum class Traffic : std::uint8_t { Votes, Sync, Proposals, Acks, Commits, Clients, Connections, Disk, Pings, Timers };
 constexpr std::size_t kTrafficKinds = 10;
 using TrafficSet = std::bitset<kTrafficKinds>;

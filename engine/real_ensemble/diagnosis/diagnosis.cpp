@@ -7,8 +7,8 @@
 namespace zab::real {
 namespace {
 
-Diagnosis caseOf(Cause cause, const Happening& symptom) {
-    const bool lasts = symptom.what == Happened::SlowFsync || symptom.what == Happened::Froze;
+Diagnosis caseOf(Cause cause, const IncidentEvent& symptom) {
+    const bool lasts = symptom.what == IncidentEventKind::SlowFsync || symptom.what == IncidentEventKind::Froze;
     Diagnosis found{cause, symptom.servers, {symptom}, lasts ? symptom.number : 0, symptom.at, symptom.at};
     found.isLowerBound = symptom.isLowerBound;
     if (cause == Cause::ServerTrouble || cause == Cause::MinorTrouble) found.trouble = symptom.trouble;
@@ -24,24 +24,24 @@ Verdict twoWinners(const std::vector<Election>& elections) {
         };
         if (first.leader == second.leader || !isLogged(first) || !isLogged(second)) continue;
         if (second.decided > first.ended || second.decided - first.decided > 2 * kSlackMs) continue;
-        const Clues wins{{Happened::Elected, first.decided, {first.leader}, first.evidence},
-                         {Happened::Elected, second.decided, {second.leader}, second.evidence}};
+        const Clues wins{{IncidentEventKind::Elected, first.decided, {first.leader}, first.evidence},
+                         {IncidentEventKind::Elected, second.decided, {second.leader}, second.evidence}};
         return Diagnosis{Cause::TwoWinners, serversOf(wins), wins, 0, first.decided, second.decided};
     }
     return {};
 }
 
 /// Epochs only grow, so a smaller one means that a quorum has lost its history.
-Verdict dataLost(const std::vector<Happening>& all) {
-    const Happening* last = nullptr;
+Verdict dataLost(const std::vector<IncidentEvent>& all) {
+    const IncidentEvent* last = nullptr;
     Verdict found;
-    for (const Happening& one : all) {
-        if (one.what == Happened::Established && one.epoch > 0) {
+    for (const IncidentEvent& one : all) {
+        if (one.what == IncidentEventKind::Established && one.epoch > 0) {
             if (!found && last && last->evidence.certainty != Certainty::Unknown &&
                 (one.epoch < last->epoch || (one.epoch == last->epoch && one.epoch == 1)))
                 found = Diagnosis{Cause::DataLost, {}, {*last, one}, 0, one.at, one.at};
             last = &one;
-        } else if (one.what == Happened::Refused && last && Zxid{one.number}.epoch() > last->epoch &&
+        } else if (one.what == IncidentEventKind::Refused && last && Zxid{one.number}.epoch() > last->epoch &&
                    (found || one.servers.size() > 1 || involves(one, last->servers.front()))) {
             if (!found) found = Diagnosis{Cause::DataLost, {}, {*last}, 0, last->at, one.at};
             found->clues.push_back(one);
@@ -52,19 +52,20 @@ Verdict dataLost(const std::vector<Happening>& all) {
 }
 
 /// Adds what led to a learner's absence, and what ended it.
-void addContext(Diagnosis& found, const std::vector<Happening>& all, WallTime patience) {
+void addContext(Diagnosis& found, const std::vector<IncidentEvent>& all, WallTime patience) {
     if (found.cause != Cause::LearnerDown) return;
     const MyId server = found.servers.front();
     Clues clues;
-    for (const Happening& one : happeningsBetween(all, found.from - patience, all.back().at)) {
+    for (const IncidentEvent& one : incidentEventsBetween(all, found.from - patience, all.back().at)) {
         if (!involves(one, server)) continue;
-        const bool isBack = one.what == Happened::Started && one.at >= found.from;
-        const bool isNoticed = one.what == Happened::LeaderLost || one.what == Happened::LeaderTimedOut;
+        const bool isBack = one.what == IncidentEventKind::Started && one.at >= found.from;
+        const bool isNoticed =
+            one.what == IncidentEventKind::LeaderLost || one.what == IncidentEventKind::LeaderTimedOut;
         if (isBack || (isNoticed && clues.empty())) clues.push_back(one);
         if (isBack) break;
     }
     if (clues.empty()) return;
-    if (clues.back().what == Happened::Started && found.clues.front().number == 0) {
+    if (clues.back().what == IncidentEventKind::Started && found.clues.front().number == 0) {
         found.to = clues.back().at;
         found.ms = found.to - found.from;
     }
@@ -74,95 +75,99 @@ void addContext(Diagnosis& found, const std::vector<Happening>& all, WallTime pa
 /// Each happening of that kind is a case of that cause. But a symptom that has an explanation already is no case of its
 /// own.
 struct SymptomRule {
-    Happened symptom;
+    IncidentEventKind symptom;
     Cause cause;
     bool isOwnStory = false;  ///< nothing else explains it, and it explains nothing else
 };
 constexpr SymptomRule kSymptomRules[] = {
-    {Happened::Refused, Cause::ClientAhead, true},
-    {Happened::Expired, Cause::ClientsSilent, true},
-    {Happened::Froze, Cause::LearnerFrozen},
-    {Happened::Trouble, Cause::ServerTrouble},
-    {Happened::WentDown, Cause::LearnerDown},
-    {Happened::WasDown, Cause::LearnerAbsent},
-    {Happened::SlowFsync, Cause::SlowDisk},
-    {Happened::LeaderTimedOut, Cause::LearnerDropped},
-    {Happened::TimedOutOnLeader, Cause::LearnerDropped},
-    {Happened::LeaderLost, Cause::LearnerLost},
-    {Happened::LostLeader, Cause::LearnerLost},
-    {Happened::Trouble, Cause::MinorTrouble, true},
+    {IncidentEventKind::Refused, Cause::ClientAhead, true},
+    {IncidentEventKind::Expired, Cause::ClientsSilent, true},
+    {IncidentEventKind::Froze, Cause::LearnerFrozen},
+    {IncidentEventKind::Trouble, Cause::ServerTrouble},
+    {IncidentEventKind::WentDown, Cause::LearnerDown},
+    {IncidentEventKind::WasDown, Cause::LearnerAbsent},
+    {IncidentEventKind::SlowFsync, Cause::SlowDisk},
+    {IncidentEventKind::LeaderTimedOut, Cause::LearnerDropped},
+    {IncidentEventKind::TimedOutOnLeader, Cause::LearnerDropped},
+    {IncidentEventKind::LeaderLost, Cause::LearnerLost},
+    {IncidentEventKind::LostLeader, Cause::LearnerLost},
+    {IncidentEventKind::Trouble, Cause::MinorTrouble, true},
 };
 
 /// Which happenings have an explanation: those during an outage, and those of a server around its own fault.
 class Explained {
 public:
-    Explained(const std::vector<Happening>& all, WallTime patience)
+    Explained(const std::vector<IncidentEvent>& all, WallTime patience)
         : m_all(all), m_patience(patience), m_flags(all.size()) {}
 
     void addOutage(const Diagnosis& outage) {
         WallTime last = outage.to;
-        for (const Happening& clue : outage.clues) {
-            if (clue.what == Happened::Started) continue;
+        for (const IncidentEvent& clue : outage.clues) {
+            if (clue.what == IncidentEventKind::Started) continue;
             mark(clue.at, clue.at, clue.servers);
             last = std::max(last, clue.at);
         }
         mark(outage.from - m_patience, last + kSlackMs, {});
     }
-    void addCase(const Happening& one, WallTime lasts) {
+    void addCase(const IncidentEvent& one, WallTime lasts) {
         mark(one.at - kSlackMs, one.at + lasts + m_patience, one.servers);
     }
-    [[nodiscard]] bool has(const Happening& one) const { return m_flags[&one - m_all.data()]; }
+    [[nodiscard]] bool has(const IncidentEvent& one) const { return m_flags[&one - m_all.data()]; }
 
 private:
     void mark(WallTime from, WallTime to, const std::vector<MyId>& servers) {
-        for (const Happening& one : happeningsBetween(m_all, from, to)) {
+        for (const IncidentEvent& one : incidentEventsBetween(m_all, from, to)) {
             if (servers.empty() || std::ranges::any_of(servers, [&](MyId id) { return involves(one, id); }))
                 m_flags[&one - m_all.data()] = true;
         }
     }
 
-    const std::vector<Happening>& m_all;
+    const std::vector<IncidentEvent>& m_all;
     WallTime m_patience;
     std::vector<bool> m_flags;
 };
 
 /// A follower passes on its clients' signs of life. If it cannot, their sessions expire although they are well.
-const Happening* silenceOfServerAt(const std::vector<Happening>& all, const Happening& expiry, WallTime patience) {
+const IncidentEvent* silenceOfServerAt(const std::vector<IncidentEvent>& all, const IncidentEvent& expiry,
+                                       WallTime patience) {
     const WallTime lastHeard = expiry.at - expiry.number;
-    for (const Happening& one : happeningsBetween(all, lastHeard, lastHeard + patience + kSlackMs)) {
-        const bool isTimeout = one.what == Happened::LeaderTimedOut || one.what == Happened::TimedOutOnLeader;
+    for (const IncidentEvent& one : incidentEventsBetween(all, lastHeard, lastHeard + patience + kSlackMs)) {
+        const bool isTimeout =
+            one.what == IncidentEventKind::LeaderTimedOut || one.what == IncidentEventKind::TimedOutOnLeader;
         if (isTimeout && expiry.peer != kNoServer && involves(one, expiry.peer)) return &one;
     }
     return nullptr;
 }
 
 /// An excerpt may be too short to show an outage, and still show that the server that went down was the leader.
-const Happening* lossOfLeaderAt(const std::vector<Happening>& all, const Happening& down) {
-    for (const Happening& one : happeningsBetween(all, down.at - kSlackMs, down.at + kSlackMs))
-        if (one.what == Happened::LostLeader && involves(down, one.peer)) return &one;
+const IncidentEvent* lossOfLeaderAt(const std::vector<IncidentEvent>& all, const IncidentEvent& down) {
+    for (const IncidentEvent& one : incidentEventsBetween(all, down.at - kSlackMs, down.at + kSlackMs))
+        if (one.what == IncidentEventKind::LostLeader && involves(down, one.peer)) return &one;
     return nullptr;
 }
 
-std::vector<Diagnosis> otherCases(const std::vector<Happening>& all, Explained& explained, WallTime patience,
+std::vector<Diagnosis> otherCases(const std::vector<IncidentEvent>& all, Explained& explained, WallTime patience,
                                   bool isDataLost) {
     std::vector<Diagnosis> cases;
     for (const SymptomRule& rule : kSymptomRules) {
         if (rule.cause == Cause::ClientAhead && isDataLost) continue;
-        for (const Happening& one : all) {
+        for (const IncidentEvent& one : all) {
             if (one.what != rule.symptom || (!rule.isOwnStory && explained.has(one))) continue;
-            if (one.what == Happened::Trouble && canStopAServer(one.trouble) == rule.isOwnStory) continue;
-            if (one.what == Happened::WasDown && one.number == 0) continue;  // it may only have started late
+            if (one.what == IncidentEventKind::Trouble && canStopAServer(one.trouble) == rule.isOwnStory) continue;
+            if (one.what == IncidentEventKind::WasDown && one.number == 0) continue;  // it may only have started late
             cases.push_back(caseOf(rule.cause, one));
-            if (const Happening* loss = one.what == Happened::WentDown ? lossOfLeaderAt(all, one) : nullptr) {
+            if (const IncidentEvent* loss =
+                    one.what == IncidentEventKind::WentDown ? lossOfLeaderAt(all, one) : nullptr) {
                 cases.back() = {Cause::LeaderDown, {loss->peer}, {one, *loss}, 0, one.at, one.at};
                 explained.addCase(*loss, 0);
             }
-            if (const Happening* cut =
-                    one.what == Happened::Expired ? silenceOfServerAt(all, one, patience) : nullptr) {
+            if (const IncidentEvent* cut =
+                    one.what == IncidentEventKind::Expired ? silenceOfServerAt(all, one, patience) : nullptr) {
                 cases.back() = {Cause::SessionsCutOff, {one.peer}, {one, *cut}, 0, one.at, one.at};
                 explained.addCase(*cut, 0);
             }
-            if (!rule.isOwnStory) explained.addCase(one, one.what == Happened::WentDown ? one.number : cases.back().ms);
+            if (!rule.isOwnStory)
+                explained.addCase(one, one.what == IncidentEventKind::WentDown ? one.number : cases.back().ms);
         }
     }
     return cases;
@@ -182,12 +187,12 @@ void addCases(std::vector<Diagnosis>& causes, const std::vector<Diagnosis>& case
     }
 }
 
-Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all) {
-    const auto first = [&](Happened what) { return std::ranges::find(all, what, &Happening::what); };
-    const auto start = first(Happened::Started), leader = first(Happened::Established);
+Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& all) {
+    const auto first = [&](IncidentEventKind what) { return std::ranges::find(all, what, &IncidentEvent::what); };
+    const auto start = first(IncidentEventKind::Started), leader = first(IncidentEventKind::Established);
     Diagnosis found{Cause::NothingWrong, {}, {}, 0, incident.begin, incident.end};
-    const auto election = std::ranges::find_if(all, [](const Happening& one) {
-        using enum Happened;
+    const auto election = std::ranges::find_if(all, [](const IncidentEvent& one) {
+        using enum IncidentEventKind;
         return one.what == Looked || one.what == Elected || one.what == Established || one.what == FailedToLead;
     });
     if (election != all.end() && start == all.end()) {
@@ -204,7 +209,7 @@ Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all)
     } else if (std::ranges::none_of(incident.servers, &ServerHistory::isStandalone) &&
                std::ranges::none_of(incident.elections, [](auto& one) { return one.established.has_value(); })) {
         found.cause = Cause::TooLittle;
-    } else if (const auto led = first(Happened::WasLeading); led != all.end()) {
+    } else if (const auto led = first(IncidentEventKind::WasLeading); led != all.end()) {
         found.clues = {*led};
     }
     return found;
@@ -212,27 +217,27 @@ Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all)
 
 }  // namespace
 
-std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Happening>& happenings) {
+std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents) {
     std::vector<Diagnosis> outages, causes;
     outages.reserve(incident.withoutLeader.size());
     for (const LeaderlessPeriod& period : incident.withoutLeader)
-        outages.push_back(explainOutage(incident, happenings, period));
+        outages.push_back(explainOutage(incident, incidentEvents, period));
     std::ranges::stable_sort(outages, std::greater(), [](auto& found) { return found.outage->gravity(); });
 
-    const Verdict lost = dataLost(happenings);
+    const Verdict lost = dataLost(incidentEvents);
     if (lost) causes.push_back(*lost);
     for (const Diagnosis& outage : outages) {
         addCases(causes, {outage});
-        const Verdict delay = explainDelay(incident, happenings, *outage.outage);
+        const Verdict delay = explainDelay(incident, incidentEvents, *outage.outage);
         if (delay && outage.cause != Cause::NotJoined) addCases(causes, {*delay});
     }
     if (const Verdict winners = twoWinners(incident.elections)) causes.push_back(*winners);
 
-    Explained explained(happenings, patienceOf(incident));
+    Explained explained(incidentEvents, patienceOf(incident));
     for (const Diagnosis& outage : outages) explained.addOutage(outage);
-    addCases(causes, otherCases(happenings, explained, patienceOf(incident), lost.has_value()));
-    for (Diagnosis& found : causes) addContext(found, happenings, patienceOf(incident));
-    if (causes.empty()) causes.push_back(quietCase(incident, happenings));
+    addCases(causes, otherCases(incidentEvents, explained, patienceOf(incident), lost.has_value()));
+    for (Diagnosis& found : causes) addContext(found, incidentEvents, patienceOf(incident));
+    if (causes.empty()) causes.push_back(quietCase(incident, incidentEvents));
     return causes;
 }
 

@@ -51,7 +51,7 @@ enum class Cause : std::uint8_t {
 struct Diagnosis {
     Cause cause = Cause::Unexplained;
     std::vector<MyId> servers = {};  ///< where the cause lies
-    std::vector<Happening> clues = {};
+    std::vector<IncidentEvent> clues = {};
     std::int64_t ms = 0;  ///< how long a freeze, an fsync or an absence took; 0 = unknown
     WallTime from = 0, to = 0;
     const LeaderlessPeriod* outage = nullptr;
@@ -64,6 +64,6 @@ struct Diagnosis {
 };
 
 /// One for each cause, with its worst case, and the gravest first. Never empty. It points into `incident`.
-std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Happening>& happenings);
+std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents);
 
 }  // namespace zab::real

@@ -23,7 +23,7 @@ const Interval* roleDuring(const ServerHistory& server, Role role, WallTime from
 /// What is known about the beginning of one period without a leader.
 struct Onset {
     const Incident& incident;
-    const std::vector<Happening>& all;
+    const std::vector<IncidentEvent>& all;
     const LeaderlessPeriod& outage;
     MyId leader = outage.before;
     WallTime patience = patienceOf(incident);
@@ -31,19 +31,19 @@ struct Onset {
     WallTime latest = std::max(outage.from, outage.latestFrom);
 
     template <class Wanted>
-    [[nodiscard]] Clues find(Happened what, WallTime from, WallTime to, Wanted wanted) const {
+    [[nodiscard]] Clues find(IncidentEventKind what, WallTime from, WallTime to, Wanted wanted) const {
         Clues found;
-        for (const Happening& one : happeningsBetween(all, from, to))
+        for (const IncidentEvent& one : incidentEventsBetween(all, from, to))
             if (one.what == what && wanted(one)) found.push_back(one);
         return found;
     }
     /// Lost connections between the leader and its learners, as either side logged them.
-    [[nodiscard]] Clues contacts(Happened what) const {
+    [[nodiscard]] Clues contacts(IncidentEventKind what) const {
         return find(what, earliest - patience, std::min(latest + 2 * patience, outage.to),
                     [&](auto& h) { return h.peer == leader || h.peer == kNoServer; });
     }
     [[nodiscard]] Clues stepDown() const {
-        return find(Happened::SteppedDown, earliest - kSlackMs, latest + 2 * patience,
+        return find(IncidentEventKind::SteppedDown, earliest - kSlackMs, latest + 2 * patience,
                     [&](auto& h) { return involves(h, leader); });
     }
     [[nodiscard]] const ServerHistory* history(MyId id) const {
@@ -63,8 +63,8 @@ struct Onset {
     [[nodiscard]] Clues wentDown(MyId id) const {
         const Interval* down = downTime(id);
         if (down && down->beganEarlier && !history(id)->hasLog)
-            return {{Happened::WasDown, down->from, {id}, down->evidence}};
-        return down ? Clues{downHappening(id, *down)} : Clues{};
+            return {{IncidentEventKind::WasDown, down->from, {id}, down->evidence}};
+        return down ? Clues{downEvent(id, *down)} : Clues{};
     }
     [[nodiscard]] Clues followersDown() const {
         Clues down;
@@ -75,25 +75,27 @@ struct Onset {
     [[nodiscard]] Clues leaderRestart() const {
         const Interval* down = downTime(leader);
         const Interval* start = down ? roleDuring(*history(leader), Role::Starting, down->to, down->to) : nullptr;
-        return start ? Clues{{Happened::Started, start->from, {leader}, start->evidence, kNoServer, 1}} : Clues{};
+        return start ? Clues{{IncidentEventKind::Started, start->from, {leader}, start->evidence, kNoServer, 1}}
+                     : Clues{};
     }
     /// Freezes and fsyncs that were long enough to matter, and had not ended long before.
-    [[nodiscard]] Clues stalls(Happened what) const {
+    [[nodiscard]] Clues stalls(IncidentEventKind what) const {
         return find(what, earliest - 3 * patience, latest + kSlackMs,
                     [&](auto& h) { return 2 * h.number >= patience && h.at + h.number >= earliest - patience; });
     }
 };
 
 Verdict leaderFrozen(const Onset& o) {
-    const Clues frozen = o.find(Happened::Froze, o.earliest - 3 * o.patience, o.latest + kSlackMs,
+    const Clues frozen = o.find(IncidentEventKind::Froze, o.earliest - 3 * o.patience, o.latest + kSlackMs,
                                 [&](auto& h) { return involves(h, o.leader) && h.at + h.number > o.outage.from; });
     if (frozen.empty()) return {};
-    const Happening& freeze = frozen.front();
+    const IncidentEvent& freeze = frozen.front();
     const WallTime thawed = freeze.at + freeze.number;
     const auto isLeader = [&](auto& h) { return involves(h, o.leader); };
-    Clues clues = joined(o.contacts(Happened::TimedOutOnLeader), o.stalls(Happened::SlowFsync));
-    clues = joined(std::move(clues), o.find(Happened::Thawed, thawed - o.patience, thawed, isLeader));
-    clues = joined(std::move(clues), o.find(Happened::SteppedDown, thawed - kSlackMs, thawed + o.patience, isLeader));
+    Clues clues = joined(o.contacts(IncidentEventKind::TimedOutOnLeader), o.stalls(IncidentEventKind::SlowFsync));
+    clues = joined(std::move(clues), o.find(IncidentEventKind::Thawed, thawed - o.patience, thawed, isLeader));
+    clues = joined(std::move(clues),
+                   o.find(IncidentEventKind::SteppedDown, thawed - kSlackMs, thawed + o.patience, isLeader));
     Diagnosis found{Cause::LeaderFrozen, {o.leader}, clues, freeze.number};
     found.isLowerBound = freeze.isLowerBound;
     if (!freeze.evidence.lines.empty()) found.shownBy = freeze.evidence.lines.front();
@@ -104,8 +106,8 @@ Verdict fatalTrouble(const Onset& o) {
     std::vector<MyId> needed = serversOf(o.followersDown());
     if (!o.breaksQuorum(needed)) needed.clear();
     // A leader that loses its quorum often logs errors as a result.
-    if (o.contacts(Happened::LeaderTimedOut).empty() && needed.empty()) needed.push_back(o.leader);
-    const Clues errors = o.find(Happened::Trouble, o.earliest - o.patience, o.latest + kSlackMs, [&](auto& h) {
+    if (o.contacts(IncidentEventKind::LeaderTimedOut).empty() && needed.empty()) needed.push_back(o.leader);
+    const Clues errors = o.find(IncidentEventKind::Trouble, o.earliest - o.patience, o.latest + kSlackMs, [&](auto& h) {
         return canStopAServer(h.trouble) && std::ranges::any_of(needed, [&](MyId id) { return involves(h, id); });
     });
     if (errors.empty()) return {};
@@ -120,29 +122,29 @@ Verdict fatalTrouble(const Onset& o) {
 /// The leader lived to log the loss of its quorum, and went down before it could step down.
 Verdict followersFirst(const Onset& o) {
     if (!o.downTime(o.leader)) return {};
-    Clues lost = o.contacts(Happened::LeaderLost);
+    Clues lost = o.contacts(IncidentEventKind::LeaderLost);
     const std::vector<MyId> down = serversOf(o.followersDown());
     std::erase_if(lost, [&](auto& h) { return std::ranges::find_first_of(h.servers, down) == h.servers.end(); });
     if (!o.breaksQuorum(serversOf(lost)) || !o.breaksQuorum(down)) return {};
-    const Clues starts = o.find(Happened::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
+    const Clues starts = o.find(IncidentEventKind::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
     return Diagnosis{Cause::FollowersFirst, down, joined(joined(lost, o.wentDown(o.leader)), starts)};
 }
 
 Verdict allDown(const Onset& o) {
-    Happening down{Happened::WentDown, o.latest, {}, {Certainty::Logged}};
+    IncidentEvent down{IncidentEventKind::WentDown, o.latest, {}, {Certainty::Logged}};
     WallTime last = 0;
     for (const ServerHistory& server : o.incident.servers) {
         if (server.isObserver || !server.hasLog) continue;
         const Interval* time = o.downTime(server.id);
         if (!time) return {};
         down.servers.push_back(server.id);
-        const Happening one = downHappening(server.id, *time);
+        const IncidentEvent one = downEvent(server.id, *time);
         down.at = std::min(down.at, one.at);
         last = std::max(last, one.at + one.number);
         down.evidence = bothOf(down.evidence, time->evidence);
     }
     if (down.servers.size() < 2 || std::ssize(down.servers) < o.voters()) return {};
-    const Clues starts = o.find(Happened::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
+    const Clues starts = o.find(IncidentEventKind::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
     down.number = last - down.at < kSlackMs ? 0 : last - down.at;
     return Diagnosis{Cause::AllDown, down.servers, joined({down}, starts)};
 }
@@ -153,7 +155,7 @@ Verdict downWithLeader(const Onset& o) {
     for (const ServerHistory& server : o.incident.servers) {
         const Interval* time = roleDuring(server, Role::Down, o.earliest, o.latest);
         if (time && server.hasLog && !server.isObserver && server.id != o.leader)
-            down.push_back(downHappening(server.id, *time));
+            down.push_back(downEvent(server.id, *time));
     }
     if (down.empty() || o.history(o.leader)->hasLog) return {};
     down = joined(std::move(down), o.wentDown(o.leader));
@@ -162,9 +164,9 @@ Verdict downWithLeader(const Onset& o) {
 
 Verdict leaderDown(const Onset& o) {
     if (!o.downTime(o.leader)) return {};
-    const Clues timeouts = o.contacts(Happened::TimedOutOnLeader), restart = o.leaderRestart();
+    const Clues timeouts = o.contacts(IncidentEventKind::TimedOutOnLeader), restart = o.leaderRestart();
     if (!timeouts.empty() && restart.empty()) return {};  // it may be frozen to this day
-    const Clues lost = timeouts.empty() ? o.contacts(Happened::LostLeader) : timeouts;
+    const Clues lost = timeouts.empty() ? o.contacts(IncidentEventKind::LostLeader) : timeouts;
     if (Verdict several = lost.empty() ? downWithLeader(o) : Verdict()) return several;
     // Other servers that were down matter only if no quorum was left without them.
     Clues others = o.followersDown();
@@ -177,17 +179,17 @@ Verdict leaderDown(const Onset& o) {
 }
 
 Verdict followersGone(const Onset& o) {
-    const Clues gone = joined(o.followersDown(), o.stalls(Happened::Froze));
+    const Clues gone = joined(o.followersDown(), o.stalls(IncidentEventKind::Froze));
     if (gone.empty() || !o.breaksQuorum(serversOf(gone))) return {};
     return Diagnosis{Cause::FollowersGone, serversOf(gone), joined(gone, o.stepDown())};
 }
 
 Verdict slowDisks(const Onset& o) {
-    const Clues slow = o.stalls(Happened::SlowFsync);
+    const Clues slow = o.stalls(IncidentEventKind::SlowFsync);
     if (slow.empty()) return {};
     Diagnosis found{Cause::SlowDisks, serversOf(slow)};
     std::vector<MyId> gone = serversOf(o.followersDown());
-    for (const Happening& fsync : slow) {
+    for (const IncidentEvent& fsync : slow) {
         found.ms = std::max(found.ms, fsync.number);
         addServers(gone, fsync.servers);
         if (!found.stalledFrom && o.breaksQuorum(gone) && fsync.at + fsync.number >= o.earliest - o.patience / 2)
@@ -197,7 +199,7 @@ Verdict slowDisks(const Onset& o) {
     for (const ServerHistory& server : o.incident.servers)
         if (!server.hasLog && server.id != o.leader) addServers(gone, {server.id});
     if (!o.breaksQuorum(gone) && !std::ranges::binary_search(found.servers, o.leader)) return {};
-    found.clues = joined(joined({slow.front()}, o.contacts(Happened::LeaderTimedOut)), o.stepDown());
+    found.clues = joined(joined({slow.front()}, o.contacts(IncidentEventKind::LeaderTimedOut)), o.stepDown());
     return found;
 }
 
@@ -210,27 +212,27 @@ Verdict leaderResigned(const Onset& o) {
 }
 
 Verdict quorumLost(const Onset& o) {
-    const Clues leaderSide = joined(o.contacts(Happened::LeaderTimedOut), o.stepDown());
+    const Clues leaderSide = joined(o.contacts(IncidentEventKind::LeaderTimedOut), o.stepDown());
     if (leaderSide.empty()) return {};
-    Clues broken = o.contacts(Happened::LostLeader);
-    std::erase_if(broken, [](const Happening& one) { return one.number == 0; });
+    Clues broken = o.contacts(IncidentEventKind::LostLeader);
+    std::erase_if(broken, [](const IncidentEvent& one) { return one.number == 0; });
     if (!broken.empty())
         return Diagnosis{
-            Cause::Network, {o.leader}, joined(joined(broken, o.contacts(Happened::LeaderLost)), leaderSide)};
-    const Clues timeouts = o.contacts(Happened::TimedOutOnLeader);
+            Cause::Network, {o.leader}, joined(joined(broken, o.contacts(IncidentEventKind::LeaderLost)), leaderSide)};
+    const Clues timeouts = o.contacts(IncidentEventKind::TimedOutOnLeader);
     if (!timeouts.empty()) {
         // Both sides wait equally long, so a leader that runs notices a cut at about the same time.
         const bool keptRunning =
-            std::ranges::min(leaderSide, {}, &Happening::at).at <= timeouts.front().at + o.patience / 2;
+            std::ranges::min(leaderSide, {}, &IncidentEvent::at).at <= timeouts.front().at + o.patience / 2;
         return Diagnosis{keptRunning ? Cause::Network : Cause::LeaderSilent, {o.leader}, joined(timeouts, leaderSide)};
     }
-    return Diagnosis{Cause::QuorumLost, {o.leader}, joined(leaderSide, o.contacts(Happened::LeaderLost))};
+    return Diagnosis{Cause::QuorumLost, {o.leader}, joined(leaderSide, o.contacts(IncidentEventKind::LeaderLost))};
 }
 
 Verdict leaderOutOfSight(const Onset& o) {
-    if (const Clues timeouts = o.contacts(Happened::TimedOutOnLeader); !timeouts.empty())
+    if (const Clues timeouts = o.contacts(IncidentEventKind::TimedOutOnLeader); !timeouts.empty())
         return Diagnosis{Cause::LeaderSilent, {o.leader}, timeouts};
-    const Clues closed = o.contacts(Happened::LostLeader);
+    const Clues closed = o.contacts(IncidentEventKind::LostLeader);
     return closed.empty() ? Verdict() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
 }
 
@@ -243,14 +245,15 @@ Verdict noElection(const Onset& o) {
         const Interval* search = server.hasLog ? roleDuring(server, Role::Looking, o.outage.to, o.outage.to) : nullptr;
         if (!search) continue;
         found.servers.push_back(server.id);
-        found.clues.push_back({Happened::Looked, search->from, {server.id}, search->evidence});
+        found.clues.push_back({IncidentEventKind::Looked, search->from, {server.id}, search->evidence});
     }
     Clues claims;
-    for (const Happened what : {Happened::WasLeading, Happened::Elected, Happened::FailedToLead})
+    for (const IncidentEventKind what :
+         {IncidentEventKind::WasLeading, IncidentEventKind::Elected, IncidentEventKind::FailedToLead})
         claims = joined(std::move(claims), o.find(what, o.outage.from, o.outage.to, [](auto&) { return true; }));
     if (!claims.empty() && !found.servers.empty()) found = {Cause::NotJoined, serversOf(claims), found.clues};
     found.clues = joined(joined(claims, o.followersDown()), found.clues);
-    const Clues errors = o.find(Happened::Trouble, o.incident.begin, o.outage.to,
+    const Clues errors = o.find(IncidentEventKind::Trouble, o.incident.begin, o.outage.to,
                                 [](auto& h) { return h.trouble != TroubleKind::TooManyConnections; });
     if (!errors.empty()) found.clues.insert(found.clues.begin(), errors.front());
     return found.servers.empty() ? Verdict() : found;
@@ -264,7 +267,8 @@ constexpr Verdict (*kOutageRules[])(const Onset&) = {
 
 }  // namespace
 
-Diagnosis explainOutage(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage) {
+Diagnosis explainOutage(const Incident& incident, const std::vector<IncidentEvent>& all,
+                        const LeaderlessPeriod& outage) {
     const Onset onset{incident, all, outage};
     Verdict verdict;
     for (const auto rule : kOutageRules)
@@ -276,13 +280,13 @@ Diagnosis explainOutage(const Incident& incident, const std::vector<Happening>& 
     return found;
 }
 
-Verdict explainDelay(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage) {
+Verdict explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all, const LeaderlessPeriod& outage) {
     const Onset o{incident, all, outage};
-    const Clues wins = o.find(Happened::FailedToLead, outage.from, outage.to, [](auto&) { return true; });
+    const Clues wins = o.find(IncidentEventKind::FailedToLead, outage.from, outage.to, [](auto&) { return true; });
     Diagnosis found{Cause::FailedElections};
     // The winner that held up the others for longest is where to look.
     std::map<MyId, std::int64_t> lostTo;
-    for (const Happening& win : wins) {
+    for (const IncidentEvent& win : wins) {
         found.ms += std::min(win.number, outage.to - win.at);
         lostTo[win.servers.front()] += win.number;
         found.times += win.count;
@@ -295,7 +299,7 @@ Verdict explainDelay(const Incident& incident, const std::vector<Happening>& all
     found.clues = {*std::ranges::find_if(wins, isOfWinner)};
     found.from = found.clues.front().at;
     found.to = outage.to;
-    const Clues errors = o.find(Happened::Trouble, found.from, outage.to, isOfWinner);
+    const Clues errors = o.find(IncidentEventKind::Trouble, found.from, outage.to, isOfWinner);
     if (!errors.empty()) found.clues.push_back(errors.front());
     return found;
 }

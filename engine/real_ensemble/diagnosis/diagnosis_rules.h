@@ -8,7 +8,7 @@
 
 namespace zab::real {
 
-using Clues = std::vector<Happening>;
+using Clues = std::vector<IncidentEvent>;
 using Verdict = std::optional<Diagnosis>;
 
 /// For lines that two servers write about one event.
@@ -21,11 +21,11 @@ inline WallTime patienceOf(const Incident& incident) {
     return isKnown ? incident.tickTimeMs * incident.syncLimit : 10'000;
 }
 
-inline bool involves(const Happening& one, MyId server) { return std::ranges::binary_search(one.servers, server); }
+inline bool involves(const IncidentEvent& one, MyId server) { return std::ranges::binary_search(one.servers, server); }
 
 inline std::vector<MyId> serversOf(const Clues& clues) {
     std::vector<MyId> servers;
-    for (const Happening& clue : clues) addServers(servers, clue.servers);
+    for (const IncidentEvent& clue : clues) addServers(servers, clue.servers);
     return servers;
 }
 
@@ -36,8 +36,9 @@ inline bool canStopAServer(TroubleKind kind) {
 }
 
 /// Why the leader was lost.
-Diagnosis explainOutage(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage);
+Diagnosis explainOutage(const Incident& incident, const std::vector<IncidentEvent>& all,
+                        const LeaderlessPeriod& outage);
 /// Why it took so long to get the next one, if elections failed.
-Verdict explainDelay(const Incident& incident, const std::vector<Happening>& all, const LeaderlessPeriod& outage);
+Verdict explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all, const LeaderlessPeriod& outage);
 
 }  // namespace zab::real

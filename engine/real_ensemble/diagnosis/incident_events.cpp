@@ -17,43 +17,43 @@ bool isLearning(const Interval& interval) {
     return interval.role == Role::Following || interval.role == Role::Observing;
 }
 
-void addRoles(const ServerHistory& server, std::vector<Happening>& all) {
+void addRoles(const ServerHistory& server, std::vector<IncidentEvent>& all) {
     const std::vector<Interval>& roles = server.intervals;
     // Some releases and log levels never say that a learner serves. Then silence about it means nothing.
     const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearning(r) && r.servesFrom; });
     bool hasRun = false;
     for (std::size_t i = 0; i < roles.size(); ++i) {
         const Interval& role = roles[i];
-        const auto add = [&](Happened what) { all.push_back({what, role.from, {server.id}, role.evidence}); };
+        const auto add = [&](IncidentEventKind what) { all.push_back({what, role.from, {server.id}, role.evidence}); };
         const bool hadRun = hasRun;
         hasRun = hasRun || (role.role != Role::Down && role.role != Role::Unknown);
         if (role.beganEarlier && role.role != Role::Down && role.role != Role::Looking) continue;
         if (role.role == Role::Starting) {
-            add(Happened::Started);
+            add(IncidentEventKind::Started);
             all.back().number = hadRun ? 1 : 0;
         }
         if (role.role == Role::Down && role.beganEarlier && !hasRun) {
-            add(Happened::WasDown);
+            add(IncidentEventKind::WasDown);
             all.back().number = i + 1 == roles.size() ? 1 : 0;
         } else if (role.role == Role::Down) {
-            all.push_back(downHappening(server.id, role));
+            all.push_back(downEvent(server.id, role));
         }
-        if (role.role == Role::Looking) add(Happened::Looked);
+        if (role.role == Role::Looking) add(IncidentEventKind::Looked);
         if (!isLearning(role)) continue;
         const bool failed = tellsServing && !role.servesFrom && i > 0 && roles[i - 1].role == Role::Looking &&
                             i + 1 < roles.size() && roles[i + 1].role == Role::Looking;
-        add(failed ? Happened::FailedToJoin : Happened::Followed);
+        add(failed ? IncidentEventKind::FailedToJoin : IncidentEventKind::Followed);
         all.back().peer = role.leader;
         if (failed) all.back().evidence.certainty = Certainty::Inferred;
     }
 }
 
-void addElection(const Election& election, WallTime end, std::vector<Happening>& all) {
+void addElection(const Election& election, WallTime end, std::vector<IncidentEvent>& all) {
     if (election.beganEarlier) {
-        all.push_back({Happened::WasLeading, election.decided, {election.leader}, election.evidence});
+        all.push_back({IncidentEventKind::WasLeading, election.decided, {election.leader}, election.evidence});
         all.back().number = election.established ? 0 : 1;
     } else if (election.established) {
-        all.push_back({Happened::Established,
+        all.push_back({IncidentEventKind::Established,
                        *election.established,
                        {election.leader},
                        bothOf(election.establishedEvidence, election.evidence),
@@ -62,18 +62,19 @@ void addElection(const Election& election, WallTime end, std::vector<Happening>&
                        {},
                        election.epoch.value_or(0)});
     } else {
-        const Happened what = election.ended < end ? Happened::FailedToLead : Happened::Elected;
+        const IncidentEventKind what =
+            election.ended < end ? IncidentEventKind::FailedToLead : IncidentEventKind::Elected;
         all.push_back({what, election.decided, {election.leader}, election.evidence});
-        if (what == Happened::FailedToLead) {
+        if (what == IncidentEventKind::FailedToLead) {
             all.back().evidence.certainty = Certainty::Inferred;
             all.back().number = election.ended - election.decided;
         }
     }
     for (const LearnerSync& learner : election.learners) {
         if (learner.sync == SyncMode::None) continue;
-        const Happened what = learner.sync == SyncMode::Diff   ? Happened::GotDiff
-                              : learner.sync == SyncMode::Snap ? Happened::GotSnap
-                                                               : Happened::GotTrunc;
+        const IncidentEventKind what = learner.sync == SyncMode::Diff   ? IncidentEventKind::GotDiff
+                                       : learner.sync == SyncMode::Snap ? IncidentEventKind::GotSnap
+                                                                        : IncidentEventKind::GotTrunc;
         all.push_back({what, learner.at, {learner.server}, learner.evidence, election.leader});
     }
 }
@@ -88,38 +89,40 @@ bool neverServed(const Incident& incident, const LostContact& lost) {
     return false;
 }
 
-Happening ofLostContact(const Incident& incident, const LostContact& lost) {
+IncidentEvent ofLostContact(const Incident& incident, const LostContact& lost) {
     if (!lost.isLeader) {
-        const Happened what = lost.isTimeout ? Happened::TimedOutOnLeader : Happened::LostLeader;
+        const IncidentEventKind what =
+            lost.isTimeout ? IncidentEventKind::TimedOutOnLeader : IncidentEventKind::LostLeader;
         return {what, lost.at, {lost.server}, lost.evidence, lost.peer, lost.isBroken ? 1 : 0};
     }
     if (lost.isStepDown) {
-        const Happened what = neverServed(incident, lost) ? Happened::GaveUpLeading : Happened::SteppedDown;
+        const IncidentEventKind what =
+            neverServed(incident, lost) ? IncidentEventKind::GaveUpLeading : IncidentEventKind::SteppedDown;
         return {what, lost.at, {lost.server}, lost.evidence, kNoServer, 0, lost.reason};
     }
-    const Happened what = lost.isTimeout ? Happened::LeaderTimedOut : Happened::LeaderLost;
-    Happening one{what, lost.at, {lost.peer}, lost.evidence, lost.server};
+    const IncidentEventKind what = lost.isTimeout ? IncidentEventKind::LeaderTimedOut : IncidentEventKind::LeaderLost;
+    IncidentEvent one{what, lost.at, {lost.peer}, lost.evidence, lost.server};
     // "GOODBYE" does not show that it was a timeout.
     const auto isGoodbye = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
     if (lost.isTimeout) std::ranges::stable_sort(one.evidence.lines, {}, isGoodbye);
     return one;
 }
 
-void addFreeze(const Incident& incident, const Pause& pause, std::vector<Happening>& all) {
+void addFreeze(const Incident& incident, const Pause& pause, std::vector<IncidentEvent>& all) {
     Evidence evidence = pause.evidence;
     // The server's own lines around the silence come last, and show it best.
     if (evidence.certainty != Certainty::Logged) std::ranges::reverse(evidence.lines);
-    all.push_back({Happened::Froze, pause.from, {pause.server}, evidence, kNoServer, pause.to - pause.from});
+    all.push_back({IncidentEventKind::Froze, pause.from, {pause.server}, evidence, kNoServer, pause.to - pause.from});
     all.back().isLowerBound = pause.isLowerBound;
     if (const auto server = std::ranges::find(incident.servers, pause.server, &ServerHistory::id);
         server != incident.servers.end()) {
         const auto next = std::ranges::lower_bound(server->intervals, pause.to, {}, &Interval::from);
         if (next != server->intervals.end() && next->from == pause.to && next->role == Role::Down) return;
     }
-    all.push_back({Happened::Thawed, pause.to, {pause.server}, evidence});
+    all.push_back({IncidentEventKind::Thawed, pause.to, {pause.server}, evidence});
 }
 
-void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
+void addSymptoms(const Incident& incident, std::vector<IncidentEvent>& all) {
     for (const Pause& pause : incident.paused) addFreeze(incident, pause, all);
     for (const LostContact& lost : incident.lostContacts) {
         const bool hadNoContact = lost.reason.find("Failed connect") != std::string::npos ||
@@ -127,71 +130,76 @@ void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
         if (!hadNoContact) all.push_back(ofLostContact(incident, lost));
     }
     for (const SlowFsync& f : incident.slowFsyncs)
-        all.push_back({Happened::SlowFsync, f.at - f.ms, {f.server}, f.evidence, kNoServer, f.ms});
+        all.push_back({IncidentEventKind::SlowFsync, f.at - f.ms, {f.server}, f.evidence, kNoServer, f.ms});
     for (const Trouble& t : incident.troubles)
-        all.push_back({Happened::Trouble, t.at, {t.server}, t.evidence, kNoServer, 0, t.text, 0, 1, t.kind});
+        all.push_back({IncidentEventKind::Trouble, t.at, {t.server}, t.evidence, kNoServer, 0, t.text, 0, 1, t.kind});
     for (const SessionHistory& s : incident.sessions) {
         if (s.why != SessionEnd::Expired || !s.end) continue;
         const MyId server = s.servers.empty() ? kNoServer : s.servers.back();
-        all.push_back(
-            {Happened::Expired, *s.end, {}, s.endEvidence, server, s.timeoutMs, "0x" + zab::hexText(s.id.value)});
+        all.push_back({IncidentEventKind::Expired,
+                       *s.end,
+                       {},
+                       s.endEvidence,
+                       server,
+                       s.timeoutMs,
+                       "0x" + zab::hexText(s.id.value)});
     }
     for (const VoidExpiry& v : incident.voidExpiries)
-        all.push_back({Happened::VoidExpiry, v.at, {v.server}, v.evidence});
+        all.push_back({IncidentEventKind::VoidExpiry, v.at, {v.server}, v.evidence});
     for (const RefusedClient& r : incident.refused) {
-        all.push_back({Happened::Refused, r.from, {}, r.evidence, kNoServer, r.seen.value, r.address});
+        all.push_back({IncidentEventKind::Refused, r.from, {}, r.evidence, kNoServer, r.seen.value, r.address});
         addServers(all.back().servers, r.by);
     }
 }
 
 /// Every start and every lost connection leads to LOOKING, and every synchronization follows FOLLOWING.
-bool goesWithoutSaying(const Happening& one, const std::vector<Happening>& all) {
-    if (one.what != Happened::Looked && one.what != Happened::Followed) return false;
+bool goesWithoutSaying(const IncidentEvent& one, const std::vector<IncidentEvent>& all) {
+    if (one.what != IncidentEventKind::Looked && one.what != IncidentEventKind::Followed) return false;
     constexpr WallTime kReachMs = 30000;
-    const bool looked = one.what == Happened::Looked;
-    const auto explains = [&](const Happening& other) {
+    const bool looked = one.what == IncidentEventKind::Looked;
+    const auto explains = [&](const IncidentEvent& other) {
         if (other.servers != one.servers) return false;
         switch (other.what) {
-            case Happened::Started:
-            case Happened::TimedOutOnLeader:
-            case Happened::LostLeader:
-            case Happened::SteppedDown:
-            case Happened::GaveUpLeading:
-            case Happened::FailedToJoin:
-            case Happened::FailedToLead: return looked;
-            case Happened::GotDiff:
-            case Happened::GotSnap:
-            case Happened::GotTrunc: return !looked;
+            case IncidentEventKind::Started:
+            case IncidentEventKind::TimedOutOnLeader:
+            case IncidentEventKind::LostLeader:
+            case IncidentEventKind::SteppedDown:
+            case IncidentEventKind::GaveUpLeading:
+            case IncidentEventKind::FailedToJoin:
+            case IncidentEventKind::FailedToLead: return looked;
+            case IncidentEventKind::GotDiff:
+            case IncidentEventKind::GotSnap:
+            case IncidentEventKind::GotTrunc: return !looked;
             default: return false;
         }
     };
-    return std::ranges::any_of(looked ? happeningsBetween(all, one.at - kReachMs, one.at)
-                                      : happeningsBetween(all, one.at - kSameMomentMs, one.at + kReachMs),
+    return std::ranges::any_of(looked ? incidentEventsBetween(all, one.at - kReachMs, one.at)
+                                      : incidentEventsBetween(all, one.at - kSameMomentMs, one.at + kReachMs),
                                explains);
 }
 
-bool canMerge(const Happening& first, const Happening& next) {
+bool canMerge(const IncidentEvent& first, const IncidentEvent& next) {
     if (first.what != next.what || first.peer != next.peer) return false;
     switch (first.what) {
-        case Happened::Established:
-        case Happened::Elected:
-        case Happened::WasLeading:
-        case Happened::Froze: return false;
-        case Happened::Expired: return true;
-        case Happened::FailedToLead: return first.servers == next.servers;
-        case Happened::Trouble:  // an error is often logged again, wrapped in another one
+        case IncidentEventKind::Established:
+        case IncidentEventKind::Elected:
+        case IncidentEventKind::WasLeading:
+        case IncidentEventKind::Froze: return false;
+        case IncidentEventKind::Expired: return true;
+        case IncidentEventKind::FailedToLead: return first.servers == next.servers;
+        case IncidentEventKind::Trouble:  // an error is often logged again, wrapped in another one
             return first.text == next.text || (first.servers == next.servers && first.trouble == next.trouble &&
                                                first.trouble != TroubleKind::Other);
-        case Happened::Started:
-        case Happened::WasDown:
-        case Happened::WentDown: return (first.number > 0) == (next.number > 0);
+        case IncidentEventKind::Started:
+        case IncidentEventKind::WasDown:
+        case IncidentEventKind::WentDown: return (first.number > 0) == (next.number > 0);
         default: return first.text == next.text;
     }
 }
 
-void mergeInto(std::vector<Happening>& merged, const Happening& next) {
+void mergeInto(std::vector<IncidentEvent>& merged, const IncidentEvent& next) {
     for (auto it = merged.rbegin(); it != merged.rend() && next.at - it->at <= kSameMomentMs; ++it) {
-        if (it->what == Happened::Started && next.what != Happened::Started &&
+        if (it->what == IncidentEventKind::Started && next.what != IncidentEventKind::Started &&
             std::ranges::find_first_of(it->servers, next.servers) != it->servers.end())
             break;
         if (!canMerge(*it, next)) continue;
@@ -215,28 +223,29 @@ void mergeInto(std::vector<Happening>& merged, const Happening& next) {
 
 }  // namespace
 
-Happening downHappening(MyId server, const Interval& down) {
+IncidentEvent downEvent(MyId server, const Interval& down) {
     const WallTime from = down.earliestFrom.value_or(down.from), doubt = down.latestFrom.value_or(from) - from;
 
-    if (doubt < 1000) return {Happened::WentDown, down.from, {server}, down.evidence};
-    return {Happened::WentDown, from, {server}, down.evidence, kNoServer, doubt};
+    if (doubt < 1000) return {IncidentEventKind::WentDown, down.from, {server}, down.evidence};
+    return {IncidentEventKind::WentDown, from, {server}, down.evidence, kNoServer, doubt};
 }
 
-std::vector<Happening> happeningsOf(const Incident& incident) {
-    std::vector<Happening> all;
+std::vector<IncidentEvent> incidentEventsOf(const Incident& incident) {
+    std::vector<IncidentEvent> all;
     for (const Election& election : incident.elections) addElection(election, incident.end, all);
     addSymptoms(incident, all);
     for (const ServerHistory& server : incident.servers) addRoles(server, all);
-    std::ranges::stable_sort(all, {}, &Happening::at);
-    std::vector<Happening> merged;
-    for (const Happening& one : all)
+    std::ranges::stable_sort(all, {}, &IncidentEvent::at);
+    std::vector<IncidentEvent> merged;
+    for (const IncidentEvent& one : all)
         if (!goesWithoutSaying(one, all)) mergeInto(merged, one);
     return merged;
 }
 
-std::span<const Happening> happeningsBetween(const std::vector<Happening>& all, WallTime from, WallTime to) {
-    const auto first = std::ranges::lower_bound(all, from, {}, &Happening::at);
-    return {first, std::ranges::upper_bound(first, all.end(), to, {}, &Happening::at)};
+std::span<const IncidentEvent> incidentEventsBetween(const std::vector<IncidentEvent>& all, WallTime from,
+                                                     WallTime to) {
+    const auto first = std::ranges::lower_bound(all, from, {}, &IncidentEvent::at);
+    return {first, std::ranges::upper_bound(first, all.end(), to, {}, &IncidentEvent::at)};
 }
 
 Evidence bothOf(const Evidence& first, const Evidence& second) {

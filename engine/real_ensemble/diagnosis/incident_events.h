@@ -9,7 +9,7 @@
 namespace zab::real {
 
 /// Each comment names the fields that the kind uses, besides `servers`.
-enum class Happened : std::uint8_t {
+enum class IncidentEventKind : std::uint8_t {
     Started,   ///< number = 1 if it ran before
     WentDown,  ///< number = how many ms later it may have been, or 0 if that is little
     WasDown,   ///< at the first sign of it; number = 1 if it was never seen to run
@@ -39,8 +39,8 @@ enum class Happened : std::uint8_t {
 };
 
 /// The same thing on several servers at about the same time is one happening.
-struct Happening {
-    Happened what = Happened::Started;
+struct IncidentEvent {
+    IncidentEventKind what = IncidentEventKind::Started;
     WallTime at = 0;
     std::vector<MyId> servers;  ///< sorted
     Evidence evidence;
@@ -53,10 +53,10 @@ struct Happening {
     bool isLowerBound = false;  ///< it may have taken much longer than `number`
 };
 
-std::vector<Happening> happeningsOf(const Incident& incident);
-Happening downHappening(MyId server, const Interval& down);
+std::vector<IncidentEvent> incidentEventsOf(const Incident& incident);
+IncidentEvent downEvent(MyId server, const Interval& down);
 /// Both ends included.
-std::span<const Happening> happeningsBetween(const std::vector<Happening>& all, WallTime from, WallTime to);
+std::span<const IncidentEvent> incidentEventsBetween(const std::vector<IncidentEvent>& all, WallTime from, WallTime to);
 
 /// As certain as the weaker of the two. The first line of each comes first, and only a few lines are kept.
 Evidence bothOf(const Evidence& first, const Evidence& second);

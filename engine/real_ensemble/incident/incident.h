@@ -135,7 +135,7 @@ struct LostContact {
     bool isBroken = false;      ///< each side logged that the other had closed the connection, so neither had
 };
 
-/// Forgotten: the epochs began anew, so the ensemble has lost its data. No line tells when.
+/// Forgotten: the epochs began again, so the ensemble has lost its data. No line tells when.
 enum class SessionEnd : std::uint8_t { Unknown, Closed, Expired, Forgotten };
 
 struct SessionHistory {

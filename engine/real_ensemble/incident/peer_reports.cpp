@@ -178,7 +178,7 @@ void dateCrash(Interval& before, Interval& down, const Signs& signs) {
 }
 
 /// What the signs say about [from, to), from the first of them on.
-std::vector<Interval> hearsayBetween(const Signs& signs, WallTime from, WallTime to) {
+std::vector<Interval> peerReportsBetween(const Signs& signs, WallTime from, WallTime to) {
     std::vector<Interval> intervals;
     follow(intervals, itemsBetween(signs, &Sign::noticed, from, to - 1), from);
     if (!intervals.empty()) intervals.back().to = to;
@@ -186,7 +186,7 @@ std::vector<Interval> hearsayBetween(const Signs& signs, WallTime from, WallTime
 }
 
 void addBeforeLog(std::vector<Interval>& all, const Interval& first, const Signs& signs, WallTime begin) {
-    all = hearsayBetween(signs, begin, first.from);
+    all = peerReportsBetween(signs, begin, first.from);
     // A vote from just before a log that begins in a settled role had waited in a queue.
     const bool isSettled = first.beganEarlier && first.role != Role::Looking;
     if (isSettled && !all.empty() && all.back().role == Role::Looking && first.from - all.back().from < kReactionMs) {
@@ -210,7 +210,7 @@ void appendInterval(std::vector<Interval>& all, Interval interval) {
     all.push_back(std::move(interval));
 }
 
-std::vector<Interval> withHearsay(std::vector<Interval> own, const Signs& signs, WallTime begin) {
+std::vector<Interval> withPeerReports(std::vector<Interval> own, const Signs& signs, WallTime begin) {
     for (std::size_t i = 1; i < own.size(); ++i)
         if (own[i].role == Role::Down && own[i].latestFrom) dateCrash(own[i - 1], own[i], signs);
     std::vector<Interval> all;
@@ -219,7 +219,7 @@ std::vector<Interval> withHearsay(std::vector<Interval> own, const Signs& signs,
     for (Interval& interval : own) {
         const bool isOpen = interval.role == Role::Unknown && !interval.latestFrom;
         std::vector<Interval> heard =
-            isOpen ? hearsayBetween(signs, interval.from, interval.to) : std::vector<Interval>();
+            isOpen ? peerReportsBetween(signs, interval.from, interval.to) : std::vector<Interval>();
         std::erase_if(heard, [](const Interval& part) { return part.from == part.to && part.role == Role::Unknown; });
         // It wrote lines in this time, so it was not down for all of it.
         if (!heard.empty() && heard.front().role == Role::Down) heard.erase(heard.begin());
@@ -263,11 +263,11 @@ void endOldSearches(const Incident& incident, std::vector<Interval>& intervals) 
 
 }  // namespace
 
-void addHearsay(Incident& incident, const ServerLogs& logs) {
+void addPeerReports(Incident& incident, const ServerLogs& logs) {
     std::map<MyId, Signs> signs = signsIn(incident, logs);
     for (ServerHistory& server : incident.servers) {
         if (server.hasLog) {
-            server.intervals = withHearsay(std::move(server.intervals), signs[server.id], incident.begin);
+            server.intervals = withPeerReports(std::move(server.intervals), signs[server.id], incident.begin);
         } else {
             server.intervals.emplace_back().from = incident.begin;
             follow(server.intervals, signs[server.id], incident.begin);

@@ -111,7 +111,7 @@ Incident reconstruct(LogFacts facts) {
     backdateReplacedLeaders(incident, logs);
     nameLeaders(incident, logs);
     findLostContacts(incident, logs);
-    addHearsay(incident, logs);
+    addPeerReports(incident, logs);
     findElections(incident, logs);
     findSyncs(incident, logs);
     findPauses(incident, logs);

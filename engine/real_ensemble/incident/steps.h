@@ -26,7 +26,7 @@ void backdateReplacedLeaders(Incident& incident, ServerLogs& logs);
 void nameLeaders(Incident& incident, const ServerLogs& logs);
 void findLostContacts(Incident& incident, const ServerLogs& logs);
 /// Dates the crashes, and fills in what a server's own lines leave open from those of the others.
-void addHearsay(Incident& incident, const ServerLogs& logs);
+void addPeerReports(Incident& incident, const ServerLogs& logs);
 void findElections(Incident& incident, const ServerLogs& logs);
 void findSyncs(Incident& incident, const ServerLogs& logs);
 void findPauses(Incident& incident, const ServerLogs& logs);

@@ -80,8 +80,8 @@ void addService(Incident& incident, const Election& election, LearnerSync& sync)
     ServerHistory* server = withId(incident.servers, sync.server);
     Interval* interval = server ? intervalAt(*server, sync.at) : nullptr;
     if (!interval || !isLearner(interval->role)) return;
-    const bool isHearsay = interval->evidence.certainty != Certainty::Logged && !interval->servesFrom;
-    if (isHearsay || interval->serves.certainty == Certainty::Inferred) {
+    const bool isPeerReport = interval->evidence.certainty != Certainty::Logged && !interval->servesFrom;
+    if (isPeerReport || interval->serves.certainty == Certainty::Inferred) {
         const WallTime synced = std::max(interval->servesFrom.value_or(sync.at), sync.at);
         const bool serves = election.established && *election.established < interval->to;
         interval->servesFrom = serves ? std::optional(std::max(synced, *election.established)) : std::nullopt;

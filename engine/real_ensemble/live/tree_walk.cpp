@@ -45,30 +45,30 @@ bool TreeWalk::isListable(const Node& node) {
     return node.seen.stat.numChildren <= (matters ? kLongestList : kLongestScoutedList);
 }
 
-std::optional<TreeWalk::Errand> TreeWalk::errandOf(const Node& node, Millis now, Zxid zxid) const {
+std::optional<TreeWalk::PendingRequest> TreeWalk::pendingRequestOf(const Node& node, Millis now, Zxid zxid) const {
     if (node.isOpen) return std::nullopt;
     const bool isLookedAt = node.isWanted || node.depth == 0;
     const Lane lane = isLookedAt ? kWanted : node.seen.isLock || node.isContender ? kLocks : kScouting;
     const std::int64_t distance = node.isPromising ? -1 : node.depth;
     if (!node.readAt) {
-        if (node.isContender) return Errand{kLocks, ZnodeRead::What::Data, INT64_MIN};
-        return Errand{node.isChildOfWanted ? kWanted : lane, ZnodeRead::What::Data, distance};
+        if (node.isContender) return PendingRequest{kLocks, ZnodeRead::What::Data, INT64_MIN};
+        return PendingRequest{node.isChildOfWanted ? kWanted : lane, ZnodeRead::What::Data, distance};
     }
     const Stat& stat = node.seen.stat;
     if (stat.numChildren > 0 && node.listedPzxid != stat.pzxid && now >= node.listsFrom && isListable(node))
-        return Errand{lane, ZnodeRead::What::Children, lane == kScouting ? distance : INT64_MIN + 1};
+        return PendingRequest{lane, ZnodeRead::What::Children, lane == kScouting ? distance : INT64_MIN + 1};
     if (node.readZxid == zxid || (node.isContender && !node.isWanted)) return std::nullopt;
     // On a busy ensemble, about 10 near and 5 other znodes are read again each second.
     const Millis interval = lane != kScouting ? kFreshMs
                             : isNear(node)    ? std::max<Millis>(1000, m_nearCount * 100)
                                               : std::max<Millis>(2000, std::ssize(m_nodes) * 200);
     if (now < *node.readAt + interval) return std::nullopt;
-    return Errand{lane == kScouting ? kRefresh : lane, ZnodeRead::What::Data, *node.readAt + interval};
+    return PendingRequest{lane == kScouting ? kRefresh : lane, ZnodeRead::What::Data, *node.readAt + interval};
 }
 
 std::optional<ZnodeRead> TreeWalk::next(Millis now, Zxid zxid) {
     struct Choice {
-        Errand errand;
+        PendingRequest pendingRequest;
         const std::string* path = nullptr;
         Node* node = nullptr;
     };
@@ -76,12 +76,12 @@ std::optional<ZnodeRead> TreeWalk::next(Millis now, Zxid zxid) {
     std::int64_t nearCount = 0;
     for (auto& [path, node] : m_nodes) {
         nearCount += isNear(node) && !node.isContender ? 1 : 0;
-        std::optional<Errand> errand = errandOf(node, now, zxid);
-        if (!errand) continue;
+        std::optional<PendingRequest> pendingRequest = pendingRequestOf(node, now, zxid);
+        if (!pendingRequest) continue;
         // The front of a line is read first.
-        if (!node.readAt && node.isContender) errand->rank += 2 + sequenceNumber(path) - INT32_MIN;
-        Choice& choice = best.at(errand->lane);
-        if (!choice.node || errand->rank < choice.errand.rank) choice = {*errand, &path, &node};
+        if (!node.readAt && node.isContender) pendingRequest->rank += 2 + sequenceNumber(path) - INT32_MIN;
+        Choice& choice = best.at(pendingRequest->lane);
+        if (!choice.node || pendingRequest->rank < choice.pendingRequest.rank) choice = {*pendingRequest, &path, &node};
     }
     m_nearCount = nearCount;
     for (std::size_t tried = 0; tried < kLanes; ++tried) {
@@ -89,7 +89,7 @@ std::optional<ZnodeRead> TreeWalk::next(Millis now, Zxid zxid) {
         const Choice& choice = best.at(m_lane);
         if (!choice.node) continue;
         choice.node->isOpen = true;
-        return ZnodeRead{choice.errand.what, *choice.path};
+        return ZnodeRead{choice.pendingRequest.what, *choice.path};
     }
     return std::nullopt;
 }

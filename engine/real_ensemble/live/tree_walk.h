@@ -66,13 +66,13 @@ private:
         std::optional<Zxid> listedPzxid;
         Millis listsFrom = 0;
     };
-    struct Errand {
+    struct PendingRequest {
         Lane lane = kRefresh;
         ZnodeRead::What what = ZnodeRead::What::Data;
         std::int64_t rank = 0;  ///< the lowest in a lane goes first
     };
 
-    std::optional<Errand> errandOf(const Node& node, Millis now, Zxid zxid) const;
+    std::optional<PendingRequest> pendingRequestOf(const Node& node, Millis now, Zxid zxid) const;
     static bool isNear(const Node& node) { return node.isChildOfWanted || node.isPromising || node.depth <= 1; }
     static bool isListable(const Node& node);
     void takeData(const std::string& path, Node& node, const Reply& reply);

@@ -120,7 +120,7 @@ struct CutPattern {
     const LogPattern* pattern = nullptr;
     std::vector<PatternStep> steps;
     std::uint64_t head = 0, headMask = 0;  ///< up to eight bytes of the first word, which rule out most patterns
-    FactValues blank;                      ///< copying it is quicker than making it anew
+    FactValues blank;                      ///< copying it is quicker than making it again
 };
 
 FactValues blankFactOf(const LogPattern& pattern) { return {.kind = pattern.kind, .trouble = pattern.trouble}; }

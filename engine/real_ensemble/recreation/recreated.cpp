@@ -11,10 +11,10 @@ namespace zab::real {
 namespace recreation {
 namespace {
 
-constexpr std::size_t kMostHappenings = 120;
+constexpr std::size_t kMostIncidentEvents = 120;
 
 /// The times of all that can become a fault or a leader.
-std::vector<WallTime> happeningsOf(const Plan& plan) {
+std::vector<WallTime> incidentEventsOf(const Plan& plan) {
     std::vector<WallTime> times;
     for (const ServerHistory& server : plan.incident.servers)
         for (const Interval& interval : server.intervals)
@@ -34,20 +34,20 @@ void chooseTimes(Plan& plan) {
     const Incident& incident = plan.incident;
     plan.from = incident.begin;
     plan.to = incident.end;
-    const std::vector<WallTime> times = happeningsOf(plan);
-    if (times.size() <= kMostHappenings) return;
+    const std::vector<WallTime> times = incidentEventsOf(plan);
+    if (times.size() <= kMostIncidentEvents) return;
     plan.isExcerpt = true;
     if (const LeaderlessPeriod* worst = incident.worstOutage()) {
         const auto before = static_cast<std::size_t>(std::ranges::lower_bound(times, worst->from) - times.begin());
         plan.from = std::max(plan.from, worst->from - 2 * plan.quietMs());
-        if (before > kMostHappenings / 2) plan.from = std::max(plan.from, times[before - kMostHappenings / 2]);
+        if (before > kMostIncidentEvents / 2) plan.from = std::max(plan.from, times[before - kMostIncidentEvents / 2]);
         for (const Election& election : incident.elections)
             if (election.established && *election.established < worst->from)
                 plan.from = std::max(plan.from, *election.established + 1);
         plan.to = std::min(plan.to, worst->to + plan.quietMs());
     }
     const auto first = static_cast<std::size_t>(std::ranges::lower_bound(times, plan.from) - times.begin());
-    if (first + kMostHappenings < times.size()) plan.to = std::min(plan.to, times[first + kMostHappenings] - 1);
+    if (first + kMostIncidentEvents < times.size()) plan.to = std::min(plan.to, times[first + kMostIncidentEvents] - 1);
 }
 
 /// A leader whose election is not in the logs, if the first time without a leader names one.

@@ -110,7 +110,7 @@ private:
             for (const Zxid zxid : m_logged)
                 if (zxid > Zxid{event.args[1]}) lose(zxid);
         } else {
-            m_lost.clear();  // the epochs begin anew, so their zxids will be used again
+            m_lost.clear();  // the epochs begin again, so their zxids will be used again
         }
         m_logged.clear();
         m_outcome.terms.push_back({server, epoch, msSince(m_lostAt, event.time), msSince(m_cutAt, event.time)});
@@ -146,10 +146,9 @@ std::string secondsWord(std::int64_t ms) {
     return std::to_string(ms / 1000) + (fraction.empty() ? "" : "." + fraction) + "s";
 }
 
-class Rehearsal {
+class DryRun {
 public:
-    Rehearsal(const Plan& plan, const Scenario& scenario, RecreatedRun& run)
-        : m_plan(plan), m_lab(scenario), m_run(run) {
+    DryRun(const Plan& plan, const Scenario& scenario, RecreatedRun& run) : m_plan(plan), m_lab(scenario), m_run(run) {
         m_lab.setChecks(false);
         m_onlooker.sessions = m_lastClient =
             static_cast<int>(std::ranges::count(plan.steps, Kind::Session, &Step::kind));
@@ -310,25 +309,25 @@ Outcome play(const Plan& plan, const TimeMap& times, RecreatedRun& run) {
         run.problem = RecreatedRun::Problem::Unplayable;
         return {};
     }
-    Rehearsal rehearsal(plan, script->scenario, run);
+    DryRun dryRun(plan, script->scenario, run);
     if (!plan.running.empty()) {
         Step prelude{Kind::Prelude, plan.from};
         if (plan.beginsWithLeader) prelude.servers = {plan.terms.front().leader};
-        rehearsal.add(prelude);
+        dryRun.add(prelude);
     }
     for (const Step& step : plan.steps) {
-        rehearsal.runTo(times(step.at));
-        if (rehearsal.isFull()) break;
-        rehearsal.add(step);
+        dryRun.runTo(times(step.at));
+        if (dryRun.isFull()) break;
+        dryRun.add(step);
     }
     // A healed link needs a retransmission before it works, and the logs may end right after the last recovery.
     const auto isLateHeal = [&plan](const Step& step) {
         return step.kind == Kind::Heal && step.at > plan.to - plan.syncMs();
     };
-    rehearsal.runTo(times(plan.to) + (std::ranges::any_of(plan.steps, isLateHeal) ? plan.quietMs() / 2 : 0));
-    if (rehearsal.isFull()) run.problem = RecreatedRun::Problem::Unplayable;
-    run.lastLine = rehearsal.runLine();
-    return rehearsal.finish();
+    dryRun.runTo(times(plan.to) + (std::ranges::any_of(plan.steps, isLateHeal) ? plan.quietMs() / 2 : 0));
+    if (dryRun.isFull()) run.problem = RecreatedRun::Problem::Unplayable;
+    run.lastLine = dryRun.runLine();
+    return dryRun.finish();
 }
 
 }  // namespace zab::real::recreation

@@ -64,7 +64,7 @@ void Branches::open(Script script, std::string text) {
     lesson.source = std::move(text);
     lesson.info.bookmarks = std::move(bookmarks);
     lesson.lesson = lesson.info.script = lesson.run->player.sharedScript();
-    for (auto& [id, branch] : m_all)  // its futures of an earlier time are its own again
+    for (auto& [id, branch] : m_all)  // its branches of an earlier time are its own again
         if (isSameScript(*branch.lesson, *lesson.lesson)) branch.lesson = lesson.lesson;
     setShown(kLesson);
     const int second = m_nextId;
@@ -78,10 +78,10 @@ void Branches::openBeside(Script script) {
 }
 
 void Branches::startOver() {
-    if (m_shownId == kLesson && !m_both) {  // anew, so that nothing shows what is to come
+    if (m_shownId == kLesson && !m_both) {  // again, so that nothing shows what is to come
         Branch& lesson = m_all.at(kLesson);
         std::unique_ptr<PlayedRun> before = std::exchange(lesson.run, runOf(shown().player.script()));
-        if (!lesson.info.votes.empty()) {  // the next class votes anew, and what this one has answered stays
+        if (!lesson.info.votes.empty()) {  // the next class votes again, and what this one has answered stays
             keepAsEarlier(
                 {.info = lesson.info, .run = std::move(before), .lesson = lesson.lesson, .source = lesson.source});
             lesson.info.votes.clear();
@@ -129,10 +129,10 @@ void Branches::prune(int id) {
         if (info.parent != id) continue;
         info.parent = gone.parent;
         if (info.leftAt == kNoEvent || info.leftAt <= gone.leftAt) continue;
-        // It has left its new parent where the pruned one did, and by the same deed.
+        // It has left its new parent where the pruned one did, and by the same action.
         if (!gone.deeds.empty() && !info.deeds.empty() && gone.deeds.front().step < info.deeds.front().step)
             info.deeds.insert(info.deeds.begin(), gone.deeds.front());
-        if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
+        if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
         info.leftAt = gone.leftAt, info.leftTime = gone.leftTime, info.text = gone.text,
         info.variation = gone.variation;
     }
@@ -262,10 +262,10 @@ Phrase Branches::execute(const Command& command) {
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
     BranchInfo& info = m_all.at(m_shownId).info;
     notePath(info, &command);
-    const auto* sent = std::get_if<RealSend>(&command);  // a ping is nobody's deed
+    const auto* sent = std::get_if<RealSend>(&command);  // a ping is nobody's action
     if (!sent || sent->xid != kPingXid || info.deeds.empty())
         info.deeds.push_back({step, shown().lab.commands().back().line});
-    if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
+    if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
     if (m_both) pairUp();
     return {};
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The opened lesson, and the futures that a person has made beside it, as a tree. One of them is shown, and another one
-// may stand beside it.
+// The opened lesson, and the branches that a person has made beside it, as a tree. One of them is shown, and another
+// one may stand beside it.
 #pragma once
 
 #include "engine/runs/branches/asking.h"
@@ -44,9 +44,9 @@ public:
     Phrase execute(const Command& command);
     /// The same for time that a person is about to let pass in a script that tells something.
     void leaveLesson();
-    /// A future of the shown one that plays this script, up to its first text.
+    /// A branch of the shown one that plays this script, up to its first text.
     void addTrial(Script script);
-    /// A future that leaves originOfSequel() and goes on with these statements, up to the first text among them.
+    /// A branch that leaves originOfSequel() and goes on with these statements, up to the first text among them.
     void addSequel(const std::vector<Statement>& statements);
     /// What a sequel leaves: the shown one. If that is a sequel whose question is still open, the one that it has left:
     /// the new one takes its place.
@@ -70,7 +70,7 @@ public:
     /// Instead of all that there is. No run is played yet: playSaved() brings each to where it was, or as far as
     /// `givesUp` lets it.
     void load(const Document& document);
-    /// What is to be said of it: lines that fail, and futures that go another way now.
+    /// What is to be said of it: lines that fail, and branches that go another way now.
     std::vector<Notice> playSaved(const Document& document, const std::function<bool()>& givesUp);
     /// O(commands of the runs that have changed since the last call).
     Document document();
@@ -84,9 +84,9 @@ public:
     void setVotes(int id, std::int64_t step, std::vector<int> counts);
     /// The shown run, and the one beside it.
     SharedMoment moment(std::span<const ShippedScript> shipped) const;
-    /// Shows it, in futures of the lesson if that is the one that it has come from. False if a run goes another way
+    /// Shows it, in branches of the lesson if that is the one that it has come from. False if a run goes another way
     /// than when it was told.
-    bool retell(const SharedMoment& moment, const std::function<bool()>& givesUp);
+    bool replayScriptOf(const SharedMoment& moment, const std::function<bool()>& givesUp);
 
     /// See Compare, Vary and SwapShown.
     void compare(int id);
@@ -118,12 +118,12 @@ private:
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
     BranchInfo& addCopy(int of);
     void fork();
-    /// As a future of its own, under a new id.
+    /// As a branch of its own, under a new id.
     void keepAsEarlier(Branch lesson);
     /// The lesson is about to be replaced by `next`; gives the marks that go over to that.
     std::vector<Bookmark> retireLesson(const Script& next);
     static const std::string& linesOf(Branch& branch);
-    int retell(const ToldRun& told, const std::function<bool()>& givesUp);
+    int replayScriptOf(const ToldRun& told, const std::function<bool()>& givesUp);
     static std::unique_ptr<PlayedRun> runOf(Script script);
     /// A branch of a file, as the file has it.
     static bool isOfFile(const BranchInfo& info);
@@ -144,7 +144,7 @@ private:
     std::int64_t m_lessonPairedAt = 0;          ///< the step to which the start of the comparison has moved it
     bool m_asksWhileComparing = false;
     int m_nextId = BranchInfo::kLesson + 1;
-    std::vector<int> m_loaded;  ///< the ids of the futures of the document that was loaded last
+    std::vector<int> m_loaded;  ///< the ids of the branches of the document that was loaded last
 };
 
 }  // namespace zab

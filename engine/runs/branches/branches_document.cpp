@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tree of futures as a document, and a moment of it.
+// The tree of branches as a document, and a moment of it.
 #include "engine/core/base/phrases.h"
 #include "engine/runs/branches/branches.h"
 #include "engine/runs/document/fingerprint.h"
@@ -43,7 +43,7 @@ std::vector<Bookmark> Branches::retireLesson(const Script& next) {
     if (earlier == m_all.end()) return {};
     BranchInfo& info = earlier->second.info;
     if (!info.votes.empty() || !info.name.empty() || !info.note.empty())
-        return info.bookmarks;  // the next class votes anew
+        return info.bookmarks;  // the next class votes again
     std::vector<Bookmark> bookmarks = std::move(info.bookmarks);
     prune(info.id);
     return bookmarks;
@@ -184,7 +184,7 @@ SharedMoment Branches::moment(std::span<const ShippedScript> shipped) const {
     return moment;
 }
 
-int Branches::retell(const ToldRun& told, const std::function<bool()>& givesUp) {
+int Branches::replayScriptOf(const ToldRun& told, const std::function<bool()>& givesUp) {
     const auto isItsScript = [&](const auto& b) {
         const bool isOfLesson = b.first == BranchInfo::kLesson ||
                                 (isOfFile(b.second.info) && b.second.lesson == m_all.at(BranchInfo::kLesson).lesson);
@@ -199,7 +199,7 @@ int Branches::retell(const ToldRun& told, const std::function<bool()>& givesUp) 
         fork();
         shown().player.leave();
     }
-    for (const ToldRun::Deed& deed : told.deeds) {
+    for (const ToldRun::UserAction& deed : told.deeds) {
         if (!follow(shown(), deed.way, givesUp)) return m_shownId;
         execute(deed.command);
     }
@@ -207,13 +207,13 @@ int Branches::retell(const ToldRun& told, const std::function<bool()>& givesUp) 
     return m_shownId;
 }
 
-bool Branches::retell(const SharedMoment& moment, const std::function<bool()>& givesUp) {
+bool Branches::replayScriptOf(const SharedMoment& moment, const std::function<bool()>& givesUp) {
     endComparison();
     std::vector<std::pair<int, RunPlace>> places;
     const RunPlace lessonWasAt = placeOf(run(BranchInfo::kLesson));
     bool isSame = true;
     for (const ToldRun& told : moment.runs) {
-        const int id = retell(told, givesUp);
+        const int id = replayScriptOf(told, givesUp);
         if (!places.empty() && id == places.front().first)
             setShown(addCopy(id).id);  // a lesson beside an earlier time of itself
         places.emplace_back(m_shownId, placeOf(shown()));

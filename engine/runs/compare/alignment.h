@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How two futures stand to each other.
+// How two branches stand to each other.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -9,7 +9,7 @@
 
 namespace zab {
 
-/// What one step does to two futures. Play and jumps always have one clock.
+/// What one step does to two branches. Play and jumps always have one clock.
 enum class Alignment : std::uint8_t {
     Time,    ///< one clock: to the next rest of either
     Event,   ///< each makes a step of its own

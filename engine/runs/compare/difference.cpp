@@ -96,8 +96,8 @@ void compareClients(Differences& d, const ClientView& a, const ClientView& b) {
     });
 }
 
-/// What one future may have and the other not. What both have alike is taken out afterwards.
-void enterFuture(Differences& d, std::size_t side) {
+/// What one branch may have and the other not. What both have alike is taken out afterwards.
+void enterBranch(Differences& d, std::size_t side) {
     const ClusterView& view = d.views[side];
     const auto enter = [&](const DifferenceKey& key, std::uint64_t value) { d.entries[key][side] += value; };
     for (const PropertyView& p : view.properties)
@@ -191,8 +191,8 @@ const RecipeView* recipeIn(const ClusterView& view, const std::string& path) {
 Differences differencesOf(const Lab& a, const Lab& b) {
     Differences d{{}, {viewOfState(a), viewOfState(b)}, {}};
     const TwoWorlds worlds{&a.world(), &b.world()};
-    enterFuture(d, 0);
-    enterFuture(d, 1);
+    enterBranch(d, 0);
+    enterBranch(d, 1);
     std::erase_if(d.entries, [](const auto& entry) { return entry.second[0] == entry.second[1]; });
     for (const ServerView& s : d.views[0].servers)
         if (const ServerView* other = serverIn(d.views[1], s.id)) {

@@ -16,7 +16,7 @@ class Lab;
 
 /// What can differ, the most important first. In brackets: what tells one from another, besides the actor.
 enum class Aspect : std::uint8_t {
-    Property,  ///< (name) violated in one future only
+    Property,  ///< (name) violated in one branch only
     Leader,
     Epoch,
     Write,       ///< (zxid) what it is, or what has become of it
@@ -69,7 +69,7 @@ struct DifferenceKey {
     bool operator<(const DifferenceKey& o) const;  ///< by aspect; servers before clients, both by their numbers
 };
 
-/// What has become of a write in one future.
+/// What has become of a write in one branch.
 struct WriteFate {
     enum class Stage : std::uint8_t { Absent, Logged, Proposed, Committed } stage = Stage::Absent;
     int count = 0, needed = 0;  ///< Logged: in how many logs; Proposed: ACKs
@@ -79,7 +79,7 @@ struct WriteFate {
 
 /// Every array has A, then B.
 struct Differences {
-    /// With a fingerprint of each value; 0: that future has no such thing.
+    /// With a fingerprint of each value; 0: that branch has no such thing.
     std::map<DifferenceKey, std::array<std::uint64_t, 2>> entries;
     /// The values themselves, without what only a trace can tell. Of `cap`: the leases and the clients' caches.
     std::array<ClusterView, 2> views;
@@ -96,11 +96,11 @@ struct Differences {
 /// equal, the part of its log that it has not applied is read.
 Differences differencesOf(const Lab& a, const Lab& b);
 
-/// The futures have just parted, or a class would notice something that it has not seen `before`: an aspect up to
+/// The branches have just parted, or a class would notice something that it has not seen `before`: an aspect up to
 /// Aspect::Cut.
 bool hasNews(const Differences& before, const Differences& now);
 
-/// nullptr where that future has no such server, client or recipe.
+/// nullptr where that branch has no such server, client or recipe.
 const ServerView* serverIn(const ClusterView& view, ActorId actor);
 const ClientView* clientIn(const ClusterView& view, ActorId actor);
 const RecipeView* recipeIn(const ClusterView& view, const std::string& path);

@@ -61,7 +61,7 @@ std::map<EventKind, Rest> meetingsAhead(const PlayedRun& run) {
 /// The newest place before `now` at which a step of that size has ended.
 Rest restBefore(PlayedRun run, StepSize size, Instant now) {
     const Rest last{run.lab.lastStep(), run.lab.step()};
-    if (last.instant < now && last.step > 0) {  // the other future has taken its clock along
+    if (last.instant < now && last.step > 0) {  // the other branch has taken its clock along
         const Trace trace = run.lab.trace();
         run.lab.seek(last.step - 1);
         if (endsStep(size, trace, run.lab.trace().size(), trace.size()) ||
@@ -144,7 +144,7 @@ Unit LockStep::stepByTime(StepSize size) {
         const std::int64_t from = ahead.lab.step();
         ahead.player.setInterrupt([&] { return ahead.lab.step() - from > kMostStepsAhead; });
         units[i] = ahead.player.stepForward(size);
-        // Neither where its script ends nor where the other future had taken it is a rest of its own.
+        // Neither where its script ends nor where the other branch had taken it is a rest of its own.
         const auto isRest = [&] {
             return ahead.player.saysDone() > m_runs[i]->player.saysDone() ||
                    endsStep(size, ahead.lab.trace(), m_runs[i]->lab.trace().size(), ahead.lab.trace().size());

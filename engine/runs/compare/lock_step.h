@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two futures that move together.
+// Two branches that move together.
 #pragma once
 
 #include "engine/runs/compare/alignment.h"

@@ -12,8 +12,8 @@ class Reteller {
 public:
     explicit Reteller(const PlayedRun& whole) : m_whole(whole), m_lab(whole.lab) { m_lab.reset(); }
 
-    Retold tell(std::int64_t present) {
-        Retold told;
+    ReplayScript tell(std::int64_t present) {
+        ReplayScript told;
         for (const LoggedCommand& logged : m_whole.lab.commands()) {
             if (logged.step >= m_whole.player.frontier()) break;  // the script has taken it back
             addGoals(logged.step, logged.time);
@@ -96,7 +96,7 @@ Statement waitFor(SimTime time, std::int64_t steps) {
     return {0, "run " + script::timeText(time), wait};
 }
 
-std::optional<Retold> retold(const PlayedRun& run) {
+std::optional<ReplayScript> replayScript(const PlayedRun& run) {
     constexpr std::int64_t kMostSteps = 2'000'000;
     PlayedRun whole(run);
     whole.player.dropGoal();

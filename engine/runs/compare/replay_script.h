@@ -6,7 +6,7 @@
 
 namespace zab {
 
-struct Retold {
+struct ReplayScript {
     /// Its commands. Between them stand the goals that its script has reached, and else how long nothing was done.
     std::vector<Statement> statements;
     std::size_t past = 0;  ///< so many of them end with the newest command where the run stands
@@ -15,7 +15,7 @@ struct Retold {
 
 /// To the end of its script; nothing if that is more than two million steps ahead. In the same scenario they give the
 /// same events, but for texts.
-std::optional<Retold> retold(const PlayedRun& run);
+std::optional<ReplayScript> replayScript(const PlayedRun& run);
 /// "run 2ms"; `steps` as RunUntil::count.
 Statement waitFor(SimTime time, std::int64_t steps = 0);
 

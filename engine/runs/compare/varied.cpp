@@ -63,7 +63,7 @@ Phrase changeOneThing(Script& script, const Variation& variation, std::size_t pa
 }  // namespace
 
 std::variant<Script, Phrase> varied(const PlayedRun& run, const Variation& variation) {
-    std::optional<Retold> history = retold(run);
+    std::optional<ReplayScript> history = replayScript(run);
     if (!history) return Phrase(say::tooLongToVary);
     Script script;
     script.file = run.player.script().file;

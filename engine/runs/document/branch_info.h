@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// All that is known of a future beside its run: whose it is, and what a person has added to it.
+// All that is known of a branch beside its run: whose it is, and what a person has added to it.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -29,21 +29,21 @@ struct Bookmark {
     bool operator==(const Bookmark&) const = default;
 };
 
-/// The opened lesson, a future of one's own that has left it, or an ensemble of one's own beside it.
+/// The opened lesson, a branch of one's own that has left it, or an ensemble of one's own beside it.
 struct BranchInfo {
     static constexpr int kLesson = 0, kNone = -1;
-    static constexpr std::size_t kMostDeeds = 3;
+    static constexpr std::size_t kMostActions = 3;
     /// A command of a person.
-    struct Deed {
+    struct UserAction {
         std::int64_t step = 0;  ///< so many steps were before it
         std::string line;
-        bool operator==(const Deed&) const = default;
+        bool operator==(const UserAction&) const = default;
     };
     int id = kLesson;
     std::shared_ptr<const Script> script;
-    int parent = kNone;  ///< whose future it is; none for the lesson, an ensemble of one's own, and a future of a
+    int parent = kNone;  ///< whose future it is; none for the lesson, an ensemble of one's own, and a branch of a
                          ///< lesson that is closed
-    EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the run that it has left ...
+    EventId leftAt = kNoEvent;   ///< a branch: so many events it shares with the run that it has left ...
     int text = 0;                ///< ... and so many of its texts,
     SimTime leftTime;            ///< ... up to this time
     SimTime end;                 ///< how far it has been played
@@ -51,7 +51,7 @@ struct BranchInfo {
     std::string name,
         note;  ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
     std::optional<Variation> variation;  ///< of its parent
-    std::vector<Deed> deeds;             ///< since it has left its parent: the first and the newest, oldest first
+    std::vector<UserAction> deeds;       ///< since it has left its parent: the first and the newest, oldest first
     std::string path;                    ///< of the last call that a person has made
     bool tells = false;                  ///< it is its script's own history, and that has texts
     bool kept = false;                   ///< it stays until it is pruned

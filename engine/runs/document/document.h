@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A document: a lesson, the futures that have been made beside it, their marks, notes and votes. docs/file-formats.md
+// A document: a lesson, the branches that have been made beside it, their marks, notes and votes. docs/file-formats.md
 // describes its text.
 #pragma once
 
@@ -9,7 +9,7 @@
 namespace zab {
 
 struct SavedFuture {
-    BranchInfo info;          ///< `id` is its place in the document, and a parent comes before its futures
+    BranchInfo info;          ///< `id` is its place in the document, and a parent comes before its branches
     std::string text;         ///< the lines of its script
     int fileBranch = 0;       ///< instead of lines: which branch of the lesson's file it is, from 2
     bool unscripted = false;  ///< a person has left its lesson: its texts are past, and say nothing any more
@@ -18,13 +18,13 @@ struct SavedFuture {
 };
 
 struct Document {
-    static constexpr std::size_t kMostFutures = 10'000;
+    static constexpr std::size_t kMostSavedBranches = 10'000;
     static constexpr std::int64_t kMostBytes = std::int64_t{1} << 30;  ///< of its file
     std::vector<SavedFuture> futures;                                  ///< the lesson first
     int shown = BranchInfo::kLesson, beside = BranchInfo::kNone;
     std::string view;       ///< what was looked at, in words that only the window knows
     bool isScript = false;  ///< the file has one script and nothing else: a lesson, or a run of version 1 or 2
-    std::optional<ScriptError> damage;  ///< the first place that could not be read; a future ends before its own
+    std::optional<ScriptError> damage;  ///< the first place that could not be read; a branch ends before its own
 };
 
 /// Any .lab file, in whatever form it was saved. An error only if nothing of it can be played, or if a person's script
@@ -38,8 +38,8 @@ std::string formatDocument(const Document& document);
 /// Of that script alone, at its beginning. `text`: what it was read from, if anything.
 Document documentOf(Script script, std::string text = {});
 
-/// The lesson, with all other futures, in their order, as further branches of its file. One without a name is called by
-/// its number.
+/// The lesson, with all other branches, in their order, as further branches of its file. One without a name is called
+/// by its number.
 Script scriptOfAll(const Document& document);
 
 }  // namespace zab

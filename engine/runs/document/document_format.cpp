@@ -26,7 +26,7 @@ std::string variationWords(const Variation& variation) {
     return {};
 }
 
-std::string headOfFuture(const SavedFuture& future) {
+std::string headOfBranch(const SavedFuture& future) {
     const BranchInfo& info = future.info;
     std::string out = "\nfuture " + std::to_string(info.id + 1);
     if (info.parent != BranchInfo::kNone) out += " of " + std::to_string(info.parent + 1);
@@ -42,7 +42,7 @@ std::string headOfFuture(const SavedFuture& future) {
     if (info.leftAt != kNoEvent || info.variation)
         add("left " + script::secondsText(info.leftTime) + " text " + std::to_string(info.text) +
             (info.leftAt == kNoEvent ? "" : " event " + std::to_string(info.leftAt)));
-    for (const BranchInfo::Deed& deed : info.deeds)
+    for (const BranchInfo::UserAction& deed : info.deeds)
         add("deed " + std::to_string(deed.step) + " " + script::quoted(deed.line));
     if (!info.path.empty()) add("follows " + script::quoted(info.path));
     add("played " + placeWords(future.played));
@@ -66,7 +66,7 @@ std::string formatDocument(const Document& document) {
     if (document.beside != BranchInfo::kNone) out += " beside " + std::to_string(document.beside + 1);
     out += document.view.empty() ? "\n" : "\nview " + script::quoted(document.view) + "\n";
     for (const SavedFuture& future : document.futures) {
-        out += headOfFuture(future);
+        out += headOfBranch(future);
         const std::size_t first = future.text.find_first_not_of("\r\n"), last = future.text.find_last_not_of("\r\n");
         if (first != std::string::npos) out.append("\n").append(future.text, first, last + 1 - first).append("\n");
     }

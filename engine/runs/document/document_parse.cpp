@@ -91,10 +91,10 @@ void takeOrigin(LineReader& line, BranchInfo& info) {
     if (line.acceptWord("event")) info.leftAt = line.number(say::howMany, 0, kMostSavedSteps);
 }
 
-void takeDeed(LineReader& line, BranchInfo& info) {
+void takeAction(LineReader& line, BranchInfo& info) {
     const std::int64_t step = line.number(say::inputsBefore, 0, kMostSavedSteps);
     info.deeds.push_back({step, line.string(say::aCommand)});
-    if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
+    if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
 }
 
 void takeBookmark(LineReader& line, BranchInfo& info) {
@@ -115,7 +115,7 @@ void takeVotes(LineReader& line, BranchInfo& info) {
     info.votes[step] = std::move(counts);
 }
 
-/// False if it is no line of a future's head.
+/// False if it is no line of a branch's head.
 bool takeHeadLine(LineReader& line, SavedFuture& future) {
     BranchInfo& info = future.info;
     if (line.peek().isKey) return false;  // of a zoo.cfg
@@ -126,7 +126,7 @@ bool takeHeadLine(LineReader& line, SavedFuture& future) {
     else if (line.acceptWord("unscripted")) future.unscripted = true;
     else if (line.acceptWord("varied")) info.variation = takeVariation(line);
     else if (line.acceptWord("left")) takeOrigin(line, info);
-    else if (line.acceptWord("deed")) takeDeed(line, info);
+    else if (line.acceptWord("deed")) takeAction(line, info);
     else if (line.acceptWord("follows")) info.path = line.validPath();
     else if (line.acceptWord("played")) future.played = takePlace(line);
     else if (line.acceptWord("cursor")) future.cursor = takePlace(line);
@@ -163,7 +163,7 @@ public:
             if (!ends) take(raw, line);
         }
         const std::optional<ScriptError> before = m_document.damage;
-        finishFuture();
+        finishBranch();
         // What a cut has left of the last future is no mistake of its own.
         if (!hasEnd && !before) m_document.damage = {m_file, m_line, 1, say::documentIsCutOff};
         if (m_document.futures.empty())
@@ -176,18 +176,18 @@ public:
 
 private:
     static int takeNumber(LineReader& line) {
-        return static_cast<int>(line.number(say::aFutureNumber, 1, Document::kMostFutures));
+        return static_cast<int>(line.number(say::aFutureNumber, 1, Document::kMostSavedBranches));
     }
     int idOf(int number) const { return m_ids.contains(number) ? m_ids.at(number) : BranchInfo::kNone; }
 
     void take(std::string_view raw, std::optional<LineReader>& line) {
         try {
-            if (line && line->acceptWord("future")) return beginFuture(*line);
+            if (line && line->acceptWord("future")) return beginBranch(*line);
             if (m_firstLine == 0 && !line) script::takeLine(raw);  // says why it cannot be read
-            if (!m_future) return line ? takeTopLine(*line) : void();
+            if (!m_savedBranch) return line ? takeTopLine(*line) : void();
             const bool isComment = raw.find('#') != std::string_view::npos && line && line->atEnd();
-            if (m_firstLine == 0 && (isComment || !takeHeadLine(*line, *m_future))) beginScript(raw, *line);
-            if (m_firstLine > 0) m_future->text += raw;
+            if (m_firstLine == 0 && (isComment || !takeHeadLine(*line, *m_savedBranch))) beginScript(raw, *line);
+            if (m_firstLine > 0) m_savedBranch->text += raw;
         } catch (const ParseFailure& f) {
             if (!m_document.damage) m_document.damage = {m_file, m_line, f.column, f.message};
         }
@@ -213,9 +213,9 @@ private:
         line.expectEnd();
     }
 
-    void beginFuture(LineReader& line) {
-        finishFuture();
-        SavedFuture& future = m_future.emplace();
+    void beginBranch(LineReader& line) {
+        finishBranch();
+        SavedFuture& future = m_savedBranch.emplace();
         m_number = 0;
         m_number = takeNumber(line);
         if (line.acceptWord("of")) future.info.parent = idOf(takeNumber(line));
@@ -224,11 +224,11 @@ private:
         line.expectEnd();
     }
 
-    void finishFuture() {
+    void finishBranch() {
         const int firstLine = std::exchange(m_firstLine, 0);
-        std::optional<SavedFuture> future = std::exchange(m_future, std::nullopt);
+        std::optional<SavedFuture> future = std::exchange(m_savedBranch, std::nullopt);
         std::vector<SavedFuture>& all = m_document.futures;
-        if (!future || all.size() == Document::kMostFutures) return;
+        if (!future || all.size() == Document::kMostSavedBranches) return;
         BranchInfo& info = future->info;
         const auto branch = static_cast<std::size_t>(future->fileBranch);
         if (branch > 0 && !all.empty() && branch - 2 < all.front().info.script->others.size()) {
@@ -245,8 +245,8 @@ private:
 
     const std::string& m_file;
     Document m_document;
-    std::optional<SavedFuture> m_future;  ///< that is being read
-    int m_number = 0, m_firstLine = 0;    ///< its own, and that of its script; 0 within its head
+    std::optional<SavedFuture> m_savedBranch;  ///< that is being read
+    int m_number = 0, m_firstLine = 0;         ///< its own, and that of its script; 0 within its head
     int m_line = 1, m_shown = 0, m_beside = 0;
     std::map<int, int> m_ids;  ///< by the numbers of the file
 };

@@ -27,7 +27,7 @@ struct ToldRun {
         std::int64_t steps = 0;
         SimTime wait;
     };
-    struct Deed {
+    struct UserAction {
         Way way;
         Command command;
     };
@@ -37,7 +37,7 @@ struct ToldRun {
     std::shared_ptr<const Script> file;
     std::size_t branch = 0;              ///< of that file, from 0
     std::optional<std::int64_t> leftAt;  ///< the step at which its script ends for good
-    std::vector<Deed> deeds;             ///< from there on
+    std::vector<UserAction> deeds;       ///< from there on
     Way cursor;
     std::uint8_t fingerprint = 0;  ///< of the trace there
 
@@ -50,7 +50,7 @@ struct SharedMoment {
     std::string view;  ///< see Document::view
 };
 
-/// Costs a play of the shipped script that it has come from, and a seek for each deed. Any other run is told by its
+/// Costs a play of the shipped script that it has come from, and a seek for each action. Any other run is told by its
 /// whole document.
 ToldRun toldRun(const PlayedRun& run, std::span<const ShippedScript> shipped);
 

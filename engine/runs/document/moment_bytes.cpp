@@ -90,7 +90,7 @@ private:
         if (told.shipped.empty()) bytes(told.text);
         else m_out += keyOfShipped(told.shipped);
         if (told.leftAt) number(static_cast<std::uint64_t>(*told.leftAt)), number(told.deeds.size());
-        for (const ToldRun::Deed& deed : told.deeds)
+        for (const ToldRun::UserAction& deed : told.deeds)
             way(deed.way), line(formatCommand(deed.command, told.script().scenario.ensemble.myIds));
         way(told.cursor);
         m_out += static_cast<char>(told.fingerprint);

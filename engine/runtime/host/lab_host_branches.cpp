@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the host does with the tree of futures, and with two of them side by side.
+// What the host does with the tree of branches, and with two of them side by side.
 #include "engine/core/base/phrases.h"
 #include "engine/runs/compare/difference.h"
 #include "engine/runs/compare/varied.h"

@@ -28,7 +28,7 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
     m_playback.setAlignment(Alignment::Time);
     begin(r.run);
     lab().setCarrier({});
-    const bool isSame = m_branches.retell(r.moment, [this] {
+    const bool isSame = m_branches.replayScriptOf(r.moment, [this] {
         m_whole = true;  // now one run is shown, now another
         return interrupted();
     });

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real clients in the window. They cannot go back in time: while the run stands in its past they wait, and in another
-// future they come anew. Showing another run closes the gateway: a client that comes back by itself would take the
+// future they come again. Showing another run closes the gateway: a client that comes back by itself would take the
 // lecturer out of the lesson.
 #include "engine/runtime/host/lab_host.h"
 #include "engine/runtime/serve/gateway.h"
@@ -56,7 +56,7 @@ void LabHost::keepClientsAlive() {
 void LabHost::serveClients() {
     if (!m_gateway || m_playback.hasFailed()) return;
     const bool isInPast = player().isReplaying();
-    if (!isInPast && lab().step() < m_toldStep) m_gateway->leaveTheirFuture();
+    if (!isInPast && lab().step() < m_toldStep) m_gateway->leaveTheirBranch();
     try {
         // A script that has a real client of its own, such as a record, goes first; so does a comparison.
         const bool isRecord = !player().atEnd() && player().script().version > 0;

@@ -83,7 +83,7 @@ bool Gateway::listen(Port& port) {
 }
 
 GatewayState Gateway::state() const {
-    GatewayState state{m_options, {}, static_cast<int>(m_sockets.size()), m_hasLeftTheirFuture};
+    GatewayState state{m_options, {}, static_cast<int>(m_sockets.size()), m_hasLeftTheirBranch};
     for (const Port& port : m_ports)
         state.connectString.append(state.connectString.empty() ? "" : ",")
             .append(m_options.address)

@@ -58,7 +58,7 @@ public:
     /// The run that they knew is gone; they may come again.
     void dropClients();
     /// The same, for somebody has done something else in their past.
-    void leaveTheirFuture() { m_hasLeftTheirFuture = m_hasLeftTheirFuture || !m_ofClient.empty(), dropClients(); }
+    void leaveTheirBranch() { m_hasLeftTheirBranch = m_hasLeftTheirBranch || !m_ofClient.empty(), dropClients(); }
 
 signals:
     /// There is something for feed().
@@ -96,7 +96,7 @@ private:
 
     GatewayOptions m_options;
     Run m_run;
-    bool m_hasLeftTheirFuture = false;
+    bool m_hasLeftTheirBranch = false;
     std::vector<Port> m_ports;
     std::map<const ClientSocket*, std::unique_ptr<ClientSocket>> m_sockets;
     std::vector<ClientSocket*> m_ofClient;  ///< by number, from the first real one

@@ -24,7 +24,7 @@ struct GatewayState {
     GatewayOptions options;     ///< with the ports that it has
     std::string connectString;  ///< "127.0.0.1:2181,127.0.0.1:2182"
     int connections = 0;
-    bool hasLeftTheirFuture = false;  ///< clients have had answers in a future that the run has left since
+    bool hasLeftTheirBranch = false;  ///< clients have had answers in a branch that the run has left since
     bool isInPast = false;            ///< requests wait until the run has come to where it was
     bool operator==(const GatewayState&) const = default;
 };

@@ -23,7 +23,7 @@ public:
 
     const Event& operator[](std::size_t i) const { return m_events[i]; }
     Event& operator[](std::size_t i) { return m_events[i]; }
-    /// It is nobody else's any more, and will be written anew.
+    /// It is nobody else's any more, and will be written again.
     void reuse() { delete m_index.exchange(nullptr); }
 
     /// Places in this chunk, ascending. Only for a full one: it is sorted when somebody asks for the first time (0.2

@@ -13,8 +13,8 @@ namespace zab {
 class Lab;
 struct ClusterView;
 
-/// It remembers only since when a situation holds: whether it holds is asked anew each time, so no caption outlives its
-/// truth.
+/// It remembers only since when a situation holds: whether it holds is asked again each time, so no caption outlives
+/// its truth.
 class Captioner {
 public:
     /// The most instructive caption that is true of `view`, the present one of `lab`, and has been so with the same

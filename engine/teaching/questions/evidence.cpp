@@ -142,10 +142,10 @@ private:
             m_found.story.push_back(id);
     }
 
-    bool isAmongDeeds(EventId id) const {
+    bool isAmongActions(EventId id) const {
         const Trace& trace = m_lab.trace();
         return std::ranges::any_of(m_found.story, [&](EventId told) {
-            return trace.at(told).kind == K::Command && std::ranges::count(deedsFrom(told, trace), id) > 0;
+            return trace.at(told).kind == K::Command && std::ranges::count(actionsFrom(told, trace), id) > 0;
         });
     }
 
@@ -158,25 +158,26 @@ private:
         std::vector<EventId> deeds;  // the newest first
         for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id);
              e = trace.lastMoment(K::Command, e->id)) {
-            if (!deeds.empty() && deedsFrom(e->id, trace).size() > 1) deeds.pop_back();
+            if (!deeds.empty() && actionsFrom(e->id, trace).size() > 1) deeds.pop_back();
             deeds.push_back(e->id);
         }
-        constexpr std::ptrdiff_t kMostDeeds = 8;
-        if (std::ssize(deeds) > kMostDeeds) deeds.erase(deeds.begin() + kMostDeeds - 1, deeds.end() - 1);
+        constexpr std::ptrdiff_t kMostActions = 8;
+        if (std::ssize(deeds) > kMostActions) deeds.erase(deeds.begin() + kMostActions - 1, deeds.end() - 1);
         for (const EventId deed : deeds)  // whatever room is left: any of them may have decided
             if (std::ranges::count(m_found.story, deed) == 0) m_found.story.push_back(deed);
         // A cut that was made before the question, and still holds, is a part of every answer.
         const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
         const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;
         for (const Event* e = cutting;
-             e && trace.has(e->id) && std::ranges::count(deedsFrom(e->id, trace), cutting->id) > 0;
+             e && trace.has(e->id) && std::ranges::count(actionsFrom(e->id, trace), cutting->id) > 0;
              e = trace.lastMoment(K::Command, e->id))
             cutting = e;
-        if (cutting && trace.has(cutting->id) && !isAmongDeeds(cutting->id) &&
+        if (cutting && trace.has(cutting->id) && !isAmongActions(cutting->id) &&
             std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; }))
             m_found.story.push_back(cutting->id);
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
-            if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongDeeds(e->id)) tell(e->id);
+            if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongActions(e->id))
+                tell(e->id);
         std::ranges::sort(m_found.story);
     }
 
@@ -210,7 +211,7 @@ private:
 
 }  // namespace
 
-std::vector<EventId> deedsFrom(EventId first, const Trace& trace) {
+std::vector<EventId> actionsFrom(EventId first, const Trace& trace) {
     std::vector<EventId> deeds{first};
     for (EventId id = first + 1;
          trace.has(id) && trace.at(id).time == trace.at(first).time && !isLessonText(trace.at(id).kind); ++id)

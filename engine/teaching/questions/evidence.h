@@ -24,14 +24,14 @@ struct Evidence {
     std::vector<Spot> spots;
     EventId event = kNoEvent;
     /// How it came about, in as many events as a class reads at once, oldest first. `event` is one of them. A command
-    /// stands for its deedsFrom().
+    /// stands for its actionsFrom().
     std::vector<EventId> story{};
     bool operator==(const Evidence&) const = default;
 };
 
 /// That command, and those that follow it in the same moment and before the next text: a story that told only some of
 /// them would be false.
-std::vector<EventId> deedsFrom(EventId first, const Trace& trace);
+std::vector<EventId> actionsFrom(EventId first, const Trace& trace);
 
 /// The event is the newest one that has to do with the first condition that has any, else the newest one of all that is
 /// no text and no ping. The story has such an event for each condition, what was done from `since` on (of more than

@@ -15,7 +15,7 @@ namespace zab {
 struct PlayedRun;
 
 struct Question {
-    /// So many other futures have to give the same answer.
+    /// So many other branches have to give the same answer.
     static constexpr int kOtherSeeds = 20;
     /// From the question to its reveal.
     static constexpr std::int64_t kMostSteps = 200'000;

@@ -41,7 +41,7 @@ bool isSameLine(const Statement& one, const Statement& other) {
     return goalOf(one).empty() ? one.source == other.source : goalOf(one) == goalOf(other);
 }
 
-/// The question has told of its deeds as done: no call may fail while another deed is still to come.
+/// The question has told of its actions as done: no call may fail while another action is still to come.
 bool keepsPremise(const PlayedRun& run, EventId since) {
     bool hasFailed = false;
     return run.player.leftOut() == 0 && !run.lab.anyEvent(since, [&](const Event& e) {
@@ -50,7 +50,7 @@ bool keepsPremise(const PlayedRun& run, EventId since) {
     });
 }
 
-bool hasDeedAhead(const ScriptPlayer& player) {
+bool hasActionAhead(const ScriptPlayer& player) {
     const std::vector<Statement>& all = player.script().statements;
     return std::any_of(all.begin() + static_cast<std::ptrdiff_t>(player.beat()), all.end(),
                        [](const Statement& s) { return std::holds_alternative<Command>(s.what) && !textOf(s); });
@@ -70,7 +70,7 @@ bool looksAlike(const ServerView& a, const ServerView& b) {
 
 class Trial {
 public:
-    Trial(const PlayedRun& run, const Lab& asked, const QuestionLines& lines, Retold before, std::size_t option,
+    Trial(const PlayedRun& run, const Lab& asked, const QuestionLines& lines, ReplayScript before, std::size_t option,
           const Wording& wording)
         : m_lines(lines),
           m_option(option),
@@ -160,7 +160,7 @@ private:
         for (std::int64_t last = INT64_MAX; !run.player.atEnd();) {
             const Unit unit = run.player.next();
             if (unit == Unit::Failed) return run.player.problem();
-            if (!isByAuthor() && !run.player.takeNotes().empty() && hasDeedAhead(run.player))
+            if (!isByAuthor() && !run.player.takeNotes().empty() && hasActionAhead(run.player))
                 return say::noWayToMakeRight;  // a wait has been in vain
             // A rule whose lack has done harm before the question is not the reason of its answer.
             const bool lacksRule = unit == Unit::Say && !isByAuthor() && script.scenario != m_base.scenario;
@@ -213,7 +213,7 @@ std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& quest
     PlayedRun asked(run);
     asked.player.seek(question.askedStep);
     asked.player.leave();
-    std::optional<Retold> before = retold(asked);
+    std::optional<ReplayScript> before = replayScript(asked);
     if (!before) return Phrase(say::tooLongToVary);
     const Trial trial(run, asked.lab, *lines, std::move(*before), option, wording);
 

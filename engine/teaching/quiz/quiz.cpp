@@ -41,28 +41,28 @@ const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers
 
 /// The right one, and the most tempting of the others.
 std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const quiz::Answer& right,
-                                             quiz::Rehearsal& rehearsal) {
+                                             quiz::DryRun& dryRun) {
     std::vector<const quiz::Answer*> options;
     std::size_t wrong = 0;
     for (const quiz::Answer& answer : draft.answers)
         if (&answer == &right || (!answer.belief.empty() && ++wrong < Option::kMost)) options.push_back(&answer);
-    if (!draft.keepsOrder) rehearsal.shuffle(options);
+    if (!draft.keepsOrder) dryRun.shuffle(options);
     return options;
 }
 
 /// The question as a person would write it into a file; nothing if a text is too long.
-std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::Rehearsal& rehearsal,
+std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::DryRun& dryRun,
                                      const Wording& wording) {
     bool fits = true;
     const auto text = [&](const Phrase& phrase, std::size_t longest = QuizAttempt::kLongestSentence) {
-        const std::string words = wording(rehearsal.config().myIds.in(phrase));
+        const std::string words = wording(dryRun.config().myIds.in(phrase));
         const auto characters =
             std::ranges::count_if(words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; });
         fits = fits && static_cast<std::size_t>(characters) <= longest;
         return script::quoted(words);
     };
-    std::string lines = "ask " + text(rehearsal.told(draft.ask), QuizAttempt::kLongestQuestion);
-    for (const quiz::Answer* option : quizOptions(draft, right, rehearsal)) {
+    std::string lines = "ask " + text(dryRun.told(draft.ask), QuizAttempt::kLongestQuestion);
+    for (const quiz::Answer* option : quizOptions(draft, right, dryRun)) {
         lines.append("\noption ").append(text(option->text, QuizAttempt::kLongestOption));
         if (option != &right) lines.append(" believes ").append(text(option->belief));
         lines.append(" holds ").append(option->holds);
@@ -70,7 +70,7 @@ std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answe
     lines.append("\nhint ")
         .append(text(draft.hint))
         .append("\n")
-        .append(rehearsal.lines())
+        .append(dryRun.lines())
         .append("reveal ")
         .append(text(right.reason));
     if (!right.because.empty()) lines.append("\nbecause ").append(right.because);
@@ -78,40 +78,39 @@ std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answe
 }
 
 /// Through the parser, so that a saved run has the very same. Empty where the draft makes no question.
-std::vector<Statement> quizStatements(quiz::Draft draft, quiz::Rehearsal& rehearsal, EventId since,
-                                      const Wording& wording) {
+std::vector<Statement> quizStatements(quiz::Draft draft, quiz::DryRun& dryRun, EventId since, const Wording& wording) {
     std::vector<quiz::Answer> distinct;
     for (quiz::Answer& answer : draft.answers)
         if (std::ranges::count(distinct, answer.holds, &quiz::Answer::holds) == 0)
             distinct.push_back(std::move(answer));
     draft.answers = std::move(distinct);
-    const quiz::Answer* right = quizAnswerThatHolds(draft.answers, rehearsal.lab(), since);
+    const quiz::Answer* right = quizAnswerThatHolds(draft.answers, dryRun.lab(), since);
     const std::optional<std::string> lines =
-        right && !right->reason.empty() ? quizLines(draft, *right, rehearsal, wording) : std::nullopt;
+        right && !right->reason.empty() ? quizLines(draft, *right, dryRun, wording) : std::nullopt;
     if (!lines) return {};
-    const std::string servers = quiz::namesOf(quiz::serversWhere(rehearsal.world(), [](ServerId) { return true; }));
-    auto parsed = parseScript(rehearsal.config().myIds.inLines(quiz::lineOf("servers", servers) + "\n" + *lines), {});
+    const std::string servers = quiz::namesOf(quiz::serversWhere(dryRun.world(), [](ServerId) { return true; }));
+    auto parsed = parseScript(dryRun.config().myIds.inLines(quiz::lineOf("servers", servers) + "\n" + *lines), {});
     auto* script = std::get_if<Script>(&parsed);
     if (!script) return {};
     const auto* because = std::get_if<Expect>(&script->statements.back().what);
-    if (because && !script::check(*because, rehearsal.lab()).empty()) return {};
+    if (because && !script::check(*because, dryRun.lab()).empty()) return {};
     return std::move(script->statements);
 }
 
 /// `here` has left its script.
 QuizAttempt attemptQuiz(const PlayedRun& here, QuizKind kind, std::uint64_t variation, const Wording& wording) {
     using enum QuizAttempt::Outcome;
-    quiz::Rehearsal rehearsal(here.lab, variation);
-    std::optional<quiz::Draft> draft = kQuizKinds.at(static_cast<std::size_t>(kind))(rehearsal);
-    if (!draft || rehearsal.failed()) return {Unfit, {}, rehearsal.steps()};
-    std::vector<Statement> statements = quizStatements(std::move(*draft), rehearsal, here.lab.trace().size(), wording);
-    if (statements.empty()) return {Unclear, {}, rehearsal.steps()};
+    quiz::DryRun dryRun(here.lab, variation);
+    std::optional<quiz::Draft> draft = kQuizKinds.at(static_cast<std::size_t>(kind))(dryRun);
+    if (!draft || dryRun.failed()) return {Unfit, {}, dryRun.steps()};
+    std::vector<Statement> statements = quizStatements(std::move(*draft), dryRun, here.lab.trace().size(), wording);
+    if (statements.empty()) return {Unclear, {}, dryRun.steps()};
     PlayedRun asked(here);
     asked.player.goOnWith(statements);
     const Question question = questionAt(asked);
-    const std::int64_t steps = rehearsal.steps() * (2 + Question::kOtherSeeds);
+    const std::int64_t steps = dryRun.steps() * (2 + Question::kOtherSeeds);
     // The reason was checked where the rehearsal ended, so the lines have to end there too: two texts later.
-    if (question.revealedStep != rehearsal.lab().step() + 2) return {Unclear, {}, steps};
+    if (question.revealedStep != dryRun.lab().step() + 2) return {Unclear, {}, steps};
     if (!question.problem.empty()) return {Chance, {}, steps};
     return {Asked, std::move(statements), steps};
 }

@@ -53,8 +53,8 @@ struct QuizAttempt {
     std::int64_t steps = 0;             ///< what the attempt has cost at most, all copies together
 };
 
-/// One question of that kind. `variation` chooses servers, deeds and the order of options: the same one gives the same
-/// question. Plays one copy of the run, and if that makes a question, those of questionAt.
+/// One question of that kind. `variation` chooses servers, actions and the order of options: the same one gives the
+/// same question. Plays one copy of the run, and if that makes a question, those of questionAt.
 QuizAttempt quizOf(const PlayedRun& run, QuizKind kind, std::uint64_t variation, const Wording& wording);
 
 /// Chooses the kind, and remembers what it has asked.

@@ -36,7 +36,7 @@ Answer readAnswer(ClientId client, const Znode* znode, Phrase belief) {
 }
 
 /// Lets the client read what the leader has and its own server has not.
-Draft readBehind(Rehearsal& r, ClientId client, ServerId leader, const std::string& path, bool syncs, Phrase ask) {
+Draft readBehind(DryRun& r, ClientId client, ServerId leader, const std::string& path, bool syncs, Phrase ask) {
     const World& w = r.world();
     const ServerId server = clientOf(w, client).server();
     const Zxid written = treeOf(w, leader).find(path)->mzxid;
@@ -57,10 +57,9 @@ Draft readBehind(Rehearsal& r, ClientId client, ServerId leader, const std::stri
 }
 
 /// Has the call answered, with OK.
-bool callSucceeds(Rehearsal& r, ClientId client, const std::string& call) {
+bool callSucceeds(DryRun& r, ClientId client, const std::string& call) {
     r.act(lineOf(client, call));
-    return r.waitForReply(client, Rehearsal::kPatience) &&
-           clientOf(r.world(), client).lastReply().error == ErrorCode::Ok;
+    return r.waitForReply(client, DryRun::kPatience) && clientOf(r.world(), client).lastReply().error == ErrorCode::Ok;
 }
 
 bool isInTouch(const World& w, const ClientHost& host, const Servers& serving) {
@@ -122,7 +121,7 @@ std::optional<LockLine> someLock(const World& w, std::size_t leastWaiting) {
 }
 
 /// The client that has it next; 0 if none has soon.
-ClientId afterRelease(Rehearsal& r, const LockLine& lock) {
+ClientId afterRelease(DryRun& r, const LockLine& lock) {
     const std::string path = script::quoted(lock.path);
     r.act(lineOf(lock.holder, "release", path));
     ClientId heir;
@@ -131,11 +130,11 @@ ClientId afterRelease(Rehearsal& r, const LockLine& lock) {
             if (script::recipeOf(r.world(), c, lock.path)->state == RecipeState::Holding) heir = c;
         return heir ? lineOf("holder", path, heir) : std::string();
     };
-    r.waitFor(goalNow, Rehearsal::kPatience);
+    r.waitFor(goalNow, DryRun::kPatience);
     return heir;
 }
 
-Draft holderCrashes(Rehearsal& r, const LockLine& lock) {
+Draft holderCrashes(DryRun& r, const LockLine& lock) {
     const std::string path = script::quoted(lock.path),
                       znode = script::recipeOf(r.before(), lock.holder, lock.path)->znode;
     const ServerId leader = soleLeader(r.before());
@@ -155,7 +154,7 @@ Draft holderCrashes(Rehearsal& r, const LockLine& lock) {
 
 }  // namespace
 
-std::optional<Draft> staleRead(Rehearsal& r) {
+std::optional<Draft> staleRead(DryRun& r) {
     const World& w = r.before();
     const ServerId leader = script::leaderOf(w);
     if (!leader) return std::nullopt;
@@ -174,7 +173,7 @@ std::optional<Draft> staleRead(Rehearsal& r) {
     return std::nullopt;
 }
 
-std::optional<Draft> readAfterCut(Rehearsal& r) {
+std::optional<Draft> readAfterCut(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader) return std::nullopt;
     Servers others = servingWith(r.before(), leader);
@@ -195,7 +194,7 @@ std::optional<Draft> readAfterCut(Rehearsal& r) {
                             : say::quizAskReadAfterCut(behind, writer, path, reader));
 }
 
-std::optional<Draft> ephemeral(Rehearsal& r) {
+std::optional<Draft> ephemeral(DryRun& r) {
     const World& w = r.world();
     const ServerId leader = soleLeader(w);
     if (!leader) return std::nullopt;
@@ -241,7 +240,7 @@ std::optional<Draft> ephemeral(Rehearsal& r) {
     return Draft{std::move(ask), say::quizHintSession, {std::move(yes), std::move(no)}, true};
 }
 
-std::optional<Draft> watch(Rehearsal& r) {
+std::optional<Draft> watch(DryRun& r) {
     const World& w = r.world();
     const ServerId leader = soleLeader(w);
     if (!leader) return std::nullopt;
@@ -264,7 +263,7 @@ std::optional<Draft> watch(Rehearsal& r) {
         !callSucceeds(r, writer, lineOf("set", znode, "\"2\"")))
         return std::nullopt;
     const ServerId server = clientOf(w, client).server();
-    if (!server || !r.waitFor(lineOf("znode", znode, "\"2\" on", server), Rehearsal::kPatience)) return std::nullopt;
+    if (!server || !r.waitFor(lineOf("znode", znode, "\"2\" on", server), DryRun::kPatience)) return std::nullopt;
     r.act("run 50ms");
     const Client& watcher = clientOf(w, client);
     if (watcher.state() != Client::State::Connected || watcher.server() != server) return std::nullopt;
@@ -281,7 +280,7 @@ std::optional<Draft> watch(Rehearsal& r) {
           isPersistent ? say::quizWatchStays(client) : Phrase()}}};
 }
 
-std::optional<Draft> lockHeir(Rehearsal& r) {
+std::optional<Draft> lockHeir(DryRun& r) {
     const World& w = r.before();
     const std::optional<LockLine> lock = someLock(w, 1);
     if (!lock) return std::nullopt;
@@ -305,7 +304,7 @@ std::optional<Draft> lockHeir(Rehearsal& r) {
     return draft;
 }
 
-std::optional<Draft> herd(Rehearsal& r) {
+std::optional<Draft> herd(DryRun& r) {
     const World& w = r.before();
     const std::optional<LockLine> lock = someLock(w, 2);
     if (!lock || !afterRelease(r, *lock)) return std::nullopt;

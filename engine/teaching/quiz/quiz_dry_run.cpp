@@ -37,15 +37,15 @@ std::int64_t weightOfStep(const World& world) {
 
 }  // namespace
 
-Rehearsal::Rehearsal(const Lab& lab, std::uint64_t variation)
+DryRun::DryRun(const Lab& lab, std::uint64_t variation)
     : m_before(lab), m_lab(lab), m_random(variation), m_stepWeight(weightOfStep(lab.world())) {}
 
-bool Rehearsal::hasStepsLeft() {
+bool DryRun::hasStepsLeft() {
     m_failed = m_failed || steps() >= QuizAttempt::kMostSteps || m_lab.isFull();
     return !m_failed;
 }
 
-void Rehearsal::act(const std::string& line) {
+void DryRun::act(const std::string& line) {
     const auto parsed = parseTyped(config().myIds.inLines(line), m_lab.scenario());
     const auto* statements = std::get_if<std::vector<Statement>>(&parsed);
     m_failed = m_failed || !statements;
@@ -62,7 +62,7 @@ void Rehearsal::act(const std::string& line) {
     m_lines.append(line).append("\n");
 }
 
-bool Rehearsal::waitFor(const std::string& goal, SimTime within) {
+bool DryRun::waitFor(const std::string& goal, SimTime within) {
     const std::string line = lineOf("run until", goal, "within", script::timeText(within));
     const auto parsed = parseLine(config().myIds.inLines(line), m_lab.scenario());
     const auto* statement = std::get_if<Statement>(&parsed);
@@ -76,7 +76,7 @@ bool Rehearsal::waitFor(const std::string& goal, SimTime within) {
     return came;
 }
 
-bool Rehearsal::waitFor(const std::function<std::string()>& goalNow, SimTime within) {
+bool DryRun::waitFor(const std::function<std::string()>& goalNow, SimTime within) {
     const SimTime end = world().now() + within;
     while (hasStepsLeft() && m_lab.stepInput(end)) {
         const std::string goal = goalNow();
@@ -89,7 +89,7 @@ bool Rehearsal::waitFor(const std::function<std::string()>& goalNow, SimTime wit
     return false;
 }
 
-bool Rehearsal::waitForReply(ClientId client, SimTime within) {
+bool DryRun::waitForReply(ClientId client, SimTime within) {
     m_failed = m_failed || !script::waitsForReply(world(), client);
     return waitFor(
         [&] {
@@ -100,21 +100,21 @@ bool Rehearsal::waitForReply(ClientId client, SimTime within) {
         within);
 }
 
-const Event* Rehearsal::newest(const std::function<bool(const Event&)>& isIt) const {
+const Event* DryRun::newest(const std::function<bool(const Event&)>& isIt) const {
     const Trace& trace = m_lab.trace();
     for (EventId id = trace.size() - 1; id >= std::max(m_before.trace().size(), trace.firstKept()); --id)
         if (isIt(trace.at(id))) return &trace.at(id);
     return nullptr;
 }
 
-bool Rehearsal::wasForwarded(ClientId client) const {
+bool DryRun::wasForwarded(ClientId client) const {
     const SessionId session = clientOf(world(), client).session();
     return newest([&](const Event& e) {
                return e.kind == EventKind::RequestForwarded && e.args[0] == session.value;
            }) != nullptr;
 }
 
-ClientId Rehearsal::idleClient(const Servers& at) const {
+ClientId DryRun::idleClient(const Servers& at) const {
     for (const auto& host : world().clients()) {
         const Client& c = host->client;
         const bool isFree = c.outstanding() == 0 && c.load().outstanding == 0 && !host->frozen && host->cutUp == 0 &&
@@ -124,7 +124,7 @@ ClientId Rehearsal::idleClient(const Servers& at) const {
     return {};
 }
 
-ClientId Rehearsal::someClient(const Servers& at) {
+ClientId DryRun::someClient(const Servers& at) {
     if (const ClientId idle = idleClient(at); idle || at.empty()) return idle;
     const ClientId client{static_cast<int>(world().clients().size()) + 1};
     act(lineOf(client, "connect", at.front()));
@@ -133,7 +133,7 @@ ClientId Rehearsal::someClient(const Servers& at) {
     return m_failed ? ClientId() : client;
 }
 
-Phrase Rehearsal::told(Phrase ask) const {
+Phrase DryRun::told(Phrase ask) const {
     for (auto it = m_newClients.rbegin(); it != m_newClients.rend(); ++it)
         ask = say::quizConnectsFirst(it->first, it->second, ask);
     return ask;

@@ -33,14 +33,14 @@ struct Draft {
 
 /// Does things to a copy and writes them down as lines. Once something cannot be done, or the steps are used up, it
 /// does nothing more.
-class Rehearsal {
+class DryRun {
 public:
     /// For what has to be done before the answer comes, where the question does not say how soon: a lost packet must
     /// not spoil it.
     static constexpr SimTime kPatience = sec(10);
 
     /// `lab` outlives it, and has nothing undone ahead.
-    Rehearsal(const Lab& lab, std::uint64_t variation);
+    DryRun(const Lab& lab, std::uint64_t variation);
 
     const World& before() const { return m_before.world(); }
     const World& world() const { return m_lab.world(); }
@@ -122,23 +122,23 @@ Phrase listOf(const Servers& servers);        ///< for a sentence: "S1, S2 and S
 std::string secondsOf(SimTime time);          ///< "10", "1.5"
 
 // The kinds, as QuizKind has them. Nothing: it does not fit this state.
-std::optional<Draft> election(Rehearsal& r);
-std::optional<Draft> start(Rehearsal& r);
-std::optional<Draft> leaderCrash(Rehearsal& r);
-std::optional<Draft> crashes(Rehearsal& r);
-std::optional<Draft> partition(Rehearsal& r);
-std::optional<Draft> newcomer(Rehearsal& r);
-std::optional<Draft> openProposal(Rehearsal& r);
-std::optional<Draft> nextZxid(Rehearsal& r);
-std::optional<Draft> write(Rehearsal& r);
-std::optional<Draft> slowDisks(Rehearsal& r);
-std::optional<Draft> applied(Rehearsal& r);
-std::optional<Draft> sync(Rehearsal& r);
-std::optional<Draft> staleRead(Rehearsal& r);
-std::optional<Draft> readAfterCut(Rehearsal& r);
-std::optional<Draft> ephemeral(Rehearsal& r);
-std::optional<Draft> watch(Rehearsal& r);
-std::optional<Draft> lockHeir(Rehearsal& r);
-std::optional<Draft> herd(Rehearsal& r);
+std::optional<Draft> election(DryRun& r);
+std::optional<Draft> start(DryRun& r);
+std::optional<Draft> leaderCrash(DryRun& r);
+std::optional<Draft> crashes(DryRun& r);
+std::optional<Draft> partition(DryRun& r);
+std::optional<Draft> newcomer(DryRun& r);
+std::optional<Draft> openProposal(DryRun& r);
+std::optional<Draft> nextZxid(DryRun& r);
+std::optional<Draft> write(DryRun& r);
+std::optional<Draft> slowDisks(DryRun& r);
+std::optional<Draft> applied(DryRun& r);
+std::optional<Draft> sync(DryRun& r);
+std::optional<Draft> staleRead(DryRun& r);
+std::optional<Draft> readAfterCut(DryRun& r);
+std::optional<Draft> ephemeral(DryRun& r);
+std::optional<Draft> watch(DryRun& r);
+std::optional<Draft> lockHeir(DryRun& r);
+std::optional<Draft> herd(DryRun& r);
 
 }  // namespace zab::quiz

@@ -29,7 +29,7 @@ ServerSet setOf(const Servers& servers) {
 }
 
 /// What a server has said for itself when it began its newest round.
-Vote ownVoteOf(const Rehearsal& r, ServerId s) {
+Vote ownVoteOf(const DryRun& r, ServerId s) {
     if (const Event* e =
             r.newest([&](const Event& x) { return x.rule == RuleId::RoundBegins && x.actor == ActorId(s); }))
         return {s, Zxid{e->args[2]}, e->args[3]};
@@ -40,7 +40,7 @@ Vote ownVoteOf(const Rehearsal& r, ServerId s) {
 
 /// A write or a synchronization that ends between the question and the election changes a vote behind the back of the
 /// class.
-bool votesAsItWasSeen(const Rehearsal& r, ServerId s) {
+bool votesAsItWasSeen(const DryRun& r, ServerId s) {
     if (!runs(r.before(), s) || !mayLead(r.config(), s)) return true;
     const Replica& seen = replicaOf(r.before(), s);
     const Vote vote = ownVoteOf(r, s);
@@ -50,7 +50,7 @@ bool votesAsItWasSeen(const Rehearsal& r, ServerId s) {
 
 /// Against the largest id of those that follow it now, if that is larger, else against the best of them. Empty if it
 /// has won by being early.
-Phrase whyElected(const Rehearsal& r, ServerId winner, ServerId& rival) {
+Phrase whyElected(const DryRun& r, ServerId winner, ServerId& rival) {
     const World& w = r.world();
     const Vote won = ownVoteOf(r, winner);
     Servers betterButCut;
@@ -122,7 +122,7 @@ std::vector<std::pair<ServerId, Phrase>> wronglyElected(const World& w, const Se
 }
 
 /// Plays until somebody leads, or for long.
-std::optional<Draft> whoLeads(Rehearsal& r, Phrase ask) {
+std::optional<Draft> whoLeads(DryRun& r, Phrase ask) {
     const World& w = r.world();
     r.waitFor("leader", timeToSettle(r.config()));
     if (r.failed()) return std::nullopt;
@@ -154,7 +154,7 @@ std::optional<Draft> whoLeads(Rehearsal& r, Phrase ask) {
 }
 
 /// The others that run, in an order that the variation chooses.
-Servers othersInAnyOrder(Rehearsal& r, ServerId leader) {
+Servers othersInAnyOrder(DryRun& r, ServerId leader) {
     Servers others = serversWhere(r.world(), [&](ServerId s) { return s != leader && runs(r.world(), s); });
     r.shuffle(others);
     return others;
@@ -170,7 +170,7 @@ Phrase whyTwoLead(const World& w, ServerId old, ServerId other) {
 
 }  // namespace
 
-std::optional<Draft> election(Rehearsal& r) {
+std::optional<Draft> election(DryRun& r) {
     const World& w = r.before();
     const Servers looking = serversWhere(w, [&](ServerId s) {
         return runs(w, s) && r.config().isVoter(s) && replicaOf(w, s).state() == ServerState::Looking;
@@ -182,7 +182,7 @@ std::optional<Draft> election(Rehearsal& r) {
     return winner && !isQuorum(r.config(), setOf(votingFor(w, winner))) ? draft : std::nullopt;
 }
 
-std::optional<Draft> start(Rehearsal& r) {
+std::optional<Draft> start(DryRun& r) {
     const World& w = r.before();
     Servers down = serversWhere(w, [&](ServerId s) { return w.host(s).life == Life::Down; });
     if (somebodyIsCrowned(w) || down.empty() || r.config().standalone() || whyNoQuorum(w).empty()) return std::nullopt;
@@ -195,14 +195,14 @@ std::optional<Draft> start(Rehearsal& r) {
     return whoLeads(r, say::quizAskStart(listOf(down)));
 }
 
-std::optional<Draft> leaderCrash(Rehearsal& r) {
+std::optional<Draft> leaderCrash(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader) return std::nullopt;
     r.act(lineOf("crash", leader));
     return whoLeads(r, say::quizAskLeaderCrash(leader));
 }
 
-std::optional<Draft> crashes(Rehearsal& r) {
+std::optional<Draft> crashes(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader || whyQuorum(r.before(), leader).empty()) return std::nullopt;
     Servers victims = othersInAnyOrder(r, leader);
@@ -230,7 +230,7 @@ std::optional<Draft> crashes(Rehearsal& r) {
                  true};
 }
 
-std::optional<Draft> partition(Rehearsal& r) {
+std::optional<Draft> partition(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader || whyQuorum(r.before(), leader).empty()) return std::nullopt;
     // The side of the leader is just a quorum, or one short of it.
@@ -259,7 +259,7 @@ std::optional<Draft> partition(Rehearsal& r) {
                   {say::quizNobody, "no leader", say::quizBeliefPartitionStops, whyNoQuorum(w)}}};
 }
 
-std::optional<Draft> newcomer(Rehearsal& r) {
+std::optional<Draft> newcomer(DryRun& r) {
     const World& w = r.before();
     const ServerId leader = soleLeader(w);
     const Servers larger = serversWhere(
@@ -268,7 +268,7 @@ std::optional<Draft> newcomer(Rehearsal& r) {
     const ServerId joins = larger.back();
     const Epoch epoch = std::get<Leading>(replicaOf(w, leader).role()).epoch;
     r.act(lineOf("start", joins));
-    if (!r.waitFor(lineOf(joins, "FOLLOWING"), Rehearsal::kPatience)) return std::nullopt;
+    if (!r.waitFor(lineOf(joins, "FOLLOWING"), DryRun::kPatience)) return std::nullopt;
     const bool isAlone =
         !r.newest([&](const Event& e) { return e.kind == EventKind::RoundStarted && e.actor != ActorId(joins); });
     const bool hasJoined =

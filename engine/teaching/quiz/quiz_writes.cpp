@@ -12,14 +12,13 @@ namespace {
 constexpr SimTime kLongestChange = sec(15);
 
 /// The next leader; 0 if none comes.
-ServerId afterCrashOf(Rehearsal& r, ServerId leader) {
+ServerId afterCrashOf(DryRun& r, ServerId leader) {
     r.act(lineOf("crash", leader));
     return r.waitFor("leader", kLongestChange) ? soleLeader(r.world()) : ServerId();
 }
 
 /// Lets the client create the znode. The answers are yes and no, with the reasons that ACKs give.
-std::optional<Draft> writeInTime(Rehearsal& r, ClientId client, const std::string& path, Phrase ask,
-                                 bool disksAreSlow) {
+std::optional<Draft> writeInTime(DryRun& r, ClientId client, const std::string& path, Phrase ask, bool disksAreSlow) {
     const World& w = r.world();
     const ServerId server = clientOf(w, client).server(), leader = replicaOf(w, server).leader();
     // Whether a packet is lost within that second, nobody can tell.
@@ -82,7 +81,7 @@ Phrase whySynchronizedSo(const Event& planned, RuleId rule) {
 
 }  // namespace
 
-std::optional<Draft> openProposal(Rehearsal& r) {
+std::optional<Draft> openProposal(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     const Variants& variants = r.config().variants;
     // Without these two the log of the next leader is not the history of all.
@@ -102,7 +101,7 @@ std::optional<Draft> openProposal(Rehearsal& r) {
                    say::quizNewLeaderLacksIt(next, zxid)}}};
 }
 
-std::optional<Draft> nextZxid(Rehearsal& r) {
+std::optional<Draft> nextZxid(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader) return std::nullopt;
     const Zxid last = std::get<Leading>(replicaOf(r.before(), leader).role()).lastProposed;
@@ -111,7 +110,7 @@ std::optional<Draft> nextZxid(Rehearsal& r) {
     const Epoch epoch = std::get<Leading>(replicaOf(r.world(), next).role()).epoch;
     const ClientId client{static_cast<int>(r.world().clients().size()) + 1};
     r.act(lineOf(client, "connect", next));
-    if (!r.waitFor("commit", Rehearsal::kPatience)) return std::nullopt;
+    if (!r.waitFor("commit", DryRun::kPatience)) return std::nullopt;
     const Zxid first = replicaOf(r.world(), next).lastProcessed();
     const auto answer = [&](Zxid zxid, Phrase belief) {
         return Answer{zxid, lineOf(next, "zxid", zxid), std::move(belief)};
@@ -126,7 +125,7 @@ std::optional<Draft> nextZxid(Rehearsal& r) {
                   answer(Zxid::make(epoch, 0), say::quizBeliefCounterZero)}};
 }
 
-std::optional<Draft> write(Rehearsal& r) {
+std::optional<Draft> write(DryRun& r) {
     const World& w = r.before();
     const ServerId leader = script::leaderOf(w);
     if (!leader || !runs(w, leader)) return std::nullopt;
@@ -145,7 +144,7 @@ std::optional<Draft> write(Rehearsal& r) {
     return writeInTime(r, client, path, say::quizAskWrite(client, clientOf(r.world(), client).server(), path), false);
 }
 
-std::optional<Draft> slowDisks(Rehearsal& r) {
+std::optional<Draft> slowDisks(DryRun& r) {
     const ServerId leader = soleLeader(r.before());
     if (!leader || r.config().standalone()) return std::nullopt;
     const Servers well = servingWith(r.before(), leader);
@@ -166,7 +165,7 @@ std::optional<Draft> slowDisks(Rehearsal& r) {
     return writeInTime(r, client, path, say::quizAskSlowDisks(listOf(slow), client, path), true);
 }
 
-std::optional<Draft> applied(Rehearsal& r) {
+std::optional<Draft> applied(DryRun& r) {
     const World& w = r.world();
     const ServerId leader = soleLeader(w);
     if (!leader || !r.config().variants.holds(Seal::ApplyOnCommit)) return std::nullopt;
@@ -175,7 +174,7 @@ std::optional<Draft> applied(Rehearsal& r) {
     if (!client) return std::nullopt;
     const std::string path = freshPath(w);
     r.act(lineOf(client, "create", path));
-    if (!r.waitFor(lineOf("znode", path, "on", leader), Rehearsal::kPatience)) return std::nullopt;
+    if (!r.waitFor(lineOf("znode", path, "on", leader), DryRun::kPatience)) return std::nullopt;
     const Servers others = serversWhere(w, [&](ServerId s) { return s != leader && runs(w, s); });
     return Draft{say::quizAskApplied(client, path),
                  say::quizHintApplied,
@@ -187,7 +186,7 @@ std::optional<Draft> applied(Rehearsal& r) {
                   {say::quizAllTrees, lineOf("znode", path), say::quizBeliefAppliedEverywhere}}};
 }
 
-std::optional<Draft> sync(Rehearsal& r) {
+std::optional<Draft> sync(DryRun& r) {
     const World& w = r.before();
     const ServerId leader = soleLeader(w);
     if (!leader || !r.config().variants.holds(Seal::SyncBeforeServe) ||

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// From a run to its deeds, its texts and their moments.
+// From a run to its actions, its texts and their moments.
 #include "engine/teaching/recording/recording.h"
 
 #include "engine/core/base/digest.h"
@@ -58,20 +58,21 @@ void takeRemark(Entry& entry, const Statement& statement) {
 }
 
 /// The log has the texts, and only the script what stands beside them.
-void takeRemarks(Tape& tape, const ScriptPlayer& player) {
+void takeRemarks(RecordedRun& recordedRun, const ScriptPlayer& player) {
     Entry* spoken = nullptr;
     std::string view;
     std::size_t next = 0;
     for (std::size_t i = 0; i < player.beat(); ++i) {
         const Statement& statement = player.script().statements[i];
         if (const auto* translation = cueOf<Translation>(statement)) {
-            tape.translations.push_back(*translation);
+            recordedRun.translations.push_back(*translation);
         } else if (cueOf<ViewChoice>(statement)) {
             view = statement.source;
         } else if (const Say* text = textOf(statement)) {
-            const bool isLogged = next < tape.texts.size() &&
-                                  tape.texts[next].text == text->text;  // else the script has stepped back over it
-            spoken = isLogged ? &tape.texts[next++] : nullptr;
+            const bool isLogged =
+                next < recordedRun.texts.size() &&
+                recordedRun.texts[next].text == text->text;  // else the script has stepped back over it
+            spoken = isLogged ? &recordedRun.texts[next++] : nullptr;
             if (spoken) spoken->view = std::exchange(view, {});
         } else if (spoken) {
             takeRemark(*spoken, statement);
@@ -79,18 +80,20 @@ void takeRemarks(Tape& tape, const ScriptPlayer& player) {
     }
 }
 
-Tape takenApart(const PlayedRun& run) {
-    Tape tape{run.lab.scenario(), run.player.script().title, {}, {}, {}, {}};
-    const Pasts pasts = pastsOf(tape.scenario, run.lab.trace());
+RecordedRun takenApart(const PlayedRun& run) {
+    RecordedRun recordedRun{run.lab.scenario(), run.player.script().title, {}, {}, {}, {}};
+    const Pasts pasts = pastsOf(recordedRun.scenario, run.lab.trace());
     for (const LoggedCommand& logged : run.lab.commands()) {
         if (logged.step >= run.lab.step()) break;
-        const Moment at{logged.step - std::ssize(tape.texts), logged.time, pasts.before.at(tape.deeds.size())};
-        if (const auto* text = std::get_if<Say>(&logged.command)) tape.texts.push_back({text->kind, at, text->text});
-        else tape.deeds.push_back({at, logged.command});
+        const Moment at{logged.step - std::ssize(recordedRun.texts), logged.time,
+                        pasts.before.at(recordedRun.deeds.size())};
+        if (const auto* text = std::get_if<Say>(&logged.command))
+            recordedRun.texts.push_back({text->kind, at, text->text});
+        else recordedRun.deeds.push_back({at, logged.command});
     }
-    tape.end = {run.lab.step() - pasts.texts, run.lab.world().now(), pasts.before.back()};
-    takeRemarks(tape, run.player);
-    return tape;
+    recordedRun.end = {run.lab.step() - pasts.texts, run.lab.world().now(), pasts.before.back()};
+    takeRemarks(recordedRun, run.player);
+    return recordedRun;
 }
 
 }  // namespace
@@ -112,16 +115,17 @@ std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry) {
     return static_cast<std::size_t>(place - entries.begin());
 }
 
-bool Tape::passes(const Moment& moment) const {
-    const auto next = std::ranges::lower_bound(deeds, moment.steps, {}, [](const Deed& deed) { return deed.at.steps; });
+bool RecordedRun::passes(const Moment& moment) const {
+    const auto next =
+        std::ranges::lower_bound(deeds, moment.steps, {}, [](const UserAction& deed) { return deed.at.steps; });
     return moment.past == (next == deeds.end() ? end : next->at).past;
 }
 
-std::int64_t Tape::stepOf(const Moment& moment) const {
+std::int64_t RecordedRun::stepOf(const Moment& moment) const {
     return moment.steps + std::ranges::count_if(texts, [&](const Entry& text) { return text.at.steps < moment.steps; });
 }
 
-std::variant<Tape, Phrase> tapeOf(const std::string& document, const GivesUp& givesUp) {
+std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document, const GivesUp& givesUp) {
     constexpr std::int64_t kMostSteps = 2'000'000;
     auto parsed = parseScript(document, {});
     if (const auto* error = std::get_if<ScriptError>(&parsed)) return error->phrase();

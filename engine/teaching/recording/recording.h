@@ -52,19 +52,19 @@ struct Entry {
 std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry);
 
 /// A run, taken apart.
-struct Tape {
-    struct Deed {
+struct RecordedRun {
+    struct UserAction {
         Moment at;  ///< right before it
         Command command;
     };
     Scenario scenario;
     std::string title;
-    std::vector<Deed> deeds;
+    std::vector<UserAction> deeds;
     std::vector<Entry> texts;  ///< that the run has already
     std::vector<Translation> translations;
     Moment end;
 
-    /// The run comes to that moment, or would if it went on. O(log deeds).
+    /// The run comes to that moment, or would if it went on. O(log actions).
     bool passes(const Moment& moment) const;
     /// The step of the run itself, whose texts count, at which it comes there.
     std::int64_t stepOf(const Moment& moment) const;
@@ -75,7 +75,7 @@ using GivesUp = std::function<bool()>;
 
 /// Plays a document (ScriptPlayer::document, or any script) to its end. Else why not: it cannot be read, or has more
 /// than two million steps.
-std::variant<Tape, Phrase> tapeOf(const std::string& document, const GivesUp& givesUp = {});
+std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document, const GivesUp& givesUp = {});
 
 /// Something that a question can be about.
 struct Outcome {
@@ -101,7 +101,7 @@ struct Lesson {
 
 /// `entries` are in the order of the run. Played, the lesson does the same as the run, and shows each text at the state
 /// at which it was written. Costs about six plays of the run, and 21 of the way from each question to its answer.
-Lesson lessonOf(const Tape& tape, const std::string& title, const std::vector<Entry>& entries, const Wording& wording,
-                const GivesUp& givesUp = {});
+Lesson lessonOf(const RecordedRun& recordedRun, const std::string& title, const std::vector<Entry>& entries,
+                const Wording& wording, const GivesUp& givesUp = {});
 
 }  // namespace zab::recording

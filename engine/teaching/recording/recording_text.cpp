@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// From deeds and entries to the text of a lesson, and what its run says of them.
+// From actions and entries to the text of a lesson, and what its run says of them.
 #include "engine/core/base/check.h"
 #include "engine/core/base/phrases.h"
 #include "engine/script/language/lexer.h"
@@ -29,12 +29,12 @@ std::string asComment(const std::string& text) {
 }
 
 /// The lines of a saved run that one with nothing but defaults does not have.
-std::string setupOf(const Tape& tape, const std::string& title) {
+std::string setupOf(const RecordedRun& recordedRun, const std::string& title) {
     constexpr std::size_t kMostShown = 3;  // the card of a server has room for so many
-    Scenario scenario = tape.scenario;
+    Scenario scenario = recordedRun.scenario;
     std::vector<std::string>& shown = scenario.shown.paths;
-    for (const Tape::Deed& deed : tape.deeds)
-        if (const Request* write = writeOf(deed.command); write && tape.scenario.shown.paths.empty() &&
+    for (const RecordedRun::UserAction& deed : recordedRun.deeds)
+        if (const Request* write = writeOf(deed.command); write && recordedRun.scenario.shown.paths.empty() &&
                                                           shown.size() < kMostShown &&
                                                           std::ranges::count(shown, write->path()) == 0)
             shown.push_back(write->path());
@@ -106,13 +106,14 @@ Phrase forTheAuthor(Phrase why) {
 
 class LessonWriter {
 public:
-    LessonWriter(const Tape& tape, const std::vector<Entry>& entries, const Wording& wording, const GivesUp& givesUp)
-        : m_tape(tape),
+    LessonWriter(const RecordedRun& recordedRun, const std::vector<Entry>& entries, const Wording& wording,
+                 const GivesUp& givesUp)
+        : m_recordedRun(recordedRun),
           m_entries(entries),
           m_wording(wording),
           m_givesUp(givesUp),
-          m_lab(tape.scenario),
-          m_claims(tape.scenario),
+          m_lab(recordedRun.scenario),
+          m_claims(recordedRun.scenario),
           m_verdicts(entries.size()),
           m_isPaired(entries.size()) {
         m_lab.keepNewest();
@@ -120,14 +121,14 @@ public:
 
     Lesson write(const std::string& title) {
         pairUp();
-        m_text = setupOf(m_tape, title) + "\n";
+        m_text = setupOf(m_recordedRun, title) + "\n";
         for (std::size_t i = 0; i < m_entries.size() && !givesUp(); ++i)
-            if (m_tape.passes(m_entries[i].at)) addEntry(i);
-        const bool endsOnDeed = m_deed < m_tape.deeds.size();
-        addDeedsBefore(m_tape.end.steps);
+            if (m_recordedRun.passes(m_entries[i].at)) addEntry(i);
+        const bool endsOnAction = m_action < m_recordedRun.deeds.size();
+        addActionsBefore(m_recordedRun.end.steps);
         if (givesUp()) return {};
-        if (endsOnDeed) m_text += waitUntil(m_lab, m_tape.end, m_givesUp);
-        else if (m_asked) waitUntil(m_lab, m_tape.end, m_givesUp);
+        if (endsOnAction) m_text += waitUntil(m_lab, m_recordedRun.end, m_givesUp);
+        else if (m_asked) waitUntil(m_lab, m_recordedRun.end, m_givesUp);
         closeQuestion();
         addRest();
         judge();
@@ -139,7 +140,7 @@ private:
     bool givesUp() const { return m_givesUp && m_givesUp(); }
     bool hasOptions(std::size_t i) const {
         return m_isPaired[i] && !m_entries[i].choices.empty() &&
-               problemOfChoices(m_entries[i].choices, m_tape.scenario).empty();
+               problemOfChoices(m_entries[i].choices, m_recordedRun.scenario).empty();
     }
 
     /// An answer belongs to the newest question before it. Finds all problems that need no play.
@@ -148,11 +149,12 @@ private:
         for (std::size_t i = 0; i < m_entries.size(); ++i) {
             const Entry& entry = m_entries[i];
             Phrase& problem = m_verdicts[i].problem;
-            if (!m_tape.passes(entry.at)) {
+            if (!m_recordedRun.passes(entry.at)) {
                 problem = say::draftIsElsewhere;
                 continue;
             }
-            if (entry.kind == Say::Kind::Question) open = i, problem = problemOfChoices(entry.choices, m_tape.scenario);
+            if (entry.kind == Say::Kind::Question)
+                open = i, problem = problemOfChoices(entry.choices, m_recordedRun.scenario);
             if (entry.kind == Say::Kind::Reveal && !open) problem = say::draftHasNoQuestion;
             if (entry.kind == Say::Kind::Reveal && open) {
                 m_isPaired[i] = m_isPaired[*open] = true;
@@ -166,16 +168,17 @@ private:
                 m_verdicts[i].problem = say::draftHasNoAnswer;
     }
 
-    void addDeedsBefore(std::int64_t steps) {
-        for (; m_deed < m_tape.deeds.size() && m_tape.deeds[m_deed].at.steps < steps; ++m_deed) {
-            const Tape::Deed& deed = m_tape.deeds[m_deed];
+    void addActionsBefore(std::int64_t steps) {
+        for (; m_action < m_recordedRun.deeds.size() && m_recordedRun.deeds[m_action].at.steps < steps; ++m_action) {
+            const RecordedRun::UserAction& deed = m_recordedRun.deeds[m_action];
             m_text += waitUntil(m_lab, deed.at, m_givesUp);
             if (givesUp()) return;
-            const std::string line = formatCommand(deed.command, m_tape.scenario.ensemble.myIds);
+            const std::string line = formatCommand(deed.command, m_recordedRun.scenario.ensemble.myIds);
             ZAB_CHECK(m_lab.execute(deed.command, line).empty());
             m_claims.look(m_lab);
             const auto* start = std::get_if<StartServers>(&deed.command);
-            const bool startsAll = start && std::ssize(start->servers) == m_tape.scenario.ensemble.serverCount() &&
+            const bool startsAll = start &&
+                                   std::ssize(start->servers) == m_recordedRun.scenario.ensemble.serverCount() &&
                                    std::ranges::is_sorted(start->servers, {}, &ServerId::value);
             m_text.append(startsAll ? "start all" : line).append("\n");
         }
@@ -183,13 +186,13 @@ private:
 
     void addEntry(std::size_t i) {
         const Entry& entry = m_entries[i];
-        addDeedsBefore(entry.at.steps);
+        addActionsBefore(entry.at.steps);
         Moment at = entry.at;
         const bool asks = entry.kind == Say::Kind::Question;
-        // Between two steps only the clock moves. It must not pass a deed, and the deed that a question is about comes
-        // right behind it.
-        if (m_deed < m_tape.deeds.size())
-            if (const Moment& next = m_tape.deeds[m_deed].at;
+        // Between two steps only the clock moves. It must not pass an action, and the action that a question is about
+        // comes right behind it.
+        if (m_action < m_recordedRun.deeds.size())
+            if (const Moment& next = m_recordedRun.deeds[m_action].at;
                 next.steps == at.steps && (asks || next.time <= at.time + usec(1)))
                 at.time = next.time;
         m_text += waitUntil(m_lab, at, m_givesUp);
@@ -198,7 +201,7 @@ private:
         if (asks) m_asked.emplace(i, m_lab);
         if (asks && hasOptions(i)) m_judged.push_back(i);
         m_claims.nextText(m_lab);
-        m_claims.hear(claimsIn(entry.text, m_tape.scenario.ensemble.myIds), i, m_lab);
+        m_claims.hear(claimsIn(entry.text, m_recordedRun.scenario.ensemble.myIds), i, m_lab);
         Entry told = entry;
         if (!holdsNow(told.because))
             told.because.clear();  // the answer was moved, and a false expectation would stop the class
@@ -208,7 +211,7 @@ private:
     }
 
     bool holdsNow(const std::string& expectation) const {
-        const auto parsed = parseLine(expectation, m_tape.scenario);
+        const auto parsed = parseLine(expectation, m_recordedRun.scenario);
         const auto* statement = std::get_if<Statement>(&parsed);
         const auto* expect = statement ? std::get_if<Expect>(&statement->what) : nullptr;
         return expect && script::check(*expect, m_lab).empty();
@@ -221,7 +224,7 @@ private:
 
     void addRest() {
         std::string translations, elsewhere;
-        for (const Translation& t : m_tape.translations)
+        for (const Translation& t : m_recordedRun.translations)
             if (m_text.find(script::quoted(t.english)) != std::string::npos)
                 translations.append("translate ")
                     .append(script::quoted(t.english))
@@ -229,7 +232,7 @@ private:
                     .append(script::quoted(t.chinese))
                     .append("\n");
         for (const Entry& entry : m_entries)
-            if (!m_tape.passes(entry.at)) elsewhere += entryLines(entry, entry.kind, true);
+            if (!m_recordedRun.passes(entry.at)) elsewhere += entryLines(entry, entry.kind, true);
         m_text += translations + (elsewhere.empty() ? "" : asComment(m_wording(say::draftLeftOut) + "\n" + elsewhere));
         while (m_text.ends_with("\n\n")) m_text.pop_back();
     }
@@ -256,7 +259,7 @@ private:
                 m_verdicts[entry].problem = say::claimIsFalse(claim.words, seen);
     }
 
-    const Tape& m_tape;
+    const RecordedRun& m_recordedRun;
     const std::vector<Entry>& m_entries;
     const Wording& m_wording;
     const GivesUp& m_givesUp;
@@ -267,14 +270,14 @@ private:
     std::vector<bool> m_isPaired;                        ///< a question that has an answer, or that answer
     std::vector<std::size_t> m_judged;                   ///< the questions that are written with options
     std::optional<std::pair<std::size_t, Lab>> m_asked;  ///< the question whose outcomes are not known yet
-    std::size_t m_deed = 0;
+    std::size_t m_action = 0;
 };
 
 }  // namespace
 
-Lesson lessonOf(const Tape& tape, const std::string& title, const std::vector<Entry>& entries, const Wording& wording,
-                const GivesUp& givesUp) {
-    return LessonWriter(tape, entries, wording, givesUp).write(title);
+Lesson lessonOf(const RecordedRun& recordedRun, const std::string& title, const std::vector<Entry>& entries,
+                const Wording& wording, const GivesUp& givesUp) {
+    return LessonWriter(recordedRun, entries, wording, givesUp).write(title);
 }
 
 }  // namespace zab::recording

@@ -108,7 +108,7 @@ private:
     Worksheet::Write& writeAt(std::size_t item) { return std::get<Worksheet::Write>(m_sheet.items[item]); }
     void add(Worksheet::Item item, int lines) {
         if (isAsking() ||
-            !(std::holds_alternative<Worksheet::Deed>(item) || std::holds_alternative<Worksheet::NewPage>(item)))
+            !(std::holds_alternative<Worksheet::UserAction>(item) || std::holds_alternative<Worksheet::NewPage>(item)))
             m_needed = m_sheet.items.size() + 1;
         m_sheet.items.push_back(std::move(item));
         m_lines += lines;
@@ -193,7 +193,7 @@ private:
         }
         if ((m_pageAsks && !isAsking()) || (!ofClient && givesAway(line, true))) turnPage();
         m_writesInRow = 0;
-        add(Worksheet::Deed{e.time, line}, 1);
+        add(Worksheet::UserAction{e.time, line}, 1);
     }
 
     void readLeader(const Event& e) {

@@ -13,7 +13,7 @@ namespace zab {
 
 struct Worksheet {
     /// A command, as its line.
-    struct Deed {
+    struct UserAction {
         SimTime time;
         std::string line;
     };
@@ -57,7 +57,7 @@ struct Worksheet {
     };
     /// What follows would give away a blank that stands before it.
     struct NewPage {};
-    using Item = std::variant<Deed, Election, Write, Asked, NewPage>;
+    using Item = std::variant<UserAction, Election, Write, Asked, NewPage>;
 
     std::string file, title, branch;
     Scenario scenario;

@@ -90,7 +90,7 @@ class TestZabCheck : public QObject {
     Q_OBJECT
 
 private slots:
-    void whyLeavesOutNoDeedOfAMomentAndNamesTheRightState() {
+    void whyLeavesOutNoActionOfAMomentAndNamesTheRightState() {
         const auto told = [](const char* name) {
             return callZab({"run", QStringLiteral(ZAB_SOURCE_DIR "/resources/questions/%1.lab").arg(name)}).out;
         };

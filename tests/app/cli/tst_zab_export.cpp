@@ -52,9 +52,9 @@ class TestZabExport : public ExportFixture {
 private slots:
     void eachFormatGivesTheSameBytesEachTime() {
         for (const char* format : {"svg", "png", "html", "gif", "mermaid", "shiviz", "markdown"}) {
-            const QStringList passage{"--at", "text2..text3", "--size", "480x300"};
-            const QByteArray first = exported(lesson(), format, passage);
-            QVERIFY2(first.size() > 200 && first == exported(lesson(), format, passage), format);
+            const QStringList range{"--at", "text2..text3", "--size", "480x300"};
+            const QByteArray first = exported(lesson(), format, range);
+            QVERIFY2(first.size() > 200 && first == exported(lesson(), format, range), format);
         }
     }
 
@@ -69,13 +69,13 @@ private slots:
         QVERIFY(pdf.startsWith("%PDF") && pdf.contains("/Font") && !pdf.contains("/Subtype /Image"));
     }
 
-    void aFilmMoves() {
+    void aVideoMoves() {
         exported(lesson(), "gif", {"--at", "text2..text3", "--size", "480x300"});
-        QImageReader film(m_folder.filePath("out.gif"));
-        const QImage first = film.read();
+        QImageReader video(m_folder.filePath("out.gif"));
+        const QImage first = video.read();
         QImage last;
-        for (QImage frame; film.read(&frame);) last = frame;
-        QVERIFY(film.imageCount() > 10 && first.width() == 480 && last.size() == first.size() && last != first);
+        for (QImage frame; video.read(&frame);) last = frame;
+        QVERIFY(video.imageCount() > 10 && first.width() == 480 && last.size() == first.size() && last != first);
     }
 
     void webmNeedsFfmpeg() {
@@ -135,7 +135,7 @@ private slots:
         QCOMPARE(contentOf(out) + contentOf(own), "mineservers 3\n");
     }
 
-    void aFutureOfADocumentIsChosenByItsName() {
+    void aBranchOfADocumentIsChosenByItsName() {
         const QString file = fileWith(
             m_folder,
             "version 3\nshown 1\nfuture 1\nservers 3\nstart all\nbranch \"three\"\nbranch \"four\"\nservers 4\nexpect fewer packets than \"three\"\n"

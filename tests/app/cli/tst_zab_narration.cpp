@@ -57,7 +57,7 @@ private slots:
         QVERIFY2(twoErrors.contains("NODEEXISTS") && twoErrors.contains("NONODE"), twoErrors);
     }
 
-    void theNarrationHasEveryDeedAndEveryError() {
+    void theNarrationHasEveryActionAndEveryError() {
         const auto told = [this](const QByteArray& lines, const char* format = "markdown") {
             return exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" +
                                                    lines + "say \"Over.\"\n"),
@@ -97,7 +97,7 @@ private slots:
                      format);
     }
 
-    void bothFormatsTellEveryCallOfALongPassageWithItsAnswer() {
+    void bothFormatsTellEveryCallOfALongRangeWithItsAnswer() {
         QByteArray lines = "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n";
         for (int i = 0; i < 70; ++i)
             lines += "C1 create /a" + QByteArray::number(i) + "\nrun 100ms\nC1 delete /zz\nrun 100ms\n";
@@ -201,7 +201,7 @@ private slots:
         QVERIFY2(told.contains("NOAUTH") && told.contains("writes nothing"), told);
     }
 
-    void aNoteOfAFutureIsToldWhereItStandsBeforeTheFork() {
+    void aNoteOfABranchIsToldWhereItStandsBeforeTheFork() {
         const QByteArray lesson = "servers 3\nstart all\nrun until quiet\n";
         const QByteArray document =
             "version 3\nfuture 1\n" + lesson +

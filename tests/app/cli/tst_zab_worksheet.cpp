@@ -129,7 +129,7 @@ private slots:
         for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"})) {
             bool asks = false;
             for (const Worksheet::Item& item : worksheetOf(scriptOf(contentOf(file.filePath()).toStdString())).items) {
-                if (std::holds_alternative<Worksheet::Deed>(item)) continue;
+                if (std::holds_alternative<Worksheet::UserAction>(item)) continue;
                 QVERIFY2(!asks || std::holds_alternative<Worksheet::NewPage>(item), qPrintable(file.fileName()));
                 asks = std::holds_alternative<Worksheet::Asked>(item);
             }

@@ -84,7 +84,7 @@ QString stageIn(const Batch& still) {
         buildView(ViewKind::Overview, *still.view, still.trace, {}, Theme::light(), {1280, 720}), Theme::light()))));
 }
 
-/// The history, the sentence and the stage; of a future beside it the stage.
+/// The history, the sentence and the stage; of a branch beside it the stage.
 QString seenIn(const Batch& still) {
     const QString sentence = headlineOf(narrationOf(still.trace), still.trace, still.view->now, still.progress);
     const QString seen = QStringLiteral("step %1 at %2 us, trace %3, stage %4: %5")
@@ -198,7 +198,7 @@ private slots:
         }
     }
 
-    /// A deed every half minute.
+    /// An action every half minute.
     void tenMinutesInALessonFitInto300Characters() {
         for (const ShippedScript& lesson : shippedScripts()) {
             if (!lesson.name.starts_with("lessons/")) continue;

@@ -16,7 +16,7 @@ constexpr WallTime kNoon = 1'797'595'200'000, kMinute = 60'000;
 
 Incident recorded(const QString& path) { return loadIncident({(kRecorded + path).toStdString()}).incident; }
 
-std::vector<Diagnosis> causesOf(const Incident& incident) { return diagnose(incident, happeningsOf(incident)); }
+std::vector<Diagnosis> causesOf(const Incident& incident) { return diagnose(incident, incidentEventsOf(incident)); }
 
 std::vector<Finding> findingsOf(const Summary& summary) {
     std::vector<Finding> all;
@@ -130,9 +130,9 @@ private slots:
     void onlyServersThatActTogetherShareATime() {
         Outage o;
         o.followersLose(false);
-        QCOMPARE(std::ssize(happeningsOf(o)), 1);
+        QCOMPARE(std::ssize(incidentEventsOf(o)), 1);
         o.lostContacts.back().at += 1500;
-        QCOMPARE(std::ssize(happeningsOf(o)), 2);
+        QCOMPARE(std::ssize(incidentEventsOf(o)), 2);
     }
 
     void recordedCause_data() { addRecorded(); }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What stays of a passage that is too long, and which of its moments get a picture.
+// What stays of a range that is too long, and which of its moments get a picture.
 #include "ui/narration/key_moments.h"
 
 #include <QTest>

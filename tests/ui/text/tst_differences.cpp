@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The difference of two futures: exact, blind to what is no state, and said in words.
+// The difference of two branches: exact, blind to what is no state, and said in words.
 #include "engine/runs/compare/difference.h"
 #include "engine/simulator/world/world_parts.h"
 #include "tests/engine/script_of.h"
@@ -103,7 +103,7 @@ private slots:
         }
     }
 
-    void improvisedFutures() {
+    void improvisedBranches() {
         const std::uint64_t seeds = qEnvironmentVariableIsSet("ZAB_ALL") ? 2000 : 40;
         for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             zab::tests::Improvisation lecturer(seed), another(seed + seed % 2);

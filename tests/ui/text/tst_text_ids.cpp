@@ -62,7 +62,7 @@ std::optional<RunPlace> placeOfCode(const std::string& bytes, std::span<const Sh
     const auto moment = std::get<SharedMoment>(unpacked(bytes, shipped));
     Branches branches;
     branches.open(*moment.runs.front().file, moment.runs.front().text);
-    return branches.retell(moment, neverGivesUp) ? std::optional(placeOf(branches.shown())) : std::nullopt;
+    return branches.replayScriptOf(moment, neverGivesUp) ? std::optional(placeOf(branches.shown())) : std::nullopt;
 }
 
 std::string codeAtStep(const Script& script, std::int64_t step, std::span<const ShippedScript> shipped) {

@@ -35,8 +35,8 @@ namespace {
 
 /// What a row of the list stands for.
 enum RecorderRole : std::uint16_t {
-    RecordedItem = Qt::UserRole,  ///< the id of an item; 0 for a deed
-    RecordedDeed,                 ///< its place on the tape
+    RecordedItem = Qt::UserRole,  ///< the id of an item; 0 for an action
+    RecordedAction,               ///< its place on the tape
     RecordedSteps,
 };
 
@@ -264,9 +264,9 @@ void LessonRecorder::select(int id) {
 }
 
 void LessonRecorder::goToRow(const QListWidgetItem* row) {
-    if (row == m_here || !m_draft.tape()) return;
+    if (row == m_here || !m_draft.recordedRun()) return;
     const LessonDraft::Item* item = m_draft.find(row->data(RecordedItem).toInt());
-    m_draft.goTo(item ? item->entry.at : m_draft.tape()->deeds.at(row->data(RecordedDeed).toUInt()).at);
+    m_draft.goTo(item ? item->entry.at : m_draft.recordedRun()->deeds.at(row->data(RecordedAction).toUInt()).at);
 }
 
 void LessonRecorder::askToStartAnew() {
@@ -304,9 +304,10 @@ void LessonRecorder::tell(const QString& sentence, bool isProblem) {
 void LessonRecorder::refresh() {
     if (const QString title = QString::fromStdString(m_draft.title()); title != m_title->text())
         m_title->setText(title), m_title->setCursorPosition(0);
-    if (m_draft.tape() && !m_draft.isSettled()) m_status->hide();  // it spoke of an earlier state
+    if (m_draft.recordedRun() && !m_draft.isSettled()) m_status->hide();  // it spoke of an earlier state
     setWindowModified(hasUnsavedWork());
-    for (QWidget* part : std::initializer_list<QWidget*>{m_try, m_save}) part->setEnabled(m_draft.tape() != nullptr);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_try, m_save})
+        part->setEnabled(m_draft.recordedRun() != nullptr);
     m_undo->setVisible(m_draft.canUndo());
     refreshRows();
     refreshStage();
@@ -317,11 +318,11 @@ void LessonRecorder::refresh() {
 void LessonRecorder::refreshRows() {
     const QSignalBlocker silent(m_list);
     const Theme& theme = m_bench.appearance.theme();
-    if (std::exchange(m_worded, m_draft.tape()) != m_draft.tape()) m_deedWords.clear();
-    for (auto i = static_cast<std::size_t>(m_deedWords.size()); m_worded && i < m_worded->deeds.size(); ++i) {
+    if (std::exchange(m_worded, m_draft.recordedRun()) != m_draft.recordedRun()) m_actionWords.clear();
+    for (auto i = static_cast<std::size_t>(m_actionWords.size()); m_worded && i < m_worded->deeds.size(); ++i) {
         const std::string line = formatCommand(m_worded->deeds[i].command, *shownMyIds());
         const QString sentence = commandSentence(line);
-        m_deedWords << (sentence.isEmpty() ? QString::fromStdString(line) : sentence);
+        m_actionWords << (sentence.isEmpty() ? QString::fromStdString(line) : sentence);
     }
     delete std::exchange(m_here, nullptr);
     int rows = 0;
@@ -333,19 +334,19 @@ void LessonRecorder::refreshRows() {
         row->setText(QStringLiteral("%1   %2").arg(recorderClock(last.time), words.simplified()));
         row->setForeground(theme.color(ink));
         row->setData(RecordedItem, id);
-        row->setData(RecordedDeed, deed);
+        row->setData(RecordedAction, deed);
         row->setData(RecordedSteps, static_cast<qlonglong>(at.steps));
         if (id != 0 && id == m_selected) m_list->setCurrentRow(rows);
         else if (m_list->currentRow() == rows && (id != 0 || m_selected != 0)) m_list->setCurrentRow(-1);
         ++rows;
     };
     qsizetype deed = 0;
-    const auto addDeedsBefore = [&](std::int64_t steps) {
-        for (; deed < m_deedWords.size() && m_worded->deeds[static_cast<std::size_t>(deed)].at.steps < steps; ++deed)
-            addRow(m_worded->deeds[static_cast<std::size_t>(deed)].at, m_deedWords[deed], Ink::TextSoft, 0, deed);
+    const auto addActionsBefore = [&](std::int64_t steps) {
+        for (; deed < m_actionWords.size() && m_worded->deeds[static_cast<std::size_t>(deed)].at.steps < steps; ++deed)
+            addRow(m_worded->deeds[static_cast<std::size_t>(deed)].at, m_actionWords[deed], Ink::TextSoft, 0, deed);
     };
     for (const LessonDraft::Item& item : m_draft.items()) {
-        addDeedsBefore(item.entry.at.steps);
+        addActionsBefore(item.entry.at.steps);
         const QString form = item.entry.kind == Say::Kind::Question ? tr("Question: %1")
                              : item.entry.kind == Say::Kind::Reveal ? tr("Answer: %1")
                                                                     : tr("Caption: %1");
@@ -353,7 +354,7 @@ void LessonRecorder::refreshRows() {
         addRow(item.entry.at, needsAttention(item) ? QStringLiteral("\u26a0 ") + words : words,
                needsAttention(item) ? Ink::DownText : Ink::Text, item.id, 0);
     }
-    addDeedsBefore(INT64_MAX);
+    addActionsBefore(INT64_MAX);
     while (m_list->count() > rows) delete m_list->item(rows);
 }
 
@@ -366,13 +367,13 @@ void LessonRecorder::refreshStage() {
     showInLabel(*m_away, shown == ItsRun ? QString() : away, m_bench.appearance.theme().color(Ink::Accent));
     m_back->setVisible(shown != ItsRun);
     m_anew->setEnabled(shown != Trial);
-    const bool isHere = m_draft.tape() && shown == ItsRun;
+    const bool isHere = m_draft.recordedRun() && shown == ItsRun;
     for (QPushButton* add : m_add) add->setEnabled(isHere);
     m_move->setEnabled(isHere && m_draft.find(m_selected));
     const QSignalBlocker silent(m_list);
     if (!isHere) return delete std::exchange(m_here, nullptr);
     const recording::Moment now = m_draft.present();
-    int before = 0;  // a text at this moment stands above it, a deed is still to come
+    int before = 0;  // a text at this moment stands above it, an action is still to come
     for (int i = 0; i < m_list->count(); ++i)
         if (const QListWidgetItem* row = m_list->item(i);
             row != m_here &&
@@ -406,8 +407,8 @@ void LessonRecorder::refreshVerdict() {
     if (item && item->entry.kind == Say::Kind::Reveal &&
         !needsAttention(*item))  // what the run says is known from now on
         for (const LessonDraft::Item *earlier = items.data(), *answer = item; earlier != answer; ++earlier)
-            if (earlier->entry.kind == Say::Kind::Question && m_draft.tape() &&
-                m_draft.tape()->passes(earlier->entry.at))
+            if (earlier->entry.kind == Say::Kind::Question && m_draft.recordedRun() &&
+                m_draft.recordedRun()->passes(earlier->entry.at))
                 item = earlier;
     const Theme& theme = m_bench.appearance.theme();
     const QString before = m_verdict->text();
@@ -461,7 +462,7 @@ void LessonRecorder::retranslate() {
     name(m_anew, tr("New lesson"), tr("Starts a new lesson from the current run"));
     name(m_try, tr("Preview"), tr("Plays the lesson as your class will see it. Your run is kept"));
     name(m_save, tr("Save…"), tr("Saves the lesson to a file"));
-    m_deedWords.clear();
+    m_actionWords.clear();
     refresh();
 }
 

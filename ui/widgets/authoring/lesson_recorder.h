@@ -75,8 +75,8 @@ private:
     QLabel *m_away, *m_verdict, *m_status;
     QHash<int, std::string> m_offered;  ///< by the id of a text
     QPushButton *m_back, *m_move, *m_delete, *m_undo, *m_anew, *m_try, *m_save;
-    std::shared_ptr<const recording::Tape> m_worded;
-    QStringList m_deedWords;        ///< of that tape
+    std::shared_ptr<const recording::RecordedRun> m_worded;
+    QStringList m_actionWords;      ///< of that tape
     QString m_path;                 ///< where it was saved last
     std::int64_t m_hereSteps = -1;  ///< where the stage was when the list last scrolled after it
     int m_selected = 0;

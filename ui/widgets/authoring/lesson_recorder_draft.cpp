@@ -16,7 +16,7 @@
 namespace zab {
 namespace {
 
-/// No file has this name, so a script that has it is the draft on trial, or a future of that.
+/// No file has this name, so a script that has it is the draft on trial, or a branch of that.
 constexpr const char* kDraftOnTrial = "draft/lesson.lab";
 
 /// Futures share the script of the run that they have left.
@@ -97,7 +97,7 @@ void LessonDraft::inBackground(std::atomic<int>& turn,
         try {
             then = work(isStale);
         } catch (const std::exception& e) {
-            then = [this, what = std::string(e.what())] { takeTape(Phrase(what)); };
+            then = [this, what = std::string(e.what())] { takeRecordedRun(Phrase(what)); };
         }
         const auto unlessStale = [isStale, then] {
             if (!isStale()) then();
@@ -116,7 +116,7 @@ void LessonDraft::setFollowing(bool on) {
 
 void LessonDraft::startAnew() {
     ++m_readTurn, ++m_reviewTurn;
-    m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_tape.reset();
+    m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_recordedRun.reset();
     m_home = {};
     m_edits = m_savedEdits = 0;
     m_reads = m_reviews = false;
@@ -140,11 +140,13 @@ recording::Moment LessonDraft::present() const {
 
 bool LessonDraft::isBehindTheRun() const {
     BranchInfo branch = m_bench.feed.progress().branch;
-    if (m_bench.feed.progress().playing) branch.end = m_home.end;  // else it would be read anew in every frame
+    if (m_bench.feed.progress().playing) branch.end = m_home.end;  // else it would be read again in every frame
     return m_follows && branch.script && branch != m_home && shown() == Shown::ItsRun;
 }
 
-bool LessonDraft::isSettled() const { return m_tape && !m_fetches && !m_reads && !m_reviews && !isBehindTheRun(); }
+bool LessonDraft::isSettled() const {
+    return m_recordedRun && !m_fetches && !m_reads && !m_reviews && !isBehindTheRun();
+}
 
 void LessonDraft::onBatch() {
     if (m_bench.feed.waits()) return;
@@ -163,11 +165,11 @@ void LessonDraft::onNotice(const Notice& notice) {
     m_document = notice.text.text;
     m_reads = true;
     inBackground(m_readTurn, [this, document = m_document](const recording::GivesUp& givesUp) {
-        return [this, read = recording::tapeOf(document, givesUp)] { takeTape(read); };
+        return [this, read = recording::recordedRunOf(document, givesUp)] { takeRecordedRun(read); };
     });
 }
 
-void LessonDraft::takeTape(std::variant<recording::Tape, Phrase> read) {
+void LessonDraft::takeRecordedRun(std::variant<recording::RecordedRun, Phrase> read) {
     m_reads = false;
     if (const auto* why = std::get_if<Phrase>(&read)) {
         ++m_reviewTurn;
@@ -178,15 +180,15 @@ void LessonDraft::takeTape(std::variant<recording::Tape, Phrase> read) {
         m_saveTo.clear();
         return;
     }
-    m_tape = std::make_shared<const recording::Tape>(std::move(std::get<recording::Tape>(read)));
+    m_recordedRun = std::make_shared<const recording::RecordedRun>(std::move(std::get<recording::RecordedRun>(read)));
     if (m_edits == 0) {
         static const Script ownEnsemble = EnsemblePlan().script();  // its texts tell the lecturer what to do
         const bool isOwn =
-            m_tape->title == ownEnsemble.title || (m_home.script && m_home.script->title == ownEnsemble.title);
-        m_title = isOwn ? std::string() : lessonText(m_tape->title).toStdString();
+            m_recordedRun->title == ownEnsemble.title || (m_home.script && m_home.script->title == ownEnsemble.title);
+        m_title = isOwn ? std::string() : lessonText(m_recordedRun->title).toStdString();
         m_items.clear();
-        for (std::size_t i = 0; !isOwn && i < m_tape->texts.size(); ++i)
-            m_items.push_back({++m_lastId, inReadersLanguage(m_tape->texts[i])});
+        for (std::size_t i = 0; !isOwn && i < m_recordedRun->texts.size(); ++i)
+            m_items.push_back({++m_lastId, inReadersLanguage(m_recordedRun->texts[i])});
     }
     review();
     emit changed();
@@ -194,11 +196,11 @@ void LessonDraft::takeTape(std::variant<recording::Tape, Phrase> read) {
 
 void LessonDraft::review() {
     m_pause.stop();
-    m_reviews = m_tape != nullptr;
-    if (!m_tape) return;
-    inBackground(m_reviewTurn, [this, tape = m_tape, title = m_title,
+    m_reviews = m_recordedRun != nullptr;
+    if (!m_recordedRun) return;
+    inBackground(m_reviewTurn, [this, recordedRun = m_recordedRun, title = m_title,
                                 entries = entriesOfItems(m_items)](const recording::GivesUp& givesUp) {
-        return [this, lesson = recording::lessonOf(*tape, title, entries, inPresentLanguage, givesUp)] {
+        return [this, lesson = recording::lessonOf(*recordedRun, title, entries, inPresentLanguage, givesUp)] {
             takeLesson(lesson);
         };
     });
@@ -329,12 +331,12 @@ void LessonDraft::comeBack() {
 }
 
 void LessonDraft::goTo(const recording::Moment& moment) {
-    if (!m_tape || !m_tape->passes(moment)) return;
+    if (!m_recordedRun || !m_recordedRun->passes(moment)) return;
     comeBack();
-    m_bench.client.seek(m_tape->stepOf(moment));
+    m_bench.client.seek(m_recordedRun->stepOf(moment));
     // The clock follows, but stays before what is done at that very time.
     m_goingTo = moment;
-    if (std::ranges::any_of(m_tape->deeds, [&](const auto& deed) {
+    if (std::ranges::any_of(m_recordedRun->deeds, [&](const auto& deed) {
             return deed.at.steps == moment.steps && deed.at.time <= moment.time;
         }))
         m_goingTo->time = moment.time - usec(1);

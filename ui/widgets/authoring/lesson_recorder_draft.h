@@ -38,14 +38,14 @@ public:
     LessonDraft(const Workbench& bench, Documents& documents, QObject* parent = nullptr);
     ~LessonDraft() override;
 
-    /// While it follows, the shown future of its run is the one that the lesson plays. Until somebody writes, any shown
+    /// While it follows, the shown branch of its run is the one that the lesson plays. Until somebody writes, any shown
     /// run is, with its texts.
     void setFollowing(bool on);
     /// Forgets all, and takes the shown run.
     void startAnew();
 
     /// Null until the run has been read.
-    const std::shared_ptr<const recording::Tape>& tape() const { return m_tape; }
+    const std::shared_ptr<const recording::RecordedRun>& recordedRun() const { return m_recordedRun; }
     /// In the order of the run.
     const std::vector<Item>& items() const { return m_items; }
     const Item* find(int id) const;
@@ -93,7 +93,7 @@ private:
     bool isBehindTheRun() const;
     void onBatch();
     void onNotice(const Notice& notice);
-    void takeTape(std::variant<recording::Tape, Phrase> read);
+    void takeRecordedRun(std::variant<recording::RecordedRun, Phrase> read);
     void review();
     void takeLesson(recording::Lesson lesson);
     void finishWishes();
@@ -105,7 +105,7 @@ private:
     Documents& m_documents;
     std::string m_title, m_document, m_text;
     std::vector<Item> m_items, m_undone;
-    std::shared_ptr<const recording::Tape> m_tape;
+    std::shared_ptr<const recording::RecordedRun> m_recordedRun;
     BranchInfo m_home;  ///< as it was when its document was asked for
     std::optional<recording::Moment> m_goingTo;
     QString m_saveTo;

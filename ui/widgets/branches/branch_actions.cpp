@@ -133,7 +133,7 @@ void BranchActions::follow() {
 QString BranchActions::title() const {
     const BranchInfo& branch = m_shell.progress().branch;
     if (m_shell.progress().comparison)
-        return tr("Comparing two branches · %1 is selected").arg(twinSideOf(m_shell.bench.feed) == 0 ? 'A' : 'B');
+        return tr("Comparing two branches · %1 is selected").arg(comparisonSideOf(m_shell.bench.feed) == 0 ? 'A' : 'B');
     if (branch.leftAt != kNoEvent || branch.variation)
         return branch.tells ? branchName(branch) : tr("What if: %1").arg(branchName(branch));
     const CourseLesson* lesson = branch.script ? courseLessonOf(branch.script->file) : nullptr;
@@ -268,8 +268,8 @@ std::vector<MenuEntry> BranchActions::entries(bool asB) {
 
 std::vector<MenuEntry> BranchActions::actionEntries() {
     std::vector<MenuEntry> list;
-    for (const BranchInfo::Deed& done : m_shell.progress().branch.deeds)
-        list.push_back({deedWords(done.line), [this, step = done.step] { m_shell.bench.client.seek(step); }});
+    for (const BranchInfo::UserAction& done : m_shell.progress().branch.deeds)
+        list.push_back({actionWords(done.line), [this, step = done.step] { m_shell.bench.client.seek(step); }});
     return list;
 }
 

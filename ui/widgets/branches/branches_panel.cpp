@@ -18,17 +18,17 @@
 namespace zab {
 namespace {
 
-constexpr int kFutureId = Qt::UserRole, kFutureDetail = Qt::UserRole + 1, kFutureOnStage = Qt::UserRole + 2,
-              kFutureDepth = Qt::UserRole + 3;
+constexpr int kBranchId = Qt::UserRole, kBranchDetail = Qt::UserRole + 1, kBranchOnStage = Qt::UserRole + 2,
+              kBranchDepth = Qt::UserRole + 3;
 
 /// A small card with the name, and below it where the future begins; a line leads to it from its parent.
-class FutureDelegate : public QStyledItemDelegate {
+class BranchDelegate : public QStyledItemDelegate {
 public:
-    FutureDelegate(const Appearance& appearance, QTreeWidget& tree)
+    BranchDelegate(const Appearance& appearance, QTreeWidget& tree)
         : QStyledItemDelegate(&tree), m_appearance(appearance), m_tree(tree) {}
 
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        return {1, heightOf(index, Qt::DisplayRole, bold(option.font)) + heightOf(index, kFutureDetail, option.font) +
+        return {1, heightOf(index, Qt::DisplayRole, bold(option.font)) + heightOf(index, kBranchDetail, option.font) +
                        3 * kPad};
     }
 
@@ -46,7 +46,7 @@ public:
             if (at == index)
                 painter->drawPolyline(QPolygon({QPoint(x, option.rect.top()), QPoint(x, y), QPoint(card.left(), y)}));
         }
-        const bool onStage = index.data(kFutureOnStage).toBool(),
+        const bool onStage = index.data(kBranchOnStage).toBool(),
                    hasKeys = option.state.testFlag(QStyle::State_HasFocus);
         painter->setPen(QPen(theme.color(onStage || hasKeys ? Ink::Accent : Ink::Border), onStage || hasKeys ? 2 : 1,
                              hasKeys ? Qt::DotLine : Qt::SolidLine));
@@ -58,13 +58,13 @@ public:
         painter->setFont(option.font);
         painter->setPen(theme.color(Ink::TextSoft));
         painter->drawText(words.adjusted(0, heightOf(index, Qt::DisplayRole, bold(option.font)), 0, 0),
-                          Qt::TextWordWrap, index.data(kFutureDetail).toString());
+                          Qt::TextWordWrap, index.data(kBranchDetail).toString());
         painter->restore();
     }
 
 private:
     static constexpr int kPad = 6;
-    static int insetOf(const QModelIndex& index) { return 2 * kPad * std::min(index.data(kFutureDepth).toInt(), 4); }
+    static int insetOf(const QModelIndex& index) { return 2 * kPad * std::min(index.data(kBranchDepth).toInt(), 4); }
     static QFont bold(QFont font) {
         font.setWeight(QFont::DemiBold);
         return font;
@@ -82,7 +82,7 @@ private:
 
 }  // namespace
 
-FuturesPanel::FuturesPanel(const Workbench& bench, BranchActions& actions)
+BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions)
     : m_bench(bench), m_actions(actions), m_tree(new QTreeWidget), m_hint(new QLabel) {
     m_tree->setHeaderHidden(true);
     m_tree->setIndentation(0);
@@ -91,7 +91,7 @@ FuturesPanel::FuturesPanel(const Workbench& bench, BranchActions& actions)
     m_tree->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
-    m_tree->setItemDelegate(new FutureDelegate(bench.appearance, *m_tree));
+    m_tree->setItemDelegate(new BranchDelegate(bench.appearance, *m_tree));
     m_tree->installEventFilter(this);
     m_tree->viewport()->installEventFilter(this);
     m_hint->setObjectName(QStringLiteral("soft"));
@@ -99,16 +99,16 @@ FuturesPanel::FuturesPanel(const Workbench& bench, BranchActions& actions)
     column()->addWidget(m_tree, 1);
     column()->addWidget(m_hint);
     connect(m_tree, &QTreeWidget::itemClicked, this, [this] { m_actions.showAsB(current()); });
-    connect(m_tree, &QWidget::customContextMenuRequested, this, &FuturesPanel::openMenu);
-    connect(&bench.feed, &TraceFeed::progressChanged, this, &FuturesPanel::follow);
+    connect(m_tree, &QWidget::customContextMenuRequested, this, &BranchesPanel::openMenu);
+    connect(&bench.feed, &TraceFeed::progressChanged, this, &BranchesPanel::follow);
     showRows();
 }
 
-int FuturesPanel::current() const {
-    return m_tree->currentItem() ? m_tree->currentItem()->data(0, kFutureId).toInt() : BranchInfo::kNone;
+int BranchesPanel::current() const {
+    return m_tree->currentItem() ? m_tree->currentItem()->data(0, kBranchId).toInt() : BranchInfo::kNone;
 }
 
-void FuturesPanel::follow() {
+void BranchesPanel::follow() {
     const Progress& progress = m_bench.feed.progress();
     std::vector<BranchInfo> branches = progress.branches;
     for (BranchInfo& branch : branches) branch.end = {};  // it changes with every frame
@@ -121,9 +121,9 @@ void FuturesPanel::follow() {
     showRows();
 }
 
-void FuturesPanel::showRows() {
+void BranchesPanel::showRows() {
     m_tree->clear();
-    addFuturesOf(BranchInfo::kNone, *m_tree->invisibleRootItem());
+    addBranchesOf(BranchInfo::kNone, *m_tree->invisibleRootItem());
     m_tree->expandAll();
     m_tree->scrollToItem(m_tree->currentItem());
     m_tree->setAccessibleName(tr("Branches"));
@@ -132,7 +132,7 @@ void FuturesPanel::showRows() {
                         : tr("To start a branch, crash a server during a lesson."));
 }
 
-void FuturesPanel::addFuturesOf(int parent, QTreeWidgetItem& row) {
+void BranchesPanel::addBranchesOf(int parent, QTreeWidgetItem& row) {
     for (const BranchInfo& branch : m_branches) {
         if (branch.parent != parent) continue;
         const bool onStage = branch.id == m_shown || branch.id == m_beside,
@@ -145,10 +145,10 @@ void FuturesPanel::addFuturesOf(int parent, QTreeWidgetItem& row) {
         details << QString::fromStdString(branch.note);
         details.removeAll(QString());
         auto* item = new QTreeWidgetItem(&row, {name});
-        item->setData(0, kFutureId, branch.id);
-        item->setData(0, kFutureOnStage, onStage);
-        item->setData(0, kFutureDepth, parent == BranchInfo::kNone ? 0 : row.data(0, kFutureDepth).toInt() + 1);
-        for (const int role : {kFutureDetail, int{Qt::AccessibleDescriptionRole}})
+        item->setData(0, kBranchId, branch.id);
+        item->setData(0, kBranchOnStage, onStage);
+        item->setData(0, kBranchDepth, parent == BranchInfo::kNone ? 0 : row.data(0, kBranchDepth).toInt() + 1);
+        for (const int role : {kBranchDetail, int{Qt::AccessibleDescriptionRole}})
             item->setData(0, role, details.join(QLatin1Char('\n')));
         if (isB) {
             const QSignalBlocker quiet(
@@ -156,11 +156,11 @@ void FuturesPanel::addFuturesOf(int parent, QTreeWidgetItem& row) {
                                    : m_tree->selectionModel());  // Qt would tell a screen reader that the focus is here
             m_tree->setCurrentItem(item);
         }
-        addFuturesOf(branch.id, *item);
+        addBranchesOf(branch.id, *item);
     }
 }
 
-void FuturesPanel::openMenu() {
+void BranchesPanel::openMenu() {
     const int id = current();
     if (id == BranchInfo::kNone) return;
     auto* menu = new QMenu(this);
@@ -174,19 +174,19 @@ void FuturesPanel::openMenu() {
     menu->popup(m_tree->viewport()->mapToGlobal(m_tree->visualItemRect(m_tree->currentItem()).topRight()));
 }
 
-bool FuturesPanel::eventFilter(QObject* watched, QEvent* event) {
+bool BranchesPanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange || event->type() == QEvent::Show)
         m_tree->doItemsLayout();
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
     if (key == Qt::Key_Return || key == Qt::Key_Enter) openMenu();
     else if (key == Qt::Key_Delete) m_actions.prune(current());
     else if (event->type() == QEvent::MouseButtonDblClick)
-        m_actions.rename(current());  // the first click has made the rows anew
+        m_actions.rename(current());  // the first click has made the rows again
     else return Card::eventFilter(watched, event);
     return true;
 }
 
-void FuturesPanel::changeEvent(QEvent* event) {
+void BranchesPanel::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) showRows();
     Card::changeEvent(event);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tree of futures: each hangs at the run that it has left, in the order of leaving.
+// The tree of branches: each hangs at the run that it has left, in the order of leaving.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
@@ -14,11 +14,11 @@ namespace zab {
 
 class BranchActions;
 
-class FuturesPanel : public Card {
+class BranchesPanel : public Card {
     Q_OBJECT
 
 public:
-    FuturesPanel(const Workbench& bench, BranchActions& actions);
+    BranchesPanel(const Workbench& bench, BranchActions& actions);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -27,7 +27,7 @@ protected:
 private:
     void follow();
     void showRows();
-    void addFuturesOf(int parent, QTreeWidgetItem& row);
+    void addBranchesOf(int parent, QTreeWidgetItem& row);
     void openMenu();
     int current() const;
 

@@ -15,15 +15,15 @@
 
 namespace zab {
 
-TwinAxis::TwinAxis(const Workbench& bench) : m_bench(bench) {
+ComparisonAxis::ComparisonAxis(const Workbench& bench) : m_bench(bench) {
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::SizeHorCursor);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 }
 
-QSize TwinAxis::sizeHint() const { return {0, qRound(fontInfo().pixelSize() * kTwinAxisHeight) + 1}; }
+QSize ComparisonAxis::sizeHint() const { return {0, qRound(fontInfo().pixelSize() * kComparisonAxisHeight) + 1}; }
 
-void TwinAxis::refresh() {
+void ComparisonAxis::refresh() {
     setAccessibleName(tr("Time axis for both branches"));
     setAccessibleDescription(tr("Use the Up and Down Arrow keys to move from one change to the next"));
     const std::optional<SideBySide>& comparison = m_bench.feed.progress().comparison;
@@ -38,7 +38,7 @@ void TwinAxis::refresh() {
     for (std::size_t i = 0; i < 2; ++i) {
         const TraceFeed& feed = twinAt(m_bench.feed, i);
         const BranchInfo& branch = feed.progress().branch;
-        TwinTracks::Side& side = m_tracks.sides[i];
+        ComparisonTracks::Side& side = m_tracks.sides[i];
         if (const std::pair whose(branch.id, branch.script); std::exchange(m_whose[i], whose) != whose) m_whole[i] = {};
         m_whole[i].read(feed.trace(), branch.tells ? feed.progress().beats : 0);
         side.now = feed.view()->now;
@@ -52,13 +52,13 @@ void TwinAxis::refresh() {
     if (m_wanted) seek(*m_wanted);
 }
 
-void TwinAxis::draw() {
-    if (!m_dragged) m_scale = TwinScale(m_tracks, width(), fontInfo().pixelSize());
-    m_scene = twinAxisScene(m_tracks, m_scale, m_bench.appearance.theme(), fontInfo().pixelSize());
+void ComparisonAxis::draw() {
+    if (!m_dragged) m_scale = ComparisonScale(m_tracks, width(), fontInfo().pixelSize());
+    m_scene = comparisonAxisScene(m_tracks, m_scale, m_bench.appearance.theme(), fontInfo().pixelSize());
     update();
 }
 
-void TwinAxis::seek(SimTime time) {
+void ComparisonAxis::seek(SimTime time) {
     m_wanted = time;
     if (m_bench.feed.waits()) return;
     m_wanted.reset();
@@ -68,13 +68,13 @@ void TwinAxis::seek(SimTime time) {
     else m_bench.client.ask(SeekToTime{time});
 }
 
-const ShapeGroup* TwinAxis::groupAt(QPointF at) const {
+const ShapeGroup* ComparisonAxis::groupAt(QPointF at) const {
     const auto found =
         std::find_if(m_scene.rbegin(), m_scene.rend(), [at](const ShapeGroup& g) { return g.bounds.contains(at); });
     return found == m_scene.rend() ? nullptr : &*found;
 }
 
-std::span<const Event> TwinAxis::marksOf(const ShapeGroup* group) const {
+std::span<const Event> ComparisonAxis::marksOf(const ShapeGroup* group) const {
     if (!group || group->target.event == kNoEvent) return {};
     const std::vector<Event>& all = m_tracks.sides[group->target.sequence].track.marks();
     const bool isLast = group == &m_scene.back() || group[1].target.sequence != group->target.sequence;
@@ -82,7 +82,7 @@ std::span<const Event> TwinAxis::marksOf(const ShapeGroup* group) const {
             isLast ? all.end() : std::ranges::find(all, group[1].target.event, &Event::id)};
 }
 
-bool TwinAxis::event(QEvent* event) {
+bool ComparisonAxis::event(QEvent* event) {
     if (event->type() == QEvent::Resize) draw();
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
@@ -100,29 +100,29 @@ bool TwinAxis::event(QEvent* event) {
     return true;
 }
 
-void TwinAxis::paintEvent(QPaintEvent*) {
+void ComparisonAxis::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     m_painter.paint(painter, m_scene);
 }
 
-void TwinAxis::mousePressEvent(QMouseEvent* event) {
+void ComparisonAxis::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     m_dragged = true;
     const std::span<const Event> marks = marksOf(groupAt(event->position()));
     seek(marks.empty() ? m_scale.timeAt(event->position().x()) : marks.back().time);
 }
 
-void TwinAxis::mouseMoveEvent(QMouseEvent* event) {
+void ComparisonAxis::mouseMoveEvent(QMouseEvent* event) {
     if (m_dragged) seek(m_scale.timeAt(event->position().x()));
 }
 
-void TwinAxis::mouseReleaseEvent(QMouseEvent*) {
+void ComparisonAxis::mouseReleaseEvent(QMouseEvent*) {
     m_dragged = false;
     draw();
 }
 
-void TwinAxis::keyPressEvent(QKeyEvent* event) {
+void ComparisonAxis::keyPressEvent(QKeyEvent* event) {
     const std::vector<SimTime>& knots = m_scale.knots();
     const SimTime now = m_bench.feed.view()->now;
     if (event->key() == Qt::Key_Down && now < knots.back()) seek(*std::ranges::upper_bound(knots, now));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One axis of time with a track for each of two futures. Its cursor moves both.
+// One axis of time with a track for each of two branches. Its cursor moves both.
 #pragma once
 
 #include "ui/comparison/comparison_scene.h"
@@ -15,15 +15,15 @@ namespace zab {
 
 struct Script;
 
-class TwinAxis : public QWidget {
+class ComparisonAxis : public QWidget {
     Q_OBJECT
 
 public:
-    explicit TwinAxis(const Workbench& bench);
+    explicit ComparisonAxis(const Workbench& bench);
 
     /// Takes in what the feeds have now.
     void refresh();
-    const TwinScale& scale() const { return m_scale; }
+    const ComparisonScale& scale() const { return m_scale; }
     const std::vector<ShapeGroup>& scene() const { return m_scene; }
     QSize sizeHint() const override;
 
@@ -43,11 +43,11 @@ private:
     std::span<const Event> marksOf(const ShapeGroup* group) const;
 
     Workbench m_bench;
-    std::array<FutureTrack, 2> m_whole;
-    TwinTracks m_tracks;  ///< what is shown of them
+    std::array<BranchTrack, 2> m_whole;
+    ComparisonTracks m_tracks;  ///< what is shown of them
     std::array<std::pair<int, std::shared_ptr<const Script>>, 2>
         m_whose;  ///< the branches that the tracks were read from
-    TwinScale m_scale;
+    ComparisonScale m_scale;
     std::vector<ShapeGroup> m_scene;
     StagePainter m_painter;
     std::optional<SimTime> m_wanted;

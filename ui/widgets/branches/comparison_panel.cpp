@@ -24,7 +24,7 @@
 namespace zab {
 
 /// A sentence to a screen reader, and to the eye where no chip is to be drawn.
-class TwinPanel::Row : public ElidedLabel {
+class ComparisonPanel::Row : public ElidedLabel {
 public:
     explicit Row(const Workbench& bench) : m_bench(bench) {
         setObjectName(QStringLiteral("differsNow"));
@@ -32,9 +32,9 @@ public:
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     }
     void refresh() {
-        m_differences = TwinWords::differences(m_bench.feed);
-        setText(TwinWords::summary(m_bench.feed, m_differences));
-        setFixedHeight(qRound(pixels() * kTwinRowHeight));
+        m_differences = ComparisonWords::differences(m_bench.feed);
+        setText(ComparisonWords::summary(m_bench.feed, m_differences));
+        setFixedHeight(qRound(pixels() * kComparisonRowHeight));
         update();
     }
     const std::vector<DifferenceWords>& differences() const { return m_differences; }
@@ -58,7 +58,7 @@ protected:
 private:
     int pixels() const { return fontInfo().pixelSize() + (m_bench.appearance.projector() ? 0 : 1); }
     std::vector<ShapeGroup> chips() const {
-        return twinRowScene(m_differences, width(), m_bench.appearance.theme(), pixels());
+        return comparisonRowScene(m_differences, width(), m_bench.appearance.theme(), pixels());
     }
 
     Workbench m_bench;
@@ -66,11 +66,11 @@ private:
     StagePainter m_painter;
 };
 
-TwinPanel::TwinPanel(const Workbench& bench, Actions& actions)
+ComparisonPanel::ComparisonPanel(const Workbench& bench, Actions& actions)
     : m_bench(bench),
       m_actions(actions),
       m_row(new Row(bench)),
-      m_axis(new TwinAxis(bench)),
+      m_axis(new ComparisonAxis(bench)),
       m_all(new FrameButton),
       m_alignment(new FrameButton) {
     auto* upper = new QHBoxLayout;
@@ -95,14 +95,14 @@ TwinPanel::TwinPanel(const Workbench& bench, Actions& actions)
     column->addLayout(lower);
     column->addStretch();
     m_alignment->setMenu(&actions.menu("compare.alignment"));
-    connect(m_all, &QToolButton::clicked, this, &TwinPanel::openList);
-    connect(&bench.feed, &TraceFeed::batchArrived, this, &TwinPanel::refresh);
-    connect(&bench.appearance, &Appearance::themeChanged, this, &TwinPanel::refresh);
-    connect(&bench.appearance, &Appearance::languageChanged, this, &TwinPanel::refresh);
+    connect(m_all, &QToolButton::clicked, this, &ComparisonPanel::openList);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &ComparisonPanel::refresh);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &ComparisonPanel::refresh);
+    connect(&bench.appearance, &Appearance::languageChanged, this, &ComparisonPanel::refresh);
     refresh();
 }
 
-void TwinPanel::refresh() {
+void ComparisonPanel::refresh() {
     const std::optional<SideBySide>& comparison = m_bench.feed.progress().comparison;
     if (comparison) m_row->refresh();
     m_axis->refresh();
@@ -113,7 +113,7 @@ void TwinPanel::refresh() {
     else if (m_list) m_list->window()->close();
 }
 
-void TwinPanel::openList() {
+void ComparisonPanel::openList() {
     if (m_list) return m_list->activateWindow();
     auto* dialog = new QDialog(window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -132,9 +132,9 @@ void TwinPanel::openList() {
     dialog->show();
 }
 
-void TwinPanel::fillList() {
+void ComparisonPanel::fillList() {
     const auto nameOf = [this](std::size_t side) {
-        return TwinWords::of(side, branchName(twinAt(m_bench.feed, side).progress().branch));
+        return ComparisonWords::of(side, branchName(twinAt(m_bench.feed, side).progress().branch));
     };
     m_list->setAccessibleName(tr("Current differences"));
     m_list->window()->setWindowTitle(m_list->accessibleName());

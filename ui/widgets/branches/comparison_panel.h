@@ -13,13 +13,13 @@ class QTreeWidget;
 namespace zab {
 
 class Actions;
-class TwinAxis;
+class ComparisonAxis;
 
-class TwinPanel : public QWidget {
+class ComparisonPanel : public QWidget {
     Q_OBJECT
 
 public:
-    TwinPanel(const Workbench& bench, Actions& actions);
+    ComparisonPanel(const Workbench& bench, Actions& actions);
 
     /// Opens the list of all differences, which stays open and follows the run.
     void openList();
@@ -32,7 +32,7 @@ private:
     Workbench m_bench;
     Actions& m_actions;
     Row* m_row;
-    TwinAxis* m_axis;
+    ComparisonAxis* m_axis;
     QToolButton *m_all, *m_alignment;
     QPointer<QTreeWidget> m_list;  ///< of all differences, while it is open
 };

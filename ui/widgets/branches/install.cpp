@@ -107,7 +107,7 @@ void addComparison(Shell& shell) {
                      .menu = {"compare", 11},
                      .isEnabled = canSwap},
                     [&shell, side, swap] {
-                        if (side != twinSideOf(shell.bench.feed)) swap();
+                        if (side != comparisonSideOf(shell.bench.feed)) swap();
                         shell.bench.client.ask(Compare{BranchInfo::kNone});
                     });
     };
@@ -115,7 +115,7 @@ void addComparison(Shell& shell) {
     addOnly(1, "compare.onlyB", QT_TRANSLATE_NOOP("Shell", "Only B"), "Shift+B");
     addAlignments(shell, compares);
 
-    auto* panel = new TwinPanel(shell.bench, actions);
+    auto* panel = new ComparisonPanel(shell.bench, actions);
     shell.addPanel({.id = "differences",
                     .title = QT_TRANSLATE_NOOP("Shell", "Differences"),
                     .rank = 7,
@@ -138,7 +138,7 @@ void installBranches(Shell& shell) {
                     .title = QT_TRANSLATE_NOOP("Shell", "Branches"),
                     .rank = 6,
                     .keys = "Alt+K",
-                    .widget = new FuturesPanel(shell.bench, *branches)});
+                    .widget = new BranchesPanel(shell.bench, *branches)});
     shell.actions.addMenu({"branches.vary", QT_TRANSLATE_NOOP("Shell", "Repeat this run"), {"branches", 30}, [&shell] {
                                return variationEntries(shell);
                            }});

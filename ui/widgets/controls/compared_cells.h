@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the panels share that show two futures.
+// What the panels share that show two branches.
 #pragma once
 
 #include "ui/bridge/trace_feed.h"

@@ -89,7 +89,7 @@ QStringList ExportAction::wordsFor(const ExportDialog::Choice& choice, const QSt
                       look.language()};
     if (look.theme().isDark()) words << QStringLiteral("--theme=dark");
     if (look.projector()) words << QStringLiteral("--projector");
-    if (!choice.passage.isEmpty()) words << QStringLiteral("--at=") + choice.passage;
+    if (!choice.range.isEmpty()) words << QStringLiteral("--at=") + choice.range;
     if (choice.kind == Timeline) words << QStringLiteral("--timeline");
     if (choice.kind != Stage && choice.kind != Timeline) return words;
     const QSize size = m_shell.frame.viewArea().size().expandedTo({200, 200}).boundedTo({4096, 4096});

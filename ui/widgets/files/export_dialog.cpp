@@ -19,7 +19,7 @@ namespace {
 struct ExportKind {
     const char *name, *meaning;
     const char* formats;  ///< options of zab export
-    bool hasPassage = false;
+    bool hasRange = false;
 };
 
 /// By ExportDialog::Choice::Kind.
@@ -146,16 +146,16 @@ void ExportDialog::showKind() {
             m_formats->addItem(QLatin1String(format->name), static_cast<int>(format - kExportFormats));
     }
     m_formats->setEnabled(m_formats->count() > 1);
-    for (QComboBox* box : {m_from, m_to}) box->setEnabled(kind.hasPassage);
+    for (QComboBox* box : {m_from, m_to}) box->setEnabled(kind.hasRange);
 }
 
 ExportDialog::Choice ExportDialog::choice() const {
     const ExportFormat& format = kExportFormats[m_formats->currentData().toInt()];
-    const QString passage =
-        m_from->isEnabled() ? m_from->currentData().toString() + QLatin1String("..") + m_to->currentData().toString()
-                            : QString();
+    const QString range = m_from->isEnabled()
+                              ? m_from->currentData().toString() + QLatin1String("..") + m_to->currentData().toString()
+                              : QString();
     return {static_cast<Choice::Kind>(std::max(0, m_kinds->currentRow())), QLatin1String(format.option),
-            QLatin1String(format.ending), passage};
+            QLatin1String(format.ending), range};
 }
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is to be exported: a kind, a format and a passage, as words for "zab export".
+// What is to be exported: a kind, a format and a range, as words for "zab export".
 #pragma once
 
 #include <QDialog>
@@ -23,14 +23,14 @@ public:
             Stage,
             Timeline,
             Strip,
-            Film,
+            Video,
             Messages,
             Narration,
             Site,
         } kind = Kind::Lecture;
-        QString format;   ///< "svg"
-        QString ending;   ///< of its file: "svg"
-        QString passage;  ///< "text2..end"; empty for a kind that has none
+        QString format;  ///< "svg"
+        QString ending;  ///< of its file: "svg"
+        QString range;   ///< "text2..end"; empty for a kind that has none
     };
 
     ExportDialog(const Progress& progress, QWidget& window);

@@ -105,7 +105,7 @@ void SearchDialog::addServerMenus() {
                     {tr("Action"), action->text().section(QLatin1Char('\t'), 0, 0), {}, action->statusTip(), [action] {
                          action->trigger();
                      }});
-        // Before the menu bar, which lists futures by what was done in them: "freeze S1" means the deed.
+        // Before the menu bar, which lists branches by what was done in them: "freeze S1" means the action.
         const auto firstAction = std::ranges::find(m_entries, tr("Action"), &Entry::kind);
         std::rotate(firstAction, m_entries.begin() + known, m_entries.end());
     }

@@ -65,7 +65,7 @@ void Announcer::tellNews() {
     QStringList news = newViolations();
     const int text = progress.beat + m_bench.feed.beside().progress().beat;
     if (!progress.playing || text != m_text) {
-        QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_captions.caption()
+        QStringList headlines = progress.comparison ? ComparisonWords::spoken(m_bench.feed) << m_captions.caption()
                                                     : QStringList(m_captions.caption());
         const ConditionBadge badge = badgeOf(progress, progress.asks);
         if (badge.condition && !progress.comparison) headlines << captionText(*badge.condition);

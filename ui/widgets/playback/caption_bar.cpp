@@ -76,8 +76,8 @@ QString CaptionBar::currentCaption() const {
     if (!feed.progress().comparison)
         return stepCaptionOf(feed.trace(), feed.view()->now, feed.progress(),
                              m_run.engineSize().value_or(StepSize::Milestone));
-    const QString clocks = TwinWords::clocks(feed);  // each branch has its own caption below its picture
-    return clocks.isEmpty() ? TwinWords::mainDifference(feed) : clocks;
+    const QString clocks = ComparisonWords::clocks(feed);  // each branch has its own caption below its picture
+    return clocks.isEmpty() ? ComparisonWords::mainDifference(feed) : clocks;
 }
 
 void CaptionBar::refresh() {

@@ -121,7 +121,7 @@ void GatewayPanel::follow() {
     setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // the class types it
     setRoomFont(*m_state, m_bench.appearance.theme(), *window());    // it says why a terminal waits
     setRoomFont(*m_rewound, m_bench.appearance.theme(), *window(), QStringLiteral("QLabel { font-weight: 700; }"));
-    m_rewound->setVisible(progress.gateway->hasLeftTheirFuture);
+    m_rewound->setVisible(progress.gateway->hasLeftTheirBranch);
     const bool isForOthers = progress.gateway->options.address != GatewayOptions().address;
     QString address = QString::fromStdString(progress.gateway->connectString);
     if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());

@@ -27,7 +27,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    /// `anew`: on another address.
+    /// `again`: on another address.
     void open(bool anew);
     void follow();
     void retranslate();

@@ -47,14 +47,14 @@ Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
     connect(&bench.client, &LabClient::asked, this, [this] {  // the user has taken over
         m_isTakenOver = m_isTakenOver || m_startedPlay;
         m_pausesAfter = m_startedPlay = m_skips = false;
-        if (m_errand && m_isSent && m_errand->isAnswered(*m_shell.bench.feed.view())) dismiss();
+        if (m_pendingRequest && m_isSent && m_pendingRequest->isAnswered(*m_shell.bench.feed.view())) dismiss();
     });
     connect(&bench.feed, &TraceFeed::batchArrived, this, &Requests::follow);
     connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) {
-        if (m_errand && m_isSent && !m_errand->undo(size)) dismiss();
+        if (m_pendingRequest && m_isSent && !m_pendingRequest->undo(size)) dismiss();
     });
     connect(&bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
-        if (notice.kind != Notice::Kind::Refused || !m_errand || m_isSent) return;
+        if (notice.kind != Notice::Kind::Refused || !m_pendingRequest || m_isSent) return;
         if (m_pausesAfter) m_shell.bench.client.post(Pause{});
         dismiss();
     });
@@ -76,25 +76,25 @@ void Requests::send(const std::vector<Command>& commands) {
     const Pacing& pacing = m_shell.part<RunActions>().pacing();
     const bool plays = runs && !pacing.unlimited && pacing.rate <= kFastestPlayedRate;
     if (plays) m_shell.bench.client.play();
-    m_errand.emplace(commands.back(), m_shell.bench.feed.trace().size());
+    m_pendingRequest.emplace(commands.back(), m_shell.bench.feed.trace().size());
     m_isSent = m_isTakenOver = false;
     m_pausesAfter = m_startedPlay = plays;
     m_skips = runs && !plays;
 }
 
 void Requests::dismiss() {
-    m_errand.reset();
+    m_pendingRequest.reset();
     m_pausesAfter = m_skips = false;
     m_shell.messages.withdraw("request");
     m_shell.part<CaptionBar>().setOutcome({});
 }
 
 void Requests::follow() {
-    if (!m_errand || m_shell.bench.feed.waits()) return;
+    if (!m_pendingRequest || m_shell.bench.feed.waits()) return;
     const ClusterView& view = *m_shell.bench.feed.view();
     if (!std::exchange(m_isSent, true)) m_sentAt = m_unansweredAt = view.now;
-    m_errand->follow(m_shell.bench.feed.trace(), view);
-    const bool isAnswered = m_errand->isAnswered(view);
+    m_pendingRequest->follow(m_shell.bench.feed.trace(), view);
+    const bool isAnswered = m_pendingRequest->isAnswered(view);
     if (!isAnswered) m_unansweredAt = view.now;
     const bool isDone =
         isAnswered && (!isSettling(view) || view.now - m_unansweredAt > msec(100));  // under load it never settles
@@ -116,11 +116,11 @@ void Requests::skipToReply() {
 
 // An outcome is the caption for as long as the run stays there. Anything that the user may want to act on is a message.
 void Requests::report() {
-    if (!m_errand || !m_isSent) return;
+    if (!m_pendingRequest || !m_isSent) return;
     const ClusterView& view = *m_shell.bench.feed.view();
-    const bool isAnswered = m_errand->isAnswered(view), isPlaying = m_shell.progress().playing;
-    UserMessage message{"request", m_errand->words(view), UserMessage::Level::Done};
-    if (const std::vector<Command> missing = m_errand->remedy(view); !missing.empty())
+    const bool isAnswered = m_pendingRequest->isAnswered(view), isPlaying = m_shell.progress().playing;
+    UserMessage message{"request", m_pendingRequest->words(view), UserMessage::Level::Done};
+    if (const std::vector<Command> missing = m_pendingRequest->remedy(view); !missing.empty())
         message.offers.push_back({missing.size() == 1 ? tr("Create it") : tr("Create it and its parents"),
                                   [this, missing] { send(missing); }});
     if (!isAnswered) message.offers.push_back({tr("Skip to the reply"), [this] { skipToReply(); }});

@@ -17,7 +17,7 @@ public:
 
     /// Sends the commands and skips to where they are done, so that only the request that follows is played.
     void prepare(const std::vector<Command>& commands);
-    /// Sends the commands and reports on the last one (see Errand).
+    /// Sends the commands and reports on the last one (see PendingRequest).
     void send(const std::vector<Command>& commands);
 
 private:
@@ -27,7 +27,7 @@ private:
     void skipToReply();
 
     Shell& m_shell;
-    std::optional<Errand> m_errand;
+    std::optional<PendingRequest> m_pendingRequest;
     bool m_isSent = false;       ///< the engine has the commands
     bool m_isTakenOver = false;  ///< the user has paused or stepped since
     bool m_pausesAfter = false;  ///< play ends when the request is done

@@ -74,7 +74,7 @@ StageFrame::StageFrame(const TraceFeed& feed, Actions& actions, bool isShown)
 }
 
 QAction& StageFrame::onlyAction() const {
-    return m_actions.action(twinSideOf(m_feed) == 0 ? "compare.onlyA" : "compare.onlyB");
+    return m_actions.action(comparisonSideOf(m_feed) == 0 ? "compare.onlyA" : "compare.onlyB");
 }
 
 QString StageFrame::sentence() const { return m_words->text(); }
@@ -99,8 +99,8 @@ int StageFrame::heightForWords(const Theme& theme, int width) const {
 
 void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     const Progress& progress = m_feed.progress();
-    const std::size_t side = twinSideOf(m_feed);
-    const QString letter = TwinWords::letter(side);
+    const std::size_t side = comparisonSideOf(m_feed);
+    const QString letter = ComparisonWords::letter(side);
     const bool wide = width() > 44 * m_name->fontInfo().pixelSize();
     m_act->setText(m_isShown ? tr("Active") : tr("Activate (X)"));
     m_act->setToolTip(m_actions.action("compare.swap").toolTip());
@@ -109,7 +109,7 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     m_head->setVisible(progress.comparison.has_value());
     m_words->setVisible(progress.comparison.has_value());
     setStyleProperty(*this, "twin", progress.comparison && m_isShown ? letter : QString());
-    if (const QString name = progress.comparison ? TwinWords::of(side, branchName(progress.branch)) : QString();
+    if (const QString name = progress.comparison ? ComparisonWords::of(side, branchName(progress.branch)) : QString();
         name != accessibleName())
         setAccessibleName(name);
     if (!progress.comparison) return;

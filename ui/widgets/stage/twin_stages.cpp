@@ -75,7 +75,7 @@ void TwinStages::refresh() {
     }
     if (m_beside->isHidden() == compares && isVisible()) m_shown->stage().setFocus();  // what has it may be about to go
     m_beside->setVisible(compares);
-    m_row->setDirection(twinSideOf(m_bench.feed) == 0 ? QBoxLayout::LeftToRight : QBoxLayout::RightToLeft);
+    m_row->setDirection(comparisonSideOf(m_bench.feed) == 0 ? QBoxLayout::LeftToRight : QBoxLayout::RightToLeft);
     m_row->activate();
     for (StageFrame* frame : {m_shown, m_beside})
         frame->refresh(theme, m_wordsHeight, m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);

@@ -22,7 +22,7 @@ class StageView;
 class Actions;
 struct Script;
 
-/// Only the stage of the shown future is ever acted on. A hand on the other one makes that future the shown one: the
+/// Only the stage of the shown branch is ever acted on. A hand on the other one makes that branch the shown one: the
 /// two stages change places and pictures, and what the hand has done since is passed on to the stage that is under it
 /// now.
 class TwinStages : public QWidget {

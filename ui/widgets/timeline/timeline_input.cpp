@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Pointer, wheel, fingers and keys on the time line.
+// Pointer, wheel, fingers and keys on the timeline.
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/scene_access.h"
 #include "ui/widgets/timeline/timeline_view.h"

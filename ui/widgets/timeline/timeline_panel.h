@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The time line with its chips: what the axis counts, and what is shown.
+// The timeline with its chips: what the axis counts, and what is shown.
 #pragma once
 
 #include "ui/widgets/controls/card.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The picture of the time line, and the hands on it. Its cursor is the moment of the stage: whichever is moved, the
+// The picture of the timeline, and the hands on it. Its cursor is the moment of the stage: whichever is moved, the
 // other follows.
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tree of futures, and two of them in lock-step.
+// The tree of branches, and two of them in lock-step.
 #include "engine/runs/branches/branches.h"
 #include "tests/engine/script_of.h"
 
@@ -26,7 +26,7 @@ void cutInsteadOfCrash(Branches& branches) {
     QVERIFY(branches.execute(CutLink{ServerId{5}, {}}).empty());
 }
 
-class TestFutures : public QObject {
+class TestBranches : public QObject {
     Q_OBJECT
 
 private slots:
@@ -52,7 +52,7 @@ private slots:
         QCOMPARE(branches.infos().back().deeds.front().line, "cut S5");
     }
 
-    void aKeptFutureOutlivesOthersAndItsLesson() {
+    void aKeptBranchOutlivesOthersAndItsLesson() {
         Branches branches;
         cutInsteadOfCrash(branches);
         branches.keep(branches.shownId(), "mine", "look at S5");
@@ -164,5 +164,5 @@ private slots:
 
 }  // namespace
 
-QTEST_GUILESS_MAIN(TestFutures)
+QTEST_GUILESS_MAIN(TestBranches)
 #include "tst_branches.moc"

@@ -30,10 +30,10 @@ void addShipped(const QStringList& folders) {
                 QTest::newRow(qPrintable(info.fileName())) << file.readAll();
 }
 
-bool isRetoldExactly(const PlayedRun& run) {
+bool isReplayedExactly(const PlayedRun& run) {
     Script script;
     script.scenario = run.lab.scenario();
-    script.statements = retold(run).value_or(Retold()).statements;
+    script.statements = replayScript(run).value_or(ReplayScript()).statements;
     script.lenient = true;
     return !partingOf(run, PlayedRun(script), {});
 }
@@ -59,7 +59,7 @@ private slots:
         QFETCH(QByteArray, text);
         PlayedRun run(scriptOf(text.toStdString()));
         run.player.nextBeat();
-        QVERIFY(isRetoldExactly(run));
+        QVERIFY(isReplayedExactly(run));
         for (const Variation& variation : {by(Kind::FaultLater, 2000), by(Kind::WithoutRule), by(Kind::AsIn),
                                            by(Kind::Servers, 2), by(Kind::Servers, 5), by(Kind::Seed, 777)}) {
             const auto result = varied(run, variation);
@@ -105,17 +105,17 @@ private slots:
             if (step % 8 == 1) run.player.leave();
             QVERIFY(run.player.execute(CrashServer{ServerId{1}}).empty());
             run.player.seek(step / 2);
-            QVERIFY2(isRetoldExactly(run), qPrintable(QString::number(step)));
+            QVERIFY2(isReplayedExactly(run), qPrintable(QString::number(step)));
         }
     }
 
     void savedRunsAndVariationsAreRunsLikeAnyOther() {
         PlayedRun run(
             scriptOf(kThree + "C1 create /a\nstep packet 3\nstep back packet\ncrash S3\nrun until leader S2\n"));
-        QVERIFY(run.player.play() && isRetoldExactly(run));
-        QVERIFY(isRetoldExactly(PlayedRun(scriptOf(run.player.document()))));
+        QVERIFY(run.player.play() && isReplayedExactly(run));
+        QVERIFY(isReplayedExactly(PlayedRun(scriptOf(run.player.document()))));
         const PlayedRun five(changed(run, Kind::Servers, 5));
-        QVERIFY(isRetoldExactly(five));
+        QVERIFY(isReplayedExactly(five));
         QVERIFY(!partingOf(five, PlayedRun(scriptOf(five.player.document())), {}));
     }
 
@@ -150,7 +150,7 @@ private slots:
         const PendingInput* request = run.lab.world().pending().find(
             [](const PendingInput& in) { return nameOf(in).message == MessageType::ClientRequest; });
         QVERIFY(request && run.player.execute(DropPacket{request->sequence}).empty());
-        QVERIFY(isRetoldExactly(run));
+        QVERIFY(isReplayedExactly(run));
         PlayedRun five(changed(run, Kind::Servers, 5));
         QVERIFY(five.player.play());
         QVERIFY(five.lab.anyEvent(0, [](const Event& e) {

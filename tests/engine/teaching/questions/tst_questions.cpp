@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The run answers its own questions: conditions, options, other futures, and the run in which a wrong option is right.
+// The run answers its own questions: conditions, options, other branches, and the run in which a wrong option is right.
 #include "engine/script/player/expectation.h"
 #include "engine/teaching/questions/trial.h"
 #include "tests/engine/script_of.h"

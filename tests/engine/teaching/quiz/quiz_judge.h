@@ -37,7 +37,7 @@ public:
         if (!m_plays) return QString::fromStdString(english(m_played.player.problem()));
         if (m_holding.size() != 1) return "not exactly one option holds";
         for (const auto ground :
-             {&QuizJudge::ofOptions, &QuizJudge::ofDeeds, &QuizJudge::ofScreen, &QuizJudge::ofSaving})
+             {&QuizJudge::ofOptions, &QuizJudge::ofActions, &QuizJudge::ofScreen, &QuizJudge::ofSaving})
             if (QString found = (this->*ground)(); !found.isEmpty()) return found;
         try {
             return isTrue(textAt(m_lines.revealAt)) ? QString() : "the reason is not true";
@@ -110,7 +110,7 @@ private:
     }
 
     /// The question names each thing that is done, and to whom.
-    QString ofDeeds() const {
+    QString ofActions() const {
         const QString ask = textAt(m_lines.askAt);
         for (const Statement& statement : m_statements) {
             if (!std::holds_alternative<Command>(statement.what) || textOf(statement)) continue;

@@ -127,7 +127,7 @@ private slots:
             QVERIFY2(t.asked > 0 || first > 1 || last < 40, kKinds.at(kind));
         }
         QCOMPARE(sum.refuted, 0);
-        // Twenty seeds cannot see what happens once in a hundred futures.
+        // Twenty seeds cannot see what happens once in a hundred branches.
         QVERIFY(sum.overturned * 200 <= sum.asked);
         QVERIFY(sum.asked < 200 || std::abs(sum.firstIsRight - sum.byChance) < 0.08 * sum.asked);
     }

@@ -39,7 +39,9 @@ struct Demonstration {
                   {},
                   std::move(choices)});
     }
-    Lesson lesson() const { return lessonOf(std::get<Tape>(tapeOf(run.player.document())), "T", entries, english); }
+    Lesson lesson() const {
+        return lessonOf(std::get<RecordedRun>(recordedRunOf(run.player.document())), "T", entries, english);
+    }
 
     PlayedRun run;
     std::vector<Entry> entries;
@@ -168,14 +170,14 @@ private slots:
             QFile file(info.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));
             const Demonstration d(file.readAll().toStdString());
-            const Tape tape = std::get<Tape>(tapeOf(d.run.player.document()));
-            QCOMPARE(std::ssize(tape.texts), d.run.player.says());
-            const Lesson lesson = lessonOf(tape, tape.title, tape.texts, english);
-            const Tape again = std::get<Tape>(tapeOf(lesson.text));
+            const RecordedRun recordedRun = std::get<RecordedRun>(recordedRunOf(d.run.player.document()));
+            QCOMPARE(std::ssize(recordedRun.texts), d.run.player.says());
+            const Lesson lesson = lessonOf(recordedRun, recordedRun.title, recordedRun.texts, english);
+            const RecordedRun again = std::get<RecordedRun>(recordedRunOf(lesson.text));
             const auto isSame = [](Entry a, const Entry& b) { return a.at.time = b.at.time, a == b; };
-            QVERIFY2(std::ranges::equal(again.texts, tape.texts, isSame), qPrintable(info.fileName()));
-            for (std::size_t i = 0; i < tape.texts.size(); ++i)
-                QVERIFY2(tape.texts[i].choices.empty() || lesson.verdicts[i].right,
+            QVERIFY2(std::ranges::equal(again.texts, recordedRun.texts, isSame), qPrintable(info.fileName()));
+            for (std::size_t i = 0; i < recordedRun.texts.size(); ++i)
+                QVERIFY2(recordedRun.texts[i].choices.empty() || lesson.verdicts[i].right,
                          (info.fileName().toStdString() + english(lesson.verdicts[i].problem)).c_str());
         }
     }
@@ -187,10 +189,11 @@ private slots:
         question.hint = question.note = odd;
         d.type({"crash S3"});
         d.add(Kind::Reveal, odd);
-        const Tape tape = std::get<Tape>(tapeOf(d.lesson().text));
-        QVERIFY(tape.texts.size() == 2 && tape.texts[0].choices == d.entries[0].choices && tape.deeds.size() == 5);
-        QVERIFY(tape.texts[0].text == odd && tape.texts[0].hint == odd && tape.texts[0].note == odd &&
-                tape.texts[1].text == odd);
+        const RecordedRun recordedRun = std::get<RecordedRun>(recordedRunOf(d.lesson().text));
+        QVERIFY(recordedRun.texts.size() == 2 && recordedRun.texts[0].choices == d.entries[0].choices &&
+                recordedRun.deeds.size() == 5);
+        QVERIFY(recordedRun.texts[0].text == odd && recordedRun.texts[0].hint == odd &&
+                recordedRun.texts[0].note == odd && recordedRun.texts[1].text == odd);
     }
 
     void aBrokenQuestionIsToldAndTheFileStillPlays_data() {
@@ -254,7 +257,7 @@ private slots:
                 placeFor(d.entries, d.entries.back()) == 3);
     }
 
-    void anotherFutureKeepsWhatCameBefore() {
+    void anotherBranchKeepsWhatCameBefore() {
         Demonstration d(kThree);
         const std::int64_t fork = d.run.lab.step();
         d.add(Kind::Sentence, "Before");
@@ -267,9 +270,9 @@ private slots:
                 english(lesson.verdicts[1].problem).starts_with("The run no longer"));
         QVERIFY(lesson.text.find("\nsay \"Before\"") != std::string::npos &&
                 lesson.text.ends_with("\n# say \"After\"\n"));
-        const Tape tape = std::get<Tape>(tapeOf(d.run.player.document()));
-        QCOMPARE(tape.stepOf(d.entries[0].at), fork);
-        QVERIFY(!std::get<Tape>(tapeOf(std::string("seed 2\n") + kThree)).passes(d.entries[0].at));
+        const RecordedRun recordedRun = std::get<RecordedRun>(recordedRunOf(d.run.player.document()));
+        QCOMPARE(recordedRun.stepOf(d.entries[0].at), fork);
+        QVERIFY(!std::get<RecordedRun>(recordedRunOf(std::string("seed 2\n") + kThree)).passes(d.entries[0].at));
     }
 
     void outcomesAreAnsweredByTheRun_data() {

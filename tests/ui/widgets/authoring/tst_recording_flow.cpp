@@ -94,7 +94,7 @@ private slots:
         QVERIFY(field<QPushButton>("sentence")->isEnabled() && marked() == 0);
     }
 
-    void aNewFutureMarksWhatCameLater() {
+    void aNewBranchMarksWhatCameLater() {
         askAboutTheCrash();
         m_window->client().execute(CrashServer{ServerId{1}});
         type("run 1s");
@@ -108,7 +108,7 @@ private slots:
                  qPrintable(field<QLabel>("verdict")->text()));
     }
 
-    void aQuestionMayComeBeforeItsDeeds() {
+    void aQuestionMayComeBeforeItsActions() {
         demonstrate();
         type("run 5s");
         use("question");

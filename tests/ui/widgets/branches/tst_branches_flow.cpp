@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two futures through the real window: a crash in the past beside the lesson, and a run without a rule beside the run
+// Two branches through the real window: a crash in the past beside the lesson, and a run without a rule beside the run
 // with it.
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/branches/comparison_axis.h"
@@ -18,7 +18,7 @@
 
 using namespace zab;
 
-class TestFuturesFlow : public WindowFixture {
+class TestBranchesFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
@@ -63,7 +63,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         press(Qt::Key_L);
         QCOMPARE(feed().trace().digest(), lesson);
-        QVERIFY(!part<TwinStages>().beside().isVisible() && !part<TwinPanel>().isVisible());
+        QVERIFY(!part<TwinStages>().beside().isVisible() && !part<ComparisonPanel>().isVisible());
     }
 
     void bothSidesKeepTheViewOfTheLesson() {
@@ -78,7 +78,7 @@ private slots:
         compareAfter(CrashServer{ServerId{2}});
         m_window->client().execute(CrashServer{ServerId{3}});
         rest();
-        TwinAxis& axis = shownAxis();
+        ComparisonAxis& axis = shownAxis();
         bool told = false;
         for (int x = 0; x < axis.width() && !told; x += 8) {
             QHelpEvent pointing(QEvent::ToolTip, {x, axis.height() - 6}, {});
@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(m_window->size(), QSize(1366, 768));
     }
 
-    void quittingLosesNoKeptFuture() {
+    void quittingLosesNoKeptBranch() {
         compareAfter(CrashServer{ServerId{2}});
         m_window->client().ask(KeepBranch{progress().branch.id, "Class 3", "look at S2"});
         rest();
@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(progress().branch.name, "Class 3");
     }
 
-    void aKeptFutureOpensAgain() {
+    void aKeptBranchOpensAgain() {
         compareAfter(CrashServer{ServerId{2}});
         press(Qt::Key_Right);
         press(Qt::Key_K);
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(feed().trace().digest(), own);
     }
 
-    void aFaultReachesTheFutureThatWasClicked() {
+    void aFaultReachesTheBranchThatWasClicked() {
         compareAfter(CrashServer{ServerId{2}});
         press(Qt::Key_Right);
         press(Qt::Key_X);
@@ -152,7 +152,7 @@ private slots:
 
     void theCursorMovesBoth() {
         compareAfter(CrashServer{ServerId{2}});
-        TwinAxis& axis = shownAxis();
+        ComparisonAxis& axis = shownAxis();
         QTest::mousePress(&axis, Qt::LeftButton, {}, {axis.width() - 1, 4});
         rest();
         QStringList bands;
@@ -193,7 +193,7 @@ private slots:
         QTRY_VERIFY(shownAxis().fontInfo().pixelSize() * 40 >= m_window->height());
         trigger("compare.onlyB");
         QVERIFY(!progress().comparison && progress().branch.id != BranchInfo::kLesson);
-        QVERIFY(!part<TwinPanel>().isVisible());
+        QVERIFY(!part<ComparisonPanel>().isVisible());
     }
 
     void detailsExplainTheBranchThatWasClicked() {
@@ -301,10 +301,10 @@ private:
         return ids;
     }
     QString differs() const { return m_window->findChild<QLabel*>("differsNow")->text(); }
-    TwinAxis& shownAxis() {
+    ComparisonAxis& shownAxis() {
         shell().show("differences");
         rest();
-        return part<TwinAxis>();
+        return part<ComparisonAxis>();
     }
     void clickServer(std::size_t side, ServerId server) {
         StageView& clicked = at(side).stage();
@@ -323,5 +323,5 @@ private:
     }
 };
 
-QTEST_MAIN(TestFuturesFlow)
+QTEST_MAIN(TestBranchesFlow)
 #include "tst_branches_flow.moc"

@@ -21,7 +21,7 @@ using namespace zab;
 class TestDocumentFlow : public QuestionWindow {
     Q_OBJECT
 
-    /// Votes, a note, and a future in which S1 has crashed.
+    /// Votes, a note, and a branch in which S1 has crashed.
     void giveALecture() {
         toTheQuestion();
         for (const Qt::Key key : {Qt::Key_1, Qt::Key_2, Qt::Key_2}) press(key);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What differs between two futures is yellow, on the stages and in the panels; what is pointed at elsewhere lights up.
+// What differs between two branches is yellow, on the stages and in the panels; what is pointed at elsewhere lights up.
 #include "engine/runs/compare/difference.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/window_fixture.h"

@@ -51,7 +51,7 @@ private slots:
         QVERIFY(poll().takesVotes() && poll().total() == 0 && rings().isEmpty() && caption().endsWith('?'));
     }
 
-    void theNumbersStayBesideAFutureAndGoAtHome() {
+    void theNumbersStayBesideABranchAndGoAtHome() {
         toTheQuestion();
         press(Qt::Key_1);
         m_window->client().execute(CrashServer{ServerId{1}});
@@ -64,7 +64,7 @@ private slots:
         QVERIFY(poll().takesVotes() && poll().total() == 0);
     }
 
-    void tryItOpensAFutureInWhichTheWrongAnswerIsRight() {
+    void tryItOpensABranchInWhichTheWrongAnswerIsRight() {
         toTheQuestion();
         press(Qt::Key_3);
         press(Qt::Key_PageDown);

@@ -77,9 +77,9 @@ private slots:
         m_window->client().seek(before);
         QTRY_COMPARE(view().step, before);
         const GatewayState first = progress().gateway.value();
-        QVERIFY(!first.hasLeftTheirFuture);
+        QVERIFY(!first.hasLeftTheirBranch);
         m_window->client().execute(CrashServer{{2}});
-        QTRY_VERIFY(progress().gateway.value().hasLeftTheirFuture);
+        QTRY_VERIFY(progress().gateway.value().hasLeftTheirBranch);
         action("gateway").trigger();
         QTRY_VERIFY(!part<GatewayPanel>().isVisible());
         action("gateway").trigger();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The time line: what it tells is what the stage showed, and the run follows the hand on it.
+// The timeline: what it tells is what the stage showed, and the run follows the hand on it.
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/lab/plot_history.h"
 #include "tests/ui/widgets/window_fixture.h"
@@ -276,7 +276,7 @@ private slots:
         QVERIFY(part<EventPanel>().table()->grab().toImage() != plain);
     }
 
-    void aCrashInThePastIsAnotherFuture() {
+    void aCrashInThePastIsAnotherBranch() {
         open("C1 connect S1\nrun 1s\n");
         m_view->choose(named("S3: PROPOSAL 1.1 → S2").target);
         m_window->client().runAtOnce(scriptOf("servers 3\ncrash S2\n").statements.back());
