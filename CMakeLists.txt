@@ -235,8 +235,14 @@ if(NOT ZAB_PURE_ENGINE)
         zab_batch(zab_host platform GLOB engine/core/platform/posix/*)
     endif()
 
-    file(GLOB manual CONFIGURE_DEPENDS docs/*.md docs/zh_CN/*.md docs/images/*.png)
-    qt_add_resources(zab_ui manual PREFIX "/" BASE . FILES ${manual})
+    # As an ordinary resource, the manual would be 32 MB of C++ to compile.
+    file(GLOB manual CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" docs/*.md docs/zh_CN/*.md docs/images/*.png)
+    file(RELATIVE_PATH sourceDir "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
+    list(TRANSFORM manual REPLACE "^(.+)$" "<file alias=\"\\1\">${sourceDir}/\\1</file>")
+    list(JOIN manual "\n" manual)
+    file(CONFIGURE OUTPUT manual.qrc CONTENT "<RCC><qresource>\n${manual}\n</qresource></RCC>\n")
+    qt_add_big_resources(manualObject "${PROJECT_BINARY_DIR}/manual.qrc")
+    target_sources(zab_ui PRIVATE ${manualObject})
 endif()
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------

@@ -10,6 +10,9 @@
 
 #include <algorithm>
 
+// The linker takes the manual out of its static library only if something refers to it.
+static void linkManual() { Q_INIT_RESOURCE(manual); }
+
 namespace zab {
 
 std::vector<ManualPage> manualPages(const QString& language) {
@@ -23,6 +26,7 @@ std::vector<ManualPage> manualPages(const QString& language) {
 }
 
 QString manualFile(const QString& page, const QString& language) {
+    linkManual();
     const QString translated = QStringLiteral(":/docs/%1/%2").arg(language, page);
     return QFile::exists(translated) ? translated : QStringLiteral(":/docs/") + page;
 }
