@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Takes the manual's screenshots of the real window, and prints its list of keys. CONTRIBUTING.md describes the steps.
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/widgets/incidents/background_job.h"
+#include "ui/widgets/incidents/incident_viewer.h"
 
 #include <QPainter>
 #include <QTemporaryDir>
@@ -105,7 +105,7 @@ private:
     void open(const QString& path) {
         constexpr int kReadingMs = 60'000;
         demand(m_window->documents().open(path), path);
-        shell().part<BackgroundJob>().waitBriefly(kReadingMs);  // logs are read in the background
+        shell().part<IncidentViewer>().waitForLogs(kReadingMs);  // logs are read in the background
     }
     void select(const QString& name) {
         const int number = name.mid(1).toInt();

@@ -3,6 +3,7 @@
 
 #include "engine/real_ensemble/live/watch_file.h"
 #include "engine/real_ensemble/live/watcher.h"
+#include "engine/runtime/host/job.h"
 #include "ui/bridge/observed_player.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/inspect/tree_panel.h"
@@ -14,7 +15,6 @@
 #include <QDir>
 #include <QPointer>
 #include <QScopedValueRollback>
-#include <QThread>
 #include <QTreeView>
 
 namespace zab {
@@ -43,10 +43,7 @@ Attachment::Attachment(Shell& shell) : QObject(&shell), m_shell(shell), m_player
             });
 }
 
-/// A file that is being saved is finished first.
-Attachment::~Attachment() {
-    for (QThread* saving : findChildren<QThread*>()) saving->wait();
-}
+Attachment::~Attachment() = default;
 
 bool Attachment::isAttached() const { return m_watcher && m_watcher->isWatching(); }
 
@@ -133,22 +130,20 @@ void Attachment::saveByDialog(const std::function<void()>& then) {
 }
 
 void Attachment::save(const QString& path, const std::function<void()>& then) {
-    const auto problem = std::make_shared<QString>();
-    QThread* saving =
-        QThread::create([path, problem, watch = real::live::SavedWatch{m_watcher->hosts().text(), m_watcher->seen()}] {
-            *problem = real::live::writeWatchFile(path, watch);
-        });
-    saving->setParent(this);
+    auto* job = new Job(this);  // one per save, so that a second save cannot hide the failure of the first
     const QPointer watcher = m_watcher.get();
-    connect(saving, &QThread::finished, this, [this, saving, path, problem, then, watcher, size = m_watcher->size()] {
-        saving->deleteLater();
-        m_shell.messages.complain(kAttachSaveOwner, *problem);
-        if (!problem->isEmpty()) return;
+    const auto report = [this, job, path, then, watcher, size = m_watcher->size()](const QString& problem) {
+        job->deleteLater();
+        m_shell.messages.complain(kAttachSaveOwner, problem);
+        if (!problem.isEmpty()) return;
         if (watcher) m_savedSize = size;
         m_shell.messages.confirm(tr("Saved as %1").arg(QDir::toNativeSeparators(path)));
         if (then) then();
+    };
+    real::live::SavedWatch watch{m_watcher->hosts().text(), m_watcher->seen()};
+    job->start([path, report, watch = std::move(watch)](Job::Control&) {
+        return std::bind_front(report, real::live::writeWatchFile(path, watch));
     });
-    saving->start();
 }
 
 void Attachment::replay(const QString& path) {

@@ -34,7 +34,7 @@ public:
     /// It can be saved until the next attach(), also after another run was opened.
     bool hasSeen() const { return m_watcher != nullptr; }
     bool hasUnsaved() const;
-    /// Writes in another thread, and posts a message when it is done. `then` is called if that has worked.
+    /// Writes in the background, even if the app quits. Then posts a message, and calls `then` on success.
     void save(const QString& path, const std::function<void()>& then = {});
     void saveByDialog(const std::function<void()>& then = {});
     /// Calls `then` once the user has saved what was seen, or has given it up.

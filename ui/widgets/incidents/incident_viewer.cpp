@@ -4,7 +4,6 @@
 #include "ui/bridge/observed_player.h"
 #include "ui/incidents/recreation.h"
 #include "ui/text/engine_text.h"
-#include "ui/widgets/incidents/background_job.h"
 #include "ui/widgets/incidents/summary_panel.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/timeline/timeline_view.h"
@@ -15,6 +14,7 @@
 namespace zab {
 namespace {
 
+constexpr int kIncidentProgressMs = 250;
 constexpr qsizetype kSniffedBytes = qsizetype{256} * 1024;
 
 bool hasLogLines(const QByteArray& start) {
@@ -42,8 +42,15 @@ QString nameOfPaths(const QStringList& paths) {
 
 }  // namespace
 
-IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel)
-    : QObject(&shell), m_shell(shell), m_panel(panel), m_job(new BackgroundJob(shell.messages, this)) {
+IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel) : QObject(&shell), m_shell(shell), m_panel(panel) {
+    connect(&m_job, &Job::progressed, this, [this](int percent) {
+        if (!m_quiet.hasExpired()) return;
+        m_quiet.setRemainingTime(kIncidentProgressMs);
+        m_shell.messages.post({.owner = "incident",
+                               .text = m_doing,
+                               .offers = {{tr("Cancel"), [this] { endJob(); }}},
+                               .percent = percent});
+    });
     shell.documents.addReader({[this](const QStringList& paths) { return openPaths(paths); },
                                [](const QString& text) { return hasLogLines(text.left(kSniffedBytes).toUtf8()); },
                                [this](const QString& text) { openPasted(text); }});
@@ -56,6 +63,18 @@ IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel)
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
         if (m_opened) m_panel.setSummary(real::summarize(m_opened->loaded), m_opened->observations.omitted);
     });
+}
+
+void IncidentViewer::startJob(const QString& doing, Job::Work work) {
+    endJob();
+    m_doing = doing;
+    m_quiet.setRemainingTime(kIncidentProgressMs);
+    m_job.start(std::move(work));
+}
+
+void IncidentViewer::endJob() {
+    m_job.cancel();
+    m_shell.messages.withdraw("incident");
 }
 
 bool IncidentViewer::openPaths(const QStringList& paths) {
@@ -83,19 +102,22 @@ void IncidentViewer::openPasted(const QString& text) {
 
 void IncidentViewer::read(const QString& name, Load load, const std::string& pasted) {
     if (m_shell.bench.client.run() == 0) m_shell.documents.openReadyLesson();  // the window always has a run
-    m_job->start(tr("Reading %1…").arg(name),
-                 [this, name, pasted, load = std::move(load)](const real::ReadProgress& progress) {
-                     auto opened = std::make_shared<Opened>();
-                     opened->pasted = pasted;
-                     opened->loaded = load(progress);
-                     if (!opened->loaded.problem) opened->observations = real::observationsOf(opened->loaded.incident);
-                     return [this, name, opened] { take(opened, name); };
-                 });
+    startJob(tr("Reading %1…").arg(name), [this, name, pasted, load = std::move(load)](Job::Control& control) {
+        auto opened = std::make_shared<Opened>();
+        opened->pasted = pasted;
+        opened->loaded = load([&control](std::int64_t done, std::int64_t total) {
+            control.percent = total > 0 ? static_cast<int>(std::min(done, total) * 100 / total) : -1;
+            return !control.shouldStop;
+        });
+        if (!opened->loaded.problem) opened->observations = real::observationsOf(opened->loaded.incident);
+        return [this, name, opened] { take(opened, name); };
+    });
     constexpr int kStartupPatienceMs = 3000;  // so that `zablab PATH` can report bad input and exit
-    if (!m_shell.window.isVisible()) m_job->waitBriefly(kStartupPatienceMs);
+    if (!m_shell.window.isVisible()) waitForLogs(kStartupPatienceMs);
 }
 
 void IncidentViewer::take(std::shared_ptr<const Opened> opened, const QString& name) {
+    endJob();
     const real::LoadedIncident& loaded = opened->loaded;
     if (loaded.problem || !loaded.hasContent()) {
         emit m_shell.documents.failed(loaded.problem ? real::problemText(*loaded.problem)
@@ -142,8 +164,9 @@ void IncidentViewer::frameTimeline() {
 
 void IncidentViewer::recreate() {
     if (!m_opened) return;
-    m_job->start(tr("Recreating the incident…"), [this, opened = m_opened](const real::ReadProgress&) {
+    startJob(tr("Recreating the incident…"), [this, opened = m_opened](Job::Control&) {
         return [this, recreation = real::recreate(opened->loaded.incident)] {
+            endJob();
             const std::string text = recreation.script.toStdString();
             if (text.empty()) return m_shell.messages.complain("document", recreation.problem);
             auto parsed = parseScript(text, "incident.lab");

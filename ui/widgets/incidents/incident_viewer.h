@@ -4,12 +4,12 @@
 
 #include "engine/real_ensemble/incident/incident_observations.h"
 #include "engine/real_ensemble/incident/load_incident.h"
+#include "engine/runtime/host/job.h"
 
-#include <QObject>
+#include <QDeadlineTimer>
 
 namespace zab {
 
-class BackgroundJob;
 class Shell;
 class SummaryPanel;
 
@@ -23,6 +23,8 @@ public:
     /// Shows the incident again, where the user left it.
     void show();
     void recreate();
+    /// Blocks until the logs are shown, for at most that long.
+    void waitForLogs(int ms) { m_job.wait(ms); }
 
 private:
     struct Opened {
@@ -32,6 +34,8 @@ private:
     };
     using Load = std::function<real::LoadedIncident(const real::ReadProgress&)>;
 
+    void startJob(const QString& doing, Job::Work work);
+    void endJob();
     bool openPaths(const QStringList& paths);
     void openPasted(const QString& text);
     void read(const QString& name, Load load, const std::string& pasted = {});
@@ -41,7 +45,9 @@ private:
 
     Shell& m_shell;
     SummaryPanel& m_panel;
-    BackgroundJob* m_job;
+    Job m_job;
+    QString m_doing;
+    QDeadlineTimer m_quiet;  ///< a job that ends before this shows no progress
     std::shared_ptr<const Opened> m_opened;
     QString m_name;
     real::WallTime m_time = 0;
