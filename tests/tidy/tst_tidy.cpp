@@ -111,6 +111,17 @@ Problems oneConsole(const SourceFile& file) {
                          "a Windows console needs platform::print or platform::ConsoleStream: %1");
 }
 
+/// Whoever makes an event assigns all its operands at once. Everyone else reads them by name.
+Problems namedOperands(const SourceFile& file) {
+    static const QStringList older = [] {
+        QFile list(ZAB_SOURCE_DIR "/.ci/older-than-lint");
+        return QString::fromUtf8(list.open(QIODevice::ReadOnly | QIODevice::Text) ? list.readAll() : "").split('\n');
+    }();
+    if (!file.isCpp() || older.contains(file.path) || file.path.endsWith("/event_fields.h")) return {};
+    return linesMatching(file, codeLines(file), R"((\.|->|Event::)args\b(?! =( |$))|fields::all\([^()]*\)(\[|\.at\()\d)",
+                         "read an event's operands through engine/simulator/trace/event_fields.h: %1");
+}
+
 // --- the pure engine --------------------------------------------------------------------------------------------------
 
 Problems standardLibraryOnly(const SourceFile& file) {
@@ -297,6 +308,9 @@ QList<NamedRule> rules() {
         {"one bridge", oneBridge, {"ui/models/x.h", "QString titleOf(const Lab& lab);\n"}},
         {"one platform folder", onePlatformFolder, {"ui/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
         {"trivial thread-locals", trivialThreadLocals, {"ui/text/x.cpp", "thread_local std::string name;\n"}},
+        {"named operands", namedOperands, {"ui/text/x.cpp", "e.args = {1};\nreturn e.args[0];\n"}},
+        {"no alias of operands", namedOperands, {"tests/x.h", "const auto& operands = e->args;\n"}},
+        {"no numbered operand", namedOperands, {"ui/text/x.cpp", "fields::all(e)[i];\nfields::all(e).at(2);\n"}},
         {"one console", oneConsole, {"app/cli/x.cpp", "QTextStream out(stdout);\n"}},
         {"standard library only", standardLibraryOnly, {"engine/zookeeper/zab/x.cpp", "#include <QString>\n"}},
         {"no clock", noClockNoChance, {"engine/simulator/world/x.cpp", "auto t = std::chrono::steady_clock::now();\n"}},

@@ -2,6 +2,7 @@
 #include "ui/details/explanation.h"
 
 #include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/event_text.h"
 
@@ -79,7 +80,7 @@ std::vector<EventId> storyOfState(const ServerView& server, const Trace& trace) 
         }
         const bool isResult = e.kind == LeaderEstablished || e.kind == LeaderElected || e.kind == VoteChanged;
         if (isResult && !has(e.kind)) story.push_back(id);
-        if (e.kind != StateChanged || e.args[0] != static_cast<std::int64_t>(ServerState::Looking)) continue;
+        if (e.kind != StateChanged || fields::State{e}.state() != ServerState::Looking) continue;
         const EventId command = commandBehind(id, trace);
         if (command == kNoEvent || story.size() + 2 <= Explanation::kMaxSteps) story.push_back(id);
         if (command != kNoEvent) story.push_back(command);

@@ -2,6 +2,7 @@
 #include "ui/export/exported_run.h"
 
 #include "engine/script/language/words.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/step_caption.h"
 #include "ui/text/engine_text.h"
@@ -181,9 +182,9 @@ std::vector<KeyMoment> ExportedRun::keyMoments(ExportRange range) {
         const Event& e = *trace.find(moment.events.front());
         if (e.kind == EventKind::RecipeLearned)
             moment.answer = knownTo(e.actor.client(), trace.text(e.text), *goBehind(e.id).view);
-        if (e.kind != EventKind::ClientReply || isForwarded(static_cast<OpCode>(e.args[2]))) continue;
+        if (e.kind != EventKind::ClientReply || isForwarded(fields::Call{e}.op())) continue;
         for (const ClientView& client : goBehind(e.id).view->clients)
-            if (client.id == e.actor.client() && static_cast<std::int64_t>(client.newest.op) == e.args[2])
+            if (client.id == e.actor.client() && client.newest.op == fields::Call{e}.op())
                 moment.answer = client.newest;
     }
     return moments;

@@ -56,8 +56,8 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
         case EventKind::RoundJumped:
             return tr("%1 jumped to election round %2.").arg(who).arg(fields::NewRound{e}.round());
         case EventKind::VoteChanged:
-            return tr("%1 changed its vote to %2.").arg(who, actorText(fields::Vote{e}.leader()));
-        case EventKind::LeaderElected: return elected(fields::Vote{e}.leader());
+            return tr("%1 changed its vote to %2.").arg(who, actorText(fields::Vote{e}.candidate()));
+        case EventKind::LeaderElected: return elected(fields::Vote{e}.candidate());
         case EventKind::SyncPlanned:
             return tr("%1 started synchronizing %2 using %3.")
                 .arg(who, actorText(e.peer), codeText(fields::Sync{e}.mode(), OperandType::SyncMode));

@@ -65,7 +65,8 @@ InterestFilter::Match InterestFilter::matchOf(const Event& e) const {
     note(match, e.peer);
     const std::span<const Operand> operands = e.rule == RuleId::None ? operandsOf(e) : ruleInfo(e.rule).operands;
     for (std::size_t i = 0; i < operands.size(); ++i)
-        if (operands[i].type == OperandType::Session && m_sessions.contains({e.args.at(i)})) match.client = true;
+        if (operands[i].type == OperandType::Session && m_sessions.contains({fields::all(e).at(i)}))
+            match.client = true;
     return match;
 }
 

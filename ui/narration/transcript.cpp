@@ -70,7 +70,7 @@ Transcript::Likeness Transcript::likenessOf(const Event& e) const {
         case EventKind::ClientRequest: return {e.kind, e.rule, e.actor, number(call.op()), 0};
         case EventKind::ClientReply: return {e.kind, e.rule, e.actor, number(call.op()), number(call.error())};
         case EventKind::StateChanged: return {e.kind, e.rule, e.actor, number(fields::State{e}.state()), 0};
-        case EventKind::VoteChanged: return {e.kind, e.rule, e.actor, fields::Vote{e}.leader().value, 0};
+        case EventKind::VoteChanged: return {e.kind, e.rule, e.actor, fields::Vote{e}.candidate().value, 0};
         case EventKind::ClientWatchEvent: return {e.kind, e.rule, e.actor, number(fields::Watch{{e}}.type()), 0};
         case EventKind::LookupAnswered: return {e.kind, e.rule, e.actor, e.text, 0};
         case EventKind::LookupDone:

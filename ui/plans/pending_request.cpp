@@ -27,7 +27,7 @@ std::int64_t zxidThatFired(const Event& notification, const Trace& trace, EventI
     for (EventId id = notification.id - 1; id >= std::max(first, trace.firstKept()); --id) {
         const Event& e = trace.at(id);
         if (e.actor != notification.peer) continue;
-        if (isFired && e.kind == EventKind::TxnApplied) return e.args[0];
+        if (isFired && e.kind == EventKind::TxnApplied) return fields::Write{e}.zxid().value;
         isFired = isFired || (e.kind == EventKind::WatchFired && e.peer == notification.actor &&
                               trace.text(e.text) == trace.text(notification.text));
     }
@@ -57,17 +57,19 @@ void PendingRequest::follow(const Trace& trace, const ClusterView& view) {
         if (m_reply || e.actor != ActorId(call->client)) continue;
         if (m_request && !m_sent && e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest)
             m_sent = e;
-        if (!m_request && e.kind == EventKind::ClientRequest && e.args[2] == static_cast<std::int64_t>(request.op()) &&
+        if (!m_request && e.kind == EventKind::ClientRequest && fields::Call{e}.op() == request.op() &&
             trace.text(e.text) == request.path())
             m_request = e;
-        if (!m_request || e.kind != EventKind::ClientReply || e.args[1] != m_request->args[1]) continue;
+        if (!m_request || e.kind != EventKind::ClientReply || fields::Call{e}.xid() != fields::Call{*m_request}.xid())
+            continue;
         m_reply = e;
         m_path = trace.text(e.text);
         // The trace holds no data. A znode that has not changed since the zxid of the reply holds what was read; so
         // does a client that has made no call since.
         const Znode* znode = znodeAtServer(view, e.peer.server(), m_path);
-        m_read = znode && znode->mzxid.value <= e.args[4] ? std::optional(znode->data) : std::nullopt;
-        if (const ClientView* c = clientIn(view, call->client); c && c->lastXid == e.args[1] && c->read.path == m_path)
+        m_read = znode && znode->mzxid <= fields::Call{e}.zxid() ? std::optional(znode->data) : std::nullopt;
+        if (const ClientView* c = clientIn(view, call->client);
+            c && c->lastXid == fields::Call{e}.xid() && c->read.path == m_path)
             m_read = c->read.value;
     }
 }
@@ -108,10 +110,12 @@ bool PendingRequest::isAnswered(const ClusterView& view) const {
 
 QString PendingRequest::words(const ClusterView& view) const {
     if (const auto* call = std::get_if<ClientCall>(&m_command)) {
-        const auto own = std::ranges::find(m_notifications, m_reply ? m_reply->args[4] : -1, &Notification::zxid);
+        const auto own =
+            std::ranges::find(m_notifications, m_reply ? fields::Call{*m_reply}.zxid().value : -1, &Notification::zxid);
         if (own == m_notifications.end()) return callWords(*call);
         return tr("%1 %2's watch fired: %3.")
-            .arg(callWords(*call), actorText(own->event.actor), operandText(own->event.args[1], OperandType::Watch));
+            .arg(callWords(*call), actorText(own->event.actor),
+                 operandText(static_cast<std::int64_t>(fields::Watch{own->event}.type()), OperandType::Watch));
     }
     const auto* connect = std::get_if<ConnectClient>(&m_command);
     if (!connect) return lockWords(view);
@@ -151,7 +155,7 @@ QString PendingRequest::callWords(const ClientCall& call) const {
                             m_reply ? actorText(m_reply->peer) : QString(),
                             briefData(request.op() == OpCode::GetData ? m_read.value_or("") : request.data()),
                             operandText(static_cast<std::int64_t>(request.op()), OperandType::Op),
-                            m_reply ? operandText(m_reply->args[3], OperandType::Error) : QString()});
+                            m_reply ? operandText(static_cast<std::int64_t>(error()), OperandType::Error) : QString()});
 }
 
 QString PendingRequest::successWords(const Request& request) const {

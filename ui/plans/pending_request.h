@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/trace/trace.h"
 #include "engine/simulator/world/command.h"
 
@@ -47,7 +48,7 @@ private:
     QString failureWords(const Request& request) const;
     QString lockWords(const ClusterView& view) const;
     const RecipeView* lockIn(const ClusterView& view) const;
-    ErrorCode error() const { return static_cast<ErrorCode>(m_reply->args[3]); }
+    ErrorCode error() const { return fields::Call{*m_reply}.error(); }
 
     Command m_command;
     EventId m_first, m_next;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/timeline/pointing.h"
 
+#include "engine/simulator/trace/event_fields.h"
+
 namespace zab {
 namespace {
 
@@ -10,7 +12,8 @@ Zxid writeBehind(const Event& e) {
     const bool ofWrite = e.message == M::None || e.message == M::Proposal || e.message == M::Ack ||
                          e.message == M::Commit || e.message == M::Inform;
     const std::span<const Operand> operands = operandsOf(e);
-    return ofWrite && e.rule == RuleId{} && !operands.empty() && operands[0].name == "zxid" ? Zxid{e.args[0]} : Zxid();
+    return ofWrite && e.rule == RuleId{} && !operands.empty() && operands[0].name == "zxid" ? fields::Write{e}.zxid()
+                                                                                            : Zxid();
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include "engine/core/base/event_traits.h"
 #include "engine/real_ensemble/observed/observed_events.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/timeline/pointing.h"
 
@@ -119,7 +120,8 @@ const Stroke* Timeline::strokeOf(const Event& e) const {
     if (const Stroke* cause = strokes.find(e.cause)) return cause;
     // The cause is a crash or a command; the packet is named by its number.
     for (std::size_t i = strokes.before(e.id); i-- > 0;)
-        if (m_trace.at(strokes.all()[i].begin).args[1] == e.args[0]) return &strokes.all()[i];
+        if (fields::Packet{m_trace.at(strokes.all()[i].begin)}.number() == fields::Packet{e}.number())
+            return &strokes.all()[i];
     return nullptr;
 }
 
@@ -152,7 +154,7 @@ void Timeline::takeState(const Event& e) {
     };
     switch (e.kind) {
         case K::ServerStarted: return become(m_trace.has(e.id) ? S::Looking : S::Unknown);
-        case K::StateChanged: return become(static_cast<S>(e.args[0]));
+        case K::StateChanged: return become(static_cast<S>(fields::State{e}.state()));
         case K::ServerCrashed:
         case K::ServerExited:
         case K::ServerRefused: return become(S::Down);
@@ -161,8 +163,7 @@ void Timeline::takeState(const Event& e) {
         case K::ClientDisconnected:
         case K::ClientRefused: return become(S::Unconnected);
         case K::ClientReply:  // a real client has no Disconnect behind it
-            if (e.args[2] == static_cast<std::int64_t>(OpCode::CloseSession) && isRealClient(e.actor.client()))
-                become(S::Unconnected);
+            if (fields::Call{e}.op() == OpCode::CloseSession && isRealClient(e.actor.client())) become(S::Unconnected);
             return;
         case K::PacketSent:  // all that tells of a client that closes or crashes
             if (e.message == MessageType::Disconnect && e.actor.isClient() &&
@@ -193,7 +194,7 @@ void Timeline::takeObservedState(const Event& e) {
         case EventKind::ServerStarted:
         case EventKind::PhaseChanged: become(S::NotServing); break;
         case EventKind::StateChanged:
-            become(static_cast<S>(e.args[0]));
+            become(static_cast<S>(fields::State{e}.state()));
             band.isPreparing = band.state != S::Looking;
             break;
         case EventKind::LeaderEstablished:

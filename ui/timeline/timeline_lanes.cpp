@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lanes of the timeline: bands, the lines between them, and marks.
 #include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/text/event_text.h"
 #include "ui/timeline/timeline_pen.h"
 
@@ -373,7 +374,7 @@ void TimelinePen::drawStroke(const Stroke& stroke, bool head, bool lit) {
     const std::optional<QLineF> seen = partWithin(way, m_frame.lanes);
     if (!seen) return;
     ShapeGroup& g = thing(HitKind::Packet, sent);
-    g.target.sequence = static_cast<std::uint64_t>(sent.args[1]);
+    g.target.sequence = static_cast<std::uint64_t>(fields::Packet{sent}.number());
     g.path = {seen->p1(), seen->p2()};
     g.bounds = g.path.boundingRect().adjusted(-4, -4, 4, 4);
     if (m_options.words)

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/observed/observed_events.h"
 
+#include "engine/simulator/trace/event_fields.h"
+
 namespace zab::real {
 namespace {
-
-/// Free in all kinds but packets and synchronizations.
-constexpr std::size_t kCertaintyOperand = 5;
 
 bool carriesCertainty(EventKind kind) { return kind != EventKind::PacketDelivered && kind != EventKind::SyncPlanned; }
 
@@ -67,13 +66,13 @@ Event eventOf(const Observation& seen, const ObservedState& before) {
         std::swap(event.actor, event.peer);  // in a trace, the leader plans it
         event.args = {static_cast<std::int64_t>(seen.sync), zxid, seen.had.value_or(Zxid{zxid}).value, 0, zxid, zxid};
     }
-    if (carriesCertainty(event.kind)) event.args[kCertaintyOperand] = static_cast<std::int64_t>(certaintyOfState(seen));
+    if (carriesCertainty(event.kind)) fields::setCertainty(event, certaintyOfState(seen));
     return event;
 }
 
 Certainty certaintyOf(const Event& event, const Trace& trace) {
     if (!trace.observedSince() || !carriesCertainty(event.kind)) return Certainty::Logged;
-    return static_cast<Certainty>(event.args[kCertaintyOperand]);
+    return fields::certainty(event);
 }
 
 bool endsStep(StepSize size, const Event& event) {

@@ -3,6 +3,7 @@
 #include "engine/real_ensemble/recreation/recreation_plan.h"
 #include "engine/script/language/script.h"
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
@@ -24,7 +25,7 @@ public:
             m_connected[event.actor.client().value] = ids.of(event.peer.server());
         if (event.kind == EventKind::ClientDisconnected) m_connected.erase(event.actor.client().value);
         if (event.kind == EventKind::ClientConnected && event.actor.client().value <= sessions)
-            m_sessions.insert(event.args[0]);
+            m_sessions.insert(fields::Session{event}.session().value);
         if (event.rule == RuleId::ClientAheadRefused) m_outcome.refusesClient = true;
     }
 
@@ -86,29 +87,27 @@ private:
                     m_cutAt = event.kind == EventKind::LinkCut ? std::optional(event.time) : std::nullopt;
                 break;
             case EventKind::RoundStarted: m_wasLeft = true; break;
-            case EventKind::SyncPlanned:
-                m_planned[ids.of(event.peer.server())] = static_cast<SyncMode>(event.args[0]);
-                break;
+            case EventKind::SyncPlanned: m_planned[ids.of(event.peer.server())] = fields::Sync{event}.mode(); break;
             case EventKind::ServerServing:
                 if (!m_outcome.terms.empty()) m_outcome.terms.back().syncs[server].push_back(m_planned[server]);
                 break;
             case EventKind::ProposalMade:
-                m_proposers[Zxid{event.args[0]}] = server;
-                if (isLeader) m_counter = Zxid{event.args[0]}.counter();
+                m_proposers[fields::Write{event}.zxid()] = server;
+                if (isLeader) m_counter = fields::Write{event}.zxid().counter();
                 break;
-            case EventKind::LogAppended: seeLogged(Zxid{event.args[0]}, server); break;
-            case EventKind::SessionExpired: m_expired.insert(event.args[0]); break;
-            case EventKind::SessionClosed: m_closed.insert(event.args[0]); break;
+            case EventKind::LogAppended: seeLogged(fields::Write{event}.zxid(), server); break;
+            case EventKind::SessionExpired: m_expired.insert(fields::Session{event}.session().value); break;
+            case EventKind::SessionClosed: m_closed.insert(fields::Session{event}.session().value); break;
             default: break;
         }
         if (event.kind == EventKind::ServerFrozen && isLeader) m_wasLeft = false;
     }
 
     void beginTerm(const Event& event, MyId server) {
-        const Epoch epoch = event.args[0];
+        const Epoch epoch = fields::Established{event}.epoch();
         if (!m_outcome.terms.empty() && epoch > m_outcome.terms.back().epoch) {
             for (const Zxid zxid : m_logged)
-                if (zxid > Zxid{event.args[1]}) lose(zxid);
+                if (zxid > fields::Established{event}.lastZxid()) lose(zxid);
         } else {
             m_lost.clear();  // the epochs begin again, so their zxids will be used again
         }

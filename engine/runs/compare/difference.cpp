@@ -3,6 +3,7 @@
 
 #include "engine/runs/compare/difference_parts.h"
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 #include <tuple>
@@ -159,7 +160,7 @@ bool hasCommitted(const Trace& trace, Zxid zxid) {
     constexpr EventId kLookedAt = 20'000;
     for (EventId id = trace.size() - 1; id >= std::max(trace.firstKept(), trace.size() - kLookedAt); --id) {
         const Event& e = trace.at(id);
-        if (e.kind == EventKind::Committed && e.args[0] <= zxid.value) return e.args[0] == zxid.value;
+        if (e.kind == EventKind::Committed && fields::Write{e}.zxid() <= zxid) return fields::Write{e}.zxid() == zxid;
     }
     return false;
 }

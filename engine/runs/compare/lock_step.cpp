@@ -2,6 +2,7 @@
 #include "engine/runs/compare/lock_step.h"
 
 #include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 #include <map>
@@ -42,7 +43,7 @@ private:
 };
 
 auto contentOf(const Event& e, const Trace& trace) {
-    return std::tie(e.time, e.kind, e.message, e.rule, e.actor, e.peer, e.args, trace.text(e.text));
+    return std::tie(e.time, e.kind, e.message, e.rule, e.actor, e.peer, fields::all(e), trace.text(e.text));
 }
 
 struct Rest {

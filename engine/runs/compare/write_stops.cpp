@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/compare/write_stops.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
@@ -47,7 +48,7 @@ void WriteStopLog::Entry::apply(const Event& e) {
         case EventKind::ServerThawed: return frozen.remove(server);
         case EventKind::LeaderEstablished: return established.add(server);
         case EventKind::StateChanged:
-            leaderOf.at(slotOf(server)) = ServerId{static_cast<int>(e.args[1])};
+            leaderOf.at(slotOf(server)) = fields::State{e}.leader();
             return established.remove(server);
         case EventKind::ServerCrashed:
         case EventKind::ServerExited:

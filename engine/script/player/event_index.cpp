@@ -2,6 +2,7 @@
 #include "engine/script/player/event_index.h"
 
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 
@@ -33,14 +34,14 @@ void EventIndex::add(const Event& e, const Lab& lab) {
         else *found = {e, found->count + 1};
     };
     if (e.rule != RuleId{}) addTo(e.rule, [&](const Event& other) { return other.actor == e.actor; });
-    if (e.kind == EventKind::AckCounted) addTo(e.args[0], [](const Event&) { return true; });
+    if (e.kind == EventKind::AckCounted) addTo(fields::Write{e}.zxid().value, [](const Event&) { return true; });
     if (e.kind == EventKind::SyncPlanned) addTo(e.kind, [&](const Event& other) { return other.peer == e.peer; });
     const bool isReply = e.kind == EventKind::ReplyCallbackStarted;
     if (isReply || e.kind == EventKind::CallbackStarted || e.kind == EventKind::ClientWatchEvent) {
-        const std::size_t type = isReply ? 2 : 1;
         addTo(withoutWatcherName(lab.trace().text(e.text)), [&](const Event& other) {
             return other.kind == e.kind && other.actor == e.actor && other.text == e.text &&
-                   other.args[type] == e.args[type];
+                   (isReply ? fields::Call{other}.op() == fields::Call{e}.op()
+                            : fields::Watch{other}.type() == fields::Watch{e}.type());
         });
     }
 }

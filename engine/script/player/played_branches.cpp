@@ -4,6 +4,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 
@@ -20,13 +21,13 @@ struct RunTotals {
 
 RunTotals totalsOf(const Lab& lab) {
     RunTotals totals;
-    std::map<std::int64_t, SimTime> proposed;
+    std::map<Zxid, SimTime> proposed;
     lab.anyEvent(0, [&](const Event& e) {
         if (e.kind == EventKind::PacketSent && !isNoise(e)) ++totals.packets;
-        if (e.kind == EventKind::ProposalMade) proposed[e.args[0]] = e.time;
+        if (e.kind == EventKind::ProposalMade) proposed[fields::Write{e}.zxid()] = e.time;
         if (e.kind != EventKind::Committed) return false;
         ++totals.commits;
-        if (const auto since = proposed.extract(e.args[0])) totals.waited += e.time - since.mapped();
+        if (const auto since = proposed.extract(fields::Write{e}.zxid())) totals.waited += e.time - since.mapped();
         return false;
     });
     return totals;

@@ -29,11 +29,11 @@ bool tellsAlready(const Event& earlier, const Event& e, News news) {
     if (news == News::OfAWrite && (ofRecipe || earlier.kind == EventKind::ClientConnecting)) return true;
     if (news == News::OfAWrite && earlier.rule == RuleId::RequestFails)
         return true;  // its commit would pass for a success
-    if (news == News::OfAnswers && (ofRecipe || earlier.args[2] != e.args[2])) return ofRecipe;
+    if (news == News::OfAnswers && (ofRecipe || fields::Call{earlier}.op() != fields::Call{e}.op())) return ofRecipe;
     if (e.kind == EventKind::StateChanged && earlier.time == e.time && earlier.kind == EventKind::ServerStarted)
         return true;
-    const auto rank = [](const Event& vote) { return std::tuple(vote.args[2], vote.args[1], vote.args[0]); };
-    if (e.kind == EventKind::VoteChanged && rank(earlier) < rank(e)) return false;  // a better candidate is news
+    const auto rank = [](fields::Vote vote) { return std::tuple(vote.epoch(), vote.zxid(), vote.candidate()); };
+    if (e.kind == EventKind::VoteChanged && rank({earlier}) < rank({e})) return false;  // a better candidate is news
     const bool sameKind =
         earlier.kind == e.kind && newsOf(earlier) == news && (e.kind != EventKind::Decided || earlier.rule == e.rule);
     return sameKind && (earlier.actor == e.actor || (news != News::OnceEach && news != News::OfAnswers));
@@ -42,8 +42,8 @@ bool tellsAlready(const Event& earlier, const Event& e, News news) {
 }  // namespace
 
 bool lacksWrites(const Event& e) {
-    return e.kind == EventKind::SyncPlanned &&
-           (e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4]);
+    const fields::Sync sync{e};
+    return e.kind == EventKind::SyncPlanned && (sync.mode() != SyncMode::Diff || sync.peerLast() < sync.maxCommitted());
 }
 
 bool isRealCall(const Event& e) {

@@ -2,6 +2,7 @@
 #include "engine/simulator/lab/past_view.h"
 
 #include "engine/simulator/lab/log_view.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/trace/trace.h"
 #include "engine/simulator/world/world.h"
 
@@ -12,7 +13,8 @@ namespace {
 std::optional<Zxid> historyAfter(Epoch epoch, const Trace& trace) {
     std::optional<Zxid> end;
     const Event* e = trace.lastMoment(EventKind::LeaderEstablished, trace.size());
-    for (; e && e->args[0] > epoch; e = trace.lastMoment(EventKind::LeaderEstablished, e->id)) end = Zxid{e->args[1]};
+    for (; e && fields::Established{*e}.epoch() > epoch; e = trace.lastMoment(EventKind::LeaderEstablished, e->id))
+        end = fields::Established{*e}.lastZxid();
     return end;
 }
 

@@ -2,6 +2,7 @@
 #include "engine/simulator/lab/step_ends.h"
 
 #include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"
 #include "engine/zookeeper/zab/rules.h"
 
@@ -17,7 +18,7 @@ bool isAmong(Kind kind, std::initializer_list<Kind> kinds) {
 
 bool isStepOfWrite(const Event& e) {
     using enum MessageType;
-    if (e.message == Ack && Zxid{e.args[0]}.counter() == 0) return false;  // it answers NEWLEADER
+    if (e.message == Ack && fields::Write{e}.zxid().counter() == 0) return false;  // it answers NEWLEADER
     if (e.kind == EventKind::PacketSent) return e.message == Ack;
     if (e.kind == EventKind::PacketDelivered)
         return isAmong(e.message, {ClientRequest, Request, Proposal, Ack, Commit, Inform, ClientReply});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/badges/facts.h"
 
+#include "engine/simulator/trace/event_fields.h"
+
 #include <algorithm>
 
 namespace zab::caption {
@@ -132,7 +134,7 @@ bool Facts::canGather() const {
 
 Zxid Facts::inherited() const {
     const Event* e = lab.trace().lastMoment(EventKind::LeaderEstablished, view.events);
-    return e && e->actor == ActorId(leader->id) ? Zxid{e->args[1]}
+    return e && e->actor == ActorId(leader->id) ? fields::Established{*e}.lastZxid()
                                                 : std::get<Leading>(replica(leader->id).role()).startZxid;
 }
 

@@ -2,6 +2,8 @@
 // Captions of clients: what they do not know yet, their sessions, and what registries tell them.
 #include "engine/teaching/badges/situations.h"
 
+#include "engine/simulator/trace/event_fields.h"
+
 #include <algorithm>
 
 namespace zab::caption {
@@ -60,7 +62,8 @@ Said doneWithoutAnswer(const Facts& f) {
         const Event* reply = lostReply(f, f.client(c.id));
         for (std::size_t back = 1; reply && back <= std::min<std::size_t>(done.size(), Facts::kLookBack); ++back) {
             const Txn& txn = *done[done.size() - back];
-            if (txn.session.value == reply->args[0] && txn.xid == reply->args[1] && changesZnode(typeOf(txn)))
+            if (txn.session == fields::Call{*reply}.session() && txn.xid == fields::Call{*reply}.xid() &&
+                changesZnode(typeOf(txn)))
                 return tell(CaptionId::DoneWithoutAnswer, c.id);
         }
     }

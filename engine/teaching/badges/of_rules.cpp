@@ -2,6 +2,8 @@
 // Captions of what must not happen: a property is violated, or a rule is switched off and that matters now.
 #include "engine/teaching/badges/situations.h"
 
+#include "engine/simulator/trace/event_fields.h"
+
 #include <algorithm>
 
 namespace zab::caption {
@@ -52,7 +54,7 @@ Said ackedUnwritten(const Facts& f) {
         const Event* e = f.replica(s.id).fsyncing()
                              ? decision(f, s.id, RuleId::WithoutFsyncBeforeAck, EventKind::StateChanged)
                              : nullptr;
-        return e && s.lastSynced < Zxid{e->args[0]};
+        return e && s.lastSynced < fields::Write{*e}.zxid();
     };
     return tellOfFirst(CaptionId::AckedUnwritten, f.those(f.up, acked));
 }
@@ -60,7 +62,7 @@ Said ackedUnwritten(const Facts& f) {
 Said forgotPromise(const Facts& f) {
     const auto forgot = [&](const ServerView& s) {
         const Event* e = decision(f, s.id, RuleId::WithoutEpochPromise, EventKind::ServerCrashed);
-        return e && s.acceptedEpoch < e->args[0];
+        return e && s.acceptedEpoch < fields::Promise{*e}.acceptedEpoch();
     };
     return tellOfFirst(CaptionId::ForgotPromise, f.those(f.up - f.serving, forgot));
 }

@@ -4,6 +4,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/script/player/expectation.h"
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 
@@ -78,14 +79,14 @@ void ClaimJudge::read(const Event& e) {
         case EventKind::Command: m_stretch = m_lastText; break;
         case EventKind::Say:
         case EventKind::Ask: m_lastText = e.id; break;
-        case EventKind::EpochDecided: m_counters.emplace(e.args[0], 0); break;
+        case EventKind::EpochDecided: m_counters.emplace(fields::Established{e}.epoch(), 0); break;
         case EventKind::ProposalMade: {
-            std::int64_t& counter = m_counters[Zxid{e.args[0]}.epoch()];
-            counter = std::max(counter, Zxid{e.args[0]}.counter());
+            std::int64_t& counter = m_counters[fields::Write{e}.zxid().epoch()];
+            counter = std::max(counter, fields::Write{e}.zxid().counter());
             break;
         }
         case EventKind::LeaderEstablished: m_lastLeader = e.actor.server(); break;
-        case EventKind::LeaderElected: note(ServerId{static_cast<std::int32_t>(e.args[0])}, {Fact::IsElected}); break;
+        case EventKind::LeaderElected: note(fields::Vote{e}.candidate(), {Fact::IsElected}); break;
         case EventKind::ServerCrashed:
         case EventKind::ServerExited: note(e.actor, {Fact::Crashes, Fact::Fails}); break;
         case EventKind::ServerStarted:

@@ -5,6 +5,7 @@
 #include "engine/script/player/until.h"
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 
@@ -33,7 +34,7 @@ public:
     void operator()(const that::HasZxid& c) { atServers(c.servers, {K::TxnApplied, K::TxnReplayed}, c.zxid); }
     void operator()(const that::Logged& c) {
         const auto isOnDisk = [&](const Event& e) {
-            return e.kind == K::FsyncDone && e.args[0] == c.zxid.value &&
+            return e.kind == K::FsyncDone && fields::Write{e}.zxid() == c.zxid &&
                    std::ranges::count(c.servers, e.actor.server()) > 0;
         };
         const Event* written = note(isOnDisk);
@@ -42,7 +43,8 @@ public:
         else atServers(c.servers, {K::LogAppended, K::LogTruncated}, c.zxid);
     }
     void operator()(const that::Acks& c) {
-        if (const Event* e = note([&](const Event& x) { return x.kind == K::AckCounted && x.args[0] == c.zxid.value; }))
+        if (const Event* e =
+                note([&](const Event& x) { return x.kind == K::AckCounted && fields::Write{x}.zxid() == c.zxid; }))
             add({e->actor, c.zxid});
     }
     void operator()(const that::Synchronized& c) {
@@ -64,7 +66,7 @@ public:
                                       ? clients[static_cast<std::size_t>(c.client.value - 1)]->client.lastSession()
                                       : SessionId();
         const auto ends = [&](K kind) {
-            return note([&](const Event& e) { return e.kind == kind && e.args[0] == session.value; });
+            return note([&](const Event& e) { return e.kind == kind && fields::Session{e}.session() == session; });
         };
         if (c.wanted)
             note([&](const Event& e) { return e.kind == K::ClientConnected && e.actor == ActorId(c.client); });
@@ -103,7 +105,7 @@ public:
         const auto isOfRegistry = [&](const Event& e) {
             const Event* started = m_lab.trace().find(e.cause);
             while (started && started->kind != K::LookupStarted) started = m_lab.trace().find(started->cause);
-            return started && started->args[1] == static_cast<std::int64_t>(c.registry);
+            return started && fields::Lookup{*started}.registry() == static_cast<std::int64_t>(c.registry);
         };
         note([&](const Event& e) {
             return e.actor == ActorId(c.client) && (e.kind == K::LookupAnswered || e.kind == K::LookupRefused) &&

@@ -5,6 +5,7 @@
 #include "engine/runs/compare/recast.h"
 #include "engine/runs/compare/replay_script.h"
 #include "engine/script/language/line_reader.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/questions/options.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ bool isSameLine(const Statement& one, const Statement& other) {
 bool keepsPremise(const PlayedRun& run, EventId since) {
     bool hasFailed = false;
     return run.player.leftOut() == 0 && !run.lab.anyEvent(since, [&](const Event& e) {
-        hasFailed = hasFailed || (e.kind == EventKind::ClientReply && e.args[3] != 0);
+        hasFailed = hasFailed || (e.kind == EventKind::ClientReply && fields::Call{e}.error() != ErrorCode::Ok);
         return hasFailed && e.kind == EventKind::Command;
     });
 }

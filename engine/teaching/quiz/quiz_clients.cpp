@@ -3,6 +3,7 @@
 #include "engine/script/language/lexer.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/quiz/quiz_dry_run.h"
 
 #include <algorithm>
@@ -230,7 +231,7 @@ std::optional<Draft> ephemeral(DryRun& r) {
                lineOf(known, "and", znode)};
     Answer no{say::quizNo, lineOf("no", znode), say::quizBeliefVanishes, {}, lineOf("no", known, "and no", znode)};
     const bool expired = r.newest([&](const Event& e) {
-        return e.rule == RuleId::SessionExpires && e.args[0] == session.value;
+        return e.rule == RuleId::SessionExpires && fields::Session{e}.session() == session;
     }) != nullptr;
     if (!closes && !expired && wait < timeout) yes.reason = say::quizSessionLives(client, secondsOf(timeout));
     if (closes && !expired) no.reason = say::quizSessionClosed(client);

@@ -3,6 +3,7 @@
 
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/quiz/quiz.h"
 
 #include <algorithm>
@@ -110,7 +111,7 @@ const Event* DryRun::newest(const std::function<bool(const Event&)>& isIt) const
 bool DryRun::wasForwarded(ClientId client) const {
     const SessionId session = clientOf(world(), client).session();
     return newest([&](const Event& e) {
-               return e.kind == EventKind::RequestForwarded && e.args[0] == session.value;
+               return e.kind == EventKind::RequestForwarded && fields::Call{e}.session() == session;
            }) != nullptr;
 }
 

@@ -2,6 +2,7 @@
 // Questions about who leads: elections, crashes, partitions, newcomers.
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/quiz/quiz_dry_run.h"
 
 #include <algorithm>
@@ -32,7 +33,7 @@ ServerSet setOf(const Servers& servers) {
 Vote ownVoteOf(const DryRun& r, ServerId s) {
     if (const Event* e =
             r.newest([&](const Event& x) { return x.rule == RuleId::RoundBegins && x.actor == ActorId(s); }))
-        return {s, Zxid{e->args[2]}, e->args[3]};
+        return {s, fields::Vote{*e}.zxid(), fields::Vote{*e}.epoch()};
     const Replica& replica = replicaOf(r.before(), s);
     if (const auto* looking = std::get_if<Looking>(&replica.role())) return looking->initial;
     return {s, replica.lastProcessed(), replica.disk().currentEpoch.value_or(0)};

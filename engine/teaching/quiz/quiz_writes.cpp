@@ -2,6 +2,7 @@
 // Questions about writes: when they are committed, what a change of leader does to them, and how a server catches up.
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/quiz/quiz_dry_run.h"
 
 #include <algorithm>
@@ -29,14 +30,15 @@ std::optional<Draft> writeInTime(DryRun& r, ClientId client, const std::string& 
     r.act(lineOf(client, "create", path));
     r.waitFor(done, sec(1));
     Answer yes{say::quizYes, done, say::quizBeliefLeaderIsEnough}, no{say::quizNo, "otherwise", say::quizBeliefAllAck};
-    const Event* made =
-        r.newest([&](const Event& e) { return e.kind == EventKind::ProposalMade && e.args[3] == session.value; });
-    const Event* counted =
-        made ? r.newest([&](const Event& e) { return e.kind == EventKind::AckCounted && e.args[0] == made->args[0]; })
-             : nullptr;
-    const Zxid zxid{made ? made->args[0] : 0};
-    const std::int64_t acks = counted ? counted->args[1] : 0,
-                       needed = counted ? counted->args[2] : quorumSize(w.configOf(leader));
+    const Event* made = r.newest(
+        [&](const Event& e) { return e.kind == EventKind::ProposalMade && fields::Proposal{e}.session() == session; });
+    const Event* counted = made ? r.newest([&](const Event& e) {
+        return e.kind == EventKind::AckCounted && fields::Write{e}.zxid() == fields::Write{*made}.zxid();
+    })
+                                : nullptr;
+    const Zxid zxid = made ? fields::Write{*made}.zxid() : Zxid();
+    const std::int64_t acks = counted ? fields::Acks{*counted}.count() : 0,
+                       needed = counted ? fields::Acks{*counted}.needed() : quorumSize(w.configOf(leader));
     if (made && acks >= needed) {
         if (acks < w.configOf(leader).voterCount())
             yes.reason = say::quizCommittedBy(zxid, acks, w.configOf(leader).voterCount());
@@ -60,8 +62,8 @@ std::optional<Draft> writeInTime(DryRun& r, ClientId client, const std::string& 
 
 /// In the words of the rule that has chosen the way.
 Phrase whySynchronizedSo(const Event& planned, RuleId rule) {
-    const auto mode = static_cast<SyncMode>(planned.args[0]);
-    const Zxid upTo{planned.args[1]}, last{planned.args[2]};
+    const auto mode = fields::Sync{planned}.mode();
+    const Zxid upTo = fields::Sync{planned}.zxid(), last = fields::Sync{planned}.peerLast();
     switch (rule) {
         case RuleId::SyncEqual:
         case RuleId::SyncDiff:
@@ -205,7 +207,7 @@ std::optional<Draft> sync(DryRun& r) {
         for (; next < trace.size(); ++next)
             if (trace.at(next).kind == EventKind::SyncPlanned && trace.at(next).peer == ActorId(back)) planned = next;
         return planned == kNoEvent ? std::string()
-                                   : lineOf("sync", back, syncName(static_cast<SyncMode>(trace.at(planned).args[0])));
+                                   : lineOf("sync", back, syncName(fields::Sync{trace.at(planned)}.mode()));
     };
     if (!r.waitFor(goalNow, kLongestChange) || trace.at(planned).actor != ActorId(leader) ||
         soleLeader(r.world()) != leader)

@@ -2,6 +2,7 @@
 #include "engine/teaching/worksheet/worksheet.h"
 
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/lesson_check/claims.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/zookeeper/zab/quorum.h"
@@ -156,24 +157,27 @@ private:
         if (e.kind == EventKind::Command) readCommand(e);
         const ServerId at = e.actor.server();
         if (e.rule == RuleId::RoundBegins && m_run.lab.world().configOf(at).isVoter(at)) {
-            const Epoch accepted = m_run.lab.world().host(at).server.replica().disk().acceptedEpoch.value_or(e.args[3]);
-            m_lookers[at] = {{at, e.args[3], accepted, Zxid{e.args[2]}}, at, e.id};
+            const fields::Vote own{e};
+            const Epoch accepted =
+                m_run.lab.world().host(at).server.replica().disk().acceptedEpoch.value_or(own.epoch());
+            m_lookers[at] = {{at, own.epoch(), accepted, own.zxid()}, at, e.id};
         }
         const auto looker = m_lookers.find(at);
         switch (e.kind) {
             case EventKind::VoteChanged:
             case EventKind::LeaderElected:
                 if (looker == m_lookers.end()) break;
-                looker->second.choice = ServerId{static_cast<std::int32_t>(e.args[0])};
+                looker->second.choice = fields::Vote{e}.candidate();
                 if (e.kind == EventKind::LeaderElected) looker->second.decided = e.id;
                 break;
             case EventKind::LeaderEstablished: readLeader(e); break;
             case EventKind::ServerServing:
             case EventKind::ServerExited:
             case EventKind::ServerCrashed: m_lookers.erase(at); break;
-            case EventKind::SessionOpened: m_clients[e.args[0]] = e.peer.client(); break;
+            case EventKind::SessionOpened: m_clients[fields::Session{e}.session().value] = e.peer.client(); break;
             case EventKind::RequestReceived:
-                m_request = {e.args[0], e.args[1], static_cast<OpCode>(e.args[2]), m_run.lab.trace().text(e.text)};
+                m_request = {fields::Call{e}.session().value, fields::Call{e}.xid(), fields::Call{e}.op(),
+                             m_run.lab.trace().text(e.text)};
                 break;
             case EventKind::ProposalMade: readProposal(e); break;
             case EventKind::AckCounted:
@@ -201,7 +205,7 @@ private:
         const auto own = m_lookers.find(leader);
         if (own == m_lookers.end()) return;  // it runs standalone
         if (m_pageAsks) turnPage();
-        Worksheet::Election election{++m_elections, e.time, {}, leader, e.args[0], true, false};
+        Worksheet::Election election{++m_elections, e.time, {}, leader, fields::Established{e}.epoch(), true, false};
         const auto voteOf = [](const Worksheet::Election::Voter& v) { return Vote{v.id, v.zxid, v.epoch}; };
         Epoch promised = 0;
         for (const auto& [id, looker] : m_lookers) {
@@ -225,11 +229,11 @@ private:
     void readProposal(const Event& e) {
         if (m_pageAsks) turnPage();
         Worksheet::Write write;
-        write.time = e.time, write.zxid = Zxid{e.args[0]};
+        write.time = e.time, write.zxid = fields::Write{e}.zxid();
         Reign& reign = m_reigns[e.actor.server()];
         write.zxidFollows = write.zxid == std::exchange(reign.last, write.zxid).next();
         write.olderElection = reign.election < m_elections ? reign.election : 0;
-        const std::int64_t session = e.args[3];
+        const std::int64_t session = fields::Proposal{e}.session().value, xid = fields::Proposal{e}.xid();
         const bool isNew = session != 0 && m_sessions.insert(session).second;
         if (++m_writesInRow > Worksheet::kMostWritesInRow) {
             const auto* last = std::get_if<Worksheet::Write>(&m_sheet.items.back());
@@ -237,11 +241,11 @@ private:
             ++writeAt(m_sheet.items.size() - 1).untold;
             return;
         }
-        if (e.args[4] != 0 && m_request.session == session && m_request.xid == e.args[4])
+        if (xid != 0 && m_request.session == session && m_request.xid == xid)
             write.op = m_request.op, write.path = m_request.path;
-        else if (e.args[4] == 0)
+        else if (xid == 0)
             write.op = session == 0 ? OpCode::DeleteContainer : isNew ? OpCode::CreateSession : OpCode::CloseSession;
-        write.expires = e.args[4] == 0 && write.op == OpCode::CloseSession;
+        write.expires = xid == 0 && write.op == OpCode::CloseSession;
         write.number = ++m_writes;
         const ServerSet reachable = reachableBy(e.actor.server());
         write.needed = quorumSize(m_run.lab.world().configOf(e.actor.server()), reachable);
@@ -266,10 +270,10 @@ private:
     }
 
     void readAck(const Event& e) {
-        const auto open = m_open.find({Zxid{e.args[0]}, e.actor.server()});
+        const auto open = m_open.find({fields::Write{e}.zxid(), e.actor.server()});
         if (open == m_open.end()) return;
         Worksheet::Write& write = writeAt(open->second.item);
-        write.counted = e.args[1], write.needed = e.args[2];
+        write.counted = fields::Acks{e}.count(), write.needed = fields::Acks{e}.needed();
         write.committed = e.kind == EventKind::Committed;
         if (!write.committed) return;
         settle(open->second, true);

@@ -2,6 +2,7 @@
 // Recreated incidents play, and say where they differ from the logs.
 #include "engine/real_ensemble/incident/load_incident.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/incidents/recreation.h"
 
 #include <QtTest>
@@ -31,7 +32,7 @@ QString leadersWhenPlayed(const Recreation& recreation) {
     for (EventId id = 0; id < run.lab.trace().size(); ++id)
         if (const Event& event = run.lab.trace().at(id); event.kind == EventKind::LeaderEstablished)
             leaders << QString::fromStdString(script.scenario.ensemble.myIds.name(event.actor)) + ":" +
-                           QString::number(event.args[0]);
+                           QString::number(fields::Established{event}.epoch());
     return leaders.join(' ');
 }
 

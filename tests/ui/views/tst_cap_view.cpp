@@ -2,6 +2,7 @@
 // The CAP view over random runs and its lesson: it can be read, and its answers and bars are those of the trace.
 #include "engine/runs/document/run_place.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/bridge/moment_text.h"
 
@@ -84,10 +85,11 @@ class TestCapView : public ViewFixture {
         for (EventId id = 0; id < moment.trace.size(); ++id) {
             const Event& e = moment.trace.at(id);
             const int client = e.actor.client().value;
-            if (e.kind == EventKind::LookupStarted) registries[{client, e.args[0]}] = static_cast<Registry>(e.args[1]);
+            if (e.kind == EventKind::LookupStarted)
+                registries[{client, fields::Lookup{e}.number()}] = static_cast<Registry>(fields::Lookup{e}.registry());
             if (e.kind == EventKind::LinkCut && e.time == period.partitioned) told.counts.clear();
             if (e.kind != EventKind::LookupJudged && e.kind != EventKind::LookupRefused) continue;
-            const Registry registry = registries.at({client, e.args[0]});
+            const Registry registry = registries.at({client, fields::Lookup{e}.number()});
             const bool isRefused = e.kind == EventKind::LookupRefused, isFresh = e.rule == RuleId::LookupFresh;
             QStringList& last = told.last[{client, registry}] = {isRefused ? "No reply"
                                                                  : isFresh ? "Fresh list"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Logs view over random runs and over each kind of recovery: it can be read, and what it says of an entry is true.
+#include "engine/simulator/trace/event_fields.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
 
@@ -49,8 +50,9 @@ class TestLogsView : public ViewFixture {
     static bool traceCommits(const Trace& trace, Zxid zxid) {
         for (EventId id = trace.firstKept(); id < trace.size(); ++id) {
             const Event& e = trace.at(id);
-            if (e.kind == EventKind::Committed && e.args[0] == zxid.value) return true;
-            if (e.kind == EventKind::LeaderEstablished && e.args[0] > zxid.epoch()) return zxid.value <= e.args[1];
+            if (e.kind == EventKind::Committed && fields::Write{e}.zxid() == zxid) return true;
+            if (e.kind == EventKind::LeaderEstablished && fields::Established{e}.epoch() > zxid.epoch())
+                return zxid <= fields::Established{e}.lastZxid();
         }
         return false;
     }

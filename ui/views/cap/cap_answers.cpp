@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/cap/cap_answers.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
@@ -51,7 +52,7 @@ bool isOfEarlierNetwork(const LookupAnswer& answer, const LookupScore& score) {
 
 bool isCapAnswerInFocus(const ViewInput& in, const CapClient& client, const LookupAnswer& answer) {
     return in.isFocus(client.process->id) && in.focus->kind >= EventKind::LookupAnswered &&
-           in.focus->kind <= EventKind::LookupDone && in.focus->args[0] == answer.lookup;
+           in.focus->kind <= EventKind::LookupDone && fields::Lookup{*in.focus}.number() == answer.lookup;
 }
 
 QString capAnswerSentence(const LookupAnswer& answer, const QStringList& remarks) {

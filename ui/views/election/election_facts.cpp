@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/election_facts.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
@@ -22,10 +23,10 @@ std::optional<Field> decidingField(RuleId rule) {
     }
 }
 
-ServerId serverOfOperand(std::int64_t operand) { return ServerId{static_cast<int>(operand)}; }
-
-/// Of VoteChanged, VoteRecorded and LeaderElected.
-VoteView voteOfEvent(const Event& e) { return {serverOfOperand(e.args[0]), Zxid{e.args[1]}, e.args[2], e.args[3]}; }
+VoteView voteOfEvent(const Event& e) {
+    const fields::Vote vote{e};
+    return {vote.candidate(), vote.zxid(), vote.epoch(), vote.round()};
+}
 
 bool isVoteArrival(const Event& e) {
     return e.kind == EventKind::PacketDelivered && e.message == MessageType::Notification;
@@ -49,9 +50,7 @@ std::optional<VoteView> ownVoteBefore(const ViewInput& in, const Event& comparis
         const Event& e = in.trace.at(id);
         if (e.actor != comparison.actor) continue;
         hasJumped = hasJumped || (e.kind == EventKind::RoundJumped && id > arrival);
-        if (e.kind == EventKind::VoteChanged && !hasJumped) return voteOfEvent(e);
-        if (e.rule == RuleId::RoundBegins)
-            return VoteView{serverOfOperand(e.args[1]), Zxid{e.args[2]}, e.args[3], e.args[0]};
+        if ((e.kind == EventKind::VoteChanged && !hasJumped) || e.rule == RuleId::RoundBegins) return voteOfEvent(e);
     }
     return std::nullopt;
 }
@@ -60,14 +59,14 @@ std::optional<VoteComparison> comparisonAt(const ViewInput& in, const Event& e, 
     const Event* arrival = arrivalBefore(in, e);
     const std::optional<VoteView> own = arrival ? ownVoteBefore(in, e, arrival->id) : std::nullopt;
     if (!arrival || !own || !own->leader) return std::nullopt;  // an observer has no vote of its own
-    const VoteView received{serverOfOperand(arrival->args[2]), Zxid{arrival->args[0]}, arrival->args[4],
-                            arrival->args[3]};
+    const VoteView received = voteOfEvent(*arrival);
+    const fields::VoteOrder order{e};
     VoteComparison comparison{e.id, e.actor.server(), arrival->peer.server(), *own, received, decides};
-    if (decides == Field::Epoch) comparison.receivedWins = received.peerEpoch == e.args[2];
-    if (decides == Field::MyId) comparison.receivedWins = received.leader == serverOfOperand(e.args[0]);
+    if (decides == Field::Epoch) comparison.receivedWins = received.peerEpoch == order.winnerEpoch();
+    if (decides == Field::MyId) comparison.receivedWins = received.leader == order.winner();
     if (decides == Field::Zxid) {
-        comparison.receivedWins = received.zxid == Zxid{e.args[3]};
-        comparison.own.zxid = Zxid{e.args[comparison.receivedWins ? 4 : 3]};
+        comparison.receivedWins = received.zxid == order.winnerZxid();
+        comparison.own.zxid = comparison.receivedWins ? order.loserZxid() : order.winnerZxid();
     }
     return comparison;
 }
@@ -84,8 +83,7 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
         }
         if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
         if (e.kind == EventKind::VoteRecorded)
-            votes.emplace(e.peer.server(),
-                          HeardVote{e.peer.server(), voteOfEvent(e), static_cast<ServerState>(e.args[4])});
+            votes.emplace(e.peer.server(), HeardVote{e.peer.server(), voteOfEvent(e), fields::Vote{e}.state()});
         if (e.kind == EventKind::VoteChanged) votes.emplace(server, HeardVote{server, voteOfEvent(e)});
         if (e.kind != EventKind::RoundStarted && e.kind != EventKind::RoundJumped) continue;
         if (!elected) break;
@@ -110,10 +108,10 @@ std::optional<VoteComparison> observedComparison(const ViewInput& in) {
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
         const bool beginsElection =
-            e.kind == EventKind::StateChanged && static_cast<ServerState>(e.args[0]) == ServerState::Looking;
+            e.kind == EventKind::StateChanged && fields::State{e}.state() == ServerState::Looking;
         if (beginsElection && (!changed || e.actor == changed->actor)) break;
         if (e.kind != EventKind::VoteChanged) continue;
-        if (!changed && e.args[4] != 0) changed = &e;
+        if (!changed && fields::Vote{e}.previous()) changed = &e;
         if (!changed || changed == &e || e.actor != changed->actor) continue;
         const VoteView own = voteOfEvent(e), received = voteOfEvent(*changed);
         if (std::tie(received.peerEpoch, received.zxid, received.leader) <=
@@ -130,7 +128,7 @@ std::optional<VoteComparison> observedComparison(const ViewInput& in) {
 /// Higher is better: a comparison that the present candidate won, that changed a vote, that this server made.
 int explanationRank(const ViewInput& in, const Event& comparison, const ServerView* subject) {
     const ServerView* server = subject ? subject : in.server(comparison.actor.server());
-    const bool isForCandidate = server && server->vote.leader == serverOfOperand(comparison.args[0]);
+    const bool isForCandidate = server && server->vote.leader == fields::VoteOrder{comparison}.winner();
     const EventId next = comparison.id + 1;
     const bool changesVote = in.trace.has(next) && in.trace.at(next).kind == EventKind::VoteChanged;
     return (isForCandidate ? 4 : 0) + (changesVote ? 2 : 0) +
@@ -149,7 +147,7 @@ const Event* handledVote(const ViewInput& in) {
     return isNow && !isLessonText(in.trace.at(last).kind) ? arrivalBefore(in, in.trace.at(last)) : nullptr;
 }
 
-bool isReplyWithLeader(const Event& vote) { return static_cast<ServerState>(vote.args[5]) != ServerState::Looking; }
+bool isReplyWithLeader(const Event& vote) { return fields::Vote{vote}.state() != ServerState::Looking; }
 
 const ServerView* leaderBeforeNewcomer(const ViewInput& in) {
     const ServerView* leader = in.server(in.cluster.leader);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/vote_comparison.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/server_names.h"
@@ -92,7 +93,8 @@ void drawVoteComparison(Canvas& canvas, const ViewInput& in, const QRectF& area)
                                    ViewText::tr("It just replies that %1 was elected; no votes are compared.")
                                        .arg(serverWord(receiver->vote.leader)));
     if (ledTo(RuleId::RoundOlderIgnored))
-        return drawWhyNoComparison(canvas, area, ViewText::tr("A vote from round %1").arg(handled->args[3]),
+        return drawWhyNoComparison(canvas, area,
+                                   ViewText::tr("A vote from round %1").arg(fields::Vote{*handled}.round()),
                                    ViewText::tr("%1 is in round %2, so it neither compares nor counts this vote.")
                                        .arg(serverWord(receiver->id))
                                        .arg(receiver->round));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/votes_in_flight.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
 
@@ -56,7 +57,7 @@ void drawHandledVote(Canvas& canvas, const Event& arrival, const Ring& ring, Vot
     const QLineF way = ring.wayBetween(arrival.peer.server(), arrival.actor.server());
     if (way.isNull()) return;
     const bool namesLeader = isReplyWithLeader(arrival);
-    const QString words = votePillWords(ServerId{static_cast<int>(arrival.args[2])}, namesLeader, false);
+    const QString words = votePillWords(fields::Vote{arrival}.candidate(), namesLeader, false);
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     QRectF pill = rectAroundOrigin(canvas.widthOf(words, type) + 1.2, 1.6).translated(way.center());
     const QLineF inward(way.center(), ring.center());

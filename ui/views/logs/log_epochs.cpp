@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_epochs.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/logs/log_cells.h"
 
@@ -12,7 +13,7 @@ ServerId leaderOfEpoch(const Trace& trace, Epoch epoch) {
     constexpr int kMostLeaders = 64;
     const Event* e = trace.lastMoment(EventKind::LeaderEstablished, trace.size());
     for (int seen = 0; e && seen < kMostLeaders; ++seen, e = trace.lastMoment(EventKind::LeaderEstablished, e->id))
-        if (e->args[0] == epoch) return e->actor.server();
+        if (fields::Established{*e}.epoch() == epoch) return e->actor.server();
     return {};
 }
 

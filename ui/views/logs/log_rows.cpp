@@ -2,6 +2,7 @@
 #include "ui/views/logs/log_rows.h"
 
 #include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
@@ -15,9 +16,10 @@ constexpr std::size_t kMostIncomingEntries = 12;
 
 /// Only the last one is known for sure where the removed entries began in an older epoch.
 std::vector<Zxid> entriesRemovedBy(const Event& plan) {
-    const Zxid kept{plan.args[1]};
+    const Zxid kept = fields::Sync{plan}.zxid();
     std::vector<Zxid> removed;
-    for (Zxid z{plan.args[2]}; z > kept && z.counter() > 0 && removed.size() < kMostIncomingEntries; z = z.previous())
+    for (Zxid z = fields::Sync{plan}.peerLast(); z > kept && z.counter() > 0 && removed.size() < kMostIncomingEntries;
+         z = z.previous())
         removed.push_back(z);
     return removed;
 }
@@ -32,16 +34,16 @@ std::map<ServerId, LogRecovery> recentRecoveries(const ViewInput& in) {
         if (isWrite || e.kind == EventKind::ServerStarted) hasMovedOn = true;
         if (e.kind == EventKind::StateChanged) changedRole.insert(e.actor);
         if (e.kind == EventKind::LogTruncated) truncated.insert(e.actor);
-        if (e.kind == EventKind::SyncPlanned && in.cluster.isReal() &&
-            static_cast<SyncMode>(e.args[0]) == SyncMode::Trunc)
+        if (e.kind == EventKind::SyncPlanned && in.cluster.isReal() && fields::Sync{e}.mode() == SyncMode::Trunc)
             truncated.insert(e.peer);
         if (e.kind != EventKind::SyncPlanned || !lacksWrites(e) || changedRole.contains(e.peer)) continue;
         const ServerView* learner = in.server(e.peer.server());
         if (!learner || !isRunning(*learner) || (learner->serving ? hasMovedOn : !learner->plannedBy)) continue;
+        const fields::Sync sync{e};
         recoveries.try_emplace(
             learner->id,
-            LogRecovery{static_cast<SyncMode>(e.args[0]), e.actor.server(), learner->serving, Zxid{e.args[2]},
-                        Zxid{e.args[5]}, truncated.contains(e.peer) ? entriesRemovedBy(e) : std::vector<Zxid>()});
+            LogRecovery{sync.mode(), e.actor.server(), learner->serving, sync.peerLast(), sync.lastProcessed(),
+                        truncated.contains(e.peer) ? entriesRemovedBy(e) : std::vector<Zxid>()});
     }
     return recoveries;
 }
@@ -115,7 +117,7 @@ std::optional<Zxid> focusedEntryOf(const ViewInput& in) {
     const EventKind kind = in.focus->kind;
     const bool isCopy = kind == EventKind::PacketDelivered && in.focus->message == MessageType::Proposal;
     if (isCopy || kind == EventKind::LogAppended || kind == EventKind::Committed || kind == EventKind::ProposalMade)
-        return Zxid{in.focus->args[0]};
+        return fields::Write{*in.focus}.zxid();
     return std::nullopt;
 }
 

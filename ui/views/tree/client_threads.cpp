@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/client_threads.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/tree/tree_facts.h"
@@ -51,7 +52,7 @@ std::vector<ClientEventView> eventsOfThread(const ViewInput& in, const ClientVie
     } else if (const EventId last = client.waiting.empty() ? lastCallbackOf(in, client.id) : kNoEvent;
                last != kNoEvent) {
         const Event& e = in.trace.at(last);
-        events.push_back({std::string(watchEventName(static_cast<WatchEventType>(e.args[1]))),
+        events.push_back({std::string(watchEventName(fields::Watch{e}.type())),
                           subjectAndWatcherOf(std::string(in.trace.text(e.text))).first});
     }
     events.insert(events.end(), client.waiting.begin(), client.waiting.end());
@@ -218,7 +219,7 @@ QString pathsOfWatcher(const ClientView& client, const std::string& watcher) {
 /// The watcher that was called last, and the three fields of the WatchedEvent that it got.
 void drawWatcher(Canvas& canvas, const ViewInput& in, const ClientView& client, const Event& call, const QRectF& box) {
     const auto [subject, watcher] = subjectAndWatcherOf(std::string(in.trace.text(call.text)));
-    const auto type = static_cast<WatchEventType>(call.args[1]);
+    const auto type = fields::Watch{call}.type();
     const bool isOfState = type == WatchEventType::None;
     // ZooKeeper gives every event about a znode the state SyncConnected.
     const std::array<std::pair<QString, QString>, 3> fields{

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/pending_writes.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/tree/tree_facts.h"
 
@@ -54,11 +55,14 @@ std::vector<PendingWrite> pendingWritesOn(const ViewInput& in, const ServerView&
     for (EventId id = in.oldestEvent(); id < in.trace.size() && !(entries.empty() && calls.empty()); ++id) {
         const Event& e = in.trace.at(id);
         if (e.kind == EventKind::ClientRequest) {
-            if (const auto call = calls.find({e.args[0], e.args[1]}); call != calls.end()) call->second.isRecent = true;
+            if (const auto call = calls.find({fields::Call{e}.session().value, fields::Call{e}.xid()});
+                call != calls.end())
+                call->second.isRecent = true;
         } else if (e.kind == EventKind::ProposalMade) {
-            const Zxid zxid{e.args[0]};
-            if (entries.contains(zxid)) sessions[zxid] = SessionId{e.args[3]};
-            if (zxid <= shown.lastProcessed || entries.contains(zxid)) calls.erase({e.args[3], e.args[4]});
+            const Zxid zxid = fields::Write{e}.zxid();
+            if (entries.contains(zxid)) sessions[zxid] = fields::Proposal{e}.session();
+            if (zxid <= shown.lastProcessed || entries.contains(zxid))
+                calls.erase({fields::Proposal{e}.session().value, fields::Proposal{e}.xid()});
         }
     }
     std::vector<PendingWrite> writes;

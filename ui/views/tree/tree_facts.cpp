@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_facts.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 
 #include <QRegularExpression>
@@ -15,8 +16,7 @@ constexpr std::size_t kSequenceDigits = 10;
 bool isEventOfWatch(const Event& e) {
     using enum EventKind;
     if (e.kind == WatchSet || e.kind == WatchFired || e.kind == ClientWatchEvent) return true;
-    return (e.kind == CallbackStarted || e.kind == CallbackEnded) &&
-           static_cast<WatchEventType>(e.args[1]) != WatchEventType::None;
+    return (e.kind == CallbackStarted || e.kind == CallbackEnded) && fields::Watch{e}.type() != WatchEventType::None;
 }
 
 ClientId lastActiveClient(const ViewInput& in) {
@@ -67,7 +67,7 @@ std::string znodeInFocus(const ViewInput& in) {
     const bool isWrite = e.kind == EventKind::Committed || e.kind == EventKind::TxnApplied;
     const ServerView* server = isWrite ? in.server(e.actor.server()) : nullptr;
     if (!server) return {};
-    const auto entry = std::ranges::find(server->log, Zxid{e.args[0]}, &LogCell::zxid);
+    const auto entry = std::ranges::find(server->log, fields::Write{e}.zxid(), &LogCell::zxid);
     return entry == server->log.end() ? std::string() : entry->path;
 }
 

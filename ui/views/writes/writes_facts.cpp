@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_facts.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
@@ -27,14 +28,14 @@ std::vector<AckCounter> recentCommits(const ViewInput& in, ServerId leader, std:
         if (e.actor != ActorId(leader)) continue;
         if (e.kind == EventKind::LeaderElected) break;
         if (e.kind != EventKind::Committed && e.kind != EventKind::AckCounted) continue;
-        const Zxid zxid{e.args[0]};
+        const Zxid zxid = fields::Write{e}.zxid();
         if (e.kind == EventKind::Committed && isBeforeQuestion && !isCommitQueued(in, leader, zxid))
             most = commits.size();
         if (e.kind == EventKind::Committed && commits.size() < most) {
-            ProposalView proposal{zxid, {}, static_cast<int>(e.args[2]), id};
-            if (e.rule == RuleId::TwoQuorumsCommit) {
-                proposal.needed = static_cast<int>(e.args[1]);
-                proposal.lists = {{e.args[2], e.args[3]}, {e.args[4], e.args[5]}};
+            ProposalView proposal{zxid, {}, static_cast<int>(fields::Acks{e}.needed()), id};
+            if (const fields::TwoQuorums both{e}; e.rule == RuleId::TwoQuorumsCommit) {
+                proposal.needed = static_cast<int>(fields::Acks{e}.count());
+                proposal.lists = {{both.current(), both.needed()}, {both.other(), both.otherNeeded()}};
             }
             commits.push_back({proposal, true});
         }
@@ -42,7 +43,7 @@ std::vector<AckCounter> recentCommits(const ViewInput& in, ServerId leader, std:
         if (e.kind != EventKind::AckCounted || commit == commits.end()) continue;
         if (std::ranges::count(commit->proposal.acks, e.peer.server()) > 0) continue;
         commit->proposal.acks.push_back(e.peer.server());
-        if (e.args[1] == 1) ++complete;
+        if (fields::Acks{e}.count() == 1) ++complete;
     }
     std::erase_if(commits, [](const AckCounter& c) { return std::ssize(c.proposal.acks) < c.proposal.needed; });
     return commits;
@@ -51,7 +52,7 @@ std::vector<AckCounter> recentCommits(const ViewInput& in, ServerId leader, std:
 bool sendsRequest(const Event& e) { return e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest; }
 
 bool repliesToRead(const Event& e) {
-    const auto op = static_cast<OpCode>(e.args[2]);
+    const auto op = fields::Call{e}.op();
     return e.kind == EventKind::ReplySent && (op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op));
 }
 
@@ -121,7 +122,7 @@ Zxid focusedZxid(const ViewInput& in, ServerId server) {
         (e.message == MessageType::Proposal || e.message == MessageType::Commit || e.message == MessageType::Inform);
     const bool counts = e.kind == EventKind::ProposalMade || e.kind == EventKind::AckCounted ||
                         e.kind == EventKind::Committed || e.rule == RuleId::AckAlreadyCommitted;
-    return arrives || counts ? Zxid{e.args[0]} : Zxid();
+    return arrives || counts ? fields::Write{e}.zxid() : Zxid();
 }
 
 bool isFocusedMessage(const ViewInput& in, const PacketView& packet) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/help/run_search.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/tree/paths.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/text/event_text.h"
@@ -19,7 +20,8 @@ std::uint64_t formOfEvent(const Event& e) {
         const T type = operands[i].type;
         const bool isNumber =
             type == T::Number || type == T::Zxid || type == T::Session || type == T::Micros || type == T::Hash;
-        form = mixHash(form, isNumber && e.args[i] > 1 ? 2 : e.args[i]);  // "none" and the singular are words
+        const std::int64_t value = fields::all(e)[i];
+        form = mixHash(form, isNumber && value > 1 ? 2 : value);  // "none" and the singular are words
     }
     return form;
 }

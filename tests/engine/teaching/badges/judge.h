@@ -4,6 +4,7 @@
 #pragma once
 
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/badges/captions.h"
 
 #include <algorithm>
@@ -46,7 +47,7 @@ public:
                 return !next(
                     [&](const Event& e) {
                         return e.kind == EventKind::TimerFired &&
-                               e.args[0] == static_cast<int>(TimerKind::Notification);
+                               fields::Timer{e}.kind() == static_cast<int>(TimerKind::Notification);
                     },
                     msec(190));
             case LinkToLeaderCut:
@@ -56,7 +57,7 @@ public:
             case WriteLeftBehind:
                 return hasLostData() || !next([&](const Event& e) {
                            return e.kind == EventKind::TxnApplied && e.actor == actor(1) &&
-                                  e.args[0] == log(server(0)).last().value;
+                                  fields::Write{e}.zxid() == log(server(0)).last();
                        });
             case RefusesDamaged:
             case RefusesIncomplete:
@@ -152,7 +153,7 @@ private:
             case WriteLeftBehind:
                 return server(1) == leader() && (hasLostData() || !last([&](const Event& e) {
                                                      return e.kind == EventKind::Committed &&
-                                                            e.args[0] == log(server(0)).last().value;
+                                                            fields::Write{e}.zxid() == log(server(0)).last();
                                                  }));
             case OldReads: return serves(server(0)) && replica(server(0)).history() != replica(leader()).history();
             case SlowDiskHarmless:
@@ -175,7 +176,7 @@ private:
             const Event* plan = last([&](const Event& e) {
                 return e.kind == EventKind::SyncPlanned && e.peer == actor(0) && e.actor == ActorId(leader());
             });
-            return plan && plan->args[0] == static_cast<int>(mode) && !serves(server(0));
+            return plan && fields::Sync{*plan}.mode() == mode && !serves(server(0));
         };
         switch (m_said.id) {
             case RefusesDamaged:
@@ -230,7 +231,7 @@ private:
         const auto lives = [&] { return data().sessionTimeout(c.lastSession()).has_value(); };
         const auto closed = [&] {
             return last([&](const Event& e) {
-                       return e.kind == EventKind::SessionClosed && e.args[0] == c.lastSession().value;
+                       return e.kind == EventKind::SessionClosed && fields::Session{e}.session() == c.lastSession();
                    }) != nullptr;
         };
         switch (m_said.id) {
@@ -247,7 +248,7 @@ private:
             case JobUnsureHolder: return own(EventKind::RecipeUnsure) && !is(0, RecipeState::Holding);
             case DoneWithoutAnswer: return wasDone(*own(EventKind::ClientReply));
             case NoAnswer:
-                return own(EventKind::ClientReply)->args[3] == static_cast<int>(ErrorCode::ConnectionLoss) &&
+                return fields::Call{*own(EventKind::ClientReply)}.error() == ErrorCode::ConnectionLoss &&
                        isWrite(c.answered());
             case ClientAhead:
                 return c.lastZxid() > replica(server(1)).lastProcessed() && c.state() != Client::State::Connected;
@@ -335,7 +336,8 @@ private:
             last([&](const Event& e) { return e.kind == EventKind::RecipeCreated && e.actor == actor(i); });
         const Client& c = clientHost(i).client;
         return std::ranges::any_of(
-            data().ephemeralsOf(made && c.state() != Client::State::Dead ? SessionId{made->args[0]} : c.lastSession()),
+            data().ephemeralsOf(made && c.state() != Client::State::Dead ? fields::Session{*made}.session()
+                                                                         : c.lastSession()),
             [&](const std::string& znode) {
                 const auto isEarlier = [&](const std::string& other) { return place(other) < place(znode); };
                 return znode.rfind('/') > 0 && !znode.starts_with("/s/") &&
@@ -355,13 +357,15 @@ private:
     }
     bool wasDone(const Event& reply) const {
         const Event* made = last([&](const Event& e) {
-            return e.kind == EventKind::ProposalMade && e.args[3] == reply.args[0] && e.args[4] == reply.args[1];
+            return e.kind == EventKind::ProposalMade &&
+                   fields::Proposal{e}.session() == fields::Call{reply}.session() &&
+                   fields::Proposal{e}.xid() == fields::Call{reply}.xid();
         });
         if (!made || last([&](const Event& e) { return e.rule == RuleId::RequestFails && e.id == made->id - 1; }))
             return false;
         return last([&](const Event& e) {
                    return (e.kind == EventKind::TxnApplied || e.kind == EventKind::TxnReplayed) &&
-                          e.actor == ActorId(leader()) && e.args[0] == made->args[0];
+                          e.actor == ActorId(leader()) && fields::Write{e}.zxid() == fields::Write{*made}.zxid();
                }) != nullptr;
     }
     std::optional<Event> next(const OfEvent& isIt, SimTime within = sec(5)) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The questions of the lessons that ship keep the rules of translations/README.md, and the run answers each of them.
 #include "engine/script/player/expectation.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/trial.h"
 #include "tests/engine/script_of.h"
@@ -108,7 +109,7 @@ private slots:
         const auto& [script, questions] = m_lessons.at("18-consistent-or-available.lab");
         PlayedRun run(script);
         run.player.seek(questions.back().revealedStep);
-        QCOMPARE(run.lab.trace().at(questions.back().evidence.event).args[0],
+        QCOMPARE(fields::Session{run.lab.trace().at(questions.back().evidence.event)}.session().value,
                  run.lab.world().clients().front()->client.lastSession().value);
     }
 

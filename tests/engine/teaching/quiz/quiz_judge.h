@@ -6,6 +6,7 @@
 #include "engine/script/language/words.h"
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/question.h"
 #include "engine/teaching/quiz/quiz.h"
@@ -210,13 +211,13 @@ private:
     bool sent(MessageType type, ServerId to, Zxid z) const {
         return count([&](const Event& e) {
                    return e.kind == EventKind::PacketSent && e.message == type && e.peer == ActorId(to) &&
-                          (z.value < 0 || e.args[0] == z.value);
+                          (z.value < 0 || fields::Write{e}.zxid() == z);
                }) > 0;
     }
     bool reported(ServerId s, Zxid z) const {
         return count([&](const Event& e) {
                    return e.kind == EventKind::PacketDelivered && e.message == MessageType::AckEpoch &&
-                          e.peer == ActorId(s) && e.args[0] == z.value;
+                          e.peer == ActorId(s) && fields::Write{e}.zxid() == z;
                }) > 0;
     }
     const ProposalView* open(Zxid z) const {
@@ -245,7 +246,7 @@ private:
     }
     int woken() const {
         return count([](const Event& e) {
-            return e.kind == EventKind::ClientWatchEvent && e.args[1] == static_cast<int>(WatchEventType::NodeDeleted);
+            return e.kind == EventKind::ClientWatchEvent && fields::Watch{e}.type() == WatchEventType::NodeDeleted;
         });
     }
     bool watchStays(int c) const {
@@ -346,8 +347,8 @@ private:
             claim("~ is committed with ACKs from # of # voters",
                   [](J j, M m) {
                       return number(m, 2) < number(m, 3) && j.count([&](const Event& e) {
-                          return e.kind == EventKind::Committed && e.args[0] == zxid(m, 1).value &&
-                                 e.args[1] == number(m, 2);
+                          return e.kind == EventKind::Committed && fields::Write{e}.zxid() == zxid(m, 1) &&
+                                 fields::Acks{e}.count() == number(m, 2);
                       }) == 1;
                   }),
             claim("ACKs for ~: # so far, # needed. *",
@@ -397,7 +398,7 @@ private:
         const auto heard = [](J j, M m) {
             return j.count([&](const Event& e) {
                 return e.kind == EventKind::ClientWatchEvent && e.actor == ActorId(ClientId{number(m, 1)}) &&
-                       e.args[1] == static_cast<int>(WatchEventType::NodeDataChanged) && j.isAskedAbout(e);
+                       fields::Watch{e}.type() == WatchEventType::NodeDataChanged && j.isAskedAbout(e);
             });
         };
         return {
@@ -419,8 +420,7 @@ private:
             claim("Calling close ends C#'s session immediately",
                   [](J j, M m) {
                       return !j.hasSession(number(m, 1)) && j.count([](const Event& e) {
-                          return e.kind == EventKind::RequestReceived &&
-                                 e.args[2] == static_cast<int>(OpCode::CloseSession);
+                          return e.kind == EventKind::RequestReceived && fields::Call{e}.op() == OpCode::CloseSession;
                       }) > 0;
                   }),
             claim("The leader has not heard from C# for ~ s",

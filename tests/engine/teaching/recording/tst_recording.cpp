@@ -3,6 +3,7 @@
 // its questions.
 #include "engine/core/base/prng.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/recording/recording.h"
 
 #include <QDir>
@@ -57,8 +58,9 @@ std::uint64_t historyOf(const Lab& lab) {
     lab.anyEvent(0, [&](const Event& e) {
         if (isLessonText(e.kind) || e.kind == EventKind::Command) return false;
         for (const std::int64_t value :
-             {e.time.us, static_cast<std::int64_t>(e.kind), static_cast<std::int64_t>(e.rule), e.args[0], e.args[1]})
+             {e.time.us, static_cast<std::int64_t>(e.kind), static_cast<std::int64_t>(e.rule)})
             digest.add(value);
+        for (const std::int64_t operand : std::span(fields::all(e)).first(2)) digest.add(operand);
         digest.add(std::string_view(toString(e.actor)));
         return false;
     });

@@ -2,6 +2,7 @@
 // An ensemble of one's own through the real window: building it, calls and their answers, the console's order, the
 // search.
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/event_fields.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/console_panel.h"
@@ -194,7 +195,10 @@ private slots:
         e.kind = EventKind::ServerCrashed;
         trace.append(e);
         e.kind = EventKind::Committed;
-        for (e.args[0] = 0; e.args[0] < 100000; ++e.args[0]) trace.append(e);
+        for (std::int64_t zxid = 0; zxid < 100000; ++zxid) {
+            e.args = {zxid};
+            trace.append(e);
+        }
         QVERIFY(!trace.has(0));
         RunSearch search(SearchWords("崩溃", "en"), trace, m_window->feed().view(), m_window->lens());
         QVERIFY(search.goOn(QDeadlineTimer(0)).empty() && !search.isDone());
