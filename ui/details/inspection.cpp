@@ -49,7 +49,6 @@ void addCauses(Inspection& i, EventId at, const Trace& trace) {
         i.causes.push_back(linkTo(at, trace));
         at = trace.at(at).cause;
     }
-    i.goesFurther = at >= 0;
     std::reverse(i.causes.begin(), i.causes.end());
 }
 

@@ -29,7 +29,6 @@ struct Inspection {
     QString rule, program, source, section;            ///< id; whose code has it, and its Class.method there; section of docs/zookeeper.md
     std::vector<std::pair<QString, QString>> facts;    ///< name and value
     std::vector<Link> causes;                          ///< oldest first, without the event itself; at most kMostLinks
-    bool goesFurther = false;                          ///< the oldest of them has a cause itself
     /// Another thing that it has to do with.
     struct Also {
         QString text;

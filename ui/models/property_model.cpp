@@ -45,16 +45,10 @@ QString lampsSummary(const std::vector<PropertyLamp>& lamps) {
     return PropertyModel::tr("violated: %1").arg(listText(violated.mid(0, kMostNamed))) + (violated.size() > kMostNamed ? QStringLiteral(" +%1").arg(violated.size() - kMostNamed) : QString());
 }
 
-QString lampSentence(const PropertyLamp& lamp) {
-    return lamp.holds() ? PropertyModel::tr("%1: holds").arg(propertyName(lamp.property))
-                        : PropertyModel::tr("%1: violated since event %2").arg(propertyName(lamp.property)).arg(lamp.violated);
-}
-
 bool PropertyModel::show(std::vector<PropertyLamp> lamps) {
     if (lamps == m_lamps) return false;
     m_lamps = std::move(lamps);
     setRows(static_cast<int>(m_lamps.size()));
-    emit lampsChanged();
     return true;
 }
 

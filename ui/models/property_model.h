@@ -28,8 +28,6 @@ EnumSet<Property> judgedLiveness(const Script& script);
 std::vector<Property> expectedViolations(const Script& script);
 /// "23 properties hold"; "violated: Agreement, TotalOrder".
 QString lampsSummary(const std::vector<PropertyLamp>& lamps);
-/// "Agreement: holds", "Agreement: violated since event 512".
-QString lampSentence(const PropertyLamp& lamp);
 
 class PropertyModel : public RecipeTable {
     Q_OBJECT
@@ -47,9 +45,6 @@ public:
     int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
-signals:
-    void lampsChanged();
 
 private:
     std::vector<PropertyLamp> m_lamps;

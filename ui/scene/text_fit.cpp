@@ -129,10 +129,6 @@ double textWidth(FontRole role, int pixels, const QString& text) {
 
 bool isPlain(FontRole role, int pixels, const QString& text) { return measured(role, std::max(1, pixels)).each > 0 && standsAlone(text); }
 
-double lineHeight(FontRole role, int pixels) {
-    return measured(role, std::max(1, pixels)).metrics.height();
-}
-
 FittedText fitText(FontRole role, int pixels, int minPixels, const QString& text, double width) {
     FittedText fitted{text, pixels, false};
     while (fitted.pixels > minPixels && textWidth(role, fitted.pixels, text) > width) --fitted.pixels;

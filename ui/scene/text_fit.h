@@ -13,8 +13,6 @@ namespace zab {
 double textWidth(FontRole role, int pixels, const QString& text);
 /// In a font whose signs are equally wide they can stand side by side as they are: no ligature, nothing from another font.
 bool isPlain(FontRole role, int pixels, const QString& text);
-/// Height of a line.
-double lineHeight(FontRole role, int pixels);
 
 struct FittedText {
     QString text;

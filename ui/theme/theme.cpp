@@ -208,14 +208,6 @@ Ink Theme::packetInk(MessageType type) {
     return Ink::Ping;
 }
 
-const QColor& Theme::onServer(ServerLife life, ServerState state) const {
-    return color(onInk(serverInk(life, state)));
-}
-
-const QColor& Theme::onPacket(MessageType type) const {
-    return color(onInk(packetInk(type)));
-}
-
 double Theme::fontPixels(FontRole role) const {
     return spec(role).pixels;
 }

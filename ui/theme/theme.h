@@ -69,11 +69,9 @@ public:
     bool projector() const { return m_projector; }
 
     const QColor& color(Ink ink) const { return m_colors[static_cast<std::size_t>(ink)]; }
-    /// Surface colour of a server in that life and state; its text is `onServer`.
+    /// Surface colour of a server in that life and state.
     const QColor& server(ServerLife life, ServerState state) const { return color(serverInk(life, state)); }
-    const QColor& onServer(ServerLife life, ServerState state) const;
     const QColor& packet(MessageType type) const { return color(packetInk(type)); }
-    const QColor& onPacket(MessageType type) const;
 
     static Ink serverInk(ServerLife life, ServerState state);
     static Ink packetInk(MessageType type);

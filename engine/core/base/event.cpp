@@ -99,19 +99,15 @@ constexpr EventSchema kSchemas[] = {
 };
 static_assert(std::size(kSchemas) == static_cast<std::size_t>(EventKind::Count_));
 
-struct MessageInfo {
-    std::string_view name;
-    int code;
-};
-constexpr MessageInfo kMessages[] = {
-    {"", -1}, {"NOTIFICATION", -1},
-    {"FOLLOWERINFO", 11}, {"OBSERVERINFO", 16}, {"LEADERINFO", 17}, {"ACKEPOCH", 18}, {"DIFF", 13}, {"TRUNC", 14}, {"SNAP", 15},
-    {"NEWLEADER", 10}, {"UPTODATE", 12},
-    {"REQUEST", 1}, {"PROPOSAL", 2}, {"ACK", 3}, {"COMMIT", 4}, {"PING", 5}, {"REVALIDATE", 6}, {"SYNC", 7}, {"INFORM", 8}, {"COMMITANDACTIVATE", 9}, {"INFORMANDACTIVATE", 19},
-    {"CONNECT", -1}, {"CLOSE", -1},
-    {"ConnectRequest", -1}, {"ConnectResponse", -1}, {"request", -1}, {"reply", -1}, {"ping", -1}, {"WatcherEvent", -1},
-    {"register", -1}, {"renew", -1}, {"cancel", -1}, {"fetch", -1}, {"batch", -1}, {"response", -1}, {"reset", -1},
-    {"call", -1}, {"answer", -1},
+constexpr std::string_view kMessages[] = {
+    "", "NOTIFICATION",
+    "FOLLOWERINFO", "OBSERVERINFO", "LEADERINFO", "ACKEPOCH", "DIFF", "TRUNC", "SNAP",
+    "NEWLEADER", "UPTODATE",
+    "REQUEST", "PROPOSAL", "ACK", "COMMIT", "PING", "REVALIDATE", "SYNC", "INFORM", "COMMITANDACTIVATE", "INFORMANDACTIVATE",
+    "CONNECT", "CLOSE",
+    "ConnectRequest", "ConnectResponse", "request", "reply", "ping", "WatcherEvent",
+    "register", "renew", "cancel", "fetch", "batch", "response", "reset",
+    "call", "answer",
 };
 static_assert(std::size(kMessages) == static_cast<std::size_t>(MessageType::Count_));
 
@@ -140,8 +136,7 @@ std::span<const Operand> operandsOf(const Event& e) {
 }
 bool isMoment(EventKind kind) { return hasTrait(kind, trait::Kept); }
 
-std::string_view messageName(MessageType type) { return kMessages[static_cast<std::size_t>(type)].name; }
-int messageCode(MessageType type) { return kMessages[static_cast<std::size_t>(type)].code; }
+std::string_view messageName(MessageType type) { return kMessages[static_cast<std::size_t>(type)]; }
 
 std::string_view stateName(ServerState s) {
     constexpr std::string_view names[] = {"LOOKING", "FOLLOWING", "LEADING", "OBSERVING"};

@@ -127,8 +127,6 @@ constexpr bool isLessonText(EventKind kind) { return kind == EventKind::Say || k
 bool isMoment(EventKind kind);
 /// "PROPOSAL", "FOLLOWERINFO", ... as ZooKeeper prints them.
 std::string_view messageName(MessageType type);
-/// The code on the quorum port (§3.1), or -1 where the packet does not travel there.
-int messageCode(MessageType type);
 
 enum class ServerState : std::uint8_t { Looking, Following, Leading, Observing };
 enum class Phase : std::uint8_t { Election, Discovery, Synchronization, Broadcast };

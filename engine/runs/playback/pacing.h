@@ -45,7 +45,6 @@ public:
         m_virtualUs -= static_cast<double>(us);
         return us;
     }
-    void giveBackVirtual(std::int64_t us) { m_virtualUs += static_cast<double>(us); }
 
 private:
     Pacing m_pacing;

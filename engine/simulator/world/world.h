@@ -131,7 +131,6 @@ public:
     explicit World(const Scenario& scenario);
 
     SimTime now() const { return m_now; }
-    bool hasPending() { return peek() != nullptr; }
     SimTime nextDue();                                     ///< kNever if nothing is pending; never before now()
     const PendingInput* peek();                            ///< the next input; nullptr if none. Void timers are forgotten here.
     void advanceTo(SimTime t);                             ///< only the clock; never past nextDue()

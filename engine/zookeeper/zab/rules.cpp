@@ -38,12 +38,6 @@ const RuleInfo& ruleInfo(RuleId rule) {
     return kRules[static_cast<std::size_t>(rule)];
 }
 
-std::optional<RuleId> ruleByName(std::string_view name) {
-    for (std::size_t i = 1; i < std::size(kRules); ++i)
-        if (kRules[i].id == name) return static_cast<RuleId>(i);
-    return std::nullopt;
-}
-
 // Declared with the event; here, because it takes the rule: a timer that only sets itself again is no decision to speak of.
 bool isNoise(const Event& e) {
     if (e.rule == RuleId::PacketTriedAgain) return false;   // why a link that works again stays silent

@@ -43,7 +43,5 @@ struct RuleInfo {
 };
 
 const RuleInfo& ruleInfo(RuleId rule);
-/// The rule of that name (exact spelling), if there is one.
-std::optional<RuleId> ruleByName(std::string_view name);
 
 }  // namespace zab

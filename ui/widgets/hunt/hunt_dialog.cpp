@@ -154,11 +154,6 @@ void HuntDialog::setBroken(EnumSet<Seal> broken) {
     showRules();
 }
 
-void HuntDialog::setDefects(EnumSet<Defect> defects) {
-    tick(m_defects, defects);
-    showRules();
-}
-
 void HuntDialog::showRules() {
     const EnumSet<Seal> off = broken();
     const QStringList names = sealNames(off) + defectNames(defects());

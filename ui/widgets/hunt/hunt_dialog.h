@@ -34,7 +34,6 @@ public:
     EnumSet<Seal> broken() const;   ///< the rules that are switched off
     void setBroken(EnumSet<Seal> broken);
     EnumSet<Defect> defects() const;   ///< that the servers have
-    void setDefects(EnumSet<Defect> defects);
     const FindingModel& findings() const { return m_findings; }
     const HuntClient& client() const { return m_client; }
     /// How the last hunt has ended; empty before and meanwhile.

@@ -136,7 +136,6 @@ bool ConsolePanel::enterLine(const QString& line) {
         m_bench.client.runStatement(statement, Pacing{Pacing::Mode::Events, 1, true});
         m_running = std::holds_alternative<RunUntil>(statement.what);
     }
-    emit statementEntered(line);
     return true;
 }
 

@@ -28,10 +28,6 @@ public:
     void enter(const QString& text);
     QString reason() const;
 
-signals:
-    /// A line was typed that the lab understood.
-    void statementEntered(const QString& line);
-
 protected:
     void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
