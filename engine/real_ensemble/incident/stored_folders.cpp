@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lists the data directories, and works out which server each belongs to.
-#include "engine/core/platform/file_system.h"
+#include "engine/core/files/files.h"
 #include "engine/real_ensemble/incident/stored_files.h"
 #include "engine/zookeeper/storage/data_dir_error.h"
 #include "engine/zookeeper/storage/data_dir_formats.h"
+#include "engine/zookeeper/storage/data_file_name.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -47,22 +48,20 @@ std::optional<MyId> numberInName(const QString& base) {
     return std::nullopt;
 }
 
+/// Of several logs with one zxid, such as log.5 and log.5.fixed, only the first counts, as in a recovery.
 void listFiles(const std::string& folder, Directory& directory, Reading& reading) {
-    static const QRegularExpression kName(
-        QStringLiteral(R"(^(?:log\.([0-9a-f]{1,16})|snapshot\.([0-9a-f]{1,16})(?:\.gz|\.snappy)?)$)"));
     std::vector<std::string> names;
-    if (const std::error_code error = platform::listFolder(folder, names)) reading.warn(folder, error.message());
+    if (const std::error_code error = files::listFolder(folder, names)) reading.warn(folder, error.message());
     for (const std::string& name : names) {
-        const auto match = kName.match(QString::fromStdString(name));
-        if (!match.hasMatch()) continue;
-        const bool isLog = name.starts_with("log");
-        bool fits = false;
-        File file{Zxid{match.captured(isLog ? 1 : 2).toLongLong(&fits, 16)}, folder};
+        const std::optional<DataFileName> parsed = parseDataFileName(name);
+        if (!parsed) continue;
+        if (parsed->isLog && !directory.logs.empty() && directory.logs.back().name == parsed->zxid) continue;
+        File file{parsed->zxid, folder};
         file.path.append("/").append(name);
         const platform::Status status = statusOf(file.path);
         file.bytes = status.size;
-        if (fits && status.kind == platform::Kind::Regular)
-            (isLog ? directory.logs : directory.snapshots).push_back(std::move(file));
+        if (status.kind == platform::Kind::Regular)
+            (parsed->isLog ? directory.logs : directory.snapshots).push_back(std::move(file));
     }
 }
 

@@ -7,6 +7,7 @@
 #include "engine/real_ensemble/logs/line_stream.h"
 #include "engine/real_ensemble/logs/log_collector.h"
 #include "engine/real_ensemble/logs/text_scan.h"
+#include "engine/zookeeper/storage/data_file_name.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -27,19 +28,14 @@ struct LogFile {
     bool isNamed = false;  ///< by the user, rather than found in a folder
 };
 
-bool isDataFileName(std::string_view name) {
-    std::int64_t zxid = 0;
-    if (!scan::take(name, "log.") && !scan::take(name, "snapshot.")) return false;
-    return scan::takeNumber(name, zxid, 16) && (name.empty() || name == ".gz" || name == ".snappy");
-}
-
 /// "log.1" may as well be a rotated text file.
 bool isDataFile(const std::string& path) {
-    if (!isDataFileName(platform::splitPath(path).second)) return false;
+    const std::optional<DataFileName> name = parseDataFileName(platform::splitPath(path).second);
+    if (!name) return false;
     files::InputFile file;
     std::string magic;
-    if (file.open(path) || file.read(magic, 4)) return true;
-    return magic.empty() || magic == "ZKLG" || platform::splitPath(path).second.starts_with("snapshot.");
+    if (file.open(path) || file.read(magic, 4) || magic.empty()) return !name->hasOddEnding;
+    return name->isLog ? magic == "ZKLG" : magic == "ZKSN" || !name->hasOddEnding;
 }
 
 bool isNamedLikeLog(const std::string& path) {

@@ -6,6 +6,7 @@
 #include "engine/core/files/files.h"
 #include "engine/zookeeper/server/payloads.h"
 #include "engine/zookeeper/storage/data_dir_error.h"
+#include "engine/zookeeper/storage/data_file_name.h"
 
 #include <algorithm>
 
@@ -37,18 +38,14 @@ bool followsDirectly(Zxid zxid, Zxid previous) {
 DataDirReader::DataDirReader(EnsembleConfig config, bool trustsEmptySnapshot)
     : m_config(std::move(config)), m_trustsEmptySnapshot(trustsEmptySnapshot) {}
 
-// Util.getZxidFromName ignores what follows a second dot. The names are sorted, so log.5 comes before log.5.fixed.
+// The names are sorted, so log.5 comes before log.5.fixed.
 FolderListing DataDirReader::list(const std::string& folder) {
     std::vector<std::string> names;
     checkFolder(folder, files::listFolder(folder, names));
     FolderListing listing;
-    for (const std::string& name : names) {
-        const std::vector<std::string_view> parts = splitAt('.', name);
-        const std::optional<std::int64_t> zxid = parts.size() > 1 ? wholeNumber(parts[1], 16) : std::nullopt;
-        if (!zxid || *zxid < 0) continue;
-        if (parts[0] == "snapshot") listing.snapshots.emplace(Zxid{*zxid}, name);
-        if (parts[0] == "log") listing.logs.emplace(Zxid{*zxid}, name);
-    }
+    for (const std::string& name : names)
+        if (const auto file = parseDataFileName(name))
+            (file->isLog ? listing.logs : listing.snapshots).emplace(file->zxid, name);
     return listing;
 }
 

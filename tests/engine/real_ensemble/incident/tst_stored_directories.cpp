@@ -197,6 +197,20 @@ private slots:
         QCOMPARE(read->epochs.at(1).undecided, 0);  // the snapshots list the members
     }
 
+    void aRepairedLogIsReadUnlessTheOriginalIsThere() {
+        const QTemporaryDir temp;
+        copyFiles(QString::fromStdString(dataOf("cold-start", "zk1")), temp.filePath("zk1"));
+        const QString log = temp.filePath("zk1/version-2/log.100000001");
+        QVERIFY(QFile::copy(log, log + ".fixed"));
+        for (const QString& expected : QStringList{log, log + ".fixed"}) {
+            const Read read(foldersIn(temp.path()));
+            QVERIFY(read.incident.stored && read.warnings.empty());
+            QCOMPARE(std::ssize(read->transactions), 12);
+            QCOMPARE(read->transactions.front().file->file, expected.toStdString());
+            QVERIFY(QFile::remove(expected));
+        }
+    }
+
     void aDirectoryGivenTwiceIsNoMajority() {
         const QTemporaryDir temp;
         const std::string original = dataOf("cold-start", "zk1");

@@ -94,6 +94,15 @@ private slots:
             QCOMPARE(readLogs({data[0] + end}).facts.dataDirectories, std::vector{data[0]});
     }
 
+    void theContentTellsWhetherAnOddlyNamedFileIsData() {
+        const EmptyFolder folder;
+        QVERIFY(!files::writeFile(folder.path("snapshot.1.txt"), recordedLog("slow-disks", 1)));
+        QVERIFY(readLogs({folder.path("")}).facts.dataDirectories.empty());
+        QVERIFY(!files::writeFile(folder.path("log.5.fixed"), std::string("ZKLG")));
+        const LogFacts facts = readLogs({folder.path("")}).facts;
+        QVERIFY(facts.dataDirectories.size() == 1 && facts.files.size() == 1);
+    }
+
     void whatIsNoLogIsSkippedOrNamed() {
         const EmptyFolder folder;
         const std::string log = recordedLog("slow-disks", 1);
