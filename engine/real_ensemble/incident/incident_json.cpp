@@ -3,6 +3,7 @@
 #include "engine/real_ensemble/incident/incident_json.h"
 
 #include "engine/core/base/split.h"
+#include "engine/simulator/trace/json.h"
 
 #include <algorithm>
 #include <map>
@@ -14,14 +15,9 @@ using Json = std::string;
 using JsonMembers = std::vector<std::pair<std::string, Json>>;
 
 Json jsonText(std::string_view text) {
-    Json json = "\"";
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (c == '"' || c == '\\') json += '\\';
-        if (byte < 0x20 || byte == 0x7f) json.append(byte < 0x10 ? "\\u000" : "\\u00").append(hexText(byte));
-        else json += c;
-    }
-    return json + '"';
+    Json json;
+    appendJsonString(json, text);
+    return json;
 }
 
 Json jsonOf(std::int64_t number) { return std::to_string(number); }

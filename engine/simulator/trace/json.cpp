@@ -12,9 +12,8 @@
 #include <string>
 
 namespace zab {
-namespace {
 
-void addString(std::string& out, std::string_view s) {
+void appendJsonString(std::string& out, std::string_view s) {
     out += '"';
     while (!s.empty()) {
         const std::size_t n = utf8Length(s);
@@ -39,6 +38,8 @@ void addString(std::string& out, std::string_view s) {
     out += '"';
 }
 
+namespace {
+
 std::string hex(std::int64_t v) {
     char buffer[24];
     std::snprintf(buffer, sizeof buffer, "0x%016llx", static_cast<unsigned long long>(v));
@@ -47,34 +48,34 @@ std::string hex(std::int64_t v) {
 
 void addOperand(std::string& out, OperandType type, std::int64_t v, const Trace& trace, const MyIds& myIds) {
     switch (type) {
-        case OperandType::Zxid: addString(out, toString(Zxid{v})); return;
-        case OperandType::Server: addString(out, v == 0 ? std::string("none") : myIds.name(ServerId{static_cast<std::int32_t>(v)})); return;
+        case OperandType::Zxid: appendJsonString(out, toString(Zxid{v})); return;
+        case OperandType::Server: appendJsonString(out, v == 0 ? std::string("none") : myIds.name(ServerId{static_cast<std::int32_t>(v)})); return;
         case OperandType::Session:
-        case OperandType::Hash: addString(out, hex(v)); return;
+        case OperandType::Hash: appendJsonString(out, hex(v)); return;
         case OperandType::ServerState:
-            if (v >= 0 && v <= static_cast<int>(ServerState::Observing)) return addString(out, stateName(static_cast<ServerState>(v)));
+            if (v >= 0 && v <= static_cast<int>(ServerState::Observing)) return appendJsonString(out, stateName(static_cast<ServerState>(v)));
             break;
         case OperandType::Phase:
-            if (v >= 0 && v <= static_cast<int>(Phase::Broadcast)) return addString(out, phaseName(static_cast<Phase>(v)));
+            if (v >= 0 && v <= static_cast<int>(Phase::Broadcast)) return appendJsonString(out, phaseName(static_cast<Phase>(v)));
             break;
         case OperandType::SyncMode:
-            if (v >= 0 && v <= static_cast<int>(SyncMode::Trunc)) return addString(out, syncName(static_cast<SyncMode>(v)));
+            if (v >= 0 && v <= static_cast<int>(SyncMode::Trunc)) return appendJsonString(out, syncName(static_cast<SyncMode>(v)));
             break;
-        case OperandType::Op: return addString(out, opName(static_cast<OpCode>(v)));
-        case OperandType::Error: return addString(out, errorName(static_cast<ErrorCode>(v)));
-        case OperandType::Watch: return addString(out, watchEventName(static_cast<WatchEventType>(v)));
+        case OperandType::Op: return appendJsonString(out, opName(static_cast<OpCode>(v)));
+        case OperandType::Error: return appendJsonString(out, errorName(static_cast<ErrorCode>(v)));
+        case OperandType::Watch: return appendJsonString(out, watchEventName(static_cast<WatchEventType>(v)));
         case OperandType::Timer:
-            if (v >= 0 && v < static_cast<int>(TimerKind::Count_)) return addString(out, timerName(static_cast<TimerKind>(v)));
+            if (v >= 0 && v < static_cast<int>(TimerKind::Count_)) return appendJsonString(out, timerName(static_cast<TimerKind>(v)));
             break;
         case OperandType::Recipe:
-            if (v >= 0 && v < static_cast<int>(RecipeKind::Count_)) return addString(out, recipeKindName(static_cast<RecipeKind>(v)));
+            if (v >= 0 && v < static_cast<int>(RecipeKind::Count_)) return appendJsonString(out, recipeKindName(static_cast<RecipeKind>(v)));
             break;
         case OperandType::Role:
-            if (v >= 0 && v < static_cast<int>(RecipeRole::Count_)) return addString(out, recipeRoleName(static_cast<RecipeRole>(v)));
+            if (v >= 0 && v < static_cast<int>(RecipeRole::Count_)) return appendJsonString(out, recipeRoleName(static_cast<RecipeRole>(v)));
             break;
-        case OperandType::Text: addString(out, trace.text(static_cast<std::int32_t>(v))); return;
+        case OperandType::Text: appendJsonString(out, trace.text(static_cast<std::int32_t>(v))); return;
         case OperandType::Number:
-            if (v == INT64_MIN) return addString(out, "none");   // the epoch in the vote of an observer
+            if (v == INT64_MIN) return appendJsonString(out, "none");   // the epoch in the vote of an observer
             break;
         case OperandType::Micros: break;
     }
@@ -98,12 +99,12 @@ std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds) {
     addField(out, "t");
     out += std::to_string(e.time.us);
     addField(out, "kind");
-    addString(out, schema.name);
+    appendJsonString(out, schema.name);
     addField(out, "at");
-    addString(out, myIds.name(e.actor));
-    if (e.peer != ActorId{}) addField(out, "peer"), addString(out, myIds.name(e.peer));
-    if (e.message != MessageType::None) addField(out, "message"), addString(out, messageName(e.message));
-    if (e.rule != RuleId::None) addField(out, "rule"), addString(out, ruleInfo(e.rule).id);
+    appendJsonString(out, myIds.name(e.actor));
+    if (e.peer != ActorId{}) addField(out, "peer"), appendJsonString(out, myIds.name(e.peer));
+    if (e.message != MessageType::None) addField(out, "message"), appendJsonString(out, messageName(e.message));
+    if (e.rule != RuleId::None) addField(out, "rule"), appendJsonString(out, ruleInfo(e.rule).id);
     const std::span<const Operand> operands = e.rule != RuleId::None ? ruleInfo(e.rule).operands : operandsOf(e);
     if (!operands.empty()) {
         addField(out, "args");
@@ -113,13 +114,13 @@ std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds) {
             if (operands[i].name.empty()) continue;
             if (!first) out += ',';
             first = false;
-            addString(out, operands[i].name);
+            appendJsonString(out, operands[i].name);
             out += ':';
             addOperand(out, operands[i].type, e.args[i], trace, myIds);
         }
         out += '}';
     }
-    if (e.text >= 0) addField(out, "text"), addString(out, trace.text(e.text));
+    if (e.text >= 0) addField(out, "text"), appendJsonString(out, trace.text(e.text));
     out += '}';
     return out;
 }

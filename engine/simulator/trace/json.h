@@ -7,6 +7,9 @@
 
 namespace zab {
 
+/// Appends `s` in quotes. A byte that is not valid UTF-8 becomes U+FFFD, because JSON cannot hold it.
+void appendJsonString(std::string& out, std::string_view s);
+
 /// As toJson(e, trace), which names servers by rank.
 std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds);
 
