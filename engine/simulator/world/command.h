@@ -6,7 +6,7 @@
 #include "engine/core/base/types.h"
 #include "engine/simulator/world/input_name.h"
 #include "engine/simulator/world/request_fault.h"
-#include "engine/zookeeper/client/client.h"
+#include "engine/zookeeper/client/call_manner.h"
 #include "engine/zookeeper/client/recipes/recipe_options.h"
 #include "engine/zookeeper/ops/request.h"
 #include "engine/zookeeper/server/processor.h"

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "engine/core/base/prng.h"
+#include "engine/zookeeper/client/call_manner.h"
 #include "engine/zookeeper/client/client_watches.h"
 #include "engine/zookeeper/client/event_thread.h"
 #include "engine/zookeeper/client/host_provider.h"
@@ -21,13 +22,6 @@ struct Load {
     int bytes = 100;
     std::int64_t total = 0;    ///< 0 = for ever
     std::int64_t sent = 0;
-};
-
-/// How an application makes a call.
-struct CallManner {
-    bool async = false;        ///< the reply goes to a callback, through the EventThread
-    std::string watcher;       ///< where the call leaves a watch: its watcher; "" = the default watcher (the boolean API)
-    bool operator==(const CallManner&) const = default;
 };
 
 /// A regular value; inputs append their effects in order. Three timers: TimerKind::ClientWake of the SendThread, which this class is,
