@@ -5,6 +5,7 @@
 #include "engine/zookeeper/tree/paths.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/recipe_table.h"
 #include "ui/text/recipe_words.h"
 
 #include <QCoreApplication>
@@ -41,33 +42,14 @@ public:
     Lines(const ContestPlan& plan, const ClusterView& view) : m_plan(plan), m_view(view), m_path(pathWord(plan.path)) {}
 
     QStringList make() {
-        const QString library = m_plan.kazoo ? QStringLiteral(" like kazoo") : QString();
-        const QString guard = m_plan.isProtected ? QString() : QStringLiteral(" unprotected");
-        QString hold;
-        if (m_plan.holdMs > 0) hold = QStringLiteral(" hold %1ms").arg(m_plan.holdMs) + (m_plan.turns > 1 ? QStringLiteral(" times %1").arg(m_plan.turns) : QString());
         const int first = m_plan.first, count = m_plan.count;
         if (m_plan.kind == RecipeKind::Barrier && m_plan.prepare && !isThere(m_plan.path, m_view)) putUp();
         connectThem(first, count);
-        switch (m_plan.kind) {
-            case RecipeKind::Lock: all(QStringLiteral("lock"), (m_plan.naive ? QStringLiteral(" naive") : QString()) + library + guard + hold); break;
-            case RecipeKind::Election: all(QStringLiteral("elect"), library + guard + hold); break;
-            case RecipeKind::ReadWriteLock: readersAndWriters(library + guard + hold); break;
-            case RecipeKind::Barrier: all(QStringLiteral("barrier"), {}); break;
-            case RecipeKind::DoubleBarrier: all(QStringLiteral("enter"), QStringLiteral(" count %1").arg(m_plan.needed)); break;
-            case RecipeKind::Queue: queue(library); break;
-            case RecipeKind::Group: all(QStringLiteral("join"), m_plan.text.isEmpty() ? QString() : QLatin1Char(' ') + quoted(m_plan.text)); break;
-            case RecipeKind::Config:
-                if (m_plan.prepare && !isThere(m_plan.path, m_view)) create(m_plan.text, false);
-                all(QStringLiteral("configure"), {});
-                break;
-            case RecipeKind::Service: {
-                const int givers = std::min(m_plan.givers, count);
-                part(first, givers, QStringLiteral("provide"), m_plan.text.isEmpty() ? QString() : QLatin1Char(' ') + quoted(m_plan.text));
-                part(first + givers, count - givers, QStringLiteral("discover"), {});
-                break;
-            }
-            case RecipeKind::Count_: break;
-        }
+        if (m_plan.kind == RecipeKind::Config && m_plan.prepare && !isThere(m_plan.path, m_view)) create(m_plan.text, false);
+        const RecipeRow& row = recipeRow(m_plan.kind);
+        const int givers = row.second.word.empty() ? count : std::min(m_plan.givers, count);
+        start(first, givers, row.first);
+        start(first + givers, count - givers, row.second);
         if (m_plan.goOn) m_lines << QStringLiteral("run until quiet within 30s");
         return m_lines;
     }
@@ -76,7 +58,22 @@ private:
     void part(int first, int count, const QString& word, const QString& options) {
         if (count > 0) m_lines << QStringLiteral("%1 %2 %3%4").arg(clients(first, count), word, m_path, options);
     }
-    void all(const QString& word, const QString& options) { part(m_plan.first, m_plan.count, word, options); }
+    void start(int first, int count, const RecipeVerb& verb) {
+        const bool locks = isChain(m_plan.kind), holds = locks && m_plan.holdMs > 0;
+        const QString word = QString::fromUtf8(verb.word);
+        QString options;
+        if (verb.operand == RecipeOperand::Count) options = QStringLiteral(" count %1").arg(m_plan.needed);
+        if (verb.mayHaveText() && !m_plan.text.isEmpty()) options = QLatin1Char(' ') + quoted(m_plan.text);
+        if (m_plan.kind == RecipeKind::Lock && m_plan.naive) options += QStringLiteral(" naive");
+        if ((locks || verb.takesLibrary) && m_plan.kazoo) options += QStringLiteral(" like kazoo");
+        if (locks && !m_plan.isProtected) options += QStringLiteral(" unprotected");
+        if (holds) options += QStringLiteral(" hold %1ms").arg(m_plan.holdMs);
+        if ((holds || verb.takesTimes) && m_plan.turns > 1) options += QStringLiteral(" times %1").arg(m_plan.turns);
+        if (m_plan.kind == RecipeKind::ReadWriteLock && count > 0) return readersAndWriters(options);
+        if (verb.operand != RecipeOperand::Item) return part(first, count, word, options);
+        for (int c = first; c < first + count; ++c)
+            for (int e = 1; e <= m_plan.elements; ++e) part(c, 1, word, QStringLiteral(" \"C%1-%2\"").arg(c).arg(e) + options);
+    }
 
     bool isConnected(int client) const {
         return std::any_of(m_view.clients.begin(), m_view.clients.end(), [&](const ClientView& c) { return c.id.value == client && c.connected; });
@@ -108,12 +105,6 @@ private:
             part(c, std::min(m_plan.readers, end - c), QStringLiteral("lock"), QStringLiteral(" read") + options);
             if (c + m_plan.readers < end) part(c + m_plan.readers, 1, QStringLiteral("lock"), QStringLiteral(" write") + options);
         }
-    }
-    void queue(const QString& library) {
-        const int givers = std::min(m_plan.givers, m_plan.count);
-        for (int c = m_plan.first; c < m_plan.first + givers; ++c)
-            for (int e = 1; e <= m_plan.elements; ++e) part(c, 1, QStringLiteral("offer"), QStringLiteral(" \"C%1-%2\"").arg(c).arg(e) + library);
-        part(m_plan.first + givers, m_plan.count - givers, QStringLiteral("take"), library + (m_plan.turns > 1 ? QStringLiteral(" times %1").arg(m_plan.turns) : QString()));
     }
 
     const ContestPlan& m_plan;
@@ -166,8 +157,7 @@ QString contestWarning(const ContestPlan& plan, const ClusterView& view) {
 }
 
 QString usualPath(RecipeKind kind, const ClusterView& view) {
-    static constexpr const char* usual[] = {"/locks/a", "/locks/table", "/election", "/barrier", "/room", "/queue", "/group", "/config", "/services/orders"};
-    const QString base = QString::fromLatin1(usual[static_cast<std::size_t>(kind)]);
+    const QString base = QString::fromLatin1(recipeSpec(kind).usualPath);
     QString path = base;
     const auto played = [&] { return std::any_of(view.recipes.begin(), view.recipes.end(), [&](const RecipeView& r) { return r.path == path.toStdString(); }); };
     for (int i = 2; played(); ++i) path = QStringLiteral("%1-%2").arg(base).arg(i);

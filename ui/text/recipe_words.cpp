@@ -2,6 +2,7 @@
 #include "ui/text/recipe_words.h"
 
 #include "ui/text/event_text.h"
+#include "ui/text/recipe_table.h"
 
 #include <QCoreApplication>
 
@@ -24,42 +25,8 @@ bool isOutdatedProgram(const RecipeView& recipe, const RecipePartView& part) {
 
 }  // namespace
 
-bool isChain(RecipeKind kind) { return kind == RecipeKind::Lock || kind == RecipeKind::ReadWriteLock || kind == RecipeKind::Election; }
-
-int recipeGroup(RecipeKind kind, const RecipePartView& part) {
-    if (isChain(kind)) return part.znode.empty() ? 1 : 0;
-    if (kind == RecipeKind::Queue || kind == RecipeKind::Service) return part.role == "take" || part.role == "discover" ? 1 : 0;
-    if (part.state == RecipeState::Done || part.state == RecipeState::Lost) return 2;
-    const bool waits = part.state == RecipeState::Starting || part.state == RecipeState::Waiting;
-    return (kind == RecipeKind::Barrier || kind == RecipeKind::DoubleBarrier) == waits ? 0 : 1;
-}
-
-int recipeGroups(RecipeKind kind) { return isChain(kind) || kind == RecipeKind::Queue || kind == RecipeKind::Service ? 2 : 3; }
-
-QString recipeGroupTitle(RecipeKind kind, int group) {
-    if (isChain(kind)) return group == 0 ? RecipeText::tr("In line") : RecipeText::tr("Not in line");
-    if (kind == RecipeKind::Queue) return group == 0 ? RecipeText::tr("Producers") : RecipeText::tr("Consumers");
-    if (kind == RecipeKind::Service) return group == 0 ? RecipeText::tr("Service providers") : RecipeText::tr("Watching the instance list");
-    if (group == 2) return RecipeText::tr("Done");
-    if (kind == RecipeKind::Barrier || kind == RecipeKind::DoubleBarrier) return group == 0 ? RecipeText::tr("Waiting") : RecipeText::tr("Passed");
-    if (group == 1) return RecipeText::tr("Joining or rejoining");
-    return kind == RecipeKind::Group ? RecipeText::tr("Members") : RecipeText::tr("Watching the configuration");
-}
-
 QString recipeKindWord(const RecipeView& recipe) {
-    switch (recipe.kind) {
-        case RecipeKind::Lock: return recipe.naive ? RecipeText::tr("naive lock") : RecipeText::tr("lock");
-        case RecipeKind::ReadWriteLock: return RecipeText::tr("read/write lock");
-        case RecipeKind::Election: return RecipeText::tr("leader election");
-        case RecipeKind::Barrier: return RecipeText::tr("barrier");
-        case RecipeKind::DoubleBarrier: return RecipeText::tr("double barrier");
-        case RecipeKind::Queue: return RecipeText::tr("queue");
-        case RecipeKind::Group: return RecipeText::tr("group");
-        case RecipeKind::Config: return RecipeText::tr("configuration");
-        case RecipeKind::Service: return RecipeText::tr("service");
-        case RecipeKind::Count_: break;
-    }
-    return {};
+    return recipe.kind == RecipeKind::Lock && recipe.naive ? RecipeText::tr("naive lock") : RecipeText::tr(recipeSpec(recipe.kind).name);
 }
 
 QString recipeRoleWord(const std::string& role) {
@@ -79,12 +46,7 @@ QString recipeStateWord(RecipeKind kind, RecipeState state) {
         case RecipeState::Unsure: return RecipeText::tr("unsure");
         case RecipeState::Lost: return RecipeText::tr("lost");
         case RecipeState::Done: return RecipeText::tr("done");
-        case RecipeState::Holding:
-            if (kind == RecipeKind::Election) return RecipeText::tr("leads");
-            if (kind == RecipeKind::Barrier || kind == RecipeKind::DoubleBarrier) return RecipeText::tr("has passed");
-            if (kind == RecipeKind::Lock || kind == RecipeKind::ReadWriteLock) return RecipeText::tr("holds");
-            if (kind == RecipeKind::Config) return RecipeText::tr("is watching");
-            return RecipeText::tr("is active");
+        case RecipeState::Holding: return RecipeText::tr(recipeSpec(kind).holding);
         case RecipeState::Count_: break;
     }
     return {};
@@ -139,7 +101,7 @@ QString recipeSummary(const RecipeView& recipe) {
     const QString word = recipeStateWord(recipe.kind, RecipeState::Holding);
     const QString who = holders.join(QLatin1Char(' '));
     QStringList all{holding == 0 ? RecipeText::tr("nobody %1").arg(word) : holding == 1 ? RecipeText::tr("%1 %2").arg(who, word) : RecipeText::tr("%1: %2").arg(word, who)};
-    if (holding == 0 && recipe.kind <= RecipeKind::Election && !recipe.parts.empty() && !recipe.parts.front().znode.empty()) {
+    if (holding == 0 && isChain(recipe.kind) && !recipe.parts.empty() && !recipe.parts.front().znode.empty()) {
         const RecipePartView& first = recipe.parts.front();   // nobody else gets a turn while its znode is there
         if (isDead(first)) all[0] = RecipeText::tr("%1 is gone, but its znode is still first").arg(actorText(first.client));
         if (first.state == RecipeState::Unsure)
@@ -147,7 +109,7 @@ QString recipeSummary(const RecipeView& recipe) {
     }
     for (const QString& b : believers) all << RecipeText::tr("%1 thinks it is the holder").arg(b);
     const auto isHeldWith = [&](RecipeLibrary like) { return std::ranges::any_of(recipe.parts, [like](const RecipePartView& p) { return p.state == RecipeState::Holding && p.options.like == like; }); };
-    if (recipe.kind <= RecipeKind::Election && isHeldWith(RecipeLibrary::Curator) && isHeldWith(RecipeLibrary::Kazoo)) all.prepend(RecipeText::tr("Curator and kazoo ignore each other's znodes"));
+    if (isChain(recipe.kind) && isHeldWith(RecipeLibrary::Curator) && isHeldWith(RecipeLibrary::Kazoo)) all.prepend(RecipeText::tr("Curator and kazoo ignore each other's znodes"));
     all << RecipeText::tr("%1 waiting").arg(countOf(recipe, RecipeState::Waiting));
     return all.join(RecipeText::tr(", "));
 }

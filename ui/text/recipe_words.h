@@ -26,13 +26,6 @@ QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part)
 /// "holder C1, 7 waiting"
 QString recipeSummary(const RecipeView& recipe);
 
-/// Whether its parts stand in one line behind one another.
-bool isChain(RecipeKind kind);
-/// What stands together in its picture. Line: 0 who stands in it, 1 the others. Queue, service: 0 offers or provides, 1 takes or discovers.
-/// Barriers: 0 waits, 1 is in, 2 is done. Group, configuration: 0 is in, 1 is about to, 2 is done.
-int recipeGroup(RecipeKind kind, const RecipePartView& part);
-int recipeGroups(RecipeKind kind);                           ///< how many there are
-QString recipeGroupTitle(RecipeKind kind, int group);
 /// It believes that it holds, but somebody else has a larger token: it has been paused and does not know (§10.1).
 bool isOutdated(const RecipeView& recipe, const RecipePartView& part);
 /// The numbers of one release, averaged over the turns that have ended; negative if none has.

@@ -6,27 +6,19 @@
 
 namespace zab {
 
-RecipeEnd recipeEnd(RecipeKind k, RecipeRole r) {
-    switch (k) {
-    case RecipeKind::Lock:
-    case RecipeKind::ReadWriteLock: return RecipeEnd::Release;
-    case RecipeKind::Election: return RecipeEnd::Resign;
-    case RecipeKind::DoubleBarrier:
-    case RecipeKind::Group: return RecipeEnd::Leave;
-    case RecipeKind::Service: return r == RecipeRole::Provide ? RecipeEnd::Leave : RecipeEnd::Stop;
-    default: return RecipeEnd::Stop;
-    }
+const RecipeVerb& recipeVerb(RecipeKind k, RecipeRole r) {
+    const RecipeRow& row = recipeRow(k);
+    return row.second.word.empty() || row.first.role == r ? row.first : row.second;
 }
+
+RecipeEnd recipeEnd(RecipeKind k, RecipeRole r) { return recipeVerb(k, r).end; }
 
 std::string_view recipeEndWord(RecipeEnd e) {
     constexpr std::string_view words[] = {"release", "resign", "leave", "stop"};
     return words[static_cast<std::size_t>(e)];
 }
 
-std::string_view recipeKindName(RecipeKind k) {
-    constexpr std::string_view names[] = {"lock", "read/write lock", "election", "barrier", "double barrier", "queue", "group", "configuration", "service"};
-    return names[static_cast<std::size_t>(k)];
-}
+std::string_view recipeKindName(RecipeKind k) { return recipeRow(k).name; }
 
 std::string_view recipeStateName(RecipeState s) {
     constexpr std::string_view names[] = {"starting", "waiting", "holding", "unsure", "lost", "done"};

@@ -31,26 +31,17 @@ std::string linkName(ActorId a, ActorId b) { return b != ActorId() ? name(a) + "
 std::string clientsName(ClientId first, ClientId last) { return name(first) + (last.value > first.value ? "-" + name(last) : ""); }
 
 std::string recipeText(const RecipeOptions& o) {
-    std::string out;
-    const std::string data = o.data.empty() ? "" : " " + quoted(o.data), like = o.like == RecipeLibrary::Kazoo ? " like kazoo" : "";
-    switch (o.kind) {
-        case RecipeKind::Election: out = "elect " + pathText(o.path); break;
-        case RecipeKind::Barrier: return "barrier " + pathText(o.path);
-        case RecipeKind::DoubleBarrier: return "enter " + pathText(o.path) + " count " + std::to_string(o.count);
-        case RecipeKind::Group: return "join " + pathText(o.path) + data;
-        case RecipeKind::Config: return "configure " + pathText(o.path);
-        case RecipeKind::Service: return (o.role == RecipeRole::Provide ? "provide " : "discover ") + pathText(o.path) + data;
-        case RecipeKind::Queue:
-            out = (o.role == RecipeRole::Offer ? "offer " + pathText(o.path) + " " + quoted(o.data) : "take " + pathText(o.path)) + like;
-            return out + (o.times > 1 ? " times " + std::to_string(o.times) : "");
-        default: out = "lock " + pathText(o.path); break;
-    }
-    if (o.role != RecipeRole::None) out += " " + std::string(recipeRoleName(o.role));
-    if (o.naive) out += " naive";
-    out += like;
-    if (!o.isProtected) out += " unprotected";
-    if (o.hold.us > 0) out += " hold " + timeText(o.hold);
-    if (o.times > 1) out += " times " + std::to_string(o.times);
+    const RecipeVerb& verb = recipeVerb(o.kind, o.role);
+    const bool locks = isChain(o.kind);
+    std::string out = std::string(verb.word) + " " + pathText(o.path);
+    if (verb.operand == RecipeOperand::Count) out += " count " + std::to_string(o.count);
+    if (verb.operand == RecipeOperand::Item || (verb.mayHaveText() && !o.data.empty())) out += " " + quoted(o.data);
+    if (locks && o.role != RecipeRole::None) out += " " + std::string(recipeRoleName(o.role));
+    if (locks && o.naive) out += " naive";
+    if ((locks || verb.takesLibrary) && o.like == RecipeLibrary::Kazoo) out += " like kazoo";
+    if (locks && !o.isProtected) out += " unprotected";
+    if (locks && o.hold.us > 0) out += " hold " + timeText(o.hold);
+    if ((locks || verb.takesTimes) && o.times > 1) out += " times " + std::to_string(o.times);
     return out;
 }
 

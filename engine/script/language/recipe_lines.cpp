@@ -36,39 +36,26 @@ void parseOptions(LineReader& line, RecipeOptions& o) {
     if (o.times > 1 && o.hold.us == 0) line.fail(timesAt, say::timesNeedsHold);
 }
 
-/// The recipes with few words of their own; false if it is none of them.
-bool parseOther(LineReader& line, RecipeOptions& o) {
-    struct Word {
-        const char* word;
-        RecipeKind kind;
-        RecipeRole role;
-    };
-    constexpr Word words[] = {{"barrier", RecipeKind::Barrier, RecipeRole::None},  {"enter", RecipeKind::DoubleBarrier, RecipeRole::None},
-                              {"offer", RecipeKind::Queue, RecipeRole::Offer},     {"take", RecipeKind::Queue, RecipeRole::Take},
-                              {"join", RecipeKind::Group, RecipeRole::None},       {"configure", RecipeKind::Config, RecipeRole::None},
-                              {"provide", RecipeKind::Service, RecipeRole::Provide}, {"discover", RecipeKind::Service, RecipeRole::Discover}};
-    for (const Word& w : words) {
-        if (!line.acceptWord(w.word)) continue;
-        o.kind = w.kind;
-        o.role = w.role;
-        o.path = line.validPath();
-        if (w.kind == RecipeKind::DoubleBarrier) {
-            line.expectWord("count");
-            o.count = line.number(say::howManyHaveToCome, 1, kMostOwnClients);
-        }
-        if (w.role == RecipeRole::Offer) o.data = line.string(say::theElement);
-        const bool text = w.kind == RecipeKind::Group || w.role == RecipeRole::Provide;
-        if (text && line.atText()) {
-            const Token where = line.peek();
-            o.data = w.role == RecipeRole::Provide ? takeAddress(line) : line.take().text;
-            if (w.kind == RecipeKind::Group && (o.data.empty() || o.data.find('/') != std::string::npos || !isValidPath("/" + o.data)))
-                line.fail(where, say::memberIsZnode);
-        }
-        if (w.kind == RecipeKind::Queue) parseLike(line, o);
-        if (w.role == RecipeRole::Take && line.acceptWord("times")) o.times = line.number(say::howManyElements, 1, 1000000);
-        return true;
+RecipeOptions parseAfterVerb(LineReader& line, RecipeKind kind, const RecipeVerb& verb) {
+    RecipeOptions o;
+    o.kind = kind;
+    o.role = verb.role;
+    o.path = line.validPath();
+    if (verb.operand == RecipeOperand::LockOptions) parseOptions(line, o);
+    if (verb.operand == RecipeOperand::Count) {
+        line.expectWord("count");
+        o.count = line.number(say::howManyHaveToCome, 1, kMostOwnClients);
     }
-    return false;
+    if (verb.operand == RecipeOperand::Item) o.data = line.string(say::theElement);
+    if (verb.operand == RecipeOperand::Address && line.atText()) o.data = takeAddress(line);
+    if (verb.operand == RecipeOperand::Member && line.atText()) {
+        const Token where = line.take();
+        o.data = where.text;
+        if (o.data.empty() || o.data.find('/') != std::string::npos || !isValidPath("/" + o.data)) line.fail(where, say::memberIsZnode);
+    }
+    if (verb.takesLibrary) parseLike(line, o);
+    if (verb.takesTimes && line.acceptWord("times")) o.times = line.number(say::howManyElements, 1, 1000000);
+    return o;
 }
 
 }  // namespace
@@ -80,18 +67,12 @@ std::optional<RecipeState> acceptRecipeState(LineReader& line) {
 }
 
 bool parseRecipe(LineReader& line, ClientId client, ClientId last, Command& command) {
-    RecipeOptions o;
-    if (const std::string word = line.acceptOneOf({"lock", "elect"}); !word.empty()) {
-        o.kind = word == "elect" ? RecipeKind::Election : RecipeKind::Lock;
-        o.path = line.validPath();
-        parseOptions(line, o);
-        command = StartRecipe{client, o, last};
-        return true;
-    }
-    if (parseOther(line, o)) {
-        command = StartRecipe{client, o, last};
-        return true;
-    }
+    for (const RecipeRow& row : kRecipeRows)
+        for (const RecipeVerb& verb : {row.first, row.second}) {
+            if (verb.word.empty() || !line.acceptWord(verb.word)) continue;
+            command = StartRecipe{client, parseAfterVerb(line, row.kind, verb), last};
+            return true;
+        }
     for (int i = 0; i < static_cast<int>(RecipeEnd::Count_); ++i) {
         if (!line.acceptWord(recipeEndWord(static_cast<RecipeEnd>(i)))) continue;
         command = LeaveRecipe{client, static_cast<RecipeEnd>(i), line.validPath(), last};

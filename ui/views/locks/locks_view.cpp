@@ -2,6 +2,7 @@
 #include "ui/views/locks/locks_view.h"
 
 #include "engine/real_ensemble/observed/seen_tree.h"
+#include "ui/text/recipe_table.h"
 #include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/views/locks/shown_recipe.h"
@@ -21,18 +22,7 @@ bool isLineWithoutNumbers(const RecipeView& recipe) {
 }
 
 QString ruleOfRecipe(const RecipeView& recipe) {
-    if (isLineWithoutNumbers(recipe)) return recipeKindWord(recipe);
-    switch (recipe.kind) {
-        case RecipeKind::Lock: return ViewText::tr("the lowest number holds the lock");
-        case RecipeKind::ReadWriteLock: return ViewText::tr("readers share the lock; a writer holds it alone");
-        case RecipeKind::Election: return ViewText::tr("the lowest number wins");
-        case RecipeKind::Barrier: return ViewText::tr("clients wait while the znode exists");
-        case RecipeKind::DoubleBarrier: return ViewText::tr("clients start together and finish together");
-        case RecipeKind::Queue: return ViewText::tr("the lowest number is taken first");
-        case RecipeKind::Group: return ViewText::tr("each member has an ephemeral znode");
-        case RecipeKind::Config: return ViewText::tr("clients read again after each change");
-        default: return ViewText::tr("each instance has an ephemeral znode");
-    }
+    return isLineWithoutNumbers(recipe) ? recipeKindWord(recipe) : ViewText::tr(recipeSpec(recipe.kind).rule);
 }
 
 void drawRecipeTab(Canvas& canvas, const QRectF& tab, const RecipeView& recipe, const QString& label, bool isShown) {

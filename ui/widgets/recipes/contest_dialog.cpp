@@ -4,6 +4,7 @@
 #include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/text/recipe_table.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -21,8 +22,6 @@ namespace {
 
 constexpr int kShownLines = 4;
 constexpr int kUsualClients = 4;   ///< the Locks view shows them all, in full
-
-bool isLock(RecipeKind k) { return k == RecipeKind::Lock || k == RecipeKind::ReadWriteLock || k == RecipeKind::Election; }
 
 }  // namespace
 
@@ -76,8 +75,7 @@ QSpinBox* ContestDialog::number(int from, int to, int value) {
 }
 
 void ContestDialog::addRows() {
-    m_kind->addItems({tr("Lock"), tr("Read/write lock"), tr("Leader election"), tr("Barrier"), tr("Double barrier"), tr("Queue"), tr("Group membership"), tr("Configuration"),
-                      tr("Service discovery")});
+    for (const RecipeRow& recipe : kRecipeRows) m_kind->addItem(tr(recipeSpec(recipe.kind).title));
     m_watches->addItems({tr("the previous client"), tr("the holder (naive)")});
     m_library->addItems({tr("Curator style"), tr("kazoo style")});
     m_first->setPrefix(QStringLiteral("C"));
@@ -144,19 +142,21 @@ void ContestDialog::takeKind() {
     if (!m_ownPath) m_path->setText(usualPath(kind, view));
     joinThoseThere();
     if (!m_ownFirst) m_first->setValue(nextClient(m_path->text().toStdString(), view));
-    const bool queue = kind == RecipeKind::Queue, service = kind == RecipeKind::Service, config = kind == RecipeKind::Config, barrier = kind == RecipeKind::Barrier;
-    m_form->setRowVisible(m_giversLabel, queue || service);
+    const RecipeRow& row = recipeRow(kind);
+    const bool queue = row.first.operand == RecipeOperand::Item, service = row.first.operand == RecipeOperand::Address;
+    const bool config = kind == RecipeKind::Config, barrier = kind == RecipeKind::Barrier;
+    m_form->setRowVisible(m_giversLabel, !row.second.word.empty());
     m_form->setRowVisible(m_elements, queue);
     m_form->setRowVisible(m_watches, kind == RecipeKind::Lock);
     m_form->setRowVisible(m_readers, kind == RecipeKind::ReadWriteLock);
-    m_form->setRowVisible(m_needed, kind == RecipeKind::DoubleBarrier);
-    m_form->setRowVisible(m_textLabel, config || service || kind == RecipeKind::Group);
-    m_form->setRowVisible(m_library, isLock(kind) || queue);
-    m_form->setRowVisible(m_protected, isLock(kind));
-    m_form->setRowVisible(m_hold, isLock(kind));
-    m_form->setRowVisible(m_turnsLabel, isLock(kind) || queue);
+    m_form->setRowVisible(m_needed, row.first.operand == RecipeOperand::Count);
+    m_form->setRowVisible(m_textLabel, config || row.first.mayHaveText());
+    m_form->setRowVisible(m_library, isChain(kind) || row.first.takesLibrary);
+    m_form->setRowVisible(m_protected, isChain(kind));
+    m_form->setRowVisible(m_hold, isChain(kind));
+    m_form->setRowVisible(m_turnsLabel, isChain(kind) || row.first.takesTimes || row.second.takesTimes);
     m_form->setRowVisible(m_prepare, barrier || config);
-    m_countLabel->setText(isLock(kind) ? tr("Contenders") : kind == RecipeKind::Group ? tr("Members") : tr("Clients"));
+    m_countLabel->setText(isChain(kind) ? tr("Contenders") : kind == RecipeKind::Group ? tr("Members") : tr("Clients"));
     m_giversLabel->setText(queue ? tr("Producers") : tr("Service providers"));
     m_turnsLabel->setText(queue ? tr("Items per consumer") : tr("Turns per client"));
     m_textLabel->setText(config ? tr("Initial data") : service ? tr("Address") : tr("Name"));
@@ -198,7 +198,7 @@ ContestPlan ContestDialog::plan() const {
 void ContestDialog::check() {
     m_count->setMaximum(kMostOwnClients - m_first->value() + 1);
     m_givers->setMaximum(m_count->value());
-    m_turns->setEnabled(m_hold->value() > 0 || m_kind->currentIndex() == static_cast<int>(RecipeKind::Queue));
+    m_turns->setEnabled(m_hold->value() > 0 || !isChain(plan().kind));
     m_text->setEnabled(m_kind->currentIndex() != static_cast<int>(RecipeKind::Config) || m_prepare->isChecked());
     const ClusterView& view = *m_bench.feed.view();
     const ContestPlan wanted = plan();
