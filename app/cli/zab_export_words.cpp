@@ -4,6 +4,7 @@
 #include "app/cli/zab_syntax.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/text/language.h"
+#include "ui/views/views.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -48,9 +49,7 @@ void takeExportView(ExportWords& read, WordReader& reader) {
     const QString name = reader.value();
     read.view = viewNamed(name.toStdString());
     if (read.view) return;
-    reader.fail(QCoreApplication::translate(
-                    "zab", "--view takes overview, election, writes, logs, tree, locks, or cap, not '%1'.")
-                    .arg(name.left(40)));
+    reader.fail(QCoreApplication::translate("zab", "--view takes %1, not '%2'.").arg(viewChoices(), name.left(40)));
 }
 
 const Syntax<ExportWords>& exportSyntax() {
@@ -79,7 +78,7 @@ const Syntax<ExportWords>& exportSyntax() {
                  [](auto& o, auto& in) { o.at << in.value(); }},
                 {"--view", "NAME",
                  QT_TRANSLATE_NOOP("zab",
-                                   "overview, election, writes, logs, tree, locks, or cap (default: the\n"
+                                   "%1 (default: the\n"
                                    "lesson's choice, or the view that best shows what is happening)"),
                  takeExportView},
                 {"--timeline", "", QT_TRANSLATE_NOOP("zab", "Draw the timeline instead of the cluster view"),
@@ -147,6 +146,6 @@ ExportWords parseExportWords(const QStringList& words, QString& problem) {
     return read;
 }
 
-QString exportHelp() { return helpOf(exportSyntax()); }
+QString exportHelp() { return helpOf(exportSyntax()).arg(viewChoices()); }
 
 }  // namespace zab

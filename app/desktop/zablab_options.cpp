@@ -3,8 +3,8 @@
 
 #include "app/desktop/bench_figures.h"
 #include "engine/core/platform/console.h"
-#include "engine/simulator/lab/view_kind.h"
 #include "ui/text/language.h"
+#include "ui/views/views.h"
 
 #include <QCommandLineParser>
 #include <QSettings>
@@ -54,7 +54,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("at"), Text::tr("Open the run, or take the screenshot, after this many steps. Use 'violation' for the first property violation."), QStringLiteral("STEP"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("beat"), Text::tr("Take the screenshot after this many captions."), QStringLiteral("BEAT"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("open"), Text::tr("Show these clients' threads in the Tree view, such as C1,C2."), QStringLiteral("CLIENTS")});
-    parser.addOption({QStringLiteral("view"), Text::tr("Show this view: overview, election, writes, logs, tree, locks, or cap."), QStringLiteral("VIEW")});
+    parser.addOption({QStringLiteral("view"), Text::tr("Show this view: %1.").arg(viewChoices()), QStringLiteral("VIEW")});
     parser.addOption({QStringLiteral("panel"), Text::tr("Open this panel: details, timeline, event, console, plot, property, branches, znodes, recipes, or registries."), QStringLiteral("PANEL")});
     parser.addOption({QStringLiteral("projector"), Text::tr("Start in presentation mode.")});
     parser.addOption({QStringLiteral("check-display"), Text::tr("Only check whether a window can be opened. Exit code: 0 if it can, 2 if not.")});
@@ -76,7 +76,7 @@ QString problemOf(const QCommandLineParser& parser) {
     if (!panel.isEmpty() && !QStringLiteral("overview tree recipe cap details timeline event console plot property branches future znodes recipes registries").split(QLatin1Char(' ')).contains(panel))
         return Text::tr("--panel takes details, timeline, event, console, plot, property, branches, znodes, recipes, or registries, not '%1'.").arg(panel);
     if (const QString view = parser.value(QStringLiteral("view")); parser.isSet(QStringLiteral("view")) && !viewNamed(view.toStdString()))
-        return Text::tr("--view takes overview, election, writes, logs, tree, locks, or cap, not '%1'.").arg(view);
+        return Text::tr("--view takes %1, not '%2'.").arg(viewChoices(), view);
     for (const char* name : {"at", "beat"}) {
         bool number = false;
         const QString value = parser.value(QString::fromLatin1(name));

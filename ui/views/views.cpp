@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/views.h"
 
+#include "engine/core/base/kind_table.h"
 #include "ui/narration/step_caption.h"
+#include "ui/text/event_text.h"
 #include "ui/text/server_names.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
@@ -18,34 +20,38 @@ namespace zab {
 namespace {
 
 struct ViewSpec {
+    ViewKind kind;
     const char* title;
+    const char* keys;
     void (*draw)(Canvas&, const ViewInput&, const QRectF&);
+    bool (*canShow)(ViewSource) = nullptr;  ///< by default, the view shows every source
+    const char* whyNot = nullptr;           ///< drawn instead of a source that it cannot show
 };
 
-const ViewSpec& specOf(ViewKind kind) {
-    static constexpr std::array<ViewSpec, kAllViews.size()> kSpecs{{
-        {QT_TRANSLATE_NOOP("ViewText", "Overview"), drawOverview},
-        {QT_TRANSLATE_NOOP("ViewText", "Election"), drawElection},
-        {QT_TRANSLATE_NOOP("ViewText", "Writes"), drawWrites},
-        {QT_TRANSLATE_NOOP("ViewText", "Logs"), drawLogs},
-        {QT_TRANSLATE_NOOP("ViewText", "Tree"), drawTree},
-        {QT_TRANSLATE_NOOP("ViewText", "Locks"), drawLocks},
-        {QT_TRANSLATE_NOOP("ViewText", "CAP"), drawCap},
-    }};
-    return kSpecs.at(static_cast<std::size_t>(kind));
-}
+bool isSimulatedSource(ViewSource source) { return source == ViewSource::Simulator; }
+
+constexpr ViewSpec kViewSpecs[] = {
+    {ViewKind::Overview, QT_TRANSLATE_NOOP("ViewText", "Overview"), "Alt+0", drawOverview},
+    {ViewKind::Election, QT_TRANSLATE_NOOP("ViewText", "Election"), "Alt+Shift+E", drawElection},
+    {ViewKind::Writes, QT_TRANSLATE_NOOP("ViewText", "Writes"), "Alt+Shift+W", drawWrites, isSimulatedSource,
+     QT_TRANSLATE_NOOP("ViewText",
+                       "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")},
+    {ViewKind::Logs, QT_TRANSLATE_NOOP("ViewText", "Logs"), "Alt+Shift+L", drawLogs},
+    {ViewKind::Tree, QT_TRANSLATE_NOOP("ViewText", "Tree"), "Alt+T", drawTree},
+    {ViewKind::Locks, QT_TRANSLATE_NOOP("ViewText", "Locks"), "Alt+I", drawLocks,
+     [](ViewSource source) { return source != ViewSource::Logs; },
+     QT_TRANSLATE_NOOP("ViewText", "Logs do not show locks.")},
+    {ViewKind::Cap, QT_TRANSLATE_NOOP("ViewText", "CAP"), "Alt+B", drawCap, isSimulatedSource,
+     QT_TRANSLATE_NOOP("ViewText", "This view compares simulated registries, so it cannot show a real ensemble.")},
+};
+static_assert(hasRowForEachKind(kViewSpecs));
+
+const ViewSpec& specOf(ViewKind kind) { return kViewSpecs[static_cast<std::size_t>(kind)]; }
 
 void drawOnlySimulated(Canvas& canvas, ViewKind kind, const QRectF& area) {
     drawHeading(canvas, lineOf(area, 0, kHeadingHeight), viewTitle(kind));
-    canvas.paragraph(
-        lineOf(area, area.height() / 2 - 1.5, 4.2, 1),
-        kind == ViewKind::Writes
-            ? ViewText::tr(
-                  "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")
-        : kind == ViewKind::Locks
-            ? ViewText::tr("Logs do not show locks.")
-            : ViewText::tr("This view compares simulated registries, so it cannot show a real ensemble."),
-        softType(canvas, TextSize::Body, Qt::AlignHCenter));
+    canvas.paragraph(lineOf(area, area.height() / 2 - 1.5, 4.2, 1), ViewText::tr(specOf(kind).whyNot),
+                     softType(canvas, TextSize::Body, Qt::AlignHCenter));
 }
 
 ShapeGroup paneDividers(std::size_t panes, QSizeF size, const QColor& color) {
@@ -62,12 +68,18 @@ ShapeGroup paneDividers(std::size_t panes, QSizeF size, const QColor& color) {
 
 }  // namespace
 
-bool canShow(ViewKind kind, ViewSource source) {
-    if (kind == ViewKind::Locks) return source != ViewSource::Logs;
-    return source == ViewSource::Simulator || (kind != ViewKind::Writes && kind != ViewKind::Cap);
-}
+bool canShow(ViewKind kind, ViewSource source) { return !specOf(kind).canShow || specOf(kind).canShow(source); }
 
 QString viewTitle(ViewKind kind) { return ViewText::tr(specOf(kind).title); }
+
+const char* viewKeys(ViewKind kind) { return specOf(kind).keys; }
+
+QString viewChoices() {
+    QStringList names;
+    for (const ViewKind kind : kAllViews) names << QString::fromUtf8(viewName(kind));
+    const QString last = names.takeLast();
+    return ViewText::tr("%1, or %2").arg(listText(names), last);
+}
 
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {

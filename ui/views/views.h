@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The seven views. The window, the phones and all exports get their pictures here.
+// The views. The window, the phones and all exports get their pictures here.
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
@@ -9,11 +9,11 @@
 
 namespace zab {
 
-inline constexpr std::array kAllViews{ViewKind::Overview, ViewKind::Election, ViewKind::Writes, ViewKind::Logs,
-                                      ViewKind::Tree,     ViewKind::Locks,    ViewKind::Cap};
-
 QString viewTitle(ViewKind kind);
-/// A real server reports no queues and ACKs, and its logs tell nothing of locks.
+const char* viewKeys(ViewKind kind);
+/// The names that --view takes, for help texts: "overview, election, ..., or cap".
+QString viewChoices();
+/// A real server reports no queues and ACKs, and its logs do not show locks.
 bool canShow(ViewKind kind, ViewSource source);
 
 /// A pure function of its arguments. `trace` ends at the moment of `cluster`.

@@ -44,9 +44,9 @@ Try parseTry(LineReader& line) {
 
 ViewChoice parseViewChoice(LineReader& line) {
     std::string names;
-    for (const std::string_view name : kViewNames) {
-        if (line.acceptWord(name)) return {viewNamed(name)};
-        names += (names.empty() ? "" : ", ") + std::string(name);
+    for (const ViewKind kind : kAllViews) {
+        if (line.acceptWord(viewName(kind))) return {kind};
+        names += (names.empty() ? "" : ", ") + std::string(viewName(kind));
     }
     if (!line.acceptWord("auto")) line.failExpected(say::oneOfWords(names, "auto"));
     return {};

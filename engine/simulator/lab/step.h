@@ -19,7 +19,7 @@ enum class StepSize : std::uint8_t {
     Exchange,  ///< all votes in flight arrive
     Round,
     Milestone,
-    // The key moments, and what one view is about.
+    // The steps of a view are Milestone plus its ViewKind. They need a name here only if other code mentions them.
     OfElection,
     OfWrites,
     OfLogs,
@@ -30,16 +30,8 @@ enum class StepSize : std::uint8_t {
 /// Steps of these sizes are the ones that a class follows.
 constexpr bool stopsAtKeyMoments(StepSize size) { return size >= StepSize::Milestone; }
 
-constexpr StepSize stepSizeOf(ViewKind view) {
-    switch (view) {
-        case ViewKind::Election: return StepSize::OfElection;
-        case ViewKind::Writes: return StepSize::OfWrites;
-        case ViewKind::Logs: return StepSize::OfLogs;
-        case ViewKind::Tree: return StepSize::OfTree;
-        case ViewKind::Locks: return StepSize::OfLocks;
-        default: return StepSize::Milestone;
-    }
-}
+/// Milestone for a view that has no steps of its own.
+StepSize stepSizeOf(ViewKind view);
 
 /// A position that another run has as well: a time, and how many steps were made at that time. Captions do not count.
 struct Instant {

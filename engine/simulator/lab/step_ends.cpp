@@ -2,6 +2,7 @@
 #include "engine/simulator/lab/step_ends.h"
 
 #include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/lab/view_table.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"
 #include "engine/zookeeper/zab/rules.h"
@@ -85,19 +86,6 @@ bool isStepOfRecipe(const Event& e, const Trace& trace) {
     return before && before->kind == RecipeCreated;
 }
 
-/// What a view stops at besides the key moments.
-bool isStepOfView(StepSize size, const Event& e, const Trace& trace) {
-    using enum EventKind;
-    switch (size) {
-        case StepSize::OfWrites: return isStepOfWrite(e);
-        case StepSize::OfLogs: return isStepOfLogs(e, trace);
-        case StepSize::OfTree:
-            return isAmong(e.kind, {WatchSet, WatchFired, ClientWatchEvent, CallbackStarted, CallbackEnded});
-        case StepSize::OfLocks: return isStepOfRecipe(e, trace);
-        default: return false;
-    }
-}
-
 bool beginsOrEndsRound(const Event& e, const Trace& trace) {
     using enum EventKind;
     return isAmong(e.kind, {StateChanged, RoundJumped, LeaderElected, LeaderEstablished}) && isMilestone(trace, e.id);
@@ -114,6 +102,20 @@ void forEachVoteInFlight(const World& world, Visit visit) {
 
 }  // namespace
 
+bool stopsElectionView(const Event& e, const Trace& trace) {
+    return isStepOfElection(e) || (!isAboutClients(e) && isMilestone(trace, e.id));
+}
+
+bool stopsTreeView(const Event& e, const Trace& trace) {
+    using enum EventKind;
+    return isAmong(e.kind, {WatchSet, WatchFired, ClientWatchEvent, CallbackStarted, CallbackEnded}) ||
+           isMilestone(trace, e.id);
+}
+
+bool stopsWritesView(const Event& e, const Trace& trace) { return isStepOfWrite(e) || isMilestone(trace, e.id); }
+bool stopsLogsView(const Event& e, const Trace& trace) { return isStepOfLogs(e, trace) || isMilestone(trace, e.id); }
+bool stopsLocksView(const Event& e, const Trace& trace) { return isStepOfRecipe(e, trace) || isMilestone(trace, e.id); }
+
 bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
     using enum EventKind;
     if (e.kind == Command) return true;
@@ -127,8 +129,7 @@ bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
             return (e.kind == PacketDelivered && e.message == MessageType::Notification) || beginsOrEndsRound(e, trace);
         case StepSize::Exchange:
         case StepSize::Round: return beginsOrEndsRound(e, trace);
-        case StepSize::OfElection: return isStepOfElection(e) || (!isAboutClients(e) && isMilestone(trace, e.id));
-        default: return isStepOfView(size, e, trace) || isMilestone(trace, e.id);
+        default: return stopsStepOfView(size, e, trace);
     }
 }
 

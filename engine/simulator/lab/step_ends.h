@@ -9,8 +9,15 @@ namespace zab {
 
 class World;
 
-/// It depends only on the events up to `e`, so steps forward and back rest at the same places.
+/// The result depends only on the events up to `e`, so stepping forward and back stops at the same places.
 bool stopsStep(StepSize size, const Event& e, const Trace& trace);
+
+// For the rows of view_table.cpp.
+bool stopsElectionView(const Event& e, const Trace& trace);
+bool stopsWritesView(const Event& e, const Trace& trace);
+bool stopsLogsView(const Event& e, const Trace& trace);
+bool stopsTreeView(const Event& e, const Trace& trace);
+bool stopsLocksView(const Event& e, const Trace& trace);
 
 /// An exchange of votes ends when every vote that was in flight at its start has arrived. No single event says so.
 class VoteExchange {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The seven views by name. Lessons, command lines and documents use the same names.
+// The views. Each has a row in view_table.cpp and a row in ui/views/views.cpp.
 #pragma once
 
 #include <array>
@@ -17,17 +17,17 @@ enum class ViewKind : std::uint8_t {
     Tree,
     Locks,
     Cap,
+    Count_,
 };
 
-inline constexpr std::array<std::string_view, 7> kViewNames{"overview", "election", "writes", "logs",
-                                                            "tree",     "locks",    "cap"};
+inline constexpr auto kAllViews = [] {
+    std::array<ViewKind, static_cast<std::size_t>(ViewKind::Count_)> all{};
+    for (std::size_t i = 0; i < all.size(); ++i) all.at(i) = static_cast<ViewKind>(i);
+    return all;
+}();
 
-constexpr std::string_view viewName(ViewKind kind) { return kViewNames.at(static_cast<std::size_t>(kind)); }
-
-constexpr std::optional<ViewKind> viewNamed(std::string_view name) {
-    for (std::size_t i = 0; i < kViewNames.size(); ++i)
-        if (kViewNames.at(i) == name) return static_cast<ViewKind>(i);
-    return std::nullopt;
-}
+/// The name that lessons, command lines and documents use.
+std::string_view viewName(ViewKind kind);
+std::optional<ViewKind> viewNamed(std::string_view name);
 
 }  // namespace zab

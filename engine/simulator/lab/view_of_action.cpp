@@ -3,28 +3,12 @@
 
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/lab/view_table.h"
 
 #include <algorithm>
 
 namespace zab {
 namespace {
-
-template <class... Kinds>
-bool isCommandOf(const Command& command) {
-    return (std::holds_alternative<Kinds>(command) || ...);
-}
-
-/// None for a command that fits any view, such as a caption or a delayed message.
-std::optional<ViewKind> viewOfCommand(const Command& command) {
-    if (const auto* call = std::get_if<ClientCall>(&command))
-        return call->request.watch() || call->request.op() == OpCode::AddWatch ? ViewKind::Tree : ViewKind::Writes;
-    if (isCommandOf<ClientLoad>(command)) return ViewKind::Writes;
-    if (isCommandOf<StartRecipe, LeaveRecipe, UseResource, ClaimLock>(command)) return ViewKind::Locks;
-    if (isCommandOf<ExpireSession>(command)) return ViewKind::Tree;
-    if (isCommandOf<DisconnectSession, RefuseConnections>(command)) return ViewKind::Overview;
-    if (isCommandOf<StartServers, CrashServer, Partition, HealAll>(command)) return ViewKind::Overview;
-    return std::nullopt;
-}
 
 /// A leader that has crashed or stepped down is in no quorum's way, so the others hold a real election.
 bool hasServingLeader(const World& world) {

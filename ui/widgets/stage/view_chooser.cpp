@@ -10,16 +10,14 @@
 namespace zab {
 
 ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_shell(shell), m_stages(stages) {
-    constexpr std::array kKeys{"Alt+0", "Alt+Shift+E", "Alt+Shift+W", "Alt+Shift+L", "Alt+T", "Alt+I", "Alt+B"};
-    for (std::size_t i = 0; i < kAllViews.size(); ++i)
-        shell.addPanel(
-            {.id = std::string(viewName(kAllViews.at(i))),
-             .title = [i] { return viewTitle(kAllViews.at(i)); },
-             .area = PanelSpec::Area::View,
-             .rank = 1,
-             .keys = kKeys.at(i),
-             .isAvailable = [&shell, i] { return canShow(kAllViews.at(i), shell.bench.feed.view()->source); },
-             .widget = &stages});
+    for (const ViewKind kind : kAllViews)
+        shell.addPanel({.id = std::string(viewName(kind)),
+                        .title = [kind] { return viewTitle(kind); },
+                        .area = PanelSpec::Area::View,
+                        .rank = 1,
+                        .keys = viewKeys(kind),
+                        .isAvailable = [&shell, kind] { return canShow(kind, shell.bench.feed.view()->source); },
+                        .widget = &stages});
     const auto isAuto = [&shell] { return shell.mode.state().chosenView.empty(); };
     shell.actions.add(
         {.id = "view.auto",
