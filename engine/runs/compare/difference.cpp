@@ -112,7 +112,7 @@ void enterBranch(Differences& d, std::size_t side) {
               fingerprintOf(c.alive, c.expired, c.frozen, c.connected ? c.server : ServerId()));
     for (const RecipeView& r : view.recipes) {
         for (const RecipePartView& p : r.parts) {
-            if (p.state == RecipeState::Holding && r.kind <= RecipeKind::Election)
+            if (p.state == RecipeState::Holding && isChain(r.kind))
                 enter({Aspect::Holder, {}, {}, {}, r.path}, fingerprintOf(p.client));
             enter({Aspect::RecipePart, p.client, {}, {}, r.path},
                   fingerprintOf(p.role, p.state, p.number, p.token, p.waitsFor, p.instances));

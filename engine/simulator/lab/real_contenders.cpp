@@ -170,7 +170,7 @@ void addRealContenders(std::map<std::string, RecipeView>& byPath, const World& w
     for (const auto& [path, owners] : ownersByPath) {
         RecipeView& recipe = byPath[path];
         recipe.path = path;
-        if (recipe.kind > RecipeKind::Election) continue;
+        if (!isChain(recipe.kind)) continue;
         RealLine line(recipe, world, tree, trace);
         line.addOwners(owners);
         line.addClientsWithoutZnode();

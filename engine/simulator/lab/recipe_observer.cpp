@@ -59,7 +59,7 @@ void RecipeObserver::recipe(const Event& e, const Trace& trace) {
     Member& m = t.members[client];
     if (e.rule != RuleId{}) m.reason = e.id;
     t.lastEvent = e.id;
-    const bool joinsLine = e.kind == EventKind::RecipeAsked && static_cast<RecipeKind>(e.args[1]) <= RecipeKind::Election;
+    const bool joinsLine = e.kind == EventKind::RecipeAsked && isChain(static_cast<RecipeKind>(e.args[1]));
     if (joinsLine || e.kind == EventKind::RecipeReleased) t.wake = {};
     if (e.kind == EventKind::RecipeCreated || e.kind == EventKind::RecipeLost || e.kind == EventKind::RecipeEnded)
         m.isInLine = e.kind == EventKind::RecipeCreated;

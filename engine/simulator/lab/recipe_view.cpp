@@ -68,7 +68,7 @@ void addDead(std::map<std::string, RecipeView>& byPath, const World& world) {
             const std::size_t slash = path.rfind('/');
             const auto recipe = byPath.find(path.substr(0, slash));
             const std::size_t digits = path.find_last_not_of("0123456789");
-            const bool inLine = recipe != byPath.end() && recipe->second.kind <= RecipeKind::Election && digits != std::string::npos && path.size() - digits > 10;
+            const bool inLine = recipe != byPath.end() && isChain(recipe->second.kind) && digits != std::string::npos && path.size() - digits > 10;
             if (!inLine) continue;
             RecipePartView v;
             v.client = host->client.id();
@@ -99,7 +99,7 @@ void addZnodes(RecipeView& v, const World& world, const std::map<SessionId, Clie
         v.exists = true;
         v.data = parent->data.substr(0, kMostData);
         v.childCount = parent->numChildren;
-        if (const auto owner = sessions.find(parent->ephemeralOwner); v.kind <= RecipeKind::Election && owner != sessions.end())
+        if (const auto owner = sessions.find(parent->ephemeralOwner); isChain(v.kind) && owner != sessions.end())
             v.znodes.push_back({v.path, -1, owner->second, true, v.data});   // the lock is this one znode
     }
     if (!tree || v.childCount > RecipeView::kMostZnodes) {

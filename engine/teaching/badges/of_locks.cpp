@@ -7,7 +7,7 @@
 namespace zab::caption {
 namespace {
 
-bool isContested(const RecipeView& r) { return r.kind <= RecipeKind::Election; }
+bool isContested(const RecipeView& r) { return isChain(r.kind); }
 CaptionId lockOrJob(const RecipeView& r, CaptionId lock, CaptionId job) {
     return r.kind == RecipeKind::Election ? job : lock;
 }

@@ -144,9 +144,7 @@ private:
     }
 
     void holder(const RecipeView& recipe) {
-        if (recipe.kind != RecipeKind::Lock && recipe.kind != RecipeKind::ReadWriteLock &&
-            recipe.kind != RecipeKind::Election)
-            return;
+        if (!isChain(recipe.kind)) return;
         const auto isHolding = [](const RecipePartView& part) { return part.state == RecipeState::Holding; };
         const bool several = std::ranges::count_if(recipe.parts, isHolding) > 1;
         const std::size_t most = Option::kMost - (several ? 2 : 1);
