@@ -294,9 +294,9 @@ QString hostList(const ClientView& c) {
 
 /// The two threads of the client library.
 void addThreads(Inspection& i, const ClientView& c) {
-    if (c.state.empty() || !c.address.empty()) return;
+    if (c.state == ClientState::Dead || !c.address.empty()) return;
     if (c.frozen) i.facts.emplace_back(tr("Process"), tr("frozen (packets waiting in its socket: %1, deferred calls: %2)").arg(c.socketSize).arg(c.toldSize));
-    i.facts.emplace_back(tr("SendThread: state"), QString::fromStdString(c.state));
+    i.facts.emplace_back(tr("SendThread: state"), QString::fromLatin1(clientStateName(c.state)));
     i.facts.emplace_back(tr("SendThread: outgoing queue"), callList(c.outgoingSize, c.outgoing));
     i.facts.emplace_back(tr("SendThread: pending queue"), callList(c.pendingSize, c.pending));
     i.facts.emplace_back(tr("SendThread: last xid"), number(c.lastXid));
@@ -314,7 +314,7 @@ void addThreads(Inspection& i, const ClientView& c) {
 }
 
 void addWatches(Inspection& i, const ClientView& c) {
-    if (c.state.empty()) return;
+    if (c.state == ClientState::Dead) return;
     using Kind = ClientWatchView::Kind;
     i.facts.emplace_back(tr("Watches: data"), watchList(c, Kind::Data));
     i.facts.emplace_back(tr("Watches: exist"), watchList(c, Kind::Exist));

@@ -195,7 +195,7 @@ private:
         }
         if (c.frozen) return {{}, tr("frozen")};
         if (c.expired) return {{}, tr("session expired")};
-        if (!c.alive) return {{}, c.state.empty() ? tr("down") : text(c.state)};
+        if (!c.alive) return {{}, c.state == ClientState::Dead ? tr("down") : text(clientStateName(c.state))};
         return {{}, c.connected ? tr("connected to %1").arg(server(c.server)) : tr("no connection")};
     }
 

@@ -274,7 +274,7 @@ void showWatches(ClientView& view, const ClientWatches& watches) {
 }
 
 void showSendThread(ClientView& view, const Client& c) {
-    if (c.state() != Client::State::Dead) view.state = std::string(c.stateWord());
+    if (c.state() != Client::State::Dead) view.state = c.apiState();
     view.outgoingSize = static_cast<std::int64_t>(c.outgoing().size());
     view.pendingSize = static_cast<std::int64_t>(c.pending().size());
     showCalls(view.outgoing, c.outgoing());

@@ -7,6 +7,7 @@
 #include "engine/core/base/my_ids.h"
 #include "engine/simulator/lab/cap_view.h"
 #include "engine/simulator/lab/recipe_view.h"
+#include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/tree/data_tree.h"
 
 #include <map>
@@ -207,7 +208,7 @@ struct ClientView {
     AnswerView newest;                  ///< the answer that has come last, whatever is still open; as a rule without its path
     AnswerView read;                    ///< to its last getData that a server has answered
     // SendThread
-    std::string state;                  ///< "CONNECTED", as ZooKeeper.States has it; "" = the process is dead
+    ClientState state = ClientState::Dead;
     std::int64_t outgoingSize = 0, pendingSize = 0;
     std::vector<ClientCallView> outgoing;         ///< not yet written, the oldest first
     std::vector<ClientCallView> pending;          ///< written, without a reply

@@ -133,7 +133,8 @@ Said clientFindsNobody(const Facts& f) {
     for (const ClientView& c : f.view.clients) {
         const ServerSet inReach = (c.at ? f.linkedWith(c.at, f.serving) : f.serving) - setOf(c.cutFrom);
         // Of a client without any network there is more to say: what becomes of its session.
-        if (c.state == "CONNECTING" && !c.frozen && !isRealClient(c.id) && !(c.cut && c.session) && !any(inReach))
+        if (c.state == ClientState::Connecting && !c.frozen && !isRealClient(c.id) && !(c.cut && c.session) &&
+            !any(inReach))
             return tell(CaptionId::ClientFindsNobody, c.id);
     }
     return {};

@@ -201,19 +201,19 @@ void Client::unregister(SimTime now, const Call& c, Reply& reply, Effects& out) 
     armCallbacks(out);
 }
 
-std::string_view Client::stateWord() const {
+ClientState Client::apiState() const {
     switch (m_state) {
-        case State::Idle: return "NOT_CONNECTED";
+        case State::Idle: return ClientState::NotConnected;
         case State::Connecting:
         case State::Cleaning:
-        case State::Waiting: return isReal() ? "NOT_CONNECTED" : "CONNECTING";   // between two servers it is still on its way
-        case State::Connected: return m_isReadOnly ? "CONNECTEDREADONLY" : "CONNECTED";
-        case State::AuthFailed: return "AUTH_FAILED";
+        case State::Waiting: return isReal() ? ClientState::NotConnected : ClientState::Connecting;   // between two servers it is still on its way
+        case State::Connected: return m_isReadOnly ? ClientState::ReadOnly : ClientState::Connected;
+        case State::AuthFailed: return ClientState::AuthFailed;
         case State::Closed:
         case State::Dead:
         case State::Expired: break;
     }
-    return "CLOSED";
+    return ClientState::Closed;
 }
 
 void Client::replied(SimTime now, const ClientReplyBody& r, Effects& out) {

@@ -5,6 +5,7 @@
 
 #include "engine/core/base/prng.h"
 #include "engine/zookeeper/client/call_manner.h"
+#include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/client/client_watches.h"
 #include "engine/zookeeper/client/event_thread.h"
 #include "engine/zookeeper/client/host_provider.h"
@@ -107,7 +108,8 @@ public:
     SimTime lastSend() const { return m_lastSend; }
     const std::vector<Request>& auth() const { return m_auth; }       ///< what it says of itself on every new connection
 
-    std::string_view stateWord() const;   ///< as ZooKeeper.States has it: "CONNECTING", "CONNECTED", "CLOSED", "NOT_CONNECTED", "AUTH_FAILED"
+    ClientState apiState() const;   ///< Closed if the process is dead
+    std::string_view stateWord() const { return clientStateName(apiState()); }
 
 private:
     // client.cpp: calls, answers, events

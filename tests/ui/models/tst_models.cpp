@@ -287,7 +287,7 @@ void TestModels::aClientShowsItsThreads() {
     c.id = ClientId{1};
     c.connected = true;
     c.server = ServerId{2};
-    c.state = "CONNECTED";
+    c.state = ClientState::Connected;
     c.pendingSize = 1;
     c.pending = {{7, "getData", "/b"}};
     c.calling = true;

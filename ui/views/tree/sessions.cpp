@@ -41,7 +41,7 @@ SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const 
     const auto timeout = leader ? leader->tree.sessionTimeout(client.lastSession) : std::nullopt;
     if (const auto left = timeLeftOf(in, client.lastSession); left && timeout.value_or(0) > 0)
         return isQuestionOpen(in) ? only(ViewText::tr("session open")) : countdownWords(client, *left, msec(*timeout));
-    if (client.state == "CONNECTEDREADONLY") return only(ViewText::tr("read-only session"));
+    if (client.state == ClientState::ReadOnly) return only(ViewText::tr("read-only session"));
     const bool isKnown = shown && shown->tree.sessionTimeout(client.lastSession);
     const QString ended = ViewText::tr("session ended"), open = ViewText::tr("session open");
     if (!shown || (!leader && isKnown)) return {ViewText::tr("session open: only a leader can end it"), open, open};
@@ -50,8 +50,8 @@ SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const 
 }
 
 QString connectionWord(const ClientView& client) {
-    const QString state = QString::fromStdString(client.state);
-    if (state.isEmpty()) return ViewText::tr("CRASHED");
+    const QString state = QString::fromLatin1(clientStateName(client.state));
+    if (client.state == ClientState::Dead) return ViewText::tr("CRASHED");
     if (client.frozen) return ViewText::tr("FROZEN");
     if (client.cut) return ViewText::tr("CUT OFF");
     return client.connected ? ViewText::tr("CONNECTED to %1").arg(serverWord(client.server)) : state;

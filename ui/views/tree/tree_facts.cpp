@@ -170,8 +170,9 @@ bool hasEverConnected(const ClientView& client) {
 const ClientView* clientToOpen(const ViewInput& in) {
     const auto running = [&in](ClientId id) -> const ClientView* {
         const auto found = std::ranges::find(in.cluster.clients, id, &ClientView::id);
-        return found != in.cluster.clients.end() && !found->state.empty() && hasEverConnected(*found) ? &*found
-                                                                                                      : nullptr;
+        return found != in.cluster.clients.end() && found->state != ClientState::Dead && hasEverConnected(*found)
+                   ? &*found
+                   : nullptr;
     };
     for (auto id = in.options.opened.rbegin(); id != in.options.opened.rend(); ++id)
         if (const ClientView* client = running(*id)) return client;

@@ -84,7 +84,7 @@ void SearchDialog::addActors() {
             Selection::ofServer(s.id));
     }
     for (const ClientView& c : m_bench.feed.view()->clients)
-        add(tr("Client"), c.id, QString::fromStdString(c.state), Selection::ofClient(c.id));
+        add(tr("Client"), c.id, QString::fromLatin1(clientStateName(c.state)), Selection::ofClient(c.id));
 }
 
 /// The entries that name their server: "Crash S3". Only on demand: drawing the icons of fifteen menus takes long.

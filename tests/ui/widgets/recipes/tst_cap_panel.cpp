@@ -155,7 +155,7 @@ private slots:
             QCOMPARE(s.leases.size(), std::size_t{1});
             QCOMPARE(s.znodes.size(), std::size_t{1});
         }
-        QVERIFY(feed.view()->clients[1].state == "CLOSED" || feed.view()->clients[1].session.value == 0);
+        QVERIFY(feed.view()->clients[1].state == ClientState::Closed || feed.view()->clients[1].session.value == 0);
         QTRY_COMPARE(providers->value(), 1);
     }
 
