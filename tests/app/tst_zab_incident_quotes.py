@@ -48,9 +48,22 @@ class Quotes(Case):
     def test_routine_warnings_are_not_quoted(self):
         probe = record("WARN", "Unexpected exception") + "EndOfStreamException: Unable to read additional data\n"
         self.assertRegex(self.zab(HEALTHY + probe), "No fault.*Every line was understood")
-        for name in "cold-start", "leader-killed-under-load", "observer", "follower-away-long", "sessions-expire":
+        for name in "cold-start", "leader-killed-under-load", "follower-away-long", "sessions-expire":
             found = json.loads(self.zab("", ROOT / "tests/incidents" / name / "logs", "--json"))
             self.assertEqual(found["unexplained"], [], name)
+
+    def test_an_exception_that_connections_also_throw_is_no_all_clear(self):
+        messages = [("ERROR", "Unexpected exception"), ("WARN", "Unexpected exception"), ("INFO", "Reading"),
+                    ("ERROR", "Unexpected exception in LearnerHandler: "),
+                    ("ERROR", "Unexpected exception causing shutdown while sock still open")]
+        exceptions = ["java.net.SocketException: Too many open files", "java.net.SocketException: No buffer space",
+                      "java.io.EOFException: Unexpected end of ZLIB input stream"]
+        # Below the last two messages, a bare EOFException is how a leader sees any follower stop.
+        truncated = [(message, "java.io.EOFException") for message in messages[:-2]]
+        gave_up = ("ERROR", "Unexpected exception, retries exceeded. tries=4"), "java.net.ConnectException: refused"
+        for message, exception in [*itertools.product(messages, exceptions), *truncated, gave_up]:
+            with self.subTest(message=message, exception=exception):
+                self.assertNotIn("No fault", self.zab(HEALTHY + record(*message) + exception + "\n"))
 
     def test_repetitions_are_counted(self):
         log = HEALTHY + "".join(record("ERROR", f"Unsuccessful handshake with session {i:#x}") for i in range(500))

@@ -28,7 +28,6 @@ constexpr std::string_view kRoutineWarnings[] = {
     "Interrupted while waiting for message on queue",
     "Exception when using channel",
     "Unexpected exception, tries=",
-    "Unexpected exception, retries exceeded",
     "Failed connect to ",
     "Cannot send TRUNC to peer",
     "Unhandled scenario for peer sid",
@@ -36,7 +35,7 @@ constexpr std::string_view kRoutineWarnings[] = {
     "First is 0x",
 };
 
-/// These say nothing themselves, and are as routine as their exception.
+/// These warnings say nothing themselves, and are as routine as their exception.
 constexpr std::string_view kExceptionCarriers[] = {
     "Unexpected exception",
     "Unexpected Exception",
@@ -52,8 +51,8 @@ constexpr std::string_view kExceptionCarriers[] = {
 constexpr std::string_view kRoutineExceptions[] = {
     "EndOfStreamException",
     "ConnectException",
-    "EOFException",
-    "SocketException",
+    "Socket closed",
+    "Socket is closed",
     "SocketTimeoutException",
     "InterruptedException",
     "CancelledKeyException",
@@ -70,6 +69,11 @@ constexpr std::string_view kRoutineExceptions[] = {
 
 bool mentionsAny(std::string_view text, std::span<const std::string_view> phrases) {
     return std::ranges::any_of(phrases, [text](std::string_view phrase) { return scan::contains(text, phrase); });
+}
+
+bool isBareEndOfFile(std::string_view exception) {
+    const std::string_view text = scan::trimmed(exception);
+    return text.ends_with("EOFException") || text.ends_with("EOFException: null");
 }
 
 bool isNamedTrouble(const LogMatch& match) {
@@ -105,8 +109,9 @@ void SuspectRecord::begin(const LogLine& line, std::int64_t number, const LogMat
     if (isExitReason(message, match)) m_severity = Severity::Exit;
     m_verdict = Verdict::Unexplained;
     if (match == nullptr) {
+        const bool mayBeRoutine = !line.isError && !scan::contains(message, "retries exceeded");
         if (mentionsAny(message, kRoutineWarnings)) m_verdict = Verdict::Routine;
-        else if (mentionsAny(message, kExceptionCarriers)) m_verdict = Verdict::DependsOnException;
+        else if (mayBeRoutine && mentionsAny(message, kExceptionCarriers)) m_verdict = Verdict::DependsOnException;
     } else if (match->fact.kind != FactKind::Trouble) {
         if (!hasUnusualReasonInline(message)) m_verdict = Verdict::Routine;
     } else if (isAttributed && isNamedTrouble(*match)) {
@@ -119,10 +124,12 @@ void SuspectRecord::addException(std::string_view exception, std::string_view wh
                                  bool isAttributed) {
     if (!isOpen()) {
         m_severity = QuotedError::Severity::Error;
-        m_verdict = Verdict::Routine;
+        m_verdict = Verdict::DependsOnException;
     }
     addPart(exception, wholeLine, number);
     if (m_verdict == Verdict::KnownTrouble) return;
+    // A truncated file ends in the same exception as a closed connection, so the record itself must be routine.
+    if (m_verdict == Verdict::Routine && isBareEndOfFile(exception)) return;
     if (m_verdict != Verdict::Unexplained && mentionsAny(exception, kRoutineExceptions)) {
         m_verdict = Verdict::Routine;
         return;
