@@ -107,6 +107,13 @@ class Verdicts(Sweeping):
                 said = self.zab("test", "--", sys.executable, "-c", f"print({text}, end='')", code=2)
                 self.assertEqual(said.startswith("Fails without any fault"), fails)
 
+    def test_a_fail_line_may_be_decorated(self):
+        failing = "\x1b[1;31mFAIL: lost\x1b[0m", "\x1b[31mFAIL\x1b[m: lost", "5%\rFAIL: lost", " \tFAIL: lost"
+        for text in *failing, "...FAIL: lost", "..XFAIL: known", "PASS: 3 FAIL: 0", "  PASS: 3\n  FAIL: 0":
+            with self.subTest(text):
+                said = self.zab("test", "--", sys.executable, "-c", f"print({text!r})", code=2)
+                self.assertRegex(said, r"^Fails without any fault: lost\." if "lost" in text else "^(?!Fails)")
+
     def test_an_idle_owner_must_register_again(self):
         self.assertEqual(self.sentences(self.sweep("forgetful_provider", "--faults", "expire-session", code=1)),
                          ["Fails when its session expires right after its first create of /me: "

@@ -8,6 +8,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QRegularExpression>
 #include <QStringDecoder>
 
 namespace zab {
@@ -23,6 +24,18 @@ QString decodedOutput(const QByteArray& bytes) {
         lines << (utf8.hasError() ? QString::fromLocal8Bit(line) : text);
     }
     return lines.join(u'\n');
+}
+
+/// What follows the first FAIL: that starts a line, apart from colors, indentation and progress dots. An indented
+/// "FAIL: 0" is a count in a summary. _disarmed() in zab_grading.py must cover whatever matches here.
+std::optional<QString> failReasonIn(const QByteArray& lines) {
+    if (!lines.contains("FAIL")) return std::nullopt;
+    static const QRegularExpression escape(QStringLiteral(R"(\x1b(\[[0-?]*[@-~]|\(B))"));
+    static const QRegularExpression mark(QStringLiteral(R"((?m)^(?:[\h.]++(?!FAIL:\h*0\h*$))?FAIL:(.*))"));
+    const QString text = decodedOutput(lines).remove(escape).replace(u'\r', u'\n');
+    const QRegularExpressionMatch match = mark.match(text);
+    if (!match.hasMatch()) return std::nullopt;
+    return match.captured(1).trimmed();
 }
 
 }  // namespace
@@ -103,15 +116,14 @@ void Trial::startProgram(const QString& hosts) {
 // Only the end of the output is kept, so the reason has to be picked up as it passes.
 void Trial::takeOutput() {
     constexpr qsizetype kKept = 64 * qsizetype{1024}, kLongestReason = 1000;
-    const QByteArray mark = "\nFAIL:";
     const qsizetype lineStart = m_output.lastIndexOf('\n') + 1;
     m_output += m_program.process().readAll();
-    const QByteArray lines = m_hasFailLine ? QByteArray() : '\n' + m_output.mid(lineStart);
-    const qsizetype at = lines.indexOf(mark), end = lines.indexOf('\n', at + 1);
-    if (at >= 0 && (end > 0 || !m_done || lines.size() - at > kKept)) {
+    QByteArray lines = m_hasFailLine ? QByteArray() : m_output.mid(lineStart);
+    const qsizetype complete = lines.lastIndexOf('\n') + 1;
+    if (m_done && lines.size() - complete <= kKept) lines.truncate(complete);  // the rest of the last line may follow
+    if (const std::optional<QString> reason = failReasonIn(lines)) {
         m_hasFailLine = true;
-        const QByteArray reason = lines.left(end < 0 ? lines.size() : end).mid(at + mark.size());
-        m_result.reason = decodedOutput(reason).trimmed().left(kLongestReason);
+        m_result.reason = reason->left(kLongestReason);
     }
     if (m_output.size() > 2 * kKept) m_output = m_output.right(kKept);
 }
