@@ -55,6 +55,8 @@ public:
                 {submission, Grade::Verdict::NotGraded, {.problem = tr("Grading has not reached this submission.")}});
         // The table is written before the first grade and after each, so an error or Ctrl+C loses no work.
         if (!save(grades)) return badInput(m_problem);
+        line(tr("Each file or folder in '%1' is one submission. Submissions: %2.")
+                 .arg(submissions.front().classFolder, QString::number(submissions.size())));
         for (std::size_t i = 0; i < grades.size(); ++i) {
             const Grade& grade = grades[i] = grader.grade(submissions[i], recordFolderOf(submissions[i]));
             platform::endIfInterrupted();

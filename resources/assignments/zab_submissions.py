@@ -13,20 +13,23 @@ import sys
 import tempfile
 from dataclasses import replace
 from pathlib import Path
-from typing import Iterator, NamedTuple
+from typing import NamedTuple
 
-from zab_handed_in import ARCHIVE, MEGABYTE, Entry, Trouble, decoded
+from zab_handed_in import MEGABYTE, Entry, Trouble, decoded
 
-_MOST_ENTRIES = 10_000  # of one submission, like the next two
+_MOST_ENTRIES = 10_000  # of one submission, like the next three
 _MOST_ARCHIVES = 10
 _MOST_CODE = 16 * MEGABYTE
+_MOST_COPIED = 64 * MEGABYTE
 
 _PYTHON = re.compile(r"\.py(\.txt)?$", re.I)  # Notepad adds .txt
-_CLUTTER = {"__MACOSX", "__pycache__", "site-packages", "Thumbs.db", "desktop.ini"}
+_DEFINITION = re.compile(rb"\bdef \w+\(.*:")
+_CLUTTER = re.compile(r"__MACOSX|__pycache__|site-packages|Thumbs\.db|desktop\.ini|\.(_.*|git|github|hg|svn|idea|vs"
+                      r"|vscode|history|venv|tox|\w*cache|ipynb_checkpoints|Trash.*)")
 # NAME_ID_assignsubmission_PLUGIN is a folder, or the start of a file's name.
 _MOODLE = re.compile(r"(?P<student>.+?)_assignsubmission_[a-z]+_?(?P<file>.*)")
 # NAME[_LATE]_USERID or [LATE_]anon_ID, and then _FILEID_FILE, _text.html or _link.html.
-_CANVAS = re.compile(r"(?P<student>(LATE_)?anon_[^\W_]{5}|[^\WA-Z]*?(_LATE)?_[1-9]\d*)"
+_CANVAS = re.compile(r"(?P<student>(LATE_)?anon_[^\W_]{5}|[^A-Z]*?(_LATE)?_[1-9]\d*)"
                      r"_([1-9]\d*_|(?=(text|link)\.html$))(?P<file>.+)")
 
 
@@ -36,62 +39,48 @@ class File(NamedTuple):
 
 
 def contents(folder: Entry) -> list[Entry]:
-    """Without what tools leave behind. A hidden entry counts if it looks like a student's work."""
-
-    def counts(name: str) -> bool:
-        if name in _CLUTTER or name.startswith("._"):
-            return False
-        return not name.startswith(".") or any(form.search(name) for form in (_PYTHON, ARCHIVE, _MOODLE))
-
-    return [one for one in folder.children() if counts(one.name)]
+    """Without what tools leave behind. A hidden file counts if it looks like a student's work."""
+    return [one for one in folder.children() if not _CLUTTER.fullmatch(one.name)
+            and (not one.name.startswith(".") or one.has_children or _PYTHON.search(one.name))]
 
 
 # --- Who has handed in what -------------------------------------------------------------------------------------------
 
-def exported(entries: list[Entry]) -> dict[Entry, re.Match[str]]:
-    """The entries that Moodle or Canvas has named."""
-    canvas = {one: match for one in entries if one.opener and (match := _CANVAS.fullmatch(one.name))}
-    if len({match["student"] for match in canvas.values()}) < 2:
-        canvas = {}  # a prefix that all share, as in cs_2025_17_ada.py, names a course
-    return {**canvas, **{one: match for one in entries if (match := _MOODLE.fullmatch(one.name))}}
+def exported(entry: Entry) -> re.Match[str] | None:
+    """The parts of a name in the style of Moodle or Canvas. Other names fit too, so it never merges or splits rows."""
+    return _MOODLE.fullmatch(entry.name) or _CANVAS.fullmatch(entry.name)
 
 
 def student_of(entry: Entry) -> str:
-    return (entry.opener and ARCHIVE.sub("", _PYTHON.sub("", entry.name))) or entry.name
+    """Lecturers' spreadsheets look rows up by this name, so it must stay the same between releases."""
+    return (entry.opener and re.sub(r"\.py$", "", entry.name)) or entry.name
 
 
-def export_in(entry: Entry) -> list[Entry]:
-    """The entry's contents, if it is the export of a whole class."""
-    with contextlib.suppress(Trouble):  # it gets a row, which names the trouble
-        inside = contents(entry) if entry.has_children else []
-        if len({match["student"] for match in exported(inside).values()}) > 1:
-            return inside
-    return []
-
-
-def students(entries: list[Entry]) -> Iterator[tuple[str, Entry]]:
-    matches = exported(entries)
-    groups: dict[str, Entry] = {}
-    for entry in entries:
-        if match := matches.get(entry):
-            group = groups.setdefault(match["student"], Entry(match["student"], entry.shown))
-            group.members.append(replace(entry, name=match["file"] or "files"))
-        elif inside := export_in(entry):
-            yield from students(inside)
-        else:
-            yield student_of(entry), entry
-    yield from groups.items()
-
-
-def class_in(top: Entry, ignored: str) -> list[tuple[str, Entry]]:
+def class_in(top: Entry, ignored: str) -> tuple[Entry, list[Entry]]:
+    """The class's folder and its entries, each of which is one submission."""
+    folder = top
     entries = [one for one in contents(top) if not one.path or os.path.realpath(one.path) != os.path.realpath(ignored)]
     # Packing a folder usually puts the folder itself into the archive.
-    while top.opener and len(entries) == 1 and not entries[0].opener and not exported(entries):
+    while top.opener and len(entries) == 1 and not entries[0].opener and not exported(entries[0]):
         inside = contents(entries[0])
         if len(inside) < 2 and not any(one.has_children for one in inside):
             break
-        entries = inside
-    return sorted(students(entries), key=lambda row: row[0].lower())
+        folder, entries = entries[0], inside
+    return folder, sorted(entries, key=lambda one: student_of(one).lower())
+
+
+def uploaded_with(solution: Entry, entries: list[Entry], wanted: str) -> list[File]:
+    """The same student's files that the solution mentions, under the names that they had before a flat export."""
+    if solution not in entries or not (own := exported(solution)):
+        return []
+    source = decoded(importable(solution.read(_MOST_CODE)))
+    found = []
+    for one in entries:
+        if one is not solution and one.opener and (match := exported(one)) and match["student"] == own["student"]:
+            name = match["file"] if match["file"] in source else re.sub(r"-\d+(?=\.\w+$)", "", match["file"])
+            if name.lower() != wanted.lower() and re.search(rf"\b{re.escape(_PYTHON.sub('', name))}\b", source):
+                found.append(File((), replace(one, name=name)))
+    return found
 
 
 # --- Which file is the solution ---------------------------------------------------------------------------------------
@@ -121,18 +110,33 @@ def files_in(top: Entry) -> tuple[list[File], list[Trouble]]:
     return files, [*troubles, Trouble("many", top.shown, str(_MOST_ENTRIES))]
 
 
-def choose(code: list[File], troubles: list[Trouble], wanted: str) -> File | None:
-    """Never guesses between different files with an equal claim."""
-    exact = [one for one in code if one.entry.name.lower() == wanted.lower()]
-    if troubles and not exact:
-        raise troubles[0]  # the solution may be in the part that could not be read
+def may_be_code(entry: Entry, wanted: str) -> bool:
+    if entry.name.split(".")[0].lower() == Path(wanted).stem.lower():
+        return True
+    with contextlib.suppress(Trouble):
+        return bool(_DEFINITION.search(entry.read(MEGABYTE)))
+    return False
+
+
+def choose(top: Entry, files: list[File], troubles: list[Trouble], wanted: str) -> File:
+    """Never guesses between different files that could each be the solution."""
+    code = [one for one in files if _PYTHON.search(one.entry.name)]
     # Browsers and Canvas number the copies of a file.
     numbered = re.compile(re.escape(Path(wanted).stem) + r"( ?\(\d+\)|-\d+)*" + _PYTHON.pattern, re.I)
-    best = ([one for one in exact if len(one.folders) == len(exact[0].folders)]
-            or [one for one in code if numbered.fullmatch(one.entry.name)] or code)
+    best = [one for one in code if numbered.fullmatch(one.entry.name)] or code
+    outermost = (next(filter(None, map(exported, (*one.folders, one.entry))), None) for one in code)
+    if len({match["student"] for match in outermost if match}) > 1 and all(len(one.folders) > 1 for one in best):
+        raise Trouble("class", top.shown)
+    if troubles:
+        raise troubles[0]  # the solution may be in the part that could not be read
     if any(one.entry.read(_MOST_CODE) != best[0].entry.read(_MOST_CODE) for one in best[1:]):
         raise Trouble("several", *(one.entry.shown for one in best))
-    return best[0] if best else None
+    if best:
+        return best[0]
+    for one in files:
+        if may_be_code(one.entry, wanted):
+            raise Trouble("misnamed", one.entry.shown, wanted)
+    raise Trouble("missing", top.shown, wanted)
 
 
 def importable(source: bytes) -> bytes:
@@ -148,39 +152,52 @@ def importable(source: bytes) -> bytes:
     return re.sub(r"\A((?:.*\n)??[ \t]*#.*?coding[:=][ \t]*)[-\w.]+", r"\1utf-8", text).encode()
 
 
-def runnable(solution: File, code: list[File], wanted: str, scratch: str) -> Path:
-    """The solution's own path if Python can import it there, or else a copy with the modules beside and below it."""
-    entry, depth = solution.entry, len(solution.folders)
-    source = entry.read(_MOST_CODE)
-    path = entry.path
-    if path and path.name == entry.name and path.suffix == ".py" and str(path).isprintable():
-        if importable(source) == source:
-            return path
+def runs_in_place(entry: Entry) -> bool:
+    source, path = entry.read(_MOST_CODE), entry.path
+    return bool(path and path.suffix == ".py" and str(path).isprintable() and importable(source) == source)
+
+
+def copied(top: Entry, solution: File, files: list[File], wanted: str, scratch: str) -> Path:
+    """Copies the whole submission in a form that Python can import, and returns the solution's path in the copy."""
     folder = Path(tempfile.mkdtemp(dir=scratch))
+
+    def place(file: File) -> Path:
+        name = wanted if file is solution else re.sub(r"(?i)\.py$", ".py", file.entry.name)
+        names = [*(one.name for one in file.folders[1:]), name]
+        # A name from an archive must not lead out of the folder.
+        return folder.joinpath(*(re.sub(r'[\x00-\x1f/\\:*?"<>|]|[. ]$', "_", one) for one in names))
+
+    written: dict[Path, str] = {}
     size = 0
-    for folders, module in code:
-        names = [*(one.name for one in folders[depth:]), re.sub(r"(-\d+)?\.py$", "", module.name, flags=re.I)]
-        if folders[:depth] == solution.folders and all(name.isidentifier() for name in names):
-            text = module.read(_MOST_CODE)
-            if (size := size + len(text)) > _MOST_CODE:
-                raise Trouble("large", solution.folders[-1].shown, str(_MOST_CODE // MEGABYTE))
-            if module is not entry:
-                copy = folder.joinpath(*names).with_suffix(".py")
-                copy.parent.mkdir(parents=True, exist_ok=True)
-                copy.write_bytes(importable(text))
-    (folder / wanted).write_bytes(importable(source))
-    return folder / wanted
+    for file in files:
+        data, copy = file.entry.read(_MOST_COPIED), place(file)
+        if (size := size + len(data)) > _MOST_COPIED:
+            raise Trouble("large", top.shown, str(_MOST_COPIED // MEGABYTE))
+        if copy.suffix == ".py":
+            data = importable(data)
+        if copy in written and copy.read_bytes() != data:
+            raise Trouble("versions", written[copy], file.entry.shown)
+        written[copy] = file.entry.shown
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        copy.write_bytes(data)
+    return place(solution)
 
 
-def row_of(student: str, top: Entry, wanted: str, scratch: str) -> dict[str, object]:
+def row_of(top: Entry, whole_class: list[Entry], wanted: str, scratch: str) -> dict[str, object]:
+    """`whole_class` is empty if the submission is graded by itself."""
     files, troubles = files_in(top)
-    code = [one for one in files if _PYTHON.search(one.entry.name)]
-    row: dict[str, object] = {"student": student}
+    row: dict[str, object] = {"student": student_of(top)}
     solution = None
     try:
-        if not (solution := choose(code, troubles, wanted)):
-            raise Trouble("missing", top.shown, wanted)
-        row.update(origin=solution.entry.shown, file=str(runnable(solution, code, wanted, scratch)))
+        if not whole_class and not top.opener:  # a student's working folder, where drafts lie beside the solution
+            solution = next((one for one in files
+                             if one.folders == (top,) and one.entry.name.lower() == wanted.lower()), None)
+        solution = solution or choose(top, files, troubles, wanted)
+        uploads = uploaded_with(solution.entry, whole_class, wanted)
+        files += uploads
+        stays = runs_in_place(solution.entry) and not uploads
+        path = solution.entry.path if stays else copied(top, solution, files, wanted, scratch)
+        row.update(origin=solution.entry.shown, file=str(path))
     except Trouble as trouble:
         row["trouble"] = trouble.args
     except OSError as error:
@@ -195,8 +212,9 @@ def main() -> None:
     try:
         if request["isClass"] and not top.has_children:
             raise Trouble("no class", top.shown)
-        found = class_in(top, request["ignored"]) if request["isClass"] else [(student_of(top), top)]
-        json.dump({"rows": [row_of(*one, wanted, request["scratch"]) for one in found]}, sys.stdout)
+        folder, entries = class_in(top, request["ignored"]) if request["isClass"] else (top, [])
+        rows = [row_of(one, entries, wanted, request["scratch"]) for one in (entries if request["isClass"] else [top])]
+        json.dump({"folder": folder.shown, "rows": rows}, sys.stdout)
     except Trouble as trouble:
         json.dump({"trouble": trouble.args}, sys.stdout)
 

@@ -66,7 +66,8 @@ class CourseCase(AssignmentCase):
     def expect_table(self, code, wanted, path="class", words=()):
         """`wanted` has a regular expression for each student's result and causes."""
         table = self.folder() / "grades.csv"
-        self.expect(self.grade(path, "--csv", table, *words), code, "The grades are in")
+        self.expect(self.grade(path, "--csv", table, *words), code,
+                    rf"(?s)is one submission\. Submissions: {len(wanted)}\..*The grades are in")
         rows = table_rows(table)
         self.assertCountEqual([row["Student"] for row in rows], wanted)
         for row in rows:
@@ -85,7 +86,7 @@ class Packaging(CourseCase):
             ".Dot.py": saying("d"),
             "._Bob.PY": "",
         })
-        self.expect_table(0, {"王五": "^passed", "赵六": "ran 赵.*line 3", "Müller": "ran m", "Bob": "ran b",
+        self.expect_table(0, {"王五": "^passed", "赵六": "ran 赵.*line 3", "Müller": "ran m", "Bob.PY": "ran b",
                               "Cy": "ran c", ".Dot": "ran d"})
 
     def test_a_moodle_export_packed_or_not(self):
@@ -94,15 +95,19 @@ class Packaging(CourseCase):
             "Ann Lee_1_assignsubmission_onlinetext_/onlinetext.html": "",
             "Ann Lee_2_assignsubmission_file/李_hw.py": saying("b"),
             "Cy_3_assignsubmission_file_hw.zip": zipped({"hw/hello.py": "import lib.a", "hw/lib/a.py": saying("c")}),
-            "Di_4_assignsubmission_file/Hello.java": "",
+            "Di_4_assignsubmission_file/Main.java": "",
         }
         self.write("class", files)
         self.write("downloads", {"export.zip": zipped(files)})
-        for path in "class", "downloads/export.zip", "downloads":
-            rows = self.expect_table(0, {"Ann Lee_1": "ran a", "Ann Lee_2": "ran b", "Cy_3": "ran c",
-                                         "Di_4": "^no solution file: There is no hello.py"}, path)
-            self.assertRegex(rows["Cy_3"]["File"], f"^{path}/.*hw.zip/hw/hello.py$")
-            self.assertIn("Hello.java", rows["Di_4"]["Other files"])
+        cy, di = "Cy_3_assignsubmission_file_hw.zip", "Di_4_assignsubmission_file"
+        for path in "class", "downloads/export.zip":
+            rows = self.expect_table(0, {
+                "Ann Lee_1_assignsubmission_file_": "ran a", "Ann Lee_1_assignsubmission_onlinetext_": "^no solution",
+                "Ann Lee_2_assignsubmission_file": "ran b", cy: "ran c",
+                di: "^no solution file: There is no hello.py"}, path)
+            self.assertRegex(rows[cy]["File"], f"^{path}/.*hw.zip/hw/hello.py$")
+            self.assertIn("Main.java", rows[di]["Other files"])
+        self.expect_table(INCOMPLETE, {"export.zip": "^not graded: .*grade it as a class"}, "downloads")
 
     def test_a_canvas_export(self):
         self.write(".", {"submissions.zip": zipped({
@@ -112,12 +117,37 @@ class Packaging(CourseCase):
             "anon_aB3xZ_504_hello.py.txt": saying("c"),
             "wudi_14_text.html": "",
         })})
-        self.expect_table(0, {"leeann_11": "ran a", "李四_LATE_12": "ran b", "anon_aB3xZ": "ran c",
-                              "wudi_14": "^no solution file"}, "submissions.zip")
+        self.expect_table(0, {"leeann_11_501_hello-2": "ran a", "leeann_11_502_util-1": "ran a",
+                              "李四_LATE_12_503_hw.tar.gz": "ran b", "anon_aB3xZ_504_hello.py.txt": "ran c",
+                              "wudi_14_text.html": "^no solution file"}, "submissions.zip")
 
-    def test_names_that_only_look_like_canvas_stay_apart(self):
-        self.write("class", {"cs_2025_1_hello.py": saying("a"), "cs_2025_2_hw.py": saying("b")})
-        self.expect_table(0, {"cs_2025_1_hello": "ran a", "cs_2025_2_hw": "ran b"})
+    def test_names_never_merge_rows(self):
+        names = "cs_2024_17_hello", "cs_2024_18_bob", "cs_2025_19_cy", "ada_11_100_hello", "ada_11_200_hello-1"
+        self.write("class", {f"{name}.py": saying(name) for name in names})
+        self.expect_table(0, {name: f"ran {name}" for name in names})
+
+    def test_names_never_split_a_row(self):
+        self.write("class/ada", {"hello.py": saying("a"), "run_1_1_out.txt": "", "run_2_1_out.txt": ""})
+        self.expect_table(0, {"ada": "ran a"})
+
+    def test_data_files_are_unpacked_too(self):
+        reads = "import pathlib\nraise Exception(pathlib.Path(__file__).with_name('n.txt').read_text())"
+        self.write("class", {"data.zip": zipped({"hello.py": reads, "n.txt": "my data"})})
+        self.expect_table(0, {"data.zip": "my data"})
+
+    def test_a_hidden_folder_gets_a_row_unless_a_tool_made_it(self):
+        self.write("class", {".dot/hello.py": saying("d"), ".git/config": ""})
+        self.expect_table(0, {".dot": "ran d"})
+
+    def test_a_possible_solution_is_never_passed_over(self):
+        self.write("class", {
+            "section/ada/hello.py": RIGHT, "section/bob/src/hello.py": "", "section/cy.py": "",
+            "again/hello.py": saying("a"), "again/hello-1.py": RIGHT, "two/hello.py": "", "two/final.rar": "Rar!",
+            "noext/hello": RIGHT, "text/answer.txt": RIGHT})
+        self.expect_table(INCOMPLETE, {
+            "section": "^not graded: Several", "again": "^not graded: Several", "two": "^not graded: .*final.rar",
+            "noext": "^not graded: .*not a .py file", "text": "^not graded: .*answer.txt"})
+        self.expect(self.grade("class/again"), 1, "ran a")
 
     def test_a_folder_packed_on_chinese_windows(self):
         archive = zipped({"all/NAME/hello.py": saying("a"), "all\\Bo.py": saying("b")})
@@ -131,7 +161,7 @@ class Packaging(CourseCase):
     def test_names_in_an_archive_lead_nowhere_else(self):
         inner = zipped({f"{self.course}/escaped.py": saying("b")})
         self.write(".", {"all.zip": zipped({"...py": saying("a"), "Bo.zip": inner})})
-        rows = self.expect_table(0, {"..": "ran a", "Bo": "ran b"}, "all.zip")
+        rows = self.expect_table(0, {"..": "ran a", "Bo.zip": "ran b"}, "all.zip")
         self.assertIn("grades-records", os.path.normpath(rows[".."]["Records"]))
         self.assertFalse((self.course / "escaped.py").exists())
 
@@ -148,14 +178,14 @@ class Packaging(CourseCase):
         (self.course / "class/link.py").symlink_to("nowhere")
         self.expect_table(INCOMPLETE, {
             "Eve": "^not graded: Several.*backup/hello.py.*final/hello.py", "same": "ran s",
-            "cut": "^not graded: Cannot unpack", "rar": "^not graded: Cannot unpack 'class/rar/hw.rar'",
-            "large": "^not graded: .*16 MB", "many": "^not graded: .*10000 files",
-            "nested": "^not graded: .*10 archives", "link": "^not graded: .*not a regular file"})
+            "cut.zip": "^not graded: Cannot unpack", "rar": "^not graded: Cannot unpack 'class/rar/hw.rar'",
+            "large.zip": "^not graded: .*16 MB", "many.zip": "^not graded: .*10000 files",
+            "nested.zip": "^not graded: .*10 archives", "link": "^not graded: .*not a regular file"})
         self.expect(self.grade("class/cut.zip", "--csv", "a.csv"), 2, "Cannot unpack")
 
     def test_cells_stay_text(self):
-        self.write("class", {"0012345.py": saying("\x1b[31m"), "202512345678/a": "", "12345/a": "", "a\x1bb/a": ""})
-        rows = self.expect_table(0, {"'0012345": r"ran \\x1b\[31m", "'202512345678": "^no", "12345": "^no",
+        self.write("class", {"0012345.py": saying("\x1bc"), "202512345678/a": "", "12345/a": "", "a\x1bb/a": ""})
+        rows = self.expect_table(0, {"'0012345": r"ran \\x1bc", "'202512345678": "^no", "12345": "^no",
                                      r"a\x1bb": "^no"})
         self.assertNotIn("\x1b", "".join(cell for row in rows.values() for cell in row.values()))
 
@@ -176,7 +206,7 @@ class Verdicts(CourseCase):
             self.expect(self.grade("hello/starter.py"), 1, "Fails the basic test: .*rude")
 
     def test_a_solution_is_judged_by_what_it_does(self):
-        talk = "print('FAIL:', 'my own note')\n"
+        talk = "print('FAIL:', 'my note')\n" + r"print('  FAIL: a\n..FAIL: b\rFAIL: c\n\x1b[31mFAIL\x1b[0m: d')" + "\n"
         self.write("class", {"a.py": "", "b.py": "def greet(): pass", "c.py": talk + RIGHT, "d.py": talk + saying("d")})
         self.expect_table(0, {"a": "^failed: .*AttributeError", "b": "^failed: .*TypeError", "c": "^passed",
                               "d": "^failed: .*ran d"})

@@ -28,6 +28,12 @@ public:
         if (kind == u"several")
             return tr("Several files could be the solution, so grade the right one by itself: %1.")
                 .arg(firstFewFiles(trouble.mid(1)).join(QLatin1String(", ")));
+        if (kind == u"misnamed")
+            return tr("'%1' may be the solution, but it is not a .py file. Check it, and save its code as %2.")
+                .arg(path, detail);
+        if (kind == u"class") return tr("'%1' has the work of several students, so grade it as a class.").arg(path);
+        if (kind == u"versions")
+            return tr("'%1' and '%2' are different versions of one file. Remove one.").arg(path, detail);
         if (kind == u"archive")
             return tr("Cannot unpack '%1': the archive is damaged, has a password, or is neither zip nor tar.")
                 .arg(path);
@@ -61,7 +67,7 @@ std::vector<Submission> findSubmissions(const SubmissionSearch& search, const QS
         const QStringList trouble = row["trouble"].toStringList();
         submissions.push_back({row["student"].toString(), row["file"].toString(), row["origin"].toString(),
                                firstFewFiles(row["others"].toStringList()), SubmissionText::of(trouble),
-                               trouble.value(0) == u"missing"});
+                               trouble.value(0) == u"missing", reply["folder"].toString()});
     }
     if (reply.isEmpty()) {
         const QString error = lastWordsOf(QString::fromUtf8(python.readAllStandardError()));
