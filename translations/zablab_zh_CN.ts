@@ -171,6 +171,18 @@
         <source>There are no submissions in &apos;%1&apos;.</source>
         <translation>“%1”中没有提交。</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; may be the solution, but it is not a .py file. Check it, and save its code as %2.</source>
+        <translation>“%1”可能是答案，但它不是 .py 文件。请检查，并把其中的代码保存为 %2。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has the work of several students, so grade it as a class.</source>
+        <translation>“%1”包含多名学生的作业，请把它作为一个班来评分。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; are different versions of one file. Remove one.</source>
+        <translation>“%1”和“%2”是同一个文件的不同版本。请移除其中一个。</translation>
+    </message>
 </context>
 <context>
     <name>Branch</name>
@@ -6136,7 +6148,7 @@
         <translation>每个实例在服务的路径下创建一个临时节点，写入自己的地址。调用方读取并监听子节点列表。实例的会话结束时，节点被删除，调用方随即收到通知。</translation>
     </message>
     <message>
-        <source>In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted meanwhile. kazoo drops its watches, so set them again.</source>
+        <source>In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted in between. kazoo drops its watches, so set them again.</source>
         <translation>Java 客户端的监听在同一个会话里仍然有效：它会重新注册，一次性监听在 znode 变化过时会被触发。但断线期间创建又删除的 znode，exists 监听不会察觉。kazoo 会丢弃监听，需要重新设置。</translation>
     </message>
 </context>
@@ -22984,6 +22996,10 @@ A line of output that starts with FAIL: fails the run, whatever the exit code.</
 再针对每个请求和每种故障各运行一次，每次都使用全新的集群。
 COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。
 只要有一行输出以 FAIL: 开头，无论退出码是什么，该次运行都算失败。</translation>
+    </message>
+    <message>
+        <source>Each file or folder in &apos;%1&apos; is one submission. Submissions: %2.</source>
+        <translation>“%1”中的每个文件或文件夹是一份提交，共 %2 份。</translation>
     </message>
 </context>
 <context>

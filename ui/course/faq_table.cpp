@@ -210,7 +210,7 @@ constexpr FaqEntry kFaqEntries[] = {
      UsualAnswer::SomeSay, QT_TRANSLATE_NOOP("Faq", "“A watch reports every change.” It reports only the first change and is then removed.")},
     {"watch-reconnect", FaqTopic::Watches, "questions/watch-while-away", faqAnswerTo(1),
      QT_TRANSLATE_NOOP("Faq", "Do my watches survive a lost connection?"),
-     QT_TRANSLATE_NOOP("Faq", "In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted meanwhile. kazoo drops its watches, so set them again."),
+     QT_TRANSLATE_NOOP("Faq", "In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted in between. kazoo drops its watches, so set them again."),
      "setWatches, watch after a reconnect, watch while disconnected, watch lost after a disconnect, events while offline",
      UsualAnswer::SomeSay, QT_TRANSLATE_NOOP("Faq", "“All missed events are delivered later.” Servers don't store events. The new server only checks the current state of its tree.")},
     {"watch-event", FaqTopic::Watches, "lessons/14-watch-once", faqAnswerTo(1),

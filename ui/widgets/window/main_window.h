@@ -41,7 +41,7 @@ private:
     EngineThread m_engine;
     LabClient m_client;
     TraceFeed m_feed;
-    Lens m_lens;
+    Lens m_lens{this};
     std::unique_ptr<Shell> m_shell;
     std::unique_ptr<class Keyboard> m_keyboard;
 };
