@@ -13,7 +13,8 @@ PRINTED = re.compile(r"^(?P<head><!-- print: (?P<command>[^\n]*?) -->\n)(?P<text
 
 
 def all_pages() -> list[Path]:
-    return sorted(ROOT.glob("*.md")) + sorted((ROOT / "docs").rglob("*.md"))
+    guides = [page for folder in ("app", "engine", "ui") for page in (ROOT / folder).rglob("README.md")]
+    return sorted([*ROOT.glob("*.md"), *guides]) + sorted((ROOT / "docs").rglob("*.md"))
 
 
 def shell(command: str, build: Path, folder: Path = ROOT, out: Path | None = None) -> subprocess.CompletedProcess[str]:

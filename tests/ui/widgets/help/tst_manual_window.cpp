@@ -147,7 +147,7 @@ private slots:
         auto& manual = *m_window->findChild<ManualWindow*>();
         auto& page = *manual.findChild<QTextBrowser*>();
         QCOMPARE(manual.pageName(), QString(kManualContents));
-        emit page.anchorClicked(QUrl("language.md#grammar"));
+        emit page.anchorClicked(QUrl("language.md#branches"));
         QCOMPARE(manual.pageName(), QString("language.md"));
         QCOMPARE(manual.section(), QString("grammar"));
         QTest::mouseClick(manual.findChild<QPushButton*>(), Qt::LeftButton);
