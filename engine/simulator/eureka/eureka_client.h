@@ -41,7 +41,6 @@ public:
     SimTime asOf() const { return m_asOf; }                    ///< when the registry was as the cache says
     std::vector<std::string> instancesOf(const std::string& app) const;
     ServerId server() const { return m_query.delegate; }       ///< the one that answered its last fetch; 0 = none yet
-    const std::vector<InstanceRef>& provided() const { return m_provided; }
 
 private:
     /// Whom the next request goes to: the last server that answered, otherwise the next of the list.

@@ -207,16 +207,6 @@ std::uint64_t WorldParts::put(World& frame, ActorId from, ActorId to, const std:
     return first;
 }
 
-void WorldParts::fire(World& world, std::uint64_t sequence, Trace& trace) {
-    PendingInput taken;
-    world.m_pending.take([&](const PendingInput& in) { return in.sequence == sequence; }, [&](PendingInput&& in) { taken = std::move(in); });
-    world.m_now = std::max(world.m_now, taken.due);
-    ++world.m_inputs;
-    world.deliver(taken, trace);
-    world.carry(taken.to, trace);
-    world.finishFiles(taken.to, trace);
-}
-
 Digest128 worldDigest(const World& world, const Renaming* names) {
     const auto of = [](const auto& part, const Renaming* names) {
         StateDigest d(names);

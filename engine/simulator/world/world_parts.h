@@ -75,8 +75,6 @@ public:
     static std::uint64_t nextSequence(const World& world) { return world.m_sequence; }
     static const void* identity(const World& world, ServerId s) { return &*world.m_hosts[static_cast<std::size_t>(s.value - 1)]; }
     static const void* identity(const World& world, ClientId c) { return &*world.m_clients[static_cast<std::size_t>(c.value - 1)]; }
-    /// That input comes now.
-    static void fire(World& world, std::uint64_t sequence, Trace& trace);
     static Flying flying(const World& world, const PendingInput& in);
 };
 

@@ -23,7 +23,6 @@ struct Outline {
     std::vector<OutlineItem> items;  ///< the root first, and parents before their children
     int depth = 0;
 
-    int rows() const { return items.front().rows; }
     /// The znode, or else the nearest of its ancestors.
     std::size_t nearest(std::string_view path) const;
 };
