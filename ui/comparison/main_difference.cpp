@@ -154,7 +154,7 @@ private:
 
     static QString lifeOf(const ServerView& server) {
         if (server.life == ServerLife::Frozen) return tr("is frozen");
-        return hasProcess(server) ? tr("is running") : tr("is down");
+        return isRunning(server) ? tr("is running") : tr("is down");
     }
 
     const Differences& m_all;

@@ -36,12 +36,6 @@ std::int64_t zxidThatFired(const Event& notification, const Trace& trace, EventI
 
 }  // namespace
 
-const ClientView* clientIn(const ClusterView& view, ClientId client) {
-    const auto it = std::find_if(view.clients.begin(), view.clients.end(),
-                                 [client](const ClientView& c) { return c.id == client; });
-    return it == view.clients.end() ? nullptr : &*it;
-}
-
 PendingRequest::PendingRequest(Command command, EventId events)
     : m_command(std::move(command)), m_first(events), m_next(events) {}
 
@@ -85,9 +79,7 @@ bool PendingRequest::undo(EventId size) {
 const RecipeView* PendingRequest::lockIn(const ClusterView& view) const {
     const auto* start = std::get_if<StartRecipe>(&m_command);
     const std::string& path = start ? start->options.path : std::get<LeaveRecipe>(m_command).path;
-    const auto it =
-        std::find_if(view.recipes.begin(), view.recipes.end(), [&](const RecipeView& r) { return r.path == path; });
-    return it == view.recipes.end() ? nullptr : &*it;
+    return recipeIn(view, path);
 }
 
 bool PendingRequest::isAnswered(const ClusterView& view) const {

@@ -15,9 +15,6 @@
 
 namespace zab {
 
-/// nullptr if that moment has no such client.
-const ClientView* clientIn(const ClusterView& view, ClientId client);
-
 class PendingRequest {
     Q_DECLARE_TR_FUNCTIONS(zab::PendingRequest)
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The rules that explain a period without a leader.
+#include "engine/core/base/find.h"
 #include "engine/real_ensemble/diagnosis/diagnosis_rules.h"
 
 #include <map>
@@ -47,8 +48,7 @@ struct Onset {
                     [&](auto& h) { return involves(h, leader); });
     }
     [[nodiscard]] const ServerHistory* history(MyId id) const {
-        const auto it = std::ranges::find(incident.servers, id, &ServerHistory::id);
-        return it == incident.servers.end() ? nullptr : &*it;
+        return findBy(incident.servers, id, &ServerHistory::id);
     }
     [[nodiscard]] bool isVoter(MyId id) const { return history(id) && !history(id)->isObserver; }
     [[nodiscard]] std::ptrdiff_t voters() const {

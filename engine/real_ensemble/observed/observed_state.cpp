@@ -10,8 +10,6 @@ namespace {
 
 constexpr std::size_t kKnownEntries = 12;
 
-bool isKnownUp(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }
-
 void forgetRole(ServerView& server, ServerLife life) {
     server.life = life;
     server.state = ServerState::Looking;
@@ -65,7 +63,7 @@ void addLinks(ClusterView& view) {
     for (ServerView& server : view.servers)
         if (server.serving && !server.leader) server.leader = view.leader;
     const auto follows = [](const ServerView& learner, const ServerView& leader) {
-        return learner.leader == leader.id && isKnownUp(learner) && leader.state == ServerState::Leading;
+        return learner.leader == leader.id && isRunning(learner) && leader.state == ServerState::Leading;
     };
     for (const ServerView& a : view.servers)
         for (const ServerView& b : view.servers) {

@@ -55,7 +55,7 @@ void compareCards(Differences& d, const ServerView& a, const ServerView& b) {
     };
     field(Aspect::ServerEpoch, [](S s) { return fingerprintOf(s.acceptedEpoch, s.currentEpoch); });
     field(Aspect::OnDisk, [](S s) { return fingerprintOf(std::max(s.lastSynced, s.diskSnapshot)); });
-    if (!hasProcess(a) || !hasProcess(b)) return;  // the role says it all
+    if (!isRunning(a) || !isRunning(b)) return;  // the role says it all
     field(Aspect::Followed, [](S s) { return fingerprintOf(s.leader); });
     field(Aspect::Phase,
           [](S s) { return fingerprintOf(s.phase, s.phase == Phase::Synchronization ? s.sync : SyncMode::None); });
@@ -106,7 +106,7 @@ void enterBranch(Differences& d, std::size_t side) {
     enter({Aspect::Leader}, fingerprintOf(view.leader));
     if (d.views[0].leader && d.views[1].leader) enter({Aspect::Epoch}, fingerprintOf(view.epoch));
     for (const ServerView& s : view.servers)
-        enter({Aspect::Role, s.id}, fingerprintOf(s.life, hasProcess(s) ? s.state : ServerState::Looking));
+        enter({Aspect::Role, s.id}, fingerprintOf(s.life, isRunning(s) ? s.state : ServerState::Looking));
     for (const ClientView& c : view.clients)
         enter({Aspect::Connection, c.id},
               fingerprintOf(c.alive, c.expired, c.frozen, c.connected ? c.server : ServerId()));
@@ -172,21 +172,6 @@ bool DifferenceKey::operator<(const DifferenceKey& o) const {
     if (aspect != o.aspect) return aspect < o.aspect;
     if (actor != o.actor) return rank(actor) < rank(o.actor);
     return std::tie(other, zxid, name) < std::tie(o.other, o.zxid, o.name);
-}
-
-const ServerView* serverIn(const ClusterView& view, ActorId actor) {
-    const auto found = std::ranges::find(view.servers, actor.server(), &ServerView::id);
-    return found == view.servers.end() ? nullptr : &*found;
-}
-
-const ClientView* clientIn(const ClusterView& view, ActorId actor) {
-    const auto found = std::ranges::find(view.clients, actor.client(), &ClientView::id);
-    return found == view.clients.end() ? nullptr : &*found;
-}
-
-const RecipeView* recipeIn(const ClusterView& view, const std::string& path) {
-    const auto found = std::ranges::find(view.recipes, path, &RecipeView::path);
-    return found == view.recipes.end() ? nullptr : &*found;
 }
 
 Differences differencesOf(const Lab& a, const Lab& b) {

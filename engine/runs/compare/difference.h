@@ -100,11 +100,4 @@ Differences differencesOf(const Lab& a, const Lab& b);
 /// Aspect::Cut.
 bool hasNews(const Differences& before, const Differences& now);
 
-/// nullptr where that branch has no such server, client or recipe.
-const ServerView* serverIn(const ClusterView& view, ActorId actor);
-const ClientView* clientIn(const ClusterView& view, ActorId actor);
-const RecipeView* recipeIn(const ClusterView& view, const std::string& path);
-/// Its process is there, if only frozen.
-inline bool hasProcess(const ServerView& s) { return s.life == ServerLife::Up || s.life == ServerLife::Frozen; }
-
 }  // namespace zab

@@ -91,7 +91,7 @@ void gatherZnodes(std::set<std::string>& paths, const DataTree& tree, const std:
 }
 
 void compareTrees(Differences& d, const ServerView& a, const ServerView& b) {
-    if (!hasProcess(a) || !hasProcess(b) || a.tree.digest() == b.tree.digest()) return;
+    if (!isRunning(a) || !isRunning(b) || a.tree.digest() == b.tree.digest()) return;
     noteDifference(d, {Aspect::Tree, a.id}, a.tree.digest(), b.tree.digest());
     std::set<std::string> paths;
     for (const ServerView* s : {&a, &b}) {

@@ -4,6 +4,7 @@
 
 #include "engine/core/base/certainty.h"
 #include "engine/core/base/event.h"
+#include "engine/core/base/find.h"
 #include "engine/core/base/my_ids.h"
 #include "engine/simulator/lab/cap_view.h"
 #include "engine/simulator/lab/recipe_view.h"
@@ -282,5 +283,13 @@ struct ClusterView {
     std::vector<PropertyView> properties;
     PlotSample sample;
 };
+
+/// These return nullptr if the view has no such server, client or recipe.
+inline const ServerView* serverIn(const ClusterView& view, ActorId actor) { return findBy(view.servers, actor.server(), &ServerView::id); }
+inline const ClientView* clientIn(const ClusterView& view, ActorId actor) { return findBy(view.clients, actor.client(), &ClientView::id); }
+inline const RecipeView* recipeIn(const ClusterView& view, std::string_view path) { return findBy(view.recipes, path, &RecipeView::path); }
+
+/// The server's process exists, even if it is frozen.
+inline bool isRunning(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }
 
 }  // namespace zab

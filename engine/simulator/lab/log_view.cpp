@@ -12,8 +12,6 @@ namespace {
 
 constexpr std::size_t kLogCells = 12;
 
-bool hasProcess(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }
-
 LogCell logCellOf(const Txn& txn, LogLook look, const SafetyChecker& checker) {
     LogCell cell{.zxid = txn.zxid, .look = look, .committed = checker.wasCommitted(txn.zxid, txn.digest)};
     const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
@@ -41,7 +39,7 @@ void showLog(ServerView& v, const Replica& r, const SafetyChecker& checker) {
             const Txn& txn = *file->records[i - 1];
             LogLook look = unsynced > 0 ? LogLook::Appended : LogLook::Fsynced;
             // The tree of a server that does not serve holds its whole log, committed or not, and no client sees it.
-            if (hasProcess(v) && r.serving()) {
+            if (isRunning(v) && r.serving()) {
                 if (txn.zxid <= v.lastCommitted) look = LogLook::Committed;
                 if (txn.zxid <= v.lastProcessed) look = LogLook::Applied;
             }
@@ -69,7 +67,7 @@ std::optional<Zxid> pendingCutOf(const ServerView& v, const ClusterView& view) {
 
 void showRecovery(ServerView& v, const ClusterView& view, const World& world, const SafetyChecker& checker) {
     const auto* learning = std::get_if<Learning>(&world.host(v.id).server.replica().role());
-    if (!learning || !hasProcess(v) || v.serving) return;
+    if (!learning || !isRunning(v) || v.serving) return;
     v.received = newestWaiting(learning->notCommitted, checker);
     std::ranges::reverse(v.received);
     const Replica& leader = world.host(learning->leader).server.replica();

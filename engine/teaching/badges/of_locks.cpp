@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Captions of the locks and elections of clients: what a client thinks, held against the znodes of the leader.
+#include "engine/core/base/find.h"
 #include "engine/teaching/badges/situations.h"
 
 #include <algorithm>
@@ -13,8 +14,7 @@ CaptionId lockOrJob(const RecipeView& r, CaptionId lock, CaptionId job) {
 }
 
 const RecipePartView* partIn(const RecipeView& r, RecipeState state) {
-    const auto part = std::ranges::find(r.parts, state, &RecipePartView::state);
-    return part == r.parts.end() ? nullptr : &*part;
+    return findBy(r.parts, state, &RecipePartView::state);
 }
 
 /// The part that has the lowest znode; nullptr also where that is a znode of which no client knows.

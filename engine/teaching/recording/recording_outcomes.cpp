@@ -69,9 +69,7 @@ private:
             {key, m_wording(m_asked.scenario().ensemble.myIds.in(question)), std::move(choices), changes});
     }
     bool anyServerRuns() const {
-        return std::ranges::any_of(m_after.servers, [](const ServerView& s) {
-            return s.life == ServerLife::Up || s.life == ServerLife::Frozen;
-        });
+        return std::ranges::any_of(m_after.servers, [](const ServerView& s) { return isRunning(s); });
     }
 
     void leader() {
@@ -93,8 +91,7 @@ private:
     std::vector<std::string> valuesOf(const std::string& path, std::vector<std::string> values = {}) const {
         for (const ClusterView* view : {&m_after, &m_before})
             for (const ServerView& server : view->servers)
-                if (const Znode* found = server.tree.find(path);
-                    found && (server.life == ServerLife::Up || server.life == ServerLife::Frozen))
+                if (const Znode* found = server.tree.find(path); found && isRunning(server))
                     addUpTo(values, 2, std::string(found->data));
         for (auto logged = m_revealed.commands().rbegin(); logged != m_revealed.commands().rend(); ++logged)
             if (const Request* write = writeOf(logged->command);

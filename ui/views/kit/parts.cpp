@@ -72,8 +72,6 @@ Type softType(const Canvas& canvas, TextSize size, Qt::Alignment align) {
     return {size, FontRole::Body, align, canvas.color(Ink::TextSoft)};
 }
 
-bool isRunning(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }
-
 Tone toneOf(const Canvas& canvas, const ServerView& server) {
     const bool hasNoRole = server.life == ServerLife::Up && !server.known.hasRole;
     if (server.known.state == Certainty::Unknown || hasNoRole) return canvas.plain();

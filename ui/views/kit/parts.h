@@ -23,7 +23,6 @@ QString keyOf(const char* kind, const std::string& path, std::int64_t a = 0);
 QRectF lineOf(const QRectF& area, double top, double height, double margin = 0);
 Type softType(const Canvas& canvas, TextSize size = TextSize::Small, Qt::Alignment align = Qt::AlignLeft);
 
-bool isRunning(const ServerView& server);
 Tone toneOf(const Canvas& canvas, const ServerView& server);
 Tone toneOf(const Canvas& canvas, const ClientView& client);
 Tone toneOf(const Canvas& canvas, MessageType type);

@@ -17,10 +17,7 @@ struct ViewInput {
     const Event* focus = nullptr;  ///< what the caption is about; see focusOf()
 
     /// nullptr if there is none.
-    const ServerView* server(ServerId id) const {
-        const auto found = std::ranges::find(cluster.servers, id, &ServerView::id);
-        return found == cluster.servers.end() ? nullptr : &*found;
-    }
+    const ServerView* server(ServerId id) const { return serverIn(cluster, id); }
     bool isFocus(ActorId actor) const { return focus && focus->actor == actor; }
     /// Views look back no further than this, so that a frame costs the same however long the run is.
     EventId oldestEvent() const { return std::max<EventId>(trace.firstKept(), trace.size() - 4096); }

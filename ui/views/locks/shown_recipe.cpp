@@ -9,15 +9,11 @@ namespace zab {
 
 const RecipeView* recipeOfTarget(const ClusterView& cluster, const HitTarget& target) {
     using enum HitKind;
-    const auto recipeAt = [&cluster](std::string_view path) {
-        const auto found = std::ranges::find(cluster.recipes, path, &RecipeView::path);
-        return found == cluster.recipes.end() ? nullptr : &*found;
-    };
     if (std::ranges::count(std::array{RecipePart, RecipeZnode, RecipeArrow, RecipeResource, RecipeTitle},
                            target.kind) == 0)
         return nullptr;
-    const RecipeView* recipe = recipeAt(target.path);
-    return recipe || target.kind != RecipeZnode ? recipe : recipeAt(parentPath(target.path));
+    const RecipeView* recipe = recipeIn(cluster, target.path);
+    return recipe || target.kind != RecipeZnode ? recipe : recipeIn(cluster, parentPath(target.path));
 }
 
 const RecipeView* shownRecipe(const ClusterView& cluster, const HitTarget& selected) {

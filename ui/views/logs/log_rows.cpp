@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_rows.h"
 
+#include "engine/core/base/find.h"
 #include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
@@ -98,10 +99,7 @@ std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
     return known + to.counter() - std::max<std::int64_t>(1, from.counter()) + 1;
 }
 
-const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid) {
-    const auto found = std::ranges::find(entries, zxid, &LogCell::zxid);
-    return found == entries.end() ? nullptr : &*found;
-}
+const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid) { return findBy(entries, zxid, &LogCell::zxid); }
 
 const ServerView* leaderOfLogs(const ViewInput& in) {
     const ServerView* leader = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_facts.h"
 
+#include "engine/core/base/find.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 
@@ -159,8 +160,7 @@ std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const Se
 // --- Sessions and clients --------------------------------------------------------------------------------------------
 
 const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session) {
-    const auto found = std::ranges::find(cluster.clients, session, &ClientView::lastSession);
-    return found == cluster.clients.end() ? nullptr : &*found;
+    return findBy(cluster.clients, session, &ClientView::lastSession);
 }
 
 bool hasEverConnected(const ClientView& client) {

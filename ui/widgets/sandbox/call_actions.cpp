@@ -46,9 +46,7 @@ QString pathInMenu(const std::string& path) {
 }
 
 bool takesCalls(const ClusterView& view, ActorId actor) {
-    if (actor.isServer())
-        return view.servers[actor.value - 1].life == ServerLife::Up ||
-               view.servers[actor.value - 1].life == ServerLife::Frozen;
+    if (actor.isServer()) return isRunning(view.servers[actor.value - 1]);
     const ClientView* client = clientIn(view, actor.client());
     return client && client->alive && !client->expired;
 }

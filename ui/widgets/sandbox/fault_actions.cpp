@@ -148,7 +148,7 @@ void FaultActions::onServer(bool mustRun, const std::function<Command(const Serv
     const Selection& selected = m_shell.bench.lens.selection();
     std::vector<const ServerView*> fitting;
     for (const ServerView& server : m_shell.bench.feed.view()->servers) {
-        if ((server.life == ServerLife::Up || server.life == ServerLife::Frozen) != mustRun) continue;
+        if (isRunning(server) != mustRun) continue;
         if (selected == Selection::ofServer(server.id)) return client.execute(make(server));
         fitting.push_back(&server);
     }

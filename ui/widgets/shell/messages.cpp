@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/shell/messages.h"
 
+#include "engine/core/base/find.h"
+
 #include <QTimer>
 
 #include <algorithm>
 
 namespace zab {
 
-const UserMessage* Messages::find(const std::string& owner) const {
-    const auto found = std::ranges::find(m_all, owner, &UserMessage::owner);
-    return found == m_all.end() ? nullptr : &*found;
-}
+const UserMessage* Messages::find(const std::string& owner) const { return findBy(m_all, owner, &UserMessage::owner); }
 
 void Messages::post(UserMessage message) {
     if (message.text.isEmpty()) return withdraw(message.owner);

@@ -36,12 +36,7 @@ std::optional<std::pair<QPointF, QSizeF>> treePanAt(const StageScene& scene, QPo
 
 }  // namespace
 
-const ServerView* StageView::Private::server(ServerId id) const {
-    if (!view) return nullptr;
-    const auto it =
-        std::find_if(view->servers.begin(), view->servers.end(), [&](const ServerView& s) { return s.id == id; });
-    return it == view->servers.end() ? nullptr : &*it;
-}
+const ServerView* StageView::Private::server(ServerId id) const { return view ? serverIn(*view, id) : nullptr; }
 
 const LinkView* StageView::Private::link(ServerId a, ServerId b) const {
     if (!view) return nullptr;
