@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every text can be read and every state told apart, in every theme and by every kind of eyes.
-#include "ui/theme/color_vision.h"
+#include "tests/ui/theme/color_vision.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/theme.h"
 
