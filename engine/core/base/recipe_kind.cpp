@@ -30,10 +30,4 @@ std::string_view recipeRoleName(RecipeRole r) {
     return names[static_cast<std::size_t>(r)];
 }
 
-std::optional<RecipeState> recipeStateByName(std::string_view name) {
-    for (int i = 0; i < static_cast<int>(RecipeState::Count_); ++i)
-        if (recipeStateName(static_cast<RecipeState>(i)) == name) return static_cast<RecipeState>(i);
-    return std::nullopt;
-}
-
 }  // namespace zab

@@ -76,6 +76,5 @@ std::string_view recipeEndWord(RecipeEnd e);       ///< "release", "resign", "le
 std::string_view recipeKindName(RecipeKind k);     ///< "lock", "read/write lock", "election" ...
 std::string_view recipeStateName(RecipeState s);   ///< as a .lab word: "starting", "waiting", "holding", "unsure", "lost", "done"
 std::string_view recipeRoleName(RecipeRole r);     ///< as a .lab word: "", "read", "write", "offer", "take", "provide", "discover"
-std::optional<RecipeState> recipeStateByName(std::string_view name);
 
 }  // namespace zab
