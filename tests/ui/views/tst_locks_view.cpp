@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Locks view draws the line, the watches and the notifications that the engine has, and stays legible.
-#include "engine/simulator/lab/lock_trial.h"
+#include "engine/simulator/lab/lock_cost.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/recipe_words.h"
@@ -147,13 +147,13 @@ private slots:
     }
 
     void theHerdIsCountedInARun() {
-        for (const int clients : {3, 6, 1 + kMostWaitingInTrial})
+        for (int clients = 3; clients <= 1 + kMostWaitingCounted; ++clients)
             for (const bool isNaive : {false, true}) {
                 const tests::Moment moment = tests::momentAfter(lineOfClients(clients, isNaive ? " naive" : "") +
                                                                 "C1 release /l\nrun until quiet\n");
                 const RecipeView& recipe = moment.cluster.recipes.front();
                 QCOMPARE(recipe.handover.woken, recipe.turns.back().notifications);
-                QVERIFY(recipe.handover == handoverInTrial(isNaive, clients - 1));
+                QVERIFY(recipe.handover == countedHandover(isNaive, clients - 1));
                 const QString text = textOf(locksOf(moment));
                 QVERIFY2(text.contains(QStringLiteral("the one ahead 1 of %1 woken").arg(clients - 1)),
                          qPrintable(text));

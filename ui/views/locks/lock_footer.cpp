@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Below the clients: a warning that two real programs hold the lock, the protected resource, or how many clients a
 // handover wakes with and without the herd.
-#include "engine/simulator/lab/lock_trial.h"
+#include "engine/simulator/lab/lock_cost.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/locks/lock_picture.h"
 
@@ -54,15 +54,6 @@ void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& 
     write(counts, {isWide ? TextSize::Body : size, FontRole::Body, Qt::AlignRight});
 }
 
-/// With the other kind of lock: from this run if it has one, and otherwise from a run of its own.
-RecipeHandover otherHandover(const ClusterView& cluster, const RecipeView& recipe) {
-    for (const RecipeView& other : cluster.recipes)
-        if (other.kind == RecipeKind::Lock && other.naive != recipe.naive &&
-            other.handover.waiting == recipe.handover.waiting)
-            return other.handover;
-    return handoverInTrial(!recipe.naive, recipe.handover.waiting);
-}
-
 void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShown, RecipeHandover handover) {
     const bool isWide = row.width() > 60;
     const QString name =
@@ -85,7 +76,7 @@ void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShow
 
 void drawHandoverBars(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
     const RecipeView& recipe = picture.recipe;
-    const RecipeHandover other = otherHandover(picture.in.cluster, recipe);
+    const RecipeHandover other = otherHandover(picture.in.cluster.recipes, recipe);
     const RecipeHandover chain = recipe.naive ? other : recipe.handover, herd = recipe.naive ? recipe.handover : other;
     canvas.begin({});
     if (area.height() < kLockFullFooter) {
