@@ -4,7 +4,6 @@
 #include "engine/core/base/check.h"
 
 #include <algorithm>
-#include <thread>
 
 namespace zab {
 
@@ -17,16 +16,21 @@ BreadthSearch::BreadthSearch(const Stage& stage, const ExploreOptions& options, 
     m_visited.insert(space.digest(m_level));
     m_links.push_back({UINT32_MAX, {}});
     result.totals.distinct = result.totals.generated = 1;
+    m_violatedAtStart = space.violated(m_level);
+    for (std::size_t i = 1; i < m_workers.size() && !m_violatedAtStart; ++i) m_threads.emplace_back([this, i] { work(i); });
 }
 
-std::optional<Property> BreadthSearch::run(std::vector<Move>& path) {
-    if (const auto property = m_workers.front()->space.violated(m_level)) return property;
-    std::vector<std::thread> threads;
-    for (std::size_t i = 1; i < m_workers.size(); ++i) threads.emplace_back([this, i] { work(i); });
-    while (mayGoOn()) batch();
+bool BreadthSearch::advance() {
+    if (m_violatedAtStart || !mayGoOn()) return false;
+    batch();
+    return true;
+}
+
+std::optional<Property> BreadthSearch::finish(std::vector<Move>& path) {
+    if (m_violatedAtStart) return m_violatedAtStart;
     m_done = true;
     m_barrier.arriveAndWait();
-    for (std::thread& t : threads) t.join();
+    for (std::thread& t : m_threads) t.join();
     std::bitset<static_cast<std::size_t>(RuleId::Count_)> rules;
     for (const auto& w : m_workers) rules |= w->space.rules();
     for (std::size_t i = 1; i < rules.size(); ++i)

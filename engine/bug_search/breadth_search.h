@@ -14,6 +14,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <thread>
 #include <vector>
 
 namespace zab {
@@ -22,8 +23,10 @@ class BreadthSearch {
 public:
     using Progress = std::function<bool(const ExploreProgress&)>;
     BreadthSearch(const Stage& stage, const ExploreOptions& options, Shared& shared, ExploreResult& result, const Progress& progress);
+    /// Expands one batch of states. False when the search is over.
+    bool advance();
     /// The violated property and the shortest way to it; nothing if there is none, and result.end says why.
-    std::optional<Property> run(std::vector<Move>& path);
+    std::optional<Property> finish(std::vector<Move>& path);
 
 private:
     static constexpr std::size_t kBatch = 8192;
@@ -69,6 +72,8 @@ private:
     Shared& m_shared;
     Visited m_visited;
     std::vector<std::unique_ptr<Worker>> m_workers;
+    std::vector<std::thread> m_threads;
+    std::optional<Property> m_violatedAtStart;
     ThreadBarrier m_barrier;
     std::size_t m_slots;
     std::vector<std::uint32_t> m_level, m_next;   ///< states, flat

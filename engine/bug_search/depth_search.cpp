@@ -3,14 +3,11 @@
 
 namespace zab {
 
-std::optional<Property> DepthSearch::run(std::vector<Move>& path) {
+bool DepthSearch::advance() {
     ExploreProgress& t = m_result.totals;
-    t.distinct = t.generated = 1;
-    std::optional<Property> property = m_space.violated(m_stack.back().state);
-    m_visited.insert(m_space.digest(m_stack.back().state));
-    m_space.moves(m_stack.back().state, m_stack.back().moves);
     State to;
-    while (!property && !m_stack.empty() && mayGoOn()) {
+    for (const std::uint64_t told = m_told; m_told == told;) {
+        if (m_violated || m_stack.empty() || !mayGoOn()) return false;
         Frame& top = m_stack.back();
         if (top.next == top.moves.size()) {
             m_stack.pop_back();
@@ -18,8 +15,8 @@ std::optional<Property> DepthSearch::run(std::vector<Move>& path) {
         }
         if (!m_space.step(top.state, top.moves[top.next++], to)) continue;
         ++t.generated;
-        property = m_space.violated(to);
-        if (property || !m_visited.insert(m_space.digest(to))) continue;
+        m_violated = m_space.violated(to);
+        if (m_violated || !m_visited.insert(m_space.digest(to))) continue;
         ++t.distinct;
         t.depth = std::max(t.depth, static_cast<std::int64_t>(m_stack.size()));
         if (static_cast<std::int64_t>(m_stack.size()) >= m_options.maxDepth) {
@@ -29,13 +26,17 @@ std::optional<Property> DepthSearch::run(std::vector<Move>& path) {
         m_stack.push_back({to, {}, 0});
         m_space.moves(to, m_stack.back().moves);
     }
+    return true;
+}
+
+std::optional<Property> DepthSearch::finish(std::vector<Move>& path) {
     for (std::size_t i = 1; i < m_space.rules().size(); ++i)
         if (m_space.rules()[i]) m_result.rulesHit.push_back(static_cast<RuleId>(i));
-    if (property)
+    if (m_violated)
         for (const Frame& f : m_stack)
             if (f.next > 0) path.push_back(f.moves[f.next - 1]);
-    if (!property && m_stack.empty() && m_cutShort) m_result.end = ExploreResult::End::Depth;
-    return property;
+    if (!m_violated && m_stack.empty() && m_cutShort) m_result.end = ExploreResult::End::Depth;
+    return m_violated;
 }
 
 bool DepthSearch::mayGoOn() {

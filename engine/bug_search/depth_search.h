@@ -19,8 +19,14 @@ public:
     DepthSearch(const Stage& stage, const ExploreOptions& options, Shared& shared, ExploreResult& result, const Progress& progress)
         : m_options(options), m_result(result), m_progress(progress), m_shared(shared), m_space(shared, stage.lab().world(), options.property) {
         m_stack.push_back({m_space.first(stage.lab().world(), stage.checker(), Purse(options.budgets)), {}, 0});
+        result.totals.distinct = result.totals.generated = 1;
+        m_violated = m_space.violated(m_stack.back().state);
+        m_visited.insert(m_space.digest(m_stack.back().state));
+        m_space.moves(m_stack.back().state, m_stack.back().moves);
     }
-    std::optional<Property> run(std::vector<Move>& path);
+    /// Searches until the next progress report. False when the search is over.
+    bool advance();
+    std::optional<Property> finish(std::vector<Move>& path);
 
 private:
     struct Frame {
@@ -36,6 +42,7 @@ private:
     StateSpace m_space;
     Visited m_visited;
     std::vector<Frame> m_stack;
+    std::optional<Property> m_violated;
     std::uint64_t m_told = 0;
     bool m_cutShort = false;
 };

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/bug_search/finding.h"
+#include "engine/core/base/slices.h"
 #include "engine/script/language/script.h"
 
 #include <cstdint>
@@ -45,5 +46,7 @@ struct ExploreResult {
 /// jobs. `progress` is called some fifty times a second from the calling thread, by what was done and not by a clock; false ends the
 /// search at once.
 ExploreResult explore(const Script& script, const ExploreOptions& options, const std::function<bool(const ExploreProgress&)>& progress = {});
+/// The same search. With more than one job, it must be called to its end, which joins the threads.
+Slices<ExploreResult> exploreInSlices(Script script, const ExploreOptions& options, std::function<bool(const ExploreProgress&)> progress);
 
 }  // namespace zab

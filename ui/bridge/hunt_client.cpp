@@ -4,29 +4,18 @@
 #include <utility>
 
 namespace zab {
-namespace {
 
-constexpr int kShowEveryMs = 100;   ///< numbers that change faster nobody reads
-
-}  // namespace
-
-HuntClient::HuntClient(QObject* parent) : QObject(parent) {
-    m_frame.setSingleShot(true);
-    m_frame.setInterval(kShowEveryMs);
-    connect(&m_thread, &HuntThread::progressed, this, [this] {
-        if (!m_frame.isActive()) m_frame.start();
-    });
-    connect(&m_frame, &QTimer::timeout, this, &HuntClient::take);
-    connect(&m_thread, &QThread::finished, this, [this] {
-        m_on = false;
-        take();
-        emit ended();
-    });
-}
+HuntClient::HuntClient(QObject* parent) : QObject(parent) { connect(&m_job, &Job::progressed, this, &HuntClient::take); }
 
 bool HuntClient::begin(Hunt hunt) {
-    if (m_on || !m_thread.begin(std::move(hunt))) return false;
-    m_on = true;
+    if (isOn()) return false;
+    m_work = std::make_shared<HuntWork>(std::move(hunt));
+    const Job::Then end = [this] {
+        take();
+        emit ended();
+    };
+    m_job.start([work = m_work, end](Job::Control& control) { return work->advance(control) ? Job::Then() : end; },
+                QThread::LowPriority);   // the run in the window goes on smoothly
     m_cancelling = false;
     m_report = {};
     m_seconds = m_shortening = 0;
@@ -36,19 +25,18 @@ bool HuntClient::begin(Hunt hunt) {
 }
 
 void HuntClient::cancel() {
-    if (!m_on) return;
+    if (!isOn()) return;
     m_cancelling = true;
-    m_thread.cancel();
+    m_job.stop();
     emit changed();
 }
 
 void HuntClient::take() {
-    m_report = m_thread.report();
+    m_report = m_work->report();
     const bool searching = !m_report.shrinking && m_report.replays == 0;
-    const double all = m_clock.isValid() ? static_cast<double>(m_clock.nsecsElapsed()) / 1e9 : m_seconds + m_shortening;
+    const double all = static_cast<double>(m_clock.nsecsElapsed()) / 1e9;
     if (searching || m_seconds == 0) m_seconds = all;
     else m_shortening = all - m_seconds;
-    if (!m_on) m_clock.invalidate();
     emit changed();
 }
 

@@ -2,11 +2,10 @@
 // A hunt as the window sees it: begins, tells how far it is, ends. Lives in the window's thread; nothing here waits.
 #pragma once
 
-#include "engine/runtime/host/hunt_thread.h"
+#include "engine/runtime/host/hunt_work.h"
 
 #include <QElapsedTimer>
 #include <QObject>
-#include <QTimer>
 
 namespace zab {
 
@@ -16,12 +15,12 @@ class HuntClient : public QObject {
 public:
     explicit HuntClient(QObject* parent = nullptr);
 
-    bool isOn() const { return m_on; }
+    bool isOn() const { return m_job.isRunning(); }
     /// False if one is on.
     bool begin(Hunt hunt);
     void cancel();
     /// It ends with the run or the batch of states that it is at.
-    bool isCancelling() const { return m_on && m_cancelling; }
+    bool isCancelling() const { return isOn() && m_cancelling; }
     const HuntReport& report() const { return m_report; }
     /// Of wall time that the search has taken; making what was found shorter does not count.
     double seconds() const { return m_seconds; }
@@ -35,12 +34,12 @@ signals:
 private:
     void take();
 
-    HuntThread m_thread;
+    Job m_job;
+    std::shared_ptr<HuntWork> m_work;
     HuntReport m_report;
     QElapsedTimer m_clock;
-    QTimer m_frame;
     double m_seconds = 0, m_shortening = 0;
-    bool m_on = false, m_cancelling = false;
+    bool m_cancelling = false;
 };
 
 }  // namespace zab

@@ -2,7 +2,7 @@
 // What a person wants to be looked for, and how, as a hunt; and what it found, as a table and in words.
 #pragma once
 
-#include "engine/runtime/host/hunt_thread.h"
+#include "engine/runtime/host/hunt_work.h"
 #include "ui/models/recipe_models.h"
 
 #include <QString>

@@ -38,7 +38,7 @@ public:
     void stop();
     /// Asks the work to end early, and discards its result.
     void cancel();
-    /// Blocks, and delivers the result if the work ends in time. Use it only while no window is shown.
+    /// Blocks, and delivers the result if the work ends in time (-1: no limit). Use it only while no window is shown.
     void wait(int ms);
     [[nodiscard]] bool isRunning() const { return m_current != nullptr; }
 

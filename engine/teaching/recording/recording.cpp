@@ -125,17 +125,22 @@ std::int64_t RecordedRun::stepOf(const Moment& moment) const {
     return moment.steps + std::ranges::count_if(texts, [&](const Entry& text) { return text.at.steps < moment.steps; });
 }
 
-std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document, const GivesUp& givesUp) {
+Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string& document) {
     constexpr std::int64_t kMostSteps = 2'000'000;
     auto parsed = parseScript(document, {});
-    if (const auto* error = std::get_if<ScriptError>(&parsed)) return error->phrase();
-    PlayedRun run(std::move(std::get<Script>(parsed)));
-    run.lab.keepNewest();
-    while (!run.player.atEnd()) {
-        if (run.lab.step() > kMostSteps || (givesUp && givesUp())) return Phrase(say::draftIsTooLong);
-        run.player.next();
-    }
-    return takenApart(run);
+    if (const auto* error = std::get_if<ScriptError>(&parsed)) return [why = error->phrase()] { return why; };
+    const auto run = std::make_shared<PlayedRun>(std::move(std::get<Script>(parsed)));
+    run->lab.keepNewest();
+    return [run]() -> std::optional<std::variant<RecordedRun, Phrase>> {
+        if (run->player.atEnd()) return takenApart(*run);
+        if (run->lab.step() > kMostSteps) return Phrase(say::draftIsTooLong);
+        run->player.next();
+        return std::nullopt;
+    };
+}
+
+std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document) {
+    return finishSlices(recordedRunInSlices(document));
 }
 
 }  // namespace zab::recording

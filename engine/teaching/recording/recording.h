@@ -2,6 +2,7 @@
 // A lesson by demonstration: a run, and texts at its moments, become a file as a person would write it.
 #pragma once
 
+#include "engine/core/base/slices.h"
 #include "engine/script/language/script.h"
 #include "engine/simulator/trace/trace.h"
 #include "engine/teaching/questions/wording.h"
@@ -75,7 +76,8 @@ using GivesUp = std::function<bool()>;
 
 /// Plays a document (ScriptPlayer::document, or any script) to its end. Else why not: it cannot be read, or has more
 /// than two million steps.
-std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document, const GivesUp& givesUp = {});
+std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document);
+Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string& document);
 
 /// Something that a question can be about.
 struct Outcome {

@@ -68,24 +68,29 @@ Script straightened(const Script& script, const std::function<bool()>& givesUp) 
 
 class SheetWriter {
 public:
-    SheetWriter(const Script& script, Worksheet& sheet) : m_run(script), m_sheet(sheet) { m_run.lab.keepNewest(); }
+    SheetWriter(const Script& script, Worksheet sheet) : m_run(script), m_sheet(std::move(sheet)) {
+        m_run.lab.keepNewest();
+    }
 
-    void play(const std::function<bool()>& givesUp) {
+    /// Plays one step, or completes the sheet.
+    std::optional<Worksheet> next(const std::function<bool()>& givesUp) {
         auto& [lab, player] = m_run;
-        while (!player.atEnd() && !m_sheet.isBadInput) {
-            const bool isFull = m_lines >= Worksheet::kMostLines * (isAsking() ? 2 : 1);
-            m_sheet.isCut = isFull || lab.step() >= Worksheet::kMostSteps || (givesUp && givesUp());
-            if (m_sheet.isCut) break;
+        const bool hasMore = !player.atEnd() && !m_sheet.isBadInput;
+        const bool isFull = m_lines >= Worksheet::kMostLines * (isAsking() ? 2 : 1);
+        m_sheet.isCut = hasMore && (isFull || lab.step() >= Worksheet::kMostSteps || (givesUp && givesUp()));
+        if (hasMore && !m_sheet.isCut) {
             if (!player.isOnItsWay()) readStatement(player.beat());
             const EventId first = lab.trace().size();
             if (player.next() == Unit::Failed && (m_sheet.problem.empty() || player.isBadInput()))
                 m_sheet.problem = player.problem(), m_sheet.isBadInput = player.isBadInput();
             lab.anyEvent(std::min(first, lab.trace().size()), [this](const Event& e) { return read(e), false; });
+            return std::nullopt;
         }
         m_sheet.end = lab.world().now();
         if (m_needed > 0 && !m_sheet.isCut) m_sheet.items.resize(m_needed);
         for (const auto& [zxid, open] : m_open) settle(open, !m_sheet.isCut);
         for (const auto& [item, session] : m_sessionOfWrite) writeAt(item).client = m_clients[session];
+        return m_sheet;
     }
 
 private:
@@ -290,7 +295,7 @@ private:
     }
 
     PlayedRun m_run;
-    Worksheet& m_sheet;
+    Worksheet m_sheet;
     int m_lines = 0, m_elections = 0, m_writes = 0, m_questions = 0;
     std::int64_t m_writesInRow = 0;
     std::size_t m_needed = 0;  ///< items up to the last that has to do with a blank
@@ -315,13 +320,17 @@ private:
 
 }  // namespace
 
-Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp) {
+Slices<Worksheet> worksheetInSlices(const Script& script, const std::function<bool()>& givesUp) {
     Worksheet sheet;
     sheet.file = script.file, sheet.title = script.title, sheet.branch = script.branch;
     sheet.scenario = script.scenario;
     sheet.unusual = unusualSetup(script.scenario);
-    SheetWriter(straightened(script, givesUp), sheet).play(givesUp);
-    return sheet;
+    const auto writer = std::make_shared<SheetWriter>(straightened(script, givesUp), std::move(sheet));
+    return [writer, givesUp] { return writer->next(givesUp); };
+}
+
+Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp) {
+    return finishSlices(worksheetInSlices(script, givesUp));
 }
 
 }  // namespace zab

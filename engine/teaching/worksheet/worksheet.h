@@ -3,6 +3,7 @@
 // ui/text/worksheet_html.h leaves them out.
 #pragma once
 
+#include "engine/core/base/slices.h"
 #include "engine/script/language/script.h"
 #include "engine/teaching/questions/question.h"
 
@@ -79,5 +80,6 @@ struct Worksheet {
 /// Plays the script, without its other branches, until the page is full. `givesUp` is asked at every step; yes cuts the
 /// page there.
 Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp = {});
+Slices<Worksheet> worksheetInSlices(const Script& script, const std::function<bool()>& givesUp);
 
 }  // namespace zab

@@ -75,7 +75,6 @@ void fillOptions(LessonDraft::Item& item, recording::Outcome outcome) {
 LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* parent)
     : QObject(parent), m_bench(bench), m_documents(documents) {
     constexpr int kTypingPauseMs = 120;
-    m_pool.setMaxThreadCount(1);
     m_pause.setSingleShot(true);
     m_pause.setInterval(kTypingPauseMs);
     connect(&m_pause, &QTimer::timeout, this, &LessonDraft::review);
@@ -85,24 +84,28 @@ LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* 
 }
 
 LessonDraft::~LessonDraft() {
-    ++m_readTurn, ++m_reviewTurn;
-    m_pool.waitForDone();
+    if (m_saveTo.isEmpty() || !m_recordedRun) return;
+    blockSignals(true);  // the window is already being destroyed
+    try {
+        const auto read = recording::recordedRunOf(m_document);
+        const auto* newest = std::get_if<recording::RecordedRun>(&read);
+        m_text =
+            recording::lessonOf(newest ? *newest : *m_recordedRun, m_title, entriesOfItems(m_items), inPresentLanguage)
+                .text;
+    } catch (const std::exception&) {
+        if (m_text.empty()) return;  // otherwise the last reviewed text is saved
+    }
+    write(m_saveTo);
 }
 
-void LessonDraft::inBackground(std::atomic<int>& turn,
-                               std::function<std::function<void()>(const recording::GivesUp&)> work) {
-    const recording::GivesUp isStale = [&turn, mine = ++turn] { return turn != mine; };
-    m_pool.start([this, isStale, work = std::move(work)] {
-        std::function<void()> then;
+void LessonDraft::inBackground(Job& job, Job::Work work) {
+    job.start([this, work = std::move(work)](Job::Control& control) -> Job::Then {
+        if (control.shouldStop) return [] {};
         try {
-            then = work(isStale);
+            return work(control);
         } catch (const std::exception& e) {
-            then = [this, what = std::string(e.what())] { takeRecordedRun(Phrase(what)); };
+            return [this, what = std::string(e.what())] { takeRecordedRun(Phrase(what)); };
         }
-        const auto unlessStale = [isStale, then] {
-            if (!isStale()) then();
-        };
-        QMetaObject::invokeMethod(this, unlessStale, Qt::QueuedConnection);
     });
 }
 
@@ -115,11 +118,11 @@ void LessonDraft::setFollowing(bool on) {
 }
 
 void LessonDraft::startAnew() {
-    ++m_readTurn, ++m_reviewTurn;
+    m_reading.cancel(), m_reviewing.cancel();
     m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_recordedRun.reset();
     m_home = {};
     m_edits = m_savedEdits = 0;
-    m_reads = m_reviews = false;
+    m_reviews = false;
     onBatch();
     emit changed();
 }
@@ -145,7 +148,7 @@ bool LessonDraft::isBehindTheRun() const {
 }
 
 bool LessonDraft::isSettled() const {
-    return m_recordedRun && !m_fetches && !m_reads && !m_reviews && !isBehindTheRun();
+    return m_recordedRun && !m_fetches && !m_reading.isRunning() && !m_reviews && !isBehindTheRun();
 }
 
 void LessonDraft::onBatch() {
@@ -163,16 +166,17 @@ void LessonDraft::onNotice(const Notice& notice) {
     if (notice.kind != Notice::Kind::Document || !std::exchange(m_fetches, false) || notice.text.text == m_document)
         return;
     m_document = notice.text.text;
-    m_reads = true;
-    inBackground(m_readTurn, [this, document = m_document](const recording::GivesUp& givesUp) {
-        return [this, read = recording::recordedRunOf(document, givesUp)] { takeRecordedRun(read); };
+    Slices<std::variant<recording::RecordedRun, Phrase>> next;
+    inBackground(m_reading, [this, document = m_document, next](Job::Control&) mutable -> Job::Then {
+        if (!next) next = recording::recordedRunInSlices(document);
+        if (auto read = next()) return [this, run = std::move(*read)] { takeRecordedRun(run); };
+        return {};
     });
 }
 
 void LessonDraft::takeRecordedRun(std::variant<recording::RecordedRun, Phrase> read) {
-    m_reads = false;
     if (const auto* why = std::get_if<Phrase>(&read)) {
-        ++m_reviewTurn;
+        m_reviewing.cancel();
         m_reviews = m_wantsTrial = false;  // the lesson stays that of the run as it was read last, and can be saved
         emit changed();
         emit failed(placedSentence(*why));
@@ -198,8 +202,9 @@ void LessonDraft::review() {
     m_pause.stop();
     m_reviews = m_recordedRun != nullptr;
     if (!m_recordedRun) return;
-    inBackground(m_reviewTurn, [this, recordedRun = m_recordedRun, title = m_title,
-                                entries = entriesOfItems(m_items)](const recording::GivesUp& givesUp) {
+    inBackground(m_reviewing, [this, recordedRun = m_recordedRun, title = m_title,
+                               entries = entriesOfItems(m_items)](Job::Control& control) {
+        const recording::GivesUp givesUp = [&control] { return control.shouldStop.load(); };
         return [this, lesson = recording::lessonOf(*recordedRun, title, entries, inPresentLanguage, givesUp)] {
             takeLesson(lesson);
         };
@@ -237,7 +242,7 @@ const LessonDraft::Item* LessonDraft::find(int id) const {
 }
 
 void LessonDraft::edited() {
-    ++m_edits, ++m_reviewTurn;
+    ++m_edits, m_reviewing.cancel();
     m_reviews = true;
     m_pause.start();
     emit changed();

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lesson that is being recorded: its texts, the run that it follows, and what that run says of them. Runs are
-// played on a thread of its own.
+// played in the background.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
+#include "engine/runtime/host/job.h"
 #include "engine/teaching/recording/recording.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>
-#include <QThreadPool>
 #include <QTimer>
-
-#include <atomic>
 
 namespace zab {
 
@@ -36,6 +34,7 @@ public:
     };
 
     LessonDraft(const Workbench& bench, Documents& documents, QObject* parent = nullptr);
+    /// Completes a save that is still waiting for the verdicts.
     ~LessonDraft() override;
 
     /// While it follows, the shown branch of its run is the one that the lesson plays. Until somebody writes, any shown
@@ -98,8 +97,8 @@ private:
     void takeLesson(recording::Lesson lesson);
     void finishWishes();
     void write(const QString& path);
-    /// `work` runs in the other thread, and gives what is then done in this one, unless `turn` has moved on.
-    void inBackground(std::atomic<int>& turn, std::function<std::function<void()>(const recording::GivesUp&)> work);
+    /// Starts the job, and reports an exception in `work` as a run that cannot be read.
+    void inBackground(Job& job, Job::Work work);
 
     Workbench m_bench;
     Documents& m_documents;
@@ -110,10 +109,9 @@ private:
     std::optional<recording::Moment> m_goingTo;
     QString m_saveTo;
     int m_lastId = 0, m_edits = 0, m_savedEdits = 0;
-    bool m_follows = false, m_fetches = false, m_reads = false, m_reviews = false, m_wantsTrial = false;
+    bool m_follows = false, m_fetches = false, m_reviews = false, m_wantsTrial = false;
     QTimer m_pause;  ///< in the typing
-    std::atomic<int> m_readTurn = 0, m_reviewTurn = 0;
-    QThreadPool m_pool;
+    Job m_reading, m_reviewing;
 };
 
 }  // namespace zab

@@ -16,22 +16,28 @@
 #include <QAction>
 #include <QDir>
 #include <QFileDialog>
-#include <QThread>
 
 namespace zab {
 namespace {
 
-Worksheet worksheetOfDocument(const std::string& document, const std::string& file) {
+/// Does one slice. The first one fills in `next`.
+std::optional<Worksheet> continueWorksheet(Slices<Worksheet>& next, const std::string& document,
+                                           const std::string& file) {
+    Phrase problem;
+    try {
+        if (next) return next();
+        const auto parsed = parseScript(document, file);
+        if (const auto* script = std::get_if<Script>(&parsed)) {
+            next = worksheetInSlices(*script, {});
+            return std::nullopt;
+        }
+        problem = std::get<ScriptError>(parsed).message;
+    } catch (const BrokenPromise& e) {
+        problem = e.what();
+    }
     Worksheet none;
     none.isBadInput = true;
-    try {
-        const auto parsed = parseScript(document, file);
-        if (const auto* script = std::get_if<Script>(&parsed))
-            return worksheetOf(*script, [] { return QThread::currentThread()->isInterruptionRequested(); });
-        none.problem = std::get<ScriptError>(parsed).message;
-    } catch (const BrokenPromise& e) {
-        none.problem = e.what();
-    }
+    none.problem = problem;
     return none;
 }
 
@@ -49,9 +55,8 @@ WorksheetAction::WorksheetAction(Shell& shell)
 }
 
 WorksheetAction::~WorksheetAction() {
-    if (!m_thread) return;
-    m_thread->requestInterruption();
-    m_thread->wait();
+    m_isQuitting = true;
+    m_job.wait(-1);
 }
 
 QString WorksheetAction::keyPathOf(const QString& path) {
@@ -90,28 +95,31 @@ void WorksheetAction::begin(const QString& path) {
 }
 
 void WorksheetAction::onNotice(const Notice& notice) {
-    if (notice.kind != Notice::Kind::Document || m_path.isEmpty() || m_thread) return;
-    const auto sheet = std::make_shared<Worksheet>();
-    m_thread.reset(QThread::create(
-        [sheet, document = notice.text.text, file = m_file] { *sheet = worksheetOfDocument(document, file); }));
-    connect(m_thread.get(), &QThread::finished, this, [this, sheet] { finish(*sheet); });
-    m_thread->start();
+    if (notice.kind != Notice::Kind::Document || m_path.isEmpty() || m_job.isRunning()) return;
+    Slices<Worksheet> next;
+    m_job.start([this, next, document = notice.text.text, file = m_file](Job::Control&) mutable -> Job::Then {
+        if (auto made = continueWorksheet(next, document, file))
+            return [this, sheet = std::move(*made)] { finish(sheet); };
+        return {};
+    });
 }
 
 /// Laying out a few pages takes a moment only, and here the language cannot change between the two.
 void WorksheetAction::finish(const Worksheet& sheet) {
-    m_thread->wait();
-    m_thread.reset();
-    m_shell.actions.action("worksheet").setEnabled(true);
     const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
+    QString failure;
+    for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)}) {
+        if (sheet.isBadInput || !failure.isEmpty()) break;
+        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty())
+            failure = tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(file), reason);
+    }
+    if (m_isQuitting) return;  // the shell is already destroyed
+    m_shell.actions.action("worksheet").setEnabled(true);
     // The lines of the document are not those of the file, so no place is told.
     const QString flaw = engineSentence(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem);
     if (sheet.isBadInput)
         return m_shell.messages.complain("worksheet", tr("Cannot create a worksheet from this run: %1").arg(flaw));
-    for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)})
-        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty())
-            return m_shell.messages.complain("worksheet",
-                                             tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(file), reason));
+    if (!failure.isEmpty()) return m_shell.messages.complain("worksheet", failure);
     const QString done = tr("Saved the worksheet as %1 and the answer key as %2.")
                              .arg(QDir::toNativeSeparators(path), QFileInfo(keyPath).fileName());
     m_shell.messages.confirm(flaw.isEmpty() ? done : tr("%1 Please review the answer key: %2").arg(done, flaw));

@@ -2,15 +2,13 @@
 // "Make a worksheet": the shown run becomes a page for students and its key, side by side in one folder.
 #pragma once
 
+#include "engine/runtime/host/job.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>
 #include <QString>
 
-#include <memory>
-
 class QAction;
-class QThread;
 class QWidget;
 
 namespace zab {
@@ -24,11 +22,11 @@ class WorksheetAction : public QObject {
 
 public:
     explicit WorksheetAction(Shell& shell);
-    /// Waits until a run that is being played for it has noticed that nobody wants it.
+    /// Completes the worksheet whose run is being played.
     ~WorksheetAction() override;
 
     /// What the action does when the file is chosen: `path` ends in .pdf or .html, and the key gets keyPathOf(path).
-    /// Asks first if either is there. Returns at once: the run is played in a thread of its own, and the action is
+    /// Asks first if either is there. Returns at once: the run is played in the background, and the action is
     /// disabled until a message says how it went.
     void writeTo(const QString& path);
     /// "a/b.pdf": "a/b-key.pdf".
@@ -45,7 +43,8 @@ private:
     QWidget& m_window;
     QString m_path;  ///< empty unless one is being made
     std::string m_file;
-    std::unique_ptr<QThread> m_thread;
+    bool m_isQuitting = false;
+    Job m_job;
 };
 
 }  // namespace zab

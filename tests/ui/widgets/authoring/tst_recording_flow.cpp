@@ -26,7 +26,27 @@ private slots:
         m_recorder = m_window->findChild<LessonRecorder*>();
         activate(*m_window);
     }
-    void cleanup() { dropWindow(); }
+    void cleanup() {
+        dropWindow();
+        Job::usesThreads = true;
+    }
+
+    void itWorksWithoutThreads() {
+        Job::usesThreads = false;
+        fromAnEnsembleToAFileThatAsks();
+    }
+
+    void quittingCompletesAPendingSave() {
+        askAboutTheCrash();
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("last.lab"));
+        LessonDraft& draft = m_recorder->draft();
+        draft.setTitle("Typed last");
+        draft.save(file.fileName());
+        QVERIFY(!file.exists());
+        dropWindow();
+        QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("Typed last"));
+    }
 
     void fromAnEnsembleToAFileThatAsks() {
         demonstrate();

@@ -76,6 +76,16 @@ private slots:
         QVERIFY(content("sheet-key.html").contains("我的") && action("worksheet").text().contains("练习"));
     }
 
+    void quittingCompletesTheWorksheet() {
+        part<WorksheetAction>().writeTo(m_dir.filePath("last.html"));
+        Notice document;
+        document.kind = Notice::Kind::Document;
+        document.text.text = content("own.lab").toStdString();
+        emit m_window->feed().noticed(document);  // without an event loop, which could deliver the result
+        dropWindow();
+        QVERIFY(content("last.html").contains("Who?") && content("last-key.html").contains("Who?"));
+    }
+
     void aFailureIsASentence() {
         part<WorksheetAction>().writeTo(m_dir.filePath("no/folder.pdf"));
         QTRY_VERIFY(!message("worksheet").isEmpty());

@@ -274,11 +274,11 @@ void TestHuntFlow::theEndSaysWhatWasCancelled() {
 }
 
 void TestHuntFlow::theEndSaysWhetherEverythingWasSeen() {
-    HuntThread thread;
     const auto endOf = [&](const ExplorePlan& plan, const Script& present = {}) {
         const Hunt hunt = exploration(plan, present);
-        if (!thread.begin(hunt) || !thread.wait(90000)) return QString();
-        return huntEnd(hunt, thread.report(), 1);
+        HuntWork work(hunt);
+        for (const Job::Control control; work.advance(control);) {}
+        return huntEnd(hunt, work.report(), 1);
     };
     ExplorePlan plan;
     plan.budgets.writes = 1;
