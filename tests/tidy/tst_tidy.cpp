@@ -92,6 +92,32 @@ Problems oneBridge(const SourceFile& file) {
                          "only ui/bridge holds the engine: %1");
 }
 
+/// Whether the header's source file creates or steps a run.
+bool playsARun(const QString& header) {
+    static const QRegularExpression wrapper("^(engine/(bug_search|script/player|real_ensemble/recreation)/|ui/(bridge/replay|incidents/recreation))");
+    static const QRegularExpression plays(R"(\b(Lab|PlayedRun|Replay) \w+( =|[({])|<(Lab|PlayedRun)>\(|stepInput\(|[pP]layer(\.|->)next\()");
+    QFile source(ZAB_SOURCE_DIR "/" + header.chopped(2) + ".cpp");
+    return header.contains(wrapper) || (source.open(QIODevice::ReadOnly) && QString::fromUtf8(source.readAll()).contains(plays));
+}
+
+/// A function can hide a simulation from oneBridge(), so this rule looks behind each include.
+Problems noSimulationInViews(const SourceFile& file) {
+    static const QRegularExpression draws("^ui/(views|scene|paint|timeline|comparison|details|models|narration)/"), include("^#include \"(.+\\.h)\"");
+    if (!file.path.contains(draws)) return {};
+    Problems problems;
+    const QStringList lines = file.lines();
+    for (int i = 0; i < lines.size(); ++i)
+        if (const auto match = include.match(lines[i]); match.hasMatch() && playsARun(match.captured(1)))
+            problems << at(file, i, "a view shows values and runs no simulation: " + match.captured(1));
+    return problems;
+}
+
+Problems noThreadsInWidgets(const SourceFile& file) {
+    if (!file.isCpp() || !file.path.startsWith("ui/widgets/")) return {};
+    return linesMatching(file, codeLines(file), R"(\b(QThread(Pool)?|QtConcurrent|moveToThread|std::(j?thread|async))\b)",
+                         "run long work as a Job, which also works without threads: %1");
+}
+
 Problems onePlatformFolder(const SourceFile& file) {
     if (!file.isCpp() || file.isPlatform() || file.path.startsWith("tests/")) return {};
     return linesMatching(file, file.lines(),
@@ -306,6 +332,8 @@ QList<NamedRule> rules() {
     return {
         {"layers", layers, {"engine/zookeeper/zab/x.h", spdx + "#include \"engine/zookeeper/tree/paths.h\"\n"}},
         {"one bridge", oneBridge, {"ui/models/x.h", "QString titleOf(const Lab& lab);\n"}},
+        {"no simulation in views", noSimulationInViews, {"ui/views/locks/x.cpp", "#include \"engine/teaching/worksheet/worksheet.h\"\n"}},
+        {"no threads in widgets", noThreadsInWidgets, {"ui/widgets/hunt/x.h", "QThreadPool m_pool;\n"}},
         {"one platform folder", onePlatformFolder, {"ui/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
         {"trivial thread-locals", trivialThreadLocals, {"ui/text/x.cpp", "thread_local std::string name;\n"}},
         {"named operands", namedOperands, {"ui/text/x.cpp", "e.args = {1};\nreturn e.args[0];\n"}},
