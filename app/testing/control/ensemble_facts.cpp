@@ -10,7 +10,7 @@
 namespace zab {
 namespace {
 
-QJsonValue hexFact(std::int64_t number) { return QString::fromStdString("0x" + hexText(number)); }
+QJsonValue hexFact(std::int64_t number) { return QString::fromStdString(hexLiteral(number)); }
 
 QJsonValue serverFact(const World& world, ServerId server) {
     return server ? QJsonValue(QString::fromStdString(world.config().myIds.name(server))) : QJsonValue();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Taking apart the short texts that ZooKeeper keeps in znodes and settings.
+// Reads and writes the short texts and numbers in znodes, settings and scripts.
 #pragma once
 
 #include <charconv>
@@ -33,6 +33,25 @@ inline std::optional<std::int64_t> wholeNumber(std::string_view text, int base =
 inline std::string hexText(std::int64_t value) {
     char digits[16];
     return {digits, std::to_chars(digits, digits + sizeof digits, static_cast<std::uint64_t>(value), 16).ptr};
+}
+
+/// A zxid or a session id as ZooKeeper prints it: "0x100000002".
+inline std::string hexLiteral(std::int64_t value) { return "0x" + hexText(value); }
+
+/// The exact quotient without trailing zeros: "1.5", "10". `unit` is a power of ten, and `value` is not negative.
+inline std::string decimalText(std::int64_t value, std::int64_t unit) {
+    std::string fraction = std::to_string(unit + value % unit).replace(0, 1, ".");
+    fraction.erase(fraction.find_last_not_of(".0") + 1);
+    return std::to_string(value / unit) + fraction;
+}
+
+// Unlike <cctype>, these functions ignore the locale and accept any byte.
+constexpr bool isDigit(char c) { return c >= '0' && c <= '9'; }
+constexpr char lowerCase(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
+inline std::string lowered(std::string_view text) {
+    std::string out(text);
+    for (char& c : out) c = lowerCase(c);
+    return out;
 }
 
 }  // namespace zab

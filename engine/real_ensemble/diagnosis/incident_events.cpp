@@ -136,13 +136,8 @@ void addSymptoms(const Incident& incident, std::vector<IncidentEvent>& all) {
     for (const SessionHistory& s : incident.sessions) {
         if (s.why != SessionEnd::Expired || !s.end) continue;
         const MyId server = s.servers.empty() ? kNoServer : s.servers.back();
-        all.push_back({IncidentEventKind::Expired,
-                       *s.end,
-                       {},
-                       s.endEvidence,
-                       server,
-                       s.timeoutMs,
-                       "0x" + zab::hexText(s.id.value)});
+        all.push_back(
+            {IncidentEventKind::Expired, *s.end, {}, s.endEvidence, server, s.timeoutMs, hexLiteral(s.id.value)});
     }
     for (const VoidExpiry& v : incident.voidExpiries)
         all.push_back({IncidentEventKind::VoidExpiry, v.at, {v.server}, v.evidence});

@@ -21,8 +21,8 @@ Json jsonText(std::string_view text) {
 }
 
 Json jsonOf(std::int64_t number) { return std::to_string(number); }
-Json jsonOf(Zxid zxid) { return jsonText("0x" + hexText(zxid.value)); }
-Json jsonOf(SessionId session) { return jsonText("0x" + hexText(session.value)); }
+Json jsonOf(Zxid zxid) { return jsonText(hexLiteral(zxid.value)); }
+Json jsonOf(SessionId session) { return jsonText(hexLiteral(session.value)); }
 Json jsonFlag(bool flag) { return flag ? "true" : "false"; }
 Json jsonServer(MyId id) { return id == kNoServer ? "null" : jsonText(std::to_string(id)); }
 Json jsonIfKnown(const std::string& text) { return text.empty() ? "null" : jsonText(text); }

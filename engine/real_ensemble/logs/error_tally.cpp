@@ -95,8 +95,8 @@ bool hasUnusualReasonInline(std::string_view message) {
 /// Ids, addresses and sizes differ between repetitions of one error.
 void appendWithoutNumbers(std::string& wording, std::string_view text) {
     while (!text.empty()) {
-        wording += scan::takeWhile(text, [](char c) { return !scan::isDigit(c); });
-        scan::takeWhile(text, [](char c) { return scan::isDigit(c) || scan::isLetter(c); });
+        wording += scan::takeWhile(text, [](char c) { return !isDigit(c); });
+        scan::takeWhile(text, [](char c) { return isDigit(c) || scan::isLetter(c); });
     }
 }
 

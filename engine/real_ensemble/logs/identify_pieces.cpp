@@ -39,12 +39,11 @@ struct NumberedName {
 
 /// Only a number behind a word for a server counts, in the file's name or its folder's: not that of "outage2".
 std::optional<NumberedName> numberedNameOf(const LogPiece& piece) {
-    std::string name = familyOf(piece);
-    for (char& c : name) c = scan::isUpper(c) ? static_cast<char>(c - 'A' + 'a') : c;
+    std::string name = lowered(familyOf(piece));
     int folders = 0;
     for (std::size_t at = name.size(); at-- > 0 && folders < 3;) {
         if (name[at] == '/' || name[at] == '\\') ++folders;
-        if (!scan::isDigit(name[at]) || at == 0 || scan::isDigit(name[at - 1])) continue;
+        if (!isDigit(name[at]) || at == 0 || isDigit(name[at - 1])) continue;
         std::string_view before = std::string_view(name).substr(0, at), after = std::string_view(name).substr(at);
         const bool hasDash = before.ends_with('-');
         if (hasDash || before.ends_with('_') || before.ends_with('.')) before.remove_suffix(1);

@@ -94,7 +94,7 @@ JsonLogRecord splitJsonLogRecord(std::string_view text) {
     std::string_view key;
     while (!text.empty()) {
         const char c = text.front();
-        if (c == '"' || scan::isDigit(c)) {
+        if (c == '"' || isDigit(c)) {
             const std::string_view value = c == '"' ? takeJsonString(text) : scan::takeName(text);
             scan::skipBlanks(text);
             if (scan::take(text, ":")) {

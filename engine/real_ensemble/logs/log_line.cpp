@@ -41,7 +41,7 @@ bool takeBrackets(std::string_view& text, std::string_view& content) {
 bool readThread(std::string_view content, LogLine& line) {
     if (line.thread.empty()) line.thread = content;
     std::size_t at = content.size();
-    while (at > 0 && (scan::isDigit(content[at - 1]) || content[at - 1] == '?' || content[at - 1] == '-')) --at;
+    while (at > 0 && (isDigit(content[at - 1]) || content[at - 1] == '?' || content[at - 1] == '-')) --at;
     if (at == 0 || content[at - 1] != '@') return false;
     const std::size_t colon = scan::findLast(content.substr(0, at), ':');
     if (colon == kNowhere) return false;
@@ -285,7 +285,7 @@ std::string_view withoutColors(std::string_view text, std::string& buffer) {
         buffer.append(text.substr(0, at));
         text.remove_prefix(at + 1);
         if (!scan::take(text, "[")) continue;
-        scan::takeWhile(text, [](char c) { return scan::isDigit(c) || c == ';' || c == '?'; });
+        scan::takeWhile(text, [](char c) { return isDigit(c) || c == ';' || c == '?'; });
         if (!text.empty()) text.remove_prefix(1);
     }
     return buffer.append(text);

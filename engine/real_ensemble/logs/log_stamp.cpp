@@ -53,7 +53,7 @@ bool LogStampReader::take(std::string_view& text, LogStamp& stamp) {
     WallTime milliseconds = 0;
     if (scan::hasShape(rest, ",0") || scan::hasShape(rest, ".0")) {
         rest.remove_prefix(1);
-        const std::string_view digits = scan::takeWhile(rest, scan::isDigit);
+        const std::string_view digits = scan::takeWhile(rest, isDigit);
         for (std::size_t i = 0; i < 3; ++i)
             milliseconds = milliseconds * 10 + (i < digits.size() ? digits[i] - '0' : 0);
     }

@@ -80,7 +80,7 @@ void PieceWriter::useMatch(const LogLine& line, std::int64_t number, LogMatch& m
     if (fact.kind == FactKind::ChannelBroken && fact.peer > INT32_MAX) return;
     if (fact.kind == FactKind::SessionOpened && wasRenewed(fact)) fact.kind = FactKind::SessionSeen;
     if (use == Use::Release) {
-        piece.release = scan::takeWhile(match.text, [](char c) { return scan::isDigit(c) || c == '.'; }).substr(0, 20);
+        piece.release = scan::takeWhile(match.text, [](char c) { return isDigit(c) || c == '.'; }).substr(0, 20);
     } else if (use == Use::Standalone) {
         piece.isStandalone = true;
         m_rereadsConfiguration = line.isWarning;  // the warning comes before the second reading, the other line after

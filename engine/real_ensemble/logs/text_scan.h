@@ -2,6 +2,8 @@
 // Takes words and numbers from the front of a text. What fails leaves the text as it was.
 #pragma once
 
+#include "engine/core/base/split.h"
+
 #include <algorithm>
 #include <array>
 #include <bit>
@@ -13,7 +15,6 @@ namespace zab::real::scan {
 
 constexpr std::size_t kNowhere = std::string_view::npos;
 
-constexpr bool isDigit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool isUpper(char c) { return c >= 'A' && c <= 'Z'; }
 constexpr bool isLetter(char c) { return isUpper(c) || (c >= 'a' && c <= 'z'); }
 constexpr bool isBlank(char c) { return c == ' ' || c == '\t'; }

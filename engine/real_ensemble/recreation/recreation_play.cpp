@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes the plan as .lab lines and plays each at once, so that every command is known to be possible where it is.
+#include "engine/core/base/split.h"
 #include "engine/real_ensemble/recreation/recreation_plan.h"
 #include "engine/script/language/script.h"
 #include "engine/simulator/lab/lab.h"
@@ -139,11 +140,7 @@ private:
     std::set<std::int64_t> m_sessions, m_expired, m_closed;
 };
 
-std::string secondsWord(std::int64_t ms) {
-    std::string fraction = std::to_string(1000 + ms % 1000).substr(1);
-    while (fraction.ends_with('0')) fraction.pop_back();
-    return std::to_string(ms / 1000) + (fraction.empty() ? "" : "." + fraction) + "s";
-}
+std::string secondsWord(std::int64_t ms) { return decimalText(ms, 1000) + "s"; }
 
 class DryRun {
 public:

@@ -67,7 +67,7 @@ Phrase checkCommonOrigin(std::vector<FolderData> folders) {
             if (other == times[b].end() || other->zxid != txn.zxid) continue;
             if (other->timeMs != txn.timeMs)
                 throw DataDirError{
-                    say::foldersConflict(folders[a].folder, folders[b].folder, "0x" + hexText(txn.zxid.value))};
+                    say::foldersConflict(folders[a].folder, folders[b].folder, hexLiteral(txn.zxid.value))};
             isShared = true;
         }
         return isShared;

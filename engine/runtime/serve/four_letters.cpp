@@ -69,7 +69,6 @@ public:
     }
 
 private:
-    static std::string hex(std::int64_t value) { return "0x" + hexText(value); }
     /// As Java prints a double that is rounded to four places: 23.0, 9.5, 0.3333.
     static std::string average(const Traffic& t) {
         const double ms = t.replies == 0 ? 0.0 : static_cast<double>(t.sumMs) / static_cast<double>(t.replies);
@@ -165,11 +164,12 @@ private:
             m_out << " /" << s->address << "[" << (s->isRead ? 1 : 0) << "](queued=" << s->queued
                   << ",recved=" << t.received << ",sent=" << t.sent;
             if (inFull && s->session) {
-                m_out << ",sid=" << hex(s->session.value) << ",lop=" << (s->lastOp ? shortName(*s->lastOp) : "null")
-                      << ",est=" << s->establishedMs << ",to=" << s->timeoutMs;
-                if (s->lastXid >= 0) m_out << ",lcxid=" << hex(s->lastXid);
+                m_out << ",sid=" << hexLiteral(s->session.value)
+                      << ",lop=" << (s->lastOp ? shortName(*s->lastOp) : "null") << ",est=" << s->establishedMs
+                      << ",to=" << s->timeoutMs;
+                if (s->lastXid >= 0) m_out << ",lcxid=" << hexLiteral(s->lastXid);
                 const std::int64_t leastMs = s->wasReset ? t.leastMs : 0;  // ZooKeeper's minimum begins at 0 until crst
-                m_out << ",lzxid=" << hex(s->lastZxid.value) << ",lresp=" << s->repliedMs << ",llat=" << t.lastMs
+                m_out << ",lzxid=" << hexLiteral(s->lastZxid.value) << ",lresp=" << s->repliedMs << ",llat=" << t.lastMs
                       << ",minlat=" << leastMs << ",avglat=" << t.sumMs / std::max<std::int64_t>(t.replies, 1)
                       << ",maxlat=" << t.mostMs;
             }
@@ -184,7 +184,7 @@ private:
         if (withClients) m_out << "Clients:\n", connections(false);
         m_out << "Latency min/avg/max: " << t.leastMs << '/' << average(t) << '/' << t.mostMs
               << "\nReceived: " << t.received << "\nSent: " << t.sent << "\nConnections: " << m_sockets.size();
-        m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.applied().value)
+        m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hexLiteral(m_server.applied().value)
               << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
         if (!leading()) return;
         const auto [last, least, most] = m_port.stats.proposals;
@@ -265,7 +265,7 @@ private:
     }
     void wchc() {
         for (const auto& [session, paths] : watchesBySession()) {
-            m_out << hex(session.value) << '\n';
+            m_out << hexLiteral(session.value) << '\n';
             for (const std::string_view path : paths) m_out << '\t' << path << '\n';
         }
         m_out << '\n';
@@ -273,7 +273,7 @@ private:
     void wchp() {
         for (const auto& [path, sessions] : m_server.watches().dataWatches()) {
             m_out << path << '\n';
-            for (const auto& [session, left] : sessions) m_out << '\t' << hex(session.value) << '\n';
+            for (const auto& [session, left] : sessions) m_out << '\t' << hexLiteral(session.value) << '\n';
         }
         m_out << '\n';
     }
@@ -284,7 +284,7 @@ private:
         m_out << "Session Sets (" << buckets.size() << ")/(" << expiries.size() << "):\n";
         for (const auto& [at, sessions] : buckets) {
             m_out << sessions.size() << " expire at " << date(m_config.clockStartMs + at.us / 1000) << ":\n";
-            for (const SessionId session : sessions) m_out << '\t' << hex(session.value) << '\n';
+            for (const SessionId session : sessions) m_out << '\t' << hexLiteral(session.value) << '\n';
         }
     }
     void dump() {
@@ -295,13 +295,13 @@ private:
         else m_out << "Global Sessions(" << sessions.size() << "):\n";
         std::map<SessionId, std::vector<std::string>> owned;
         for (const auto& [session, timeoutMs] : sessions) {
-            if (!tracks) m_out << hex(session.value) << '\t' << timeoutMs << "ms\n";
+            if (!tracks) m_out << hexLiteral(session.value) << '\t' << timeoutMs << "ms\n";
             if (std::vector<std::string> paths = m_server.tree().ephemeralsOf(session); !paths.empty())
                 owned[session] = std::move(paths);
         }
         m_out << "ephemeral nodes dump:\nSessions with Ephemerals (" << owned.size() << "):\n";
         for (const auto& [session, paths] : owned) {
-            m_out << hex(session.value) << ":\n";
+            m_out << hexLiteral(session.value) << ":\n";
             for (const std::string& path : paths) m_out << '\t' << path << '\n';
         }
         connectionExpiries();
@@ -316,7 +316,7 @@ private:
         for (const auto& [ms, sockets] : buckets) {
             m_out << sockets.size() << " expire at " << date(ms) << ":\n";
             for (const SocketFacts* s : sockets)
-                m_out << "\tip: /" << s->address << " sessionId: " << hex(s->session.value) << '\n';
+                m_out << "\tip: /" << s->address << " sessionId: " << hexLiteral(s->session.value) << '\n';
         }
     }
     void figure(const char* key, const auto& value) { m_out << "zk_" << key << '\t' << value << '\n'; }

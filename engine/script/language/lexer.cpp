@@ -2,6 +2,7 @@
 #include "engine/script/language/lexer.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
 #include "engine/script/language/spelling.h"
 
@@ -20,7 +21,6 @@ int hexDigit(char c) {
 }
 
 bool isSign(char c) { return c == '|' || c == '(' || c == ')'; }
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
 bool isMargin(const Token& t);
 

@@ -148,7 +148,7 @@ Script parseBranch(const script::BranchLines& branch, bool isWholeZooCfg, std::s
             number = source.number;
             if (const script::ZooLine* property = source.property) {
                 if (!script.statements.empty()) throw ParseFailure{1, say::setupBeforeCommands};
-                const bool isNew = !zooCfg.apply(*property) || isWholeZooCfg || !property->setting || seen.insert(script::lowered(property->key)).second;
+                const bool isNew = !zooCfg.apply(*property) || isWholeZooCfg || !property->setting || seen.insert(lowered(property->key)).second;
                 if (!isNew) throw ParseFailure{property->keyColumn, say::lineStandsAlready(property->name())};
                 setup.lines[stemOf(property->key)] = number;
                 continue;

@@ -8,8 +8,6 @@
 namespace zab::script {
 namespace {
 
-char lowerCase(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-
 struct Decimal {
     std::int64_t whole = 0;
     std::int64_t millionths = 0;
@@ -46,12 +44,6 @@ std::string decimals(std::int64_t value, std::int64_t scale) {
 }
 
 }  // namespace
-
-std::string lowered(std::string_view word) {
-    std::string out(word);
-    for (char& c : out) c = lowerCase(c);
-    return out;
-}
 
 bool sameWord(std::string_view a, std::string_view b) {
     return a.size() == b.size() && std::equal(a.begin(), a.end(), b.begin(), [](char x, char y) { return lowerCase(x) == lowerCase(y); });

@@ -2,6 +2,7 @@
 // Numbers, times and zxids as the language writes them, both ways.
 #pragma once
 
+#include "engine/core/base/split.h"
 #include "engine/core/base/types.h"
 #include "engine/zookeeper/client/event_thread.h"
 #include "engine/zookeeper/wire/codes.h"
@@ -20,8 +21,7 @@ constexpr std::int64_t kRunVersion = 2;
 /// Of a file with several runs, their marks and their votes (engine/runs/document).
 constexpr std::int64_t kDocumentVersion = 3;
 
-/// In small letters. A word of the language means the same in either.
-std::string lowered(std::string_view word);
+/// Ignores case, as the language does.
 bool sameWord(std::string_view a, std::string_view b);
 /// The value from `first` to before `end` that has this name: spelt exactly so if there is one, else whatever its case.
 template <class T, class NameOf>

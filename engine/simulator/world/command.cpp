@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/world/command.h"
 
-#include <charconv>
+#include "engine/core/base/split.h"
 
 namespace zab {
 
 std::string toString(const SessionName& name) {
-    if (name.client) return toString(name.client);
-    char digits[16];
-    char* end =
-        std::to_chars(std::begin(digits), std::end(digits), static_cast<std::uint64_t>(name.session.value), 16).ptr;
-    return "0x" + std::string(digits, end);
+    return name.client ? toString(name.client) : hexLiteral(name.session.value);
 }
 
 Command::Command() = default;

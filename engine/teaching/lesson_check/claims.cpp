@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/lesson_check/claims.h"
 
+#include "engine/core/base/split.h"
+
 #include <algorithm>
 #include <optional>
 
@@ -39,7 +41,6 @@ struct Word {
 };
 using Words = std::vector<Word>;
 
-bool isDigit(char c) { return c >= '0' && c <= '9'; }
 bool isLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
 std::string_view takeUpTo(std::string_view& text, char sign) {
@@ -75,7 +76,7 @@ void classify(Word& word, const MyIds& myIds) {
         word.kind = Word::Kind::Zxid;
         word.value = Zxid::make(*epoch, *counter).value;
     }
-    for (char& c : word.text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    word.text = lowered(word.text);
 }
 
 /// A sign is a word, and so is each character outside ASCII. A dot between letters or digits belongs to them.

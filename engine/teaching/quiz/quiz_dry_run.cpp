@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/quiz/quiz_dry_run.h"
 
+#include "engine/core/base/split.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
 #include "engine/simulator/trace/event_fields.h"
@@ -220,11 +221,6 @@ Phrase listOf(const Servers& servers) {
                                       : say::quizThree(list, servers[done], servers.back());
 }
 
-std::string secondsOf(SimTime time) {
-    std::string text = script::secondsText(time);
-    text.erase(text.find_last_not_of("0s") + 1);
-    if (text.ends_with('.')) text.pop_back();
-    return text;
-}
+std::string secondsOf(SimTime time) { return decimalText(time.us, sec(1).us); }
 
 }  // namespace zab::quiz

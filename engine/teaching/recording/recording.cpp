@@ -43,7 +43,7 @@ Choice choiceOf(const Option& option, const std::string& source) {
     const std::size_t behindTexts =
         script::quoted(option.text).size() +
         (option.belief.empty() ? 0 : script::quoted(option.belief).size() + std::string_view(" believes ").size());
-    const std::size_t at = script::lowered(source).find(word, behindTexts + std::string_view("option ").size());
+    const std::size_t at = lowered(source).find(word, behindTexts + std::string_view("option ").size());
     return {option.text, at == std::string::npos ? std::string() : source.substr(at + word.size()), option.belief};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/recording/recording_waits.h"
 
+#include "engine/core/base/split.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/until.h"
 #include "engine/simulator/lab/lab.h"
@@ -67,10 +68,7 @@ std::vector<std::int64_t> endsOfGoals(const std::vector<WaitGoal>& goals, Lab la
 /// "1.2345s", "20ms": exact, in the largest unit that it fills.
 std::string durationWords(SimTime time) {
     if (time < msec(1)) return script::timeText(time);
-    const std::int64_t unit = time < sec(1) ? msec(1).us : sec(1).us;
-    std::string fraction = std::to_string(unit + time.us % unit).replace(0, 1, ".");
-    fraction.erase(fraction.find_last_not_of(".0") + 1);
-    return std::to_string(time.us / unit) + fraction + (time < sec(1) ? "ms" : "s");
+    return time < sec(1) ? decimalText(time.us, msec(1).us) + "ms" : decimalText(time.us, sec(1).us) + "s";
 }
 
 std::string timesUntil(const Lab& lab, const Lab& there) {

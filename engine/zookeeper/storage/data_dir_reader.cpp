@@ -15,8 +15,6 @@ namespace {
 
 std::string pathIn(const std::string& folder, const std::string& name) { return folder + "/" + name; }
 
-std::string zxidInHex(Zxid zxid) { return "0x" + hexText(zxid.value); }
-
 std::optional<Epoch> readEpochFile(const std::string& path, bool mustBeValid) {
     const std::optional<std::string> content = readSmallFile(path);
     if (!content) return std::nullopt;
@@ -133,13 +131,13 @@ Phrase DataDirReader::findMissingTxns(const std::string& folder, const Durable& 
         const Txn& txn = *reader.txn();
         if (txn.zxid <= snapshot.name) continue;
         if (gap.empty() && !followsDirectly(txn.zxid, previous))
-            gap = say::logsHaveGap(folder, zxidInHex(previous), zxidInHex(txn.zxid));
+            gap = say::logsHaveGap(folder, hexLiteral(previous.value), hexLiteral(txn.zxid.value));
         previous = txn.zxid;
         TreeChanges unwatched;
         applyTo(tree, {txn.zxid, txn.session, txn.timeMs}, bodyOf(txn), unwatched);
         // Only the last digest counts: earlier ones may differ because the snapshot is fuzzy.
         if (const auto& digest = static_cast<const TreePayload&>(*txn.payload).treeDigest)
-            mismatch = *digest == tree.digest() ? Phrase() : say::digestDiffers(folder, zxidInHex(txn.zxid));
+            mismatch = *digest == tree.digest() ? Phrase() : say::digestDiffers(folder, hexLiteral(txn.zxid.value));
     }
     return mismatch.empty() ? gap : mismatch;
 }

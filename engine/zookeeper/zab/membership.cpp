@@ -24,8 +24,7 @@ std::optional<MemberLine> memberLineOf(std::string_view text) {
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4 ||
         text.find_first_of("\n=") != std::string_view::npos)
         return std::nullopt;
-    std::string role(parts.size() == 4 ? parts[3] : "participant");
-    for (char& c : role) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    const std::string role = lowered(parts.size() == 4 ? parts[3] : "participant");
     MemberLine line{std::string(parts[0]), portIn(parts[1]), portIn(parts[2]), role == "observer", {}};
     if (line.quorumPort == 0 || line.electionPort == 0 || line.quorumPort == line.electionPort ||
         (!line.observer && role != "participant"))
