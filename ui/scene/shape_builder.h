@@ -16,11 +16,10 @@ struct TextStyle {
 
 class ShapeBuilder {
 public:
-    ShapeBuilder(const Theme& theme, double scale, bool words = true) : m_theme(theme), m_scale(scale), m_words(words) {}
+    ShapeBuilder(const Theme& theme, double scale) : m_theme(theme), m_scale(scale) {}
 
     const Theme& theme() const { return m_theme; }
     double scale() const { return m_scale; }
-    bool words() const { return m_words; }   ///< a group gets its name, its state and its tooltip (StageOptions::words)
     int pixels(FontRole role) const;
     int least() const { return m_theme.leastPixels(); }
     const QColor& ink(Ink ink) const { return m_theme.color(ink); }
@@ -37,7 +36,6 @@ public:
 private:
     const Theme& m_theme;
     double m_scale;
-    bool m_words;
 };
 
 }  // namespace zab

@@ -44,7 +44,6 @@ constexpr InkColor kColors[] = {
     {Ink::OnDown, "#140800", "#140800"},
     {Ink::DownText, "#A84A00", "#F58F45"},
     {Ink::DownSurface, "#F6F3F1", "#262321"},
-    {Ink::DownHatch, "#E9DFD8", "#383029"},
     {Ink::Vote, "#E69F00", "#E69F00"},
     {Ink::OnVote, "#1D1400", "#1D1400"},
     {Ink::Sync, "#B0609A", "#B0609A"},
@@ -64,11 +63,9 @@ constexpr InkColor kColors[] = {
     {Ink::OnStale, "#A84A00", "#F58F45"},
     {Ink::LogCell, "#0072B2", "#3C97D0"},
     {Ink::OnLogCell, "#FFFFFF", "#04121C"},
-    {Ink::LogHatch, "#A9C9DF", "#3A6382"},
     {Ink::Track, "#E6EAEF", "#343C46"},
     {Ink::Bubble, "#FFF6E2", "#37301F"},
     {Ink::OnBubble, "#2A1F06", "#FBEFD3"},
-    {Ink::BubbleBorder, "#E3C47B", "#8A6E2E"},
     {Ink::Highlight, "#FFF0C9", "#463A18"},
 };
 static_assert(std::size(kColors) == static_cast<std::size_t>(Ink::Count_), "every ink has its colours, in order");

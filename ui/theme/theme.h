@@ -31,7 +31,6 @@ enum class Ink {
     Observing, OnObserving, ObservingText,
     Down, OnDown, DownText,
     DownSurface,   ///< body of a card that is down, below the hatch
-    DownHatch,
     Vote, OnVote,                           ///< packets
     Sync, OnSync, SyncText,                 ///< discovery and synchronization
     Proposal, OnProposal,
@@ -40,9 +39,9 @@ enum class Ink {
     Ping, OnPing,
     Client, OnClient,                       ///< requests and replies of clients
     Stale, OnStale,                         ///< a vote of an older round: outlined
-    LogCell, OnLogCell, LogHatch,           ///< the log strip
+    LogCell, OnLogCell,                     ///< the log strip
     Track,         ///< the empty part of a bar
-    Bubble, OnBubble, BubbleBorder,         ///< a decision beside a server
+    Bubble, OnBubble,                       ///< a decision beside a server
     Highlight,     ///< the row or line that is being spoken about
     Count_
 };
