@@ -4,7 +4,6 @@
 #include "app/cli/zab_options.h"
 #include "app/testing/assignments/assignment.h"
 #include "engine/core/platform/console.h"
-#include "engine/core/platform/process.h"
 #include "ui/text/language.h"
 
 #include <QDir>

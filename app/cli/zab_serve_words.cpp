@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What stands behind "zab serve".
-#include "app/cli/zab_files.h"
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_syntax.h"
 #include "app/cli/zab_warnings.h"

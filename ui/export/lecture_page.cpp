@@ -7,7 +7,6 @@
 #include "ui/export/still_pictures.h"
 #include "ui/export/web_page.h"
 #include "ui/narration/narrator.h"
-#include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/markup.h"

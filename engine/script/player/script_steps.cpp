@@ -5,7 +5,6 @@
 #include "engine/simulator/lab/step_ends.h"
 
 #include <algorithm>
-#include <array>
 
 namespace zab {
 namespace {

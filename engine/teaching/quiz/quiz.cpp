@@ -4,7 +4,6 @@
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
-#include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/question.h"
 #include "engine/teaching/quiz/quiz_dry_run.h"
 

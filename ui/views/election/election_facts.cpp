@@ -3,7 +3,6 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/views/kit/parts.h"
 
 #include <climits>
 #include <map>

@@ -2,7 +2,6 @@
 // Between the rows: who owns which znode, who watches which, and the notifications of the last change. A link between
 // neighbors is a straight arrow. Longer ones share a rail for each znode, so that a herd does not become a tangle.
 #include "ui/scene/stage_words.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
 
 namespace zab {

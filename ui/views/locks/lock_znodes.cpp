@@ -3,7 +3,6 @@
 #include "engine/real_ensemble/observed/seen_tree.h"
 #include "engine/zookeeper/client/recipes/recipe_context.h"
 #include "ui/scene/stage_words.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
 
 namespace zab {

@@ -5,7 +5,6 @@
 #include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/views/kit/parts.h"
 
 #include <map>
 #include <set>

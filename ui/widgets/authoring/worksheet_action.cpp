@@ -7,7 +7,6 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
 #include "ui/text/worksheet_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"

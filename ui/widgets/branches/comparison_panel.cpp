@@ -9,7 +9,6 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
-#include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/actions.h"
 
 #include <QBoxLayout>

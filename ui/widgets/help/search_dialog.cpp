@@ -15,8 +15,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
-#include <QPointer>
-#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/install.h"
 
-#include "ui/text/event_text.h"
-#include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/inspect/event_panel.h"
