@@ -3,7 +3,7 @@
 
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/process.h"
-#include "engine/runtime/serve/gateway.h"
+#include "engine/runtime/host/branch_gateway.h"
 #include "engine/script/language/lexer.h"
 #include "engine/simulator/lab/plot_history.h"
 #include "engine/simulator/lab/view_of_action.h"
@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kSlice{16};
 constexpr int kDropMs = 1000;
+constexpr int kMostClientsOnStage = 300;
 constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
 
 template <class... Kinds>
@@ -27,9 +28,8 @@ bool isOneOf(const EngineRequest& request) { return (std::holds_alternative<Kind
 LabHost::LabHost(BatchSlot& slot)
     : m_slot(slot), m_timer(new QTimer(this)),
       m_playback(m_branches, [this] { return m_clock.nsecsElapsed() / 1000; }, [this](Notice said) { m_notices.push_back(std::move(said)); }),
-      m_journalTimer(new QTimer(this)) {
-    m_journalTimer->setSingleShot(true);
-    connect(m_journalTimer, &QTimer::timeout, this, [this] { writeJournal(true); });
+      m_journal(*this, [this] { return m_branches.empty() || m_loads ? std::nullopt : std::optional(formatDocument(m_branches.document())); },
+                [this](const std::string& what) { if (!m_playback.hasFailed()) broken(what); }) {
     m_timer->setTimerType(Qt::PreciseTimer);
     m_timer->setInterval(kSlice);
     connect(m_timer, &QTimer::timeout, this, &LabHost::slice);
@@ -50,7 +50,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_loads = false;
     if (m_playback.isPlaying() && !m_timer->isActive()) m_timer->start();
     serveClients();
-    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) writeJournal(true);   // the next request may take long
+    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) m_journal.writeNow();   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();
@@ -58,11 +58,11 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
 
 bool LabHost::interrupted() {
     if (m_answered == m_request) return false;   // play is no request
-    if (!m_loads) keepClientsAlive();
+    if (m_gateway && !m_loads) m_gateway->pingForClients();
     if (m_cancelled.load(std::memory_order_relaxed) >= m_request || lab().isFull()) return true;
     if ((++m_looks & 63) != 0 || m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs <= kShowEveryUs) return false;
     if (!m_branches.both() && m_slot.empty()) handOver();
-    else writeJournal(false);
+    else m_journal.writeSoon();
     return false;
 }
 
@@ -101,7 +101,7 @@ void LabHost::begin(std::uint64_t run) {
     QTimer::singleShot(kDropMs, this, platform::releaseFreeMemory);   // by then the window has dropped the old run as well
     m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
     attach();
-    m_gateway.reset();
+    m_gateway.reset();   // a client that reconnects by itself would take the lecturer out of the lesson
     for (Phrase& problem : m_branches.answerQuestions([this] { return m_cancelled.load(std::memory_order_relaxed) >= m_request; }))
         notice(Notice::Kind::BrokenLesson, std::move(problem));
 }
@@ -110,7 +110,9 @@ void LabHost::begin(std::uint64_t run) {
 void LabHost::attach() {
     player().setInterrupt([this] { return interrupted(); });
     if (m_branches.both()) m_branches.run(m_branches.besideId()).player.setInterrupt([this] { return interrupted(); });
-    tapClients();
+    lab().setTap([this, own = &lab()](const PendingInput& packet) {
+        if (m_gateway && own == &lab()) m_gateway->deliverOnce(packet);
+    });
     lab().setCarrier([this](World& world, Trace& trace) {
         if (&world == &lab().world()) m_network->carryNext(world, trace);
         else world.fireNext(trace);   // it is not shown any more, and the network is that of another ensemble
@@ -162,6 +164,38 @@ void LabHost::carryOutRequest(const WriteDocument&) { notice(Notice::Kind::Docum
 
 void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
 
+void LabHost::carryOutRequest(const SetGateway& r) {
+    if (m_gateway && r.options) return m_gateway->setAnswersPings(r.options->answersPings);
+    if (m_gateway) m_gateway->dropClients();
+    serveClients();
+    m_gateway.reset();
+    if (!r.options) return;
+    GatewayOptions options = *r.options;
+    options.mostClients = kMostClientsOnStage;
+    const auto execute = [this](const Command& command) {
+        const int shown = m_branches.shownId();
+        m_branches.execute(command);
+        if (m_branches.shownId() != shown) attach();
+        m_changed = true;
+    };
+    m_gateway = std::make_unique<BranchGateway>(std::move(options), m_branches, execute, [this] {
+        serveClients();
+        if (!m_playback.isPlaying() && m_changed) handOver();
+    });
+    Phrase why = m_gateway->open(lab().scenario().ensemble.serverCount());
+    if (why.empty()) return m_gateway->dropClients();
+    m_gateway.reset();
+    notice(Notice::Kind::Refused, std::move(why));
+}
+
+void LabHost::serveClients() {
+    try {
+        if (m_gateway && !m_playback.hasFailed()) m_gateway->serve();
+    } catch (const std::exception& e) {
+        broken(e.what());
+    }
+}
+
 void LabHost::notice(Notice::Kind kind, Phrase text) { m_notices.push_back({kind, std::move(text)}); }
 
 void LabHost::broken(const std::string& what) {
@@ -184,7 +218,7 @@ void LabHost::slice() {
     if (!m_playback.isPlaying()) m_timer->stop();
     // A window that has not taken the last batch yet gets no newer one: making it would only cost time.
     if (m_changed && (m_slot.empty() || !m_playback.isPlaying())) handOver();
-    else writeJournal(false);
+    else m_journal.writeSoon();
 }
 
 Progress LabHost::progressOf(int branch) {
@@ -246,7 +280,7 @@ void LabHost::handOver() {
     batch.answers = std::exchange(m_answers, {});
     if (batch.progress.asking && batch.progress.asking->stage == Asking::Stage::Revealed) QTimer::singleShot(0, this, &LabHost::seekTrials);
     if (m_slot.put(std::move(batch))) emit batchReady();
-    writeJournal(false);
+    m_journal.writeSoon();
 }
 
 }  // namespace zab

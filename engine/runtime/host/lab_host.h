@@ -7,6 +7,7 @@
 #include "engine/runs/playback/pacing.h"
 #include "engine/runs/playback/playback.h"
 #include "engine/runtime/host/batch.h"
+#include "engine/runtime/host/journal_writer.h"
 #include "engine/runtime/host/loopback_network.h"
 #include "engine/runtime/host/request.h"
 #include "engine/teaching/badges/captioner.h"
@@ -21,7 +22,7 @@
 
 namespace zab {
 
-class Gateway;
+class BranchGateway;
 
 class LabHost : public QObject {
     Q_OBJECT
@@ -65,7 +66,8 @@ private:
     void carryOutRequest(const WriteDocument& r);
     void carryOutRequest(const SeekToTime& r);
     void carryOutRequest(const SamplePlots& r);
-    // Two futures (lab_host_futures.cpp)
+    void carryOutRequest(const SetGateway& r);
+    // Two futures (lab_host_branches.cpp)
     void carryOutRequest(const KeepBranch& r);
     void carryOutRequest(const PruneBranch& r);
     void carryOutRequest(const Compare& r);
@@ -85,17 +87,6 @@ private:
     void carryOutRequest(const FetchDocument& r);
     void carryOutRequest(const FetchMoment& r);
     void carryOutRequest(const KeepJournal& r);
-    /// Now, or when the last time is long enough ago.
-    void writeJournal(bool atOnce);
-
-    // Real clients (lab_host_gateway.cpp)
-    void carryOutRequest(const SetGateway& r);
-    void openGateway(GatewayOptions options);
-    /// Takes in what they have sent, and sends what the run has come to.
-    void serveClients();
-    /// The shown run is not the one that they know.
-    void tapClients();
-    void keepClientsAlive();
     // Questions (lab_host_questions.cpp)
     void carryOutRequest(const TryOption& r);
     void carryOutRequest(const BranchOff& r);
@@ -107,6 +98,7 @@ private:
     ScriptPlayer& player() const { return m_branches.shown().player; }
     void begin(std::uint64_t run);
     void attach();
+    void serveClients();
     void slice();
     /// Asked in the middle of a request that takes long: shows how far it is; true if it shall end here.
     bool interrupted();
@@ -124,9 +116,7 @@ private:
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
     Playback m_playback;
-    std::unique_ptr<Gateway> m_gateway;
-    std::int64_t m_toldStep = 0;      ///< real clients have heard what came of the steps before this one
-    bool m_isServingDue = false;
+    std::unique_ptr<BranchGateway> m_gateway;
     Captioner m_captioner;
     /// What the window has been told of the future beside the shown one.
     struct Beside {
@@ -139,9 +129,7 @@ private:
     std::vector<Notice> m_notices;
     std::vector<PlotSample> m_samples;
     std::vector<std::function<void()>> m_answers;
-    std::function<void(const std::string&)> m_journal;
-    QTimer* m_journalTimer;
-    std::int64_t m_journalUs = 0;     ///< when it was written last
+    JournalWriter m_journal;
     bool m_loads = false;             ///< the runs are not yet what their document says
     std::atomic<std::uint64_t> m_cancelled{0};
     std::uint64_t m_request = 0;      ///< number of the request that is being carried out, or was

@@ -4,8 +4,6 @@
 #include "engine/runs/document/run_place.h"
 #include "engine/runtime/host/lab_host.h"
 
-#include <QTimer>
-
 namespace zab {
 
 void LabHost::carryOutRequest(const OpenDocument& r) {
@@ -57,23 +55,6 @@ void LabHost::carryOutRequest(const FetchMoment& r) {
     m_answers.emplace_back([take = r.take, moment = m_branches.moment(r.shipped)] { take(moment); });
 }
 
-void LabHost::carryOutRequest(const KeepJournal& r) { m_journal = r.write; }
-
-void LabHost::writeJournal(bool atOnce) {
-    constexpr int kEveryMs = 300;
-    if (!m_journal || m_branches.empty() || m_loads) return;
-    const std::int64_t nowUs = m_clock.nsecsElapsed() / 1000;
-    if (!atOnce && nowUs - m_journalUs < kEveryMs * 1000LL) {
-        if (!m_journalTimer->isActive()) m_journalTimer->start(kEveryMs);
-        return;
-    }
-    m_journalTimer->stop();
-    m_journalUs = nowUs;
-    try {
-        m_journal(formatDocument(m_branches.document()));
-    } catch (const std::exception& e) {  // the last one that could be written stays
-        if (!m_playback.hasFailed()) broken(e.what());
-    }
-}
+void LabHost::carryOutRequest(const KeepJournal& r) { m_journal.writeTo(r.write); }
 
 }  // namespace zab
