@@ -70,6 +70,7 @@ public:
 private:
     void tell(EventId first, EventId end) {
         const Trace& trace = m_window.feed().trace();
+        if (trace.observedSince() && m_pictures == 0 && !m_settle.isActive()) return;   // it is told from the moment at which it opens
         for (EventId id = first; id < end; ++id) {
             const Event& e = trace.at(id);
             if (isLessonText(e.kind) || importance(e) >= kChangeOfState) platform::print(stdout, inColumns(entryOf(e, trace)).toStdString());

@@ -14,11 +14,18 @@ void LabClient::ask(EngineRequest request) {
     emit asked();
 }
 
-void LabClient::openObserved(Script script) {
+void LabClient::openObserved(OpenObserved request) {
     m_engine.cancel();
-    setScript(std::move(script));
-    emit asked();
-    emit runOpened(++m_run);
+    m_script = {};
+    request.run = ++m_run;
+    ask(std::move(request));
+    emit runOpened(m_run);
+}
+
+void LabClient::reopenObserved(UpdateObserved request) {
+    request.run = ++m_run;
+    ask(std::move(request));
+    emit runOpened(m_run);
 }
 
 void LabClient::samplePlots(SimTime length) { m_engine.post(SamplePlots{length}); }
@@ -28,13 +35,12 @@ void LabClient::cancel() {
     emit asked();
 }
 
-void LabClient::post(EngineRequest request) {
-    if (!m_diverted || !m_diverted(request)) m_engine.post(std::move(request));
-}
+void LabClient::post(EngineRequest request) { m_engine.post(std::move(request)); }
 
 void LabClient::setScript(Script script) {
     m_script = std::move(script);
     useMyIds(m_script.scenario.ensemble.myIds);
+    emit scriptChanged();
 }
 
 void LabClient::openDocument(Document document) {
@@ -99,6 +105,5 @@ void LabClient::toViolation(std::optional<Property> wanted) {
 void LabClient::play() { ask(Play{}); }
 void LabClient::pause() { ask(Pause{}); }
 void LabClient::setPacing(const Pacing& pacing, bool readingPauses) { ask(SetPacing{pacing, readingPauses}); }
-void LabClient::requestDocument() { ask(WriteDocument{}); }
 
 }  // namespace zab

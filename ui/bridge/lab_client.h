@@ -7,7 +7,6 @@
 #include <QObject>
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 
 namespace zab {
@@ -33,10 +32,9 @@ public:
     void showBranch(const BranchInfo& branch, bool dropShown);
     /// See SwapShown.
     void swapShown(const BranchInfo& beside);
-    /// `take` sees each request first, and returns true if the engine is not to get it. See ObservedPlayer.
-    void divertTo(std::function<bool(const EngineRequest&)> take) { m_diverted = std::move(take); }
-    /// The engine stops, and its batches are stale from now on. `script` describes what is shown instead.
-    void openObserved(Script script);
+    /// These fill in the run number. script() is empty while an observed run is shown.
+    void openObserved(OpenObserved request);
+    void reopenObserved(UpdateObserved request);
     /// Any request that has no run number.
     void ask(EngineRequest request);
     /// The same for one that moves no run: asked() does not come.
@@ -65,10 +63,10 @@ public:
     /// Whatever is still being carried out ends where it is; play pauses, and a run-until of a person is given up.
     void cancel();
     void setPacing(const Pacing& pacing, bool readingPauses = true);
-    /// The run as a script; comes back as a notice.
-    void requestDocument();
 
 signals:
+    /// A simulated run is about to be opened or shown.
+    void scriptChanged();
     /// toViolation() is on its way.
     void violationSought(std::optional<zab::Property> wanted);
     /// Another document, or the same one from its beginning.
@@ -84,7 +82,6 @@ private:
     EngineThread& m_engine;
     Script m_script;
     std::uint64_t m_run = 0;
-    std::function<bool(const EngineRequest&)> m_diverted;
 };
 
 }  // namespace zab

@@ -43,9 +43,6 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
     for (const auto& answer : batch.answers) answer();
     if (batch.run < currentRun) {
         ++m_stale;
-        for (const Notice& n : batch.notices)
-            if (n.kind == Notice::Kind::Document) emit noticed(n);   // whoever has saved a run may have opened another one since
-        if (m_view->isReal() && !waits()) emit batchArrived();   // no other batch will say that the engine is done
         return false;
     }
     m_differences = std::move(batch.differences);

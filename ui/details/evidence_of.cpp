@@ -37,7 +37,7 @@ std::vector<EventId> observationsBehind(const Selection& selection, const real::
     std::vector<EventId> found;
     bool needsState = selection.kind == Selection::Kind::Server, hasPosition = false;
     for (EventId id = std::min(position, run.size()) - 1; id >= 0 && (needsState || found.size() < kMostListed); --id) {
-        const real::Observation& seen = run.observations()[static_cast<std::size_t>(id)];
+        const real::Observation& seen = run.at(id);
         if (!concernsSelection(seen, selection, run.myIds())) continue;
         if (seen.what == Observed::Position && std::exchange(hasPosition, true)) continue;
         if (needsState && setsServerState(seen.what)) {

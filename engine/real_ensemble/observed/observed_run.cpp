@@ -9,6 +9,7 @@ namespace zab::real {
 ObservedRun::ObservedRun(ObservedInput input, Describe describe)
     : m_input(std::move(input)), m_describe(std::move(describe)), m_newest(m_input.source, m_input.servers) {
     redescribe();
+    for (Observation& seen : std::exchange(m_input.observations, {})) append(std::move(seen));
 }
 
 void ObservedRun::redescribe() {
@@ -16,27 +17,28 @@ void ObservedRun::redescribe() {
     m_trace.keepNewest(INT32_MAX);
     m_trace.markAsObserved(0);
     m_newest = ObservedState(m_input.source, m_input.servers);
-    m_checkpoints.assign(1, m_newest);
-    for (Observation& seen : std::exchange(m_input.observations, {})) append(std::move(seen));
+    m_checkpoints.assign(1, std::make_shared<const ObservedState>(m_newest));
+    const auto all = std::exchange(m_seen, {});
+    for (std::size_t i = 0; i < all.end(); ++i) append(all[i]);
 }
 
 void ObservedRun::append(Observation seen) {
     if (size() == 0) m_trace.markAsObserved(seen.at / 1000 * 1000 - (seen.at < 0 ? 1000 : 0));
-    else seen.at = std::max(seen.at, m_input.observations.back().at);
+    else seen.at = std::max(seen.at, at(size() - 1).at);
     Event event = eventOf(seen, m_newest);
     event.time = msec(seen.at - zero());
     event.text = m_trace.addText(m_describe(seen));
     m_trace.append(event);
     m_newest.take(seen);
-    m_input.observations.push_back(std::move(seen));
-    if (size() % kCheckpointEvery == 0) m_checkpoints.push_back(m_newest);
+    m_seen.push_back(std::move(seen));
+    if (size() % kCheckpointEvery == 0) m_checkpoints.push_back(std::make_shared<const ObservedState>(m_newest));
 }
 
 SimTime ObservedRun::timeAt(EventId position) const { return position > 0 ? m_trace.at(position - 1).time : SimTime(); }
 
 EventId ObservedRun::positionAt(SimTime time) const {
-    const auto& all = observations();
-    return std::ranges::upper_bound(all, zero() + time.us / 1000, {}, &Observation::at) - all.begin();
+    const WallTime last = zero() + time.us / 1000;
+    return static_cast<EventId>(m_seen.partitionPoint([last](const Observation& seen) { return seen.at <= last; }));
 }
 
 EventId ObservedRun::stepFrom(EventId position, StepSize size, bool isForward) const {
@@ -55,9 +57,8 @@ Trace ObservedRun::traceAt(EventId position) const {
 }
 
 ClusterView ObservedRun::viewAt(EventId position) const {
-    ObservedState state = m_checkpoints.at(static_cast<std::size_t>(position / kCheckpointEvery));
-    for (EventId id = position - position % kCheckpointEvery; id < position; ++id)
-        state.take(observations()[static_cast<std::size_t>(id)]);
+    ObservedState state = *m_checkpoints.at(static_cast<std::size_t>(position / kCheckpointEvery));
+    for (EventId id = position - position % kCheckpointEvery; id < position; ++id) state.take(at(id));
     ClusterView view = state.view(m_input.treeAt);
     view.knowsVoters = m_input.knowsVoters;
     view.step = view.events = position;

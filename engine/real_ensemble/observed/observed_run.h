@@ -6,6 +6,7 @@
 
 namespace zab::real {
 
+/// A copy shares the observations, so it is cheap. Another thread may read it while the original grows.
 class ObservedRun {
 public:
     /// The sentence that an observation's event gets as its text.
@@ -21,8 +22,8 @@ public:
     [[nodiscard]] ViewSource source() const { return m_input.source; }
     [[nodiscard]] const std::vector<ObservedServer>& servers() const { return m_input.servers; }
     [[nodiscard]] const MyIds& myIds() const { return m_newest.myIds(); }
-    /// The index of an observation is the id of its event.
-    [[nodiscard]] const std::vector<Observation>& observations() const { return m_input.observations; }
+    /// The observation behind an event; `id` is less than size().
+    [[nodiscard]] const Observation& at(EventId id) const { return m_seen[static_cast<std::size_t>(id)]; }
     [[nodiscard]] EventId size() const { return m_trace.size(); }
 
     /// The wall time of time 0: the whole second before the first observation.
@@ -40,11 +41,12 @@ public:
 private:
     static constexpr EventId kCheckpointEvery = 256;
 
-    ObservedInput m_input;
+    ObservedInput m_input;  ///< its observations have moved to m_seen
+    SharedLog<Observation, 8> m_seen;
     Describe m_describe;
     Trace m_trace;
     ObservedState m_newest;
-    std::vector<ObservedState> m_checkpoints;
+    std::vector<std::shared_ptr<const ObservedState>> m_checkpoints;
 };
 
 }  // namespace zab::real

@@ -18,7 +18,7 @@ struct Notice {
         Stopped,        ///< play stopped by itself; text = why
         OtherWay,       ///< a saved run goes another way than when it was saved; text = from when on
         BrokenPromise,  ///< an error in the lab itself: the run is stopped; text = what and where
-        Document,       ///< text = the run as a script
+        ReadOnly,       ///< the request needs Capabilities::takesCommands
         Branch,         ///< the newest of Progress::branches was made on request, and waits to be shown
         BrokenLesson,   ///< text = where and why a question has no answer
     } kind = Kind::Done;

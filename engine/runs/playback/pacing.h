@@ -34,7 +34,7 @@ public:
     }
     /// Events: an input may be carried out now.
     bool mayFire() const { return m_pacing.unlimited || m_pacing.mode == Pacing::Mode::VirtualTime || m_credit >= 1; }
-    void fired(bool noise) { m_credit -= noise ? kNoiseCost : 1; }
+    void spend(double cost) { m_credit -= cost; }
     /// Events: there was nothing to do, and that buys no burst.
     void waited() { m_credit = m_credit > 1 ? 1 : m_credit; }
     /// Events: how far the way to the next input has been gone, 0..1; the clock glides with it so that packets move.

@@ -23,13 +23,6 @@ std::int64_t readingTimeUs(const Trace& trace) {
     return 0;
 }
 
-/// Only timers and pings, from that event on.
-bool isAllNoise(const Trace& trace, EventId first) {
-    for (EventId id = first; id < trace.size(); ++id)
-        if (!isNoise(trace.at(id))) return false;
-    return true;
-}
-
 }  // namespace
 
 Playback::Playback(Branches& branches, Clock clock, Notify notify)
@@ -42,11 +35,12 @@ void Playback::setPacing(const Pacing& pacing, bool readingPauses) {
     if (playing()) playing()->restUs = 0;
 }
 
-void Playback::reset() {
+void Playback::reset(RunSource* source) {
     pause();
     m_state = Paused{};
     m_goal.reset();
-    m_branches.shown().player.dropGoal();
+    m_source = source ? source : &m_simulated;
+    if (can().hasScript) m_branches.shown().player.dropGoal();
 }
 
 void Playback::fail() {
@@ -58,13 +52,19 @@ void Playback::start() {
     if (!std::holds_alternative<Paused>(m_state)) return;
     m_state = Playing{.lastRunUs = m_clock()};
     m_pacer.restart();
+    if (!can().hasPackets) m_pacer.spend(-1);  // there is nothing to watch on the way to the first event
 }
 
 void Playback::play(bool stopsAtCaption) {
     start();
     if (playing() && stopsAtCaption) playing()->stopsAtCaption = true;
-    const auto head = playhead();
-    if (head->shown().player.isPreparing()) continuesAfter(head->nextCaption(), *head);
+    if (can().grows) catchUp();
+    if (can().hasScript && m_branches.shown().player.isPreparing()) continuesAfter(m_simulated.nextCaption());
+}
+
+void Playback::catchUp() {
+    m_source->seekTime(kNever);
+    if (!can().grows) pause();
 }
 
 void Playback::playUntil(const RunUntil& until, std::string line, const std::optional<Pacing>& pace) {
@@ -96,48 +96,51 @@ void Playback::endReadingPause() {
 
 // --- Steps -----------------------------------------------------------------------------------------------------------
 
-void Playback::stepForward(StepSize size) {
+RunSource& Playback::paused() {
     pause();
-    const auto head = playhead();
-    const Unit unit = head->stepForward(size);
-    if (unit == Unit::Quiet && head->compares() && m_alignment == Alignment::Moment) stop(say::noCommonMoment);
-    else continuesAfter(unit, *head);
+    return *m_source;
+}
+
+void Playback::stepForward(StepSize size) {
+    const Unit unit = paused().stepForward(size);
+    if (unit == Unit::Quiet && m_branches.both() && alignment() == Alignment::Moment) stop(say::noCommonMoment);
+    else continuesAfter(unit);
 }
 
 void Playback::stepBack(StepSize size) {
     pause();
-    if (!stopsAtKeyMoments(size) || !backToQuestion()) playhead()->stepBack(size);
+    if (!stopsAtKeyMoments(size) || !backToQuestion()) m_source->stepBack(size);
 }
 
 void Playback::nextCaption(bool asStep) {
+    if (!can().hasScript) return stepForward(StepSize::Milestone);
     pause();
-    const auto head = playhead();
-    const ScriptPlayer& player = head->narrator().player;
-    const bool isPastCaptions = head->compares() && player.saysDone() == player.says();
+    const ScriptPlayer& player = m_simulated.narrator().player;
+    const bool isPastCaptions = m_branches.both() && player.saysDone() == player.says();
     if (asStep && (player.atQuestion() || isPastCaptions)) stepForward(StepSize::Milestone);
-    else continuesAfter(head->nextCaption(), *head);
+    else continuesAfter(m_simulated.nextCaption());
 }
 
 void Playback::previousCaption() {
+    if (!can().hasScript) return stepBack(StepSize::Milestone);
     pause();
-    if (!backToQuestion()) playhead()->previousCaption();
+    if (!backToQuestion()) m_simulated.previousCaption();
 }
 
 void Playback::seekCaption(int number) {
     pause();
-    const auto head = playhead();
-    continuesAfter(head->seekCaption(number), *head);
+    continuesAfter(m_simulated.seekCaption(number));
 }
 
 void Playback::jump(const std::function<void(PlayedRun&)>& move) {
     pause();
     move(m_branches.shown());
-    playhead()->follow(m_branches.shown());
+    m_simulated.follow(m_branches.shown());
 }
 
 void Playback::playScript() {
     jump([this](PlayedRun& run) {
-        if (!run.player.play()) continuesAfter(Unit::Failed, *playhead());
+        if (!run.player.play()) continuesAfter(Unit::Failed);
     });
 }
 
@@ -145,7 +148,7 @@ void Playback::toViolation(std::optional<Property> wanted) {
     Unit unit = Unit::Ended;
     jump([&](PlayedRun& run) { unit = run.player.toViolation(wanted); });
     if (unit == Unit::Ended) stop(say::noViolationAhead);
-    else continuesAfter(unit, *playhead());
+    else continuesAfter(unit);
 }
 
 void Playback::next(std::optional<StepSize> size) {
@@ -159,34 +162,33 @@ void Playback::next(std::optional<StepSize> size) {
 bool Playback::backToQuestion() {
     const std::optional<Asking> at = asking();
     if (!at || at->stage != Asking::Stage::Revealed) return false;
-    jump([step = at->question->askedStep](PlayedRun& run) { run.player.seek(step); });
+    paused().seekStep(at->question->askedStep);
     return true;
 }
 
 // --- Play ------------------------------------------------------------------------------------------------------------
 
 bool Playback::run(const std::function<bool()>& isGreeting) {
-    if (!playing()) return false;
+    if (!playing() || can().grows) return false;
     const std::int64_t nowUs = m_clock(), passedUs = nowUs - std::exchange(playing()->lastRunUs, nowUs);
     if (nowUs < playing()->holdUntilUs) return false;
     hurryToAnswer();
     m_pacer.pass(passedUs);
-    const auto head = playhead();
-    const Lab& lab = head->shown().lab;
-    if (lab.isFull()) {
-        continuesAfter(Unit::Interrupted, *head);
+    const RunPlace before = m_source->place();
+    if (can().hasScript && m_branches.shown().lab.isFull()) {
+        continuesAfter(Unit::Interrupted);
         return true;
     }
-    const SimTime limit = isGreeting ? lab.world().now() + usec(std::min(passedUs, kLongestSliceUs)) : kNever;
+    const SimTime limit = isGreeting ? before.time + usec(std::min(passedUs, kLongestSliceUs)) : kNever;
     while (isGreeting && isGreeting()) {
-        const Unit unit = head->next(limit);
-        if (unit == Unit::Waiting) head->advanceTo(limit);
-        if (unit == Unit::Waiting || !continuesAfter(unit, *head)) return true;
+        const Unit unit = m_source->next(limit);
+        if (unit == Unit::Waiting) m_source->advanceTo(limit);
+        if (unit == Unit::Waiting || !continuesAfter(unit)) return true;
     }
     const Pacing& pacing = m_pacer.pacing();
-    if (pacing.mode == Pacing::Mode::VirtualTime && !pacing.unlimited) playVirtualTime(*head, limit);
-    else playEvents(*head, limit);
-    return true;
+    if (pacing.mode == Pacing::Mode::VirtualTime && !pacing.unlimited) playVirtualTime(limit);
+    else playEvents(limit);
+    return can().hasPackets || !isPlaying() || m_source->place() != before;
 }
 
 // A class is waiting for the answer, so play takes about the same time however much happens on the way.
@@ -203,86 +205,84 @@ void Playback::hurryToAnswer() {
 }
 
 // If the machine is too slow for this speed, the rest is not made up for.
-void Playback::playVirtualTime(Playhead& head, SimTime limit) {
+void Playback::playVirtualTime(SimTime limit) {
     const std::int64_t endUs = m_clock() + kWorkUs;
-    const World& world = head.shown().lab.world();
-    const SimTime target = std::min(world.now() + usec(m_pacer.takeVirtual()), limit);
+    const SimTime target = std::min(m_source->place().time + usec(m_pacer.takeVirtual()), limit);
     do {
-        const Unit unit = head.next(target);
-        if (unit == Unit::Waiting && world.now() < target) head.advanceTo(target);
-        if (unit == Unit::Waiting || !continuesAfter(unit, head)) return;
+        const Unit unit = m_source->next(target);
+        if (unit == Unit::Waiting && m_source->place().time < target) m_source->advanceTo(target);
+        if (unit == Unit::Waiting || !continuesAfter(unit)) return;
     } while (m_clock() <= endUs);
 }
 
-void Playback::playEvents(Playhead& head, SimTime limit) {
+void Playback::playEvents(SimTime limit) {
     const std::int64_t endUs = m_clock() + kWorkUs, restUs = playing()->restUs;
-    const Trace &shown = head.shown().lab.trace(), &last = head.runs().back()->lab.trace();
     const Pacing& chosen = restUs > 0 ? m_pacing : m_pacer.pacing();
-    const bool isWatched =
-        m_readingPauses && !chosen.unlimited && chosen.rate <= kWatchedRate && head.shown().player.tells();
+    const bool isWatched = m_readingPauses && !chosen.unlimited && chosen.rate <= kWatchedRate;
     for (int units = 1; m_pacer.mayFire(); ++units) {
-        const EventId before = shown.size(), lastBefore = last.size();
-        const Unit unit = head.next(limit);
+        const auto [unit, cost, needsReading] = m_source->playNext(limit, isWatched);
         if (unit == Unit::Waiting && limit != kNever) {
             m_pacer.waited();
-            return head.advanceTo(limit);
+            return m_source->advanceTo(limit);
         }
-        if (!continuesAfter(unit, head)) return;
-        if (shown.size() > before || last.size() > lastBefore)
-            m_pacer.fired(isAllNoise(shown, before) && isAllNoise(last, lastBefore));
-        if (isWatched && endsStep(StepSize::Milestone, shown, before, shown.size())) {
+        if (!continuesAfter(unit)) return;
+        m_pacer.spend(cost);
+        if (needsReading) {
             playing()->holdUntilUs = m_clock() + (restUs > 0 ? restUs : kMilestoneUs);
             return;
         }
         if (units % 16 == 0 && m_clock() > endUs) return;
     }
-    glide(head, limit);
+    glide(limit);
 }
 
 // Between two inputs the clock moves toward the next one, so that packets are seen to travel.
-void Playback::glide(Playhead& head, SimTime limit) {
-    const SimTime due = head.freeUntil(), now = head.shown().lab.world().now();
+void Playback::glide(SimTime limit) {
+    const SimTime due = m_source->freeUntil(), now = m_source->place().time;
     if (due == kNever) return;
     const double left = 1 - m_pacer.way(), perSlice = m_pacer.pacing().rate * 0.016;
     const double share = left <= 0 ? 0 : perSlice / (left + perSlice);
     const SimTime to = now + usec(static_cast<std::int64_t>(static_cast<double>((due - now).us) * share));
-    if (to > now && to < due) head.advanceTo(std::min(to, limit));
+    if (to > now && to < due) m_source->advanceTo(std::min(to, limit));
 }
 
-bool Playback::continuesAfterCaption(const Playhead& head) {
+bool Playback::continuesAfterCaption() {
     const std::optional<Asking> at = asking();
     if (playing() && (playing()->stopsAtCaption || (at && at->stage == Asking::Stage::Revealed))) pause();
     if (!playing() || !m_readingPauses) return isPlaying();
-    for (const PlayedRun* run : head.runs())
+    for (const PlayedRun* run : {&m_simulated.shown(), &m_simulated.other()})
         playing()->holdUntilUs = std::max(playing()->holdUntilUs, m_clock() + readingTimeUs(run->lab.trace()));
     return false;
 }
 
-bool Playback::continuesAfter(Unit unit, const Playhead& head) {
-    const PlayedRun& run = head.shown();
-    if (unit == Unit::Say && run.player.atEnd() && !run.player.isReplaying() && !head.compares()) unit = Unit::Ended;
+bool Playback::continuesAfter(Unit unit) {
     switch (unit) {
         case Unit::Input:
         case Unit::Statement:
         case Unit::Waiting: return true;
-        case Unit::Say: return continuesAfterCaption(head);
+        case Unit::Say:
+            if (const ScriptPlayer& player = m_branches.shown().player;
+                !player.atEnd() || player.isReplaying() || m_branches.both())
+                return continuesAfterCaption();
+            [[fallthrough]];
+        case Unit::Ended:
+            if (can().hasScript && m_branches.shownId() == BranchInfo::kLesson)
+                m_notify({Notice::Kind::LessonEnded, {}});
+            m_goal.reset();
+            break;
         case Unit::Quiet: m_notify({Notice::Kind::Stopped, say::onlyPings}); return false;
         case Unit::GoalReached:
             if (!std::exchange(m_goal, std::nullopt)) return isPlaying();
             break;
-        case Unit::Ended:
-            if (m_branches.shownId() == BranchInfo::kLesson) m_notify({Notice::Kind::LessonEnded, {}});
-            m_goal.reset();
-            break;
         case Unit::Interrupted:
-            if (run.lab.isFull()) stop(script::fullText(run.lab));
+            if (const Lab& lab = m_branches.shown().lab; lab.isFull()) stop(script::fullText(lab));
             break;
         case Unit::Idle:
             if (isPlaying()) stop(say::nothingIsPending);
             break;
         case Unit::Failed:
             m_goal.reset();
-            stop(run.player.problem());
+            stop(m_branches.shown().player.problem());
             break;
         case Unit::Ask: break;
     }

@@ -2,8 +2,8 @@
 // Play, pause and steps: when the run moves, how fast, and where it stops. Uses no Qt and no clock of its own.
 #pragma once
 
-#include "engine/runs/branches/playhead.h"
 #include "engine/runs/playback/pacing.h"
+#include "engine/runs/playback/simulated_source.h"
 
 #include <functional>
 #include <variant>
@@ -17,22 +17,28 @@ public:
     using Notify = std::function<void(Notice)>;
 
     Playback(Branches& branches, Clock clock, Notify notify);
+    Playback(const Playback&) = delete;
+    Playback& operator=(const Playback&) = delete;
 
     bool isPlaying() const { return std::holds_alternative<Playing>(m_state); }
     bool hasFailed() const { return std::holds_alternative<Failed>(m_state); }
     /// The user's `run until` line that play is heading for; empty if there is none.
     std::string goal() const { return m_goal.value_or(std::string()); }
-    Alignment alignment() const { return m_alignment; }
-    void setAlignment(Alignment alignment) { m_alignment = alignment; }
+    Alignment alignment() const { return m_simulated.alignment(); }
+    void setAlignment(Alignment alignment) { m_simulated.setAlignment(alignment); }
     void setPacing(const Pacing& pacing, bool readingPauses);
-    std::unique_ptr<Playhead> playhead() const { return Playhead::of(m_branches, m_alignment); }
+    const RunSource& source() const { return *m_source; }
+    Capabilities can() const { return m_source->capabilities(); }
+    const SimulatedSource& simulated() const { return m_simulated; }
 
-    /// Another run is shown: paused, with no goal and no failure.
-    void reset();
+    /// Another run is shown: paused, with no goal and no failure. It is the shown branch, or else `source`, which must
+    /// live until the next reset().
+    void reset(RunSource* source = nullptr);
     /// An internal error. Nothing plays until reset().
     void fail();
     void play(bool stopsAtCaption);
-    void playUntil(const RunUntil& until, std::string line, const std::optional<Pacing>& pace);
+    /// Goes to the end of a run that has grown, and pauses if it will grow no more.
+    void catchUp();
     void pause();
     /// Pauses and gives up the goal.
     void cancel();
@@ -45,15 +51,20 @@ public:
     /// `asStep`: at a question, only as far as the command after it.
     void nextCaption(bool asStep);
     void previousCaption();
-    void seekCaption(int number);
-    /// Lets `move` move the shown run. A compared run follows.
-    void jump(const std::function<void(PlayedRun&)>& move);
-    void playScript();
-    void toViolation(std::optional<Property> wanted);
+    /// The source, for a seek.
+    RunSource& paused();
     /// What Next does: plays from a question to its answer, and otherwise steps; without a size, to the next caption.
     void next(std::optional<StepSize> size);
 
-    /// Plays what is due since the last call; false during a pause for reading. With real clients, `isGreeting` says
+    // These need Capabilities::hasScript.
+    void playUntil(const RunUntil& until, std::string line, const std::optional<Pacing>& pace);
+    void seekCaption(int number);
+    /// Pauses and lets `move` move the shown run. A compared run follows.
+    void jump(const std::function<void(PlayedRun&)>& move);
+    void playScript();
+    void toViolation(std::optional<Property> wanted);
+
+    /// Plays what is due since the last call; false if there is nothing to show. With real clients, `isGreeting` says
     /// whether one is in its handshake, which is not slowed down, and the run goes no faster than real time.
     bool run(const std::function<bool()>& isGreeting = {});
 
@@ -68,25 +79,28 @@ private:
     };
 
     Playing* playing() { return std::get_if<Playing>(&m_state); }
-    std::optional<Asking> asking() const { return m_branches.askingOf(m_branches.shownId()); }
+    std::optional<Asking> asking() const {
+        return can().hasScript ? m_branches.askingOf(m_branches.shownId()) : std::nullopt;
+    }
     void start();
     void stop(Phrase why);
     bool backToQuestion();
     void hurryToAnswer();
-    void playVirtualTime(Playhead& head, SimTime limit);
-    void playEvents(Playhead& head, SimTime limit);
-    void glide(Playhead& head, SimTime limit);
+    void playVirtualTime(SimTime limit);
+    void playEvents(SimTime limit);
+    void glide(SimTime limit);
     /// Whether play goes on in this slice after that unit.
-    bool continuesAfter(Unit unit, const Playhead& head);
-    bool continuesAfterCaption(const Playhead& head);
+    bool continuesAfter(Unit unit);
+    bool continuesAfterCaption();
 
     Branches& m_branches;
+    SimulatedSource m_simulated{m_branches};
+    RunSource* m_source = &m_simulated;
     Clock m_clock;
     Notify m_notify;
     std::variant<Paused, Playing, Failed> m_state;
     std::optional<std::string> m_goal;  ///< outlasts a pause
-    Alignment m_alignment = Alignment::Time;
-    Pacing m_pacing;  ///< the user's; m_pacer has another one for a goal or on the way to an answer
+    Pacing m_pacing;                    ///< the user's; m_pacer has another one for a goal or on the way to an answer
     Pacer m_pacer;
     bool m_readingPauses = true;
 };

@@ -13,7 +13,7 @@ bool BatchSlot::put(Batch batch) {
         return true;
     }
     if (m_batch->run == batch.run) batch.first = std::min(batch.first, m_batch->first);
-    else std::erase_if(m_batch->notices, [](const Notice& n) { return n.kind != Notice::Kind::Document; });   // the others speak of a run that is over
+    else m_batch->notices.clear();   // they speak of a run that is over
     if (batch.beside && m_batch->beside) batch.beside->first = std::min(batch.beside->first, m_batch->beside->first);
     std::swap(batch.notices, m_batch->notices);   // the older ones come first
     std::move(m_batch->notices.begin(), m_batch->notices.end(), std::back_inserter(batch.notices));

@@ -6,6 +6,7 @@
 #include "engine/runs/branches/notice.h"
 #include "engine/runs/compare/alignment.h"
 #include "engine/runs/document/branch_info.h"
+#include "engine/runs/playback/capabilities.h"
 #include "engine/runtime/serve/gateway_options.h"
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/lab/view_kind.h"
@@ -35,6 +36,9 @@ struct SideBySide {
 
 /// Where play stands in the opened script.
 struct Progress {
+    Capabilities can;           ///< this and the next two: see RunSource
+    MyIds myIds;
+    std::optional<std::int64_t> wallClock;
     bool playing = false;
     bool broken = false;        ///< a broken promise stopped this run for good
     int beat = 0, beats = 0;    ///< sentences of the script that were said, sentences there are
@@ -46,7 +50,7 @@ struct Progress {
     bool choosesView = false;   ///< it is the lesson's choice
     std::optional<Asking> asking;
     std::optional<Caption> caption;     ///< the standing condition, where no lesson speaks
-    BranchInfo branch;          ///< the one that is shown
+    BranchInfo branch;          ///< the one that is shown; an observed run is none (kNone), and has only a name and an end
     std::vector<BranchInfo> branches;   ///< all, the lesson first
     std::optional<SideBySide> comparison;
     std::optional<GatewayState> gateway;   ///< while it is open

@@ -29,7 +29,7 @@ LabHost::LabHost(BatchSlot& slot)
     : m_slot(slot), m_timer(new QTimer(this)),
       m_playback(m_branches, [this] { return m_clock.nsecsElapsed() / 1000; }, [this](Notice said) { m_notices.push_back(std::move(said)); }),
       m_journal(*this, [this] { return m_branches.empty() || m_loads ? std::nullopt : std::optional(formatDocument(m_branches.document())); },
-                [this](const std::string& what) { if (!m_playback.hasFailed()) broken(what); }) {
+                [this](const std::string& what) { if (!hasSimulatorFailed()) broken(what); }) {
     m_timer->setTimerType(Qt::PreciseTimer);
     m_timer->setInterval(kSlice);
     connect(m_timer, &QTimer::timeout, this, &LabHost::slice);
@@ -38,12 +38,20 @@ LabHost::LabHost(BatchSlot& slot)
 
 LabHost::~LabHost() = default;
 
+bool LabHost::admits(const EngineRequest& request) {
+    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, ShowBranch, SwapShown, SetPacing, KeepJournal>(request)) return true;
+    if (isOneOf<FetchScript, FetchDocument>(request)) return !m_branches.empty();
+    if (m_playback.hasFailed()) return false;
+    if (m_playback.can().takesCommands) return !m_branches.empty();
+    if (isOneOf<StepForwardBy, StepBackBy, GoOn, NextBeat, PreviousBeat, SeekTo, SeekToEvent, SeekToTime, Play, Pause, Cancel>(request)) return true;
+    if (!isOneOf<SamplePlots, SetGateway>(request)) notice(Notice::Kind::ReadOnly, {});   // panels send these two by themselves
+    return false;
+}
+
 void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_request = number;
     try {
-        const bool needsNoRun = isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, StartOver, ShowBranch, SwapShown, SetPacing, KeepJournal>(request);
-        const bool writes = isOneOf<WriteDocument, FetchDocument>(request);
-        if (needsNoRun || (!m_branches.empty() && (!m_playback.hasFailed() || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+        if (admits(request)) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
     } catch (const std::exception& e) {
         broken(e.what());
     }
@@ -78,13 +86,34 @@ void LabHost::carryOutRequest(const OpenBeside& r) {
     begin(r.run);
 }
 
+void LabHost::carryOutRequest(const OpenObserved& r) {
+    carryOutRequest(SetGateway{});
+    m_observed = std::make_unique<ShownEnsemble>(ShownEnsemble{{r.seen, r.grows}, r.title, hasSimulatorFailed()});
+    m_run = r.run;
+    m_playback.reset(&m_observed->source);
+    m_playback.paused().seekTime(r.start);
+    if (r.grows) m_playback.play(false);
+}
+
+void LabHost::carryOutRequest(const UpdateObserved& r) {
+    if (!m_observed) return;
+    const bool follows = m_playback.isPlaying() && m_playback.can().grows;
+    m_observed->source = {r.seen, r.grows, m_observed->source.place()};
+    m_whole = std::exchange(m_run, r.run) != r.run;
+    if (follows) m_playback.catchUp();
+}
+
 void LabHost::carryOutRequest(const ShowBranch& r) {
     if (m_branches.empty()) return;
-    m_branches.show(r.id, r.dropShown || m_playback.hasFailed());
+    m_branches.show(r.id, r.dropShown || hasSimulatorFailed());
     begin(r.run);
 }
 
 void LabHost::carryOutRequest(const StartOver& r) {
+    if (m_observed) {
+        m_run = r.run;
+        return m_playback.paused().seekStep(0);
+    }
     if (m_branches.empty()) return;
     m_branches.startOver();
     begin(r.run);
@@ -93,6 +122,7 @@ void LabHost::carryOutRequest(const StartOver& r) {
 /// What is shown is another run for the window.
 void LabHost::begin(std::uint64_t run) {
     m_playback.reset();
+    m_observed.reset();
     m_whole = true;
     m_captioner = {};
     m_beside.id = BranchInfo::kNone;
@@ -136,7 +166,7 @@ void LabHost::carryOutRequest(const RunStatement& r) {
     }
     if (const auto* until = std::get_if<RunUntil>(&r.statement.what); until && !r.atOnce) return m_playback.playUntil(*until, r.statement.source, r.pace);
     Phrase outcome = player().carryOutNow(r.statement);
-    if (!std::holds_alternative<Expect>(r.statement.what)) m_playback.playhead()->follow(m_branches.shown());
+    if (!std::holds_alternative<Expect>(r.statement.what)) m_playback.simulated().follow(m_branches.shown());
     notice(Notice::Kind::Outcome, outcome.empty() ? Phrase(r.statement.source) : std::move(outcome));
 }
 
@@ -147,21 +177,14 @@ void LabHost::carryOutRequest(const PlayScript&) { m_playback.playScript(); }
 void LabHost::carryOutRequest(const NextBeat& r) { m_playback.nextCaption(r.asStep); }
 void LabHost::carryOutRequest(const PreviousBeat&) { m_playback.previousCaption(); }
 void LabHost::carryOutRequest(const SeekToCaption& r) { m_playback.seekCaption(r.number); }
-void LabHost::carryOutRequest(const SeekTo& r) { m_playback.jump([&](PlayedRun& run) { run.player.seek(r.step); }); }
-void LabHost::carryOutRequest(const SeekToEvent& r) { carryOutRequest(SeekTo{lab().stepOf(r.event)}); }
+void LabHost::carryOutRequest(const SeekTo& r) { m_playback.paused().seekStep(r.step); }
+void LabHost::carryOutRequest(const SeekToEvent& r) { m_playback.paused().seekEvent(r.event); }
 void LabHost::carryOutRequest(const ToViolation& r) { m_playback.toViolation(r.wanted); }
 void LabHost::carryOutRequest(const Play& r) { m_playback.play(r.toText); }
 void LabHost::carryOutRequest(const Pause&) { m_playback.pause(); }
 void LabHost::carryOutRequest(const Cancel&) { m_playback.cancel(); }
 void LabHost::carryOutRequest(const SetPacing& r) { m_playback.setPacing(r.pacing, r.readingPauses); }
-
-void LabHost::carryOutRequest(const SeekToTime& r) {
-    m_playback.pause();
-    m_playback.playhead()->seekTime(r.time);
-}
-
-void LabHost::carryOutRequest(const WriteDocument&) { notice(Notice::Kind::Document, player().document(progressOf(m_branches.shownId()).branch.name)); }
-
+void LabHost::carryOutRequest(const SeekToTime& r) { m_playback.paused().seekTime(r.time); }
 void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
 
 void LabHost::carryOutRequest(const SetGateway& r) {
@@ -215,10 +238,10 @@ void LabHost::slice() {
         serveClients();
         m_changed = true;
     }
-    if (!m_playback.isPlaying()) m_timer->stop();
+    if (!m_playback.isPlaying() || m_playback.can().grows) m_timer->stop();
     // A window that has not taken the last batch yet gets no newer one: making it would only cost time.
     if (m_changed && (m_slot.empty() || !m_playback.isPlaying())) handOver();
-    else m_journal.writeSoon();
+    else if (!m_observed) m_journal.writeSoon();
 }
 
 Progress LabHost::progressOf(int branch) {
@@ -263,24 +286,46 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
     return batch;
 }
 
+Batch LabHost::observedBatch() {
+    const real::ObservedSource& source = m_observed->source;
+    const auto [position, now] = source.place();
+    auto view = std::make_shared<ClusterView>(source.run().viewAt(position));
+    Batch batch;
+    batch.run = view->run = m_run;
+    batch.progress.playing = view->playing = m_playback.isPlaying();
+    view->now = now;
+    batch.view = std::move(view);
+    batch.first = std::min(std::exchange(m_observed->handedOver, position), position);
+    batch.trace = source.run().traceAt(position);
+    batch.progress.title = batch.progress.branch.name = m_observed->title;
+    batch.progress.branch.id = BranchInfo::kNone;
+    batch.progress.branch.end = source.end();
+    batch.progress.branches = m_branches.infos();   // their unsaved work still counts
+    batch.answered = m_answered;
+    return batch;
+}
+
 void LabHost::handOver() {
     m_changed = false;
     m_lastHandOverUs = m_clock.nsecsElapsed() / 1000;
-    if (m_branches.empty()) {   // the window still waits for its requests
+    if (m_branches.empty() && !m_observed) {   // the window still waits for its requests
         Batch none;
         none.answered = m_answered;
         if (m_slot.put(std::move(none))) emit batchReady();
         return;
     }
-    Batch batch = batchOf(m_branches.shownId(), m_run, m_captioner);
+    Batch batch = m_observed ? observedBatch() : batchOf(m_branches.shownId(), m_run, m_captioner);
+    batch.progress.can = m_playback.can();
+    batch.progress.myIds = m_playback.source().myIds();
+    batch.progress.wallClock = m_playback.source().wallClock();
     if (std::exchange(m_whole, false)) batch.first = 0;
-    addBeside(batch);
+    if (!m_observed) addBeside(batch);
     batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
     batch.answers = std::exchange(m_answers, {});
     if (batch.progress.asking && batch.progress.asking->stage == Asking::Stage::Revealed) QTimer::singleShot(0, this, &LabHost::seekTrials);
     if (m_slot.put(std::move(batch))) emit batchReady();
-    m_journal.writeSoon();
+    if (!m_observed) m_journal.writeSoon();
 }
 
 }  // namespace zab

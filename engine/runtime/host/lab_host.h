@@ -2,6 +2,7 @@
 // Lives in the engine thread and owns the Lab. Requests come as queued calls, batches go out through the slot.
 #pragma once
 
+#include "engine/real_ensemble/observed/observed_source.h"
 #include "engine/runs/branches/branches.h"
 #include "engine/runs/compare/write_stops.h"
 #include "engine/runs/playback/pacing.h"
@@ -45,6 +46,8 @@ signals:
 private:
     void carryOutRequest(const OpenScript& r);
     void carryOutRequest(const OpenBeside& r);
+    void carryOutRequest(const OpenObserved& r);
+    void carryOutRequest(const UpdateObserved& r);
     void carryOutRequest(const ShowBranch& r);
     void carryOutRequest(const PlayScript& r);
     void carryOutRequest(const StartOver& r);
@@ -63,7 +66,6 @@ private:
     void carryOutRequest(const Pause& r);
     void carryOutRequest(const Cancel& r);
     void carryOutRequest(const SetPacing& r);
-    void carryOutRequest(const WriteDocument& r);
     void carryOutRequest(const SeekToTime& r);
     void carryOutRequest(const SamplePlots& r);
     void carryOutRequest(const SetGateway& r);
@@ -85,6 +87,7 @@ private:
     void carryOutRequest(const DropBookmark& r);
     void carryOutRequest(const SetVotes& r);
     void carryOutRequest(const FetchDocument& r);
+    void carryOutRequest(const FetchScript& r);
     void carryOutRequest(const FetchMoment& r);
     void carryOutRequest(const KeepJournal& r);
     // Questions (lab_host_questions.cpp)
@@ -96,6 +99,8 @@ private:
 
     Lab& lab() const { return m_branches.shown().lab; }
     ScriptPlayer& player() const { return m_branches.shown().player; }
+    bool hasSimulatorFailed() const { return m_observed ? m_observed->hadSimulatorFailed : m_playback.hasFailed(); }
+    bool admits(const EngineRequest& request);
     void begin(std::uint64_t run);
     void attach();
     void serveClients();
@@ -107,6 +112,7 @@ private:
     void handOver();
     Progress progressOf(int branch);
     Batch batchOf(int branch, std::uint64_t run, Captioner& captioner);
+    Batch observedBatch();
 
     BatchSlot& m_slot;
     QTimer* m_timer;
@@ -115,6 +121,13 @@ private:
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
+    struct ShownEnsemble {
+        real::ObservedSource source;
+        std::string title;
+        bool hadSimulatorFailed = false;
+        EventId handedOver = 0;       ///< the window has this many of its events
+    };
+    std::unique_ptr<ShownEnsemble> m_observed;   ///< null while a branch is shown
     Playback m_playback;
     std::unique_ptr<BranchGateway> m_gateway;
     Captioner m_captioner;

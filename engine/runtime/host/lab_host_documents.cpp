@@ -51,6 +51,11 @@ void LabHost::carryOutRequest(const FetchDocument& r) {
     m_answers.emplace_back([take = r.take, document = m_branches.document()] { take(document); });
 }
 
+void LabHost::carryOutRequest(const FetchScript& r) {
+    const std::string name = progressOf(m_branches.shownId()).branch.name;
+    m_answers.emplace_back([take = r.take, text = player().document(name)] { take(text); });
+}
+
 void LabHost::carryOutRequest(const FetchMoment& r) {
     m_answers.emplace_back([take = r.take, moment = m_branches.moment(r.shipped)] { take(moment); });
 }

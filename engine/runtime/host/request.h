@@ -18,6 +18,7 @@
 namespace zab {
 
 struct PlayedRun;
+namespace real { class ObservedRun; }
 
 /// Another lesson; batches carry this run number from now on. `text`: what it was read from.
 struct OpenScript { std::uint64_t run = 0; Script script; std::string text = {}; };
@@ -28,6 +29,10 @@ struct OpenMoment { std::uint64_t run = 0; SharedMoment moment; bool alone = fal
 struct OpenBeside { std::uint64_t run = 0; Script script; bool replaces = false; };
 /// One of Progress::branches, alone and as it was left. With `dropShown` what was shown is pruned.
 struct ShowBranch { std::uint64_t run = 0; int id = 0; bool dropShown = false; };
+/// A real ensemble, until another run is opened or shown. The branches wait where they are.
+struct OpenObserved { std::uint64_t run = 0; std::shared_ptr<const real::ObservedRun> seen; bool grows = false; std::string title; SimTime start; };
+/// The same ensemble with more observations, or, under a new run number, in other words.
+struct UpdateObserved { std::uint64_t run = 0; std::shared_ptr<const real::ObservedRun> seen; bool grows = false; };
 struct KeepBranch { int id = 0; std::string name, note; };    ///< an empty name is made from what was done
 struct PruneBranch { int id = 0; };                           ///< neither the lesson nor the shown one; its futures become its parent's
 /// That branch comes beside the shown one, to its moment. BranchInfo::kNone: the shown one goes on alone from where it is.
@@ -68,7 +73,6 @@ struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
 struct SamplePlots { SimTime length; };                       ///< answered by Batch::samples; it changes nothing
-struct WriteDocument {};                                      ///< the shown run alone; answered by a Notice::Kind::Document
 struct SeekToPlace { RunPlace place; };
 struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
 struct MarkHere {};                                           ///< where the requests before it have led, unless there is a mark
@@ -76,6 +80,7 @@ struct DropBookmark { std::int64_t step = 0; };
 struct SetVotes { int id = 0; std::int64_t step = 0; std::vector<int> counts; };   ///< see BranchInfo::votes
 /// `take` is called by whoever takes the batch, as that of the next one. `saves`: what is in it now never goes by itself.
 struct FetchDocument { std::function<void(Document)> take; bool saves = false; };
+struct FetchScript { std::function<void(const std::string&)> take; };   ///< the shown branch alone
 struct FetchMoment { std::span<const ShippedScript> shipped; std::function<void(SharedMoment)> take; };
 /// From now on `write` gets the text of the document, in the engine's thread: at once for what a person adds, and a few times a second while the run moves.
 struct KeepJournal { std::function<void(const std::string&)> write; };
@@ -84,8 +89,9 @@ struct KeepJournal { std::function<void(const std::string&)> write; };
 struct SetGateway { std::optional<GatewayOptions> options; };
 
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
-                                Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
-                                GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption>;
+                                Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
+                                GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
+                                OpenObserved, UpdateObserved>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

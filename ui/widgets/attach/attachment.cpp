@@ -4,7 +4,7 @@
 #include "engine/real_ensemble/live/watch_file.h"
 #include "engine/real_ensemble/live/watcher.h"
 #include "engine/runtime/host/job.h"
-#include "ui/bridge/observed_player.h"
+#include "ui/bridge/observed_client.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/shell/shell.h"
@@ -25,8 +25,8 @@ constexpr const char *kAttachOwner = "attach", *kAttachSaveOwner = "attach.save"
 
 }  // namespace
 
-Attachment::Attachment(Shell& shell) : QObject(&shell), m_shell(shell), m_player(shell.part<ObservedPlayer>()) {
-    connect(&m_player, &ObservedPlayer::closed, this, [this] {
+Attachment::Attachment(Shell& shell) : QObject(&shell), m_shell(shell), m_observed(shell.part<ObservedClient>()) {
+    connect(&m_observed, &ObservedClient::closed, this, [this] {
         if (m_isReopening) return;
         m_isShown = false;
         if (isAttached())
@@ -54,7 +54,7 @@ void Attachment::attach(const real::live::Hosts& hosts) {
     m_savedSize = 0;
     m_isShown = true;
     connect(m_watcher.get(), &Watcher::began, this, &Attachment::showFromStart);
-    connect(m_watcher.get(), &Watcher::grew, &m_player, &ObservedPlayer::grow);
+    connect(m_watcher.get(), &Watcher::grew, &m_observed, &ObservedClient::grow);
     connect(m_watcher.get(), &Watcher::filled, this, [this] {
         detach();
         m_shell.messages.complain(
@@ -64,20 +64,20 @@ void Attachment::attach(const real::live::Hosts& hosts) {
     real::ObservedInput waiting = m_watcher->seen();
     waiting.observations = {{.at = waiting.observations.front().at, .text = tr("Connecting…").toStdString()}};
     const QScopedValueRollback reopening(m_isReopening, true);
-    m_player.open(std::move(waiting), title());
+    m_observed.open(std::move(waiting), title());
 }
 
 QString Attachment::title() const { return tr("Live (UTC): %1").arg(m_watcher->hosts().text()); }
 
 void Attachment::showFromStart() {
     const QScopedValueRollback reopening(m_isReopening, true);
-    m_player.open(m_watcher->seen(), title());
+    m_observed.open(m_watcher->seen(), title());
     m_looking.start(kLookingMs);
 }
 
 void Attachment::detach() {
     stop();
-    m_player.endGrowth();
+    m_observed.endGrowth();
     m_shell.messages.post({.owner = kAttachOwner,
                            .text = tr("Detached. The views show what was seen, not the ensemble as it is now."),
                            .until = UserMessage::Until::NextRun});
@@ -103,7 +103,7 @@ void Attachment::followUser() {
 /// Once the user has closed the message, only a new warning opens it again.
 void Attachment::showWarnings() {
     QStringList warnings = m_watcher->warnings();
-    if (!m_shell.progress().playing)
+    if (!m_shell.isOpening() && !m_shell.progress().playing)
         warnings.prepend(tr("Paused. The ensemble may have changed since. Click Play to catch up."));
     const bool hasNew = std::ranges::any_of(warnings, [this](const QString& one) { return !m_warned.contains(one); });
     m_warned = warnings;
@@ -153,7 +153,7 @@ void Attachment::replay(const QString& path) {
     // The first observations only introduce the servers, so it opens when they have all told their state.
     constexpr real::WallTime kIntroductionMs = 1500;
     const real::WallTime start = watch->seen.observations.front().at + kIntroductionMs;
-    m_player.open(std::move(watch->seen), QFileInfo(path).fileName(), start);
+    m_observed.open(std::move(watch->seen), QFileInfo(path).fileName(), start);
     if (!problem.isEmpty()) emit m_shell.documents.warned(problem);
 }
 

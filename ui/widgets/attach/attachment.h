@@ -13,7 +13,7 @@
 
 namespace zab {
 
-class ObservedPlayer;
+class ObservedClient;
 class Shell;
 namespace real::live {
 class Watcher;
@@ -50,7 +50,7 @@ private:
     void showWarnings();
 
     Shell& m_shell;
-    ObservedPlayer& m_player;
+    ObservedClient& m_observed;
     std::unique_ptr<real::live::Watcher> m_watcher;
     std::set<std::string> m_toggled;  ///< of the Tree view, when it was last looked at
     QStringList m_warned;

@@ -10,6 +10,7 @@
 #include "ui/widgets/shell/documents.h"
 
 #include <QDir>
+#include <QPointer>
 
 #include <algorithm>
 
@@ -79,7 +80,6 @@ LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* 
     m_pause.setInterval(kTypingPauseMs);
     connect(&m_pause, &QTimer::timeout, this, &LessonDraft::review);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &LessonDraft::onBatch);
-    connect(&bench.feed, &TraceFeed::noticed, this, &LessonDraft::onNotice);
     connect(&bench.appearance, &Appearance::languageChanged, this, &LessonDraft::review);
 }
 
@@ -158,14 +158,14 @@ void LessonDraft::onBatch() {
     if (m_fetches || !isBehindTheRun()) return finishWishes();
     m_home = m_bench.feed.progress().branch;
     m_fetches = true;
-    const QSignalBlocker nobodyHasAsked(m_bench.client);  // a request of a person closes panels and clears messages
-    m_bench.client.requestDocument();
+    m_bench.client.post(FetchScript{[self = QPointer(this)](const std::string& script) {
+        if (self) self->takeScript(script);
+    }});
 }
 
-void LessonDraft::onNotice(const Notice& notice) {
-    if (notice.kind != Notice::Kind::Document || !std::exchange(m_fetches, false) || notice.text.text == m_document)
-        return;
-    m_document = notice.text.text;
+void LessonDraft::takeScript(const std::string& script) {
+    if (!std::exchange(m_fetches, false) || script == m_document) return;
+    m_document = script;
     Slices<std::variant<recording::RecordedRun, Phrase>> next;
     inBackground(m_reading, [this, document = m_document, next](Job::Control&) mutable -> Job::Then {
         if (!next) next = recording::recordedRunInSlices(document);

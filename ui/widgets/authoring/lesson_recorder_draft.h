@@ -91,7 +91,7 @@ private:
     void edited();
     bool isBehindTheRun() const;
     void onBatch();
-    void onNotice(const Notice& notice);
+    void takeScript(const std::string& script);
     void takeRecordedRun(std::variant<recording::RecordedRun, Phrase> read);
     void review();
     void takeLesson(recording::Lesson lesson);

@@ -3,9 +3,7 @@
 
 #include "engine/core/base/check.h"
 #include "engine/core/base/phrases.h"
-#include "engine/runtime/host/batch.h"
 #include "ui/bridge/lab_client.h"
-#include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/worksheet_file.h"
 #include "ui/widgets/controls/appearance.h"
@@ -50,7 +48,6 @@ WorksheetAction::WorksheetAction(Shell& shell)
          .tip = QT_TRANSLATE_NOOP("Shell", "Turns this run into a worksheet for students, with an answer key"),
          .menu = {"tools", 21}},
         [this] { choose(); });
-    connect(&m_bench.feed, &TraceFeed::noticed, this, &WorksheetAction::onNotice);
 }
 
 WorksheetAction::~WorksheetAction() {
@@ -90,13 +87,12 @@ void WorksheetAction::begin(const QString& path) {
     m_path = path;
     m_file = m_bench.client.script().file;
     m_shell.actions.action("worksheet").setEnabled(false);
-    m_bench.client.requestDocument();
+    m_bench.client.ask(FetchScript{[this](const std::string& script) { takeScript(script); }});
 }
 
-void WorksheetAction::onNotice(const Notice& notice) {
-    if (notice.kind != Notice::Kind::Document || m_path.isEmpty() || m_job.isRunning()) return;
+void WorksheetAction::takeScript(const std::string& script) {
     Slices<Worksheet> next;
-    m_job.start([this, next, document = notice.text.text, file = m_file](Job::Control&) mutable -> Job::Then {
+    m_job.start([this, next, document = script, file = m_file](Job::Control&) mutable -> Job::Then {
         if (auto made = continueWorksheet(next, document, file))
             return [this, sheet = std::move(*made)] { finish(sheet); };
         return {};

@@ -14,7 +14,6 @@ class QWidget;
 namespace zab {
 
 class Shell;
-struct Notice;
 struct Worksheet;
 
 class WorksheetAction : public QObject {
@@ -35,7 +34,7 @@ public:
 private:
     void choose();
     void begin(const QString& path);
-    void onNotice(const Notice& notice);
+    void takeScript(const std::string& script);
     void finish(const Worksheet& sheet);
 
     Shell& m_shell;

@@ -153,7 +153,7 @@ int BranchActions::subject() const {
                                                                             : progress.branch.id;
 }
 
-bool BranchActions::hasSubject() const { return !m_shell.isOpening() && subject() != BranchInfo::kLesson; }
+bool BranchActions::hasSubject() const { return !m_shell.isOpening() && subject() > BranchInfo::kLesson; }
 
 int BranchActions::lastOwn() const {
     return m_lastOwn != BranchInfo::kLesson && find(m_lastOwn) ? m_lastOwn : m_shell.progress().branches.back().id;

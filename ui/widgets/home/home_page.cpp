@@ -190,7 +190,8 @@ void HomePage::refresh() {
     m_search->setText(tr("Search lessons and questions"));
     const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, width() / 6);
     m_resume->setText(tr("Back to “%1”").arg(title).replace(QLatin1Char('&'), QLatin1String("&&")));
-    m_resume->setVisible(m_shell.bench.feed.trace().size() > 0 || m_shell.progress().branches.size() > 1);
+    m_resume->setVisible(m_shell.bench.feed.trace().size() > 0 || m_shell.progress().branches.size() > 1 ||
+                         m_shell.showsReal());
     m_sandboxTitle->setText(tr("Sandbox"));
     m_status->setText(m_picture->status());
     m_tour->setTexts(tr("Take the tour"), tr("An election, a write, and a crash in five minutes"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/incidents/incident_viewer.h"
 
-#include "ui/bridge/observed_player.h"
+#include "ui/bridge/observed_client.h"
 #include "ui/incidents/recreation.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/incidents/summary_panel.h"
@@ -54,10 +54,10 @@ IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel) : QObject(&she
     shell.documents.addReader({[this](const QStringList& paths) { return openPaths(paths); },
                                [](const QString& text) { return hasLogLines(text.left(kSniffedBytes).toUtf8()); },
                                [this](const QString& text) { openPasted(text); }});
-    const auto& player = shell.part<ObservedPlayer>();
-    connect(&player, &ObservedPlayer::closed, this, [this] { m_isShown = false; });
-    connect(&shell.bench.feed, &TraceFeed::viewChanged, this, [this, &player] {
-        if (m_isShown && player.run()) m_time = player.run()->zero() + m_shell.bench.feed.view()->now.us / 1000;
+    const auto& observed = shell.part<ObservedClient>();
+    connect(&observed, &ObservedClient::closed, this, [this] { m_isShown = false; });
+    connect(&shell.bench.feed, &TraceFeed::viewChanged, this, [this, &observed] {
+        if (m_isShown && observed.run()) m_time = observed.run()->zero() + m_shell.bench.feed.view()->now.us / 1000;
     });
     connect(&shell.mode, &WindowMode::changed, this, &IncidentViewer::makeRoom);
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
@@ -133,12 +133,13 @@ void IncidentViewer::take(std::shared_ptr<const Opened> opened, const QString& n
 
 void IncidentViewer::show() {
     if (!m_opened) return;
-    m_shell.part<ObservedPlayer>().open(m_opened->observations.input, tr("Incident: %1").arg(m_name), m_time);
+    m_shell.part<ObservedClient>().open(m_opened->observations.input, tr("Incident: %1").arg(m_name), m_time);
     m_isShown = true;
     m_firstView.reset();
     for (const char* panel : {kDefaultView, "timeline", "summary"}) m_shell.show(panel);
     if (!m_shell.mode.state().presents) m_firstView = m_shell.mode.layout().view;
-    frameTimeline();
+    connect(&m_shell.bench.feed, &TraceFeed::batchArrived, this, &IncidentViewer::frameTimeline,
+            Qt::SingleShotConnection);
     m_shell.refresh();
 }
 
@@ -153,8 +154,8 @@ void IncidentViewer::makeRoom() {
 // In the logs of a month, an outage of seconds would be less than a pixel wide.
 void IncidentViewer::frameTimeline() {
     constexpr double kLongestWholeUs = 600e6, kLeastSpanUs = 60e6;
-    const real::ObservedRun* run = m_shell.part<ObservedPlayer>().run();
-    if (!run || static_cast<double>(run->timeAt(run->size()).us) <= kLongestWholeUs) return;
+    const real::ObservedRun* run = m_shell.part<ObservedClient>().run();
+    if (!m_isShown || !run || static_cast<double>(run->timeAt(run->size()).us) <= kLongestWholeUs) return;
     double span = kLeastSpanUs;
     for (const real::LeaderlessPeriod& gap : m_opened->loaded.incident.withoutLeader)
         if (gap.from == m_time) span = std::max(span, 2000.0 * static_cast<double>(gap.to - gap.from));

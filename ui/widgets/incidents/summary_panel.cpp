@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/incidents/summary_panel.h"
 
-#include "ui/bridge/observed_player.h"
+#include "ui/bridge/observed_client.h"
 #include "ui/incidents/lesson_links.h"
 #include "ui/text/real_words.h"
 #include "ui/widgets/controls/frame_button.h"
@@ -97,7 +97,7 @@ void SummaryPanel::follow(const QUrl& link) {
         return;
     }
     m_opened = number == m_opened ? -1 : number;
-    if (finding->at) m_shell.part<ObservedPlayer>().seek(*finding->at);
+    if (finding->at) m_shell.part<ObservedClient>().seek(*finding->at);
     refresh();
     reveal(QString::number(m_opened), QString::number(m_opened + 1));
 }

@@ -174,7 +174,7 @@ void ConsolePanel::onNotice(const Notice& notice) {
             break;
         case Notice::Kind::LessonEnded:
         case Notice::Kind::Branch:
-        case Notice::Kind::Document: break;
+        case Notice::Kind::ReadOnly: break;
     }
     if (notice.kind == Notice::Kind::Stopped || notice.kind == Notice::Kind::BrokenPromise) returnWaiting();
 }

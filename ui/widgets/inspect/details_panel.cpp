@@ -2,7 +2,7 @@
 #include "ui/widgets/inspect/details_panel.h"
 
 #include "engine/simulator/lab/milestone.h"
-#include "ui/bridge/observed_player.h"
+#include "ui/bridge/observed_client.h"
 #include "ui/details/evidence_of.h"
 #include "ui/text/event_text.h"
 #include "ui/text/observation_words.h"
@@ -106,7 +106,7 @@ void DetailsPanel::inspectRun(const Selection& subject) {
 // Of a real ensemble, only znodes have a state that is known in full.
 void DetailsPanel::inspectReal(const Selection& subject) {
     const TraceFeed& feed = m_shell.bench.feed;
-    const real::ObservedRun* run = m_shell.part<ObservedPlayer>().run();
+    const real::ObservedRun* run = m_shell.part<ObservedClient>().run();
     m_inspection = {};
     m_explanation = {};
     if (subject.kind == Selection::Kind::Znode) {
@@ -117,7 +117,7 @@ void DetailsPanel::inspectReal(const Selection& subject) {
     }
     QString page;
     for (const EventId id : run ? observationsBehind(subject, *run, feed.trace().size()) : std::vector<EventId>()) {
-        const real::Observation& seen = run->observations().at(static_cast<std::size_t>(id));
+        const real::Observation& seen = run->at(id);
         const QString time = linkHtml(QStringLiteral("goto:%1").arg(id), timeText(run->timeAt(id + 1)));
         page +=
             paragraphHtml(time + ' ' + certaintyTag(seen.evidence.certainty) + sentenceHtml(real::bareSentence(seen)),

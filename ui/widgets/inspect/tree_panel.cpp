@@ -137,7 +137,7 @@ void TreePanel::choose(const QModelIndex& index) {
 /// Where there is no row, the root is meant.
 void TreePanel::openMenu(const QModelIndex& index) {
     const QModelIndex row = index.isValid() ? index.siblingAtColumn(ZnodeTreeModel::Name) : m_model.indexOf("/");
-    if (!row.isValid() || !m_tree->isEnabled() || m_bench.feed.view()->isReal()) return;
+    if (!row.isValid() || !m_tree->isEnabled() || !m_bench.feed.progress().can.takesCommands) return;
     choose(row);
     m_tree->expand(row);   // a new child is to be seen
     auto* menu = new QMenu(this);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/install.h"
 
-#include "ui/bridge/observed_player.h"
+#include "ui/bridge/observed_client.h"
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/playback/bookmark_actions.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -49,28 +49,28 @@ void addBusyMessage(Shell& shell) {
     });
 }
 
-void addObservedPlayer(Shell& shell) {
-    auto* player = new ObservedPlayer(shell.bench.client, shell.bench.feed, &shell);
-    QObject::connect(player, &ObservedPlayer::opened, &shell.documents, &Documents::noteReal);
-    QObject::connect(&shell.bench.appearance, &Appearance::languageChanged, player, &ObservedPlayer::retranslate);
-    const auto explain = [&shell] {
+void addObservedClient(Shell& shell) {
+    auto* observed = new ObservedClient(shell.bench.client, shell.bench.feed, &shell);
+    QObject::connect(observed, &ObservedClient::opened, &shell.documents, &Documents::noteReal);
+    QObject::connect(&shell.bench.appearance, &Appearance::languageChanged, observed, &ObservedClient::retranslate);
+    QObject::connect(&shell.bench.feed, &TraceFeed::noticed, observed, [&shell](const Notice& notice) {
+        if (notice.kind != Notice::Kind::ReadOnly) return;
         shell.messages.post({"run",
                              RunActions::tr("This is a real ensemble. ZabLab only shows it and cannot change it."),
                              UserMessage::Level::Hint, UserMessage::Until::Timeout});
-    };
-    QObject::connect(player, &ObservedPlayer::refused, &shell, explain, Qt::QueuedConnection);
+    });
     const auto showsReal = [&shell] { return shell.showsReal(); };
     // An incident and a running watch have buttons of their own.
-    const auto showsOldWatch = [&shell, player] {
-        return shell.bench.feed.view()->source == ViewSource::Live && !player->grows();
+    const auto showsOldWatch = [&shell] {
+        return shell.bench.feed.view()->source == ViewSource::Live && !shell.progress().can.grows;
     };
     shell.actions.add({.id = "real.leave",
                        .label = QT_TRANSLATE_NOOP("Shell", "Back to the simulator"),
                        .menu = {"file", 18},
                        .button = {ButtonPlace::Bar::Strip, 40, {}, showsOldWatch},
                        .isEnabled = showsReal},
-                      [&shell, player] {
-                          const BranchInfo left = player->leftBranch();
+                      [&shell, observed] {
+                          const BranchInfo left = observed->leftBranch();
                           if (left.script) shell.documents.show(left);
                           else shell.documents.openReadyLesson();
                       });
@@ -79,7 +79,7 @@ void addObservedPlayer(Shell& shell) {
 }  // namespace
 
 void installPlayback(Shell& shell) {
-    addObservedPlayer(shell);
+    addObservedClient(shell);
     auto* bar = new CaptionBar(shell, *new RunActions(shell));
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);

@@ -47,10 +47,11 @@ bool Scrubber::isByCaptions() const { return m_shell.mode.state().followsLesson;
 
 void Scrubber::followRun() {
     const Progress& progress = m_shell.progress();
-    if (m_shell.isOpening() || !progress.branch.script) return;
+    if (m_shell.isOpening() || (progress.can.hasScript && !progress.branch.script)) return;
     const std::vector<Stop> before = m_stops;
     const bool isAnotherScript = std::exchange(m_script, progress.branch.script.get()) != progress.branch.script.get();
-    if (std::exchange(m_branch, progress.branch.id) != progress.branch.id || isAnotherScript) m_stops.clear();
+    if (std::exchange(m_branch, progress.branch.id) != progress.branch.id || isAnotherScript || !m_script)
+        m_stops.clear();
     if (isByCaptions()) listCaptions();
     else listMoments();
     if (m_stops != before) update();

@@ -34,7 +34,7 @@ void connectView(Shell& shell, CallActions& calls) {
                      });
     QObject::connect(&stage, &StageView::targetDoubleClicked, &calls,
                      [&shell, &stage, &calls, stayInTree](const HitTarget& target) {
-                         if (shell.showsReal()) return;
+                         if (!shell.progress().can.takesCommands) return;
                          if (target.kind == HitKind::Client) stage.openClient(target.client);
                          if (target.kind != HitKind::Value) return;
                          stayInTree();

@@ -164,12 +164,12 @@ void Actions::showTexts(const ActionSpec& spec) {
     shown.setToolTip(key.isEmpty() ? tip : tr("%1 (%2)").arg(tip, key));
 }
 
-void Actions::setShowsReal(bool showsReal) {
-    if (std::exchange(m_showsReal, showsReal) == showsReal) return;
+void Actions::setReadOnly(bool isReadOnly) {
+    if (std::exchange(m_isReadOnly, isReadOnly) == isReadOnly) return;
     for (const ActionSpec& spec : m_specs)
-        if (spec.needsSimulator) action(spec.id).setEnabled(!showsReal);
+        if (spec.needsSimulator) action(spec.id).setEnabled(!isReadOnly);
     for (const MenuSpec& spec : m_menuSpecs)
-        if (spec.needsSimulator) menu(spec.id).menuAction()->setEnabled(!showsReal);
+        if (spec.needsSimulator) menu(spec.id).menuAction()->setEnabled(!isReadOnly);
 }
 
 void Actions::refresh() {
@@ -180,7 +180,7 @@ void Actions::refresh() {
         if (spec.label.changes() || spec.button.label.changes()) showTexts(spec);
     }
     for (const MenuSpec& spec : m_menuSpecs)
-        if (spec.isEnabled && !(m_showsReal && spec.needsSimulator))
+        if (spec.isEnabled && !(m_isReadOnly && spec.needsSimulator))
             menu(spec.id).menuAction()->setEnabled(spec.isEnabled());
 }
 
@@ -204,7 +204,7 @@ std::vector<Actions::Command> Actions::commands() {
         if (found->isEnabled()) all.back().run = [found] { found->trigger(); };
     }
     for (const MenuSpec& spec : m_menuSpecs)
-        if (spec.entries && spec.isSearchable && !(m_showsReal && spec.needsSimulator))
+        if (spec.entries && spec.isSearchable && !(m_isReadOnly && spec.needsSimulator))
             addCommands(all, pathOf(spec.id), spec.entries());
     return all;
 }

@@ -52,8 +52,8 @@ public:
     void setAddingForSimulator(bool isOn) { m_addsForSimulator = isOn; }
     [[nodiscard]] bool isAddingForSimulator() const { return m_addsForSimulator; }
     /// Turns everything that needs the simulator off, or on again.
-    void setShowsReal(bool showsReal);
-    [[nodiscard]] bool isOff(const ActionSpec& spec) const { return m_showsReal && spec.needsSimulator; }
+    void setReadOnly(bool isReadOnly);
+    [[nodiscard]] bool isOff(const ActionSpec& spec) const { return m_isReadOnly && spec.needsSimulator; }
 
     /// Asks every action whether it is enabled and checked, and for a label that changes.
     void refresh();
@@ -78,7 +78,7 @@ private:
     std::map<std::string, QAction*> m_actions;
     std::map<std::string, QMenu*> m_menus;
     std::map<std::string, QList<QAction*>> m_entries;  ///< of each menu, as last listed
-    bool m_addsForSimulator = false, m_showsReal = false;
+    bool m_addsForSimulator = false, m_isReadOnly = false;
 };
 
 }  // namespace zab

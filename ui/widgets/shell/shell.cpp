@@ -100,7 +100,7 @@ void Shell::refresh() {
         const QScopedValueRollback quiet(m_isReady, false);  // one refresh covers all of followRun()'s changes
         followRun();
     }
-    actions.setShowsReal(showsReal());
+    actions.setReadOnly(!progress().can.takesCommands);
     actions.refresh();
     frame.refresh();
     emit refreshed();
@@ -152,7 +152,7 @@ void Shell::addForSimulator(const std::function<void()>& add) {
 
 void Shell::addPanel(PanelSpec spec) {
     if (actions.isAddingForSimulator())
-        spec.isAvailable = [this, own = spec.isAvailable] { return !showsReal() && (!own || own()); };
+        spec.isAvailable = [this, own = spec.isAvailable] { return progress().can.takesCommands && (!own || own()); };
     const bool isView = spec.area == PanelSpec::Area::View;
     ActionSpec action{.id = "show." + spec.id, .label = spec.title, .keys = spec.keys, .isEnabled = spec.isAvailable};
     action.isChecked = [this, id = spec.id] { return isShown(id); };

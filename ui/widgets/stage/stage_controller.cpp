@@ -168,7 +168,7 @@ void StageController::showView() {
     showPaths();
     showVariants();
     const TraceFeed& feed = m_bench.feed;
-    m_stage.set(&StageOptions::powerButtons, !feed.view()->isReal());
+    m_stage.set(&StageOptions::powerButtons, feed.progress().can.takesCommands);
     m_stage.set(&StageOptions::reasons, stageReasons(*feed.view(), feed.trace()));
     showStories();
     if (m_isBeside && m_other) {

@@ -27,7 +27,7 @@ ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_
              "Switches views automatically to match the lesson or your actions, until you choose a view yourself"),
          .keys = "Alt+Shift+A",
          .menu = {"view", 1},
-         .button = {ButtonPlace::Bar::Top, 0, {}, [&shell] { return !shell.showsReal(); }},
+         .button = {ButtonPlace::Bar::Top, 0, {}, [&shell] { return shell.progress().can.hasScript; }},
          .isChecked = isAuto},
         [&shell, isAuto] { shell.mode.set(&WindowState::chosenView, isAuto() ? shell.mode.layout().view : ""); });
     addSplitActions();

@@ -227,7 +227,7 @@ private slots:
         };
         compareMoves({next, play, next, [](Deck& deck) { deck.playback.previousCaption(); },
                       [](Deck& deck) { deck.playback.seekCaption(2); },
-                      [](Deck& deck) { deck.playback.playhead()->seekTime(msec(100)); },
+                      [](Deck& deck) { deck.playback.paused().seekTime(msec(100)); },
                       [](Deck& deck) { deck.playback.playScript(); }});
     }
 
@@ -236,15 +236,15 @@ private:
     static void compareMoves(const std::vector<std::function<void(Deck&)>>& moves) {
         Deck one(kTwoCaptions), two(kTwoCaptions);
         two.compareWithItself();
-        const auto both = two.playback.playhead();
-        QVERIFY(both->compares());
+        const SimulatedSource& both = two.playback.simulated();
+        QVERIFY(two.branches.both());
         for (const auto& move : moves) {
             const std::int64_t before = one.step();
             move(one);
             move(two);
             QVERIFY(one.step() != before);
             QCOMPARE(two.captions(), one.captions());
-            for (const PlayedRun* run : both->runs()) {
+            for (const PlayedRun* run : {&both.shown(), &both.other()}) {
                 QCOMPARE(run->lab.instant().steps, one.lab().instant().steps);
                 QCOMPARE(run->lab.world().now().us, one.lab().world().now().us);
             }

@@ -72,6 +72,7 @@ struct Collector {
         if (!batch) return;
         ++batches;
         answered = batch->answered;
+        for (const auto& answer : batch->answers) answer();
         events.resize(static_cast<std::size_t>(std::min<EventId>(batch->first, static_cast<EventId>(events.size()))));
         for (auto id = static_cast<EventId>(events.size()); id < batch->trace.size(); ++id) events.push_back(batch->trace.at(id));
         notices.insert(notices.end(), batch->notices.begin(), batch->notices.end());
@@ -270,10 +271,10 @@ void TestHost::pacing() {
     QCOMPARE(pacer.way(), 0.5);
     pacer.pass(50000);
     QVERIFY(pacer.mayFire());
-    pacer.fired(false);
+    pacer.spend(1);
     QVERIFY(!pacer.mayFire());
     pacer.pass(10000000);   // a stall is not made up for
-    pacer.fired(false);
+    pacer.spend(1);
     QVERIFY(!pacer.mayFire());
     pacer.setPacing({Pacing::Mode::VirtualTime, 0.05, false});
     pacer.pass(10000);
@@ -337,11 +338,10 @@ void TestHost::refusalsAreSentences() {
     QVERIFY(c.waitFor([&] { return c.has(Notice::Kind::Refused); }));
     const auto refused = std::find_if(c.notices.begin(), c.notices.end(), [](const Notice& n) { return n.kind == Notice::Kind::Refused; });
     QVERIFY(!refused->text.empty());
-    c.engine.post(WriteDocument{});
-    QVERIFY(c.waitFor([&] { return c.has(Notice::Kind::Document); }));
-    const auto document = std::find_if(c.notices.begin(), c.notices.end(), [](const Notice& n) { return n.kind == Notice::Kind::Document; });
-    const auto again = parseScript(document->text.text, "saved.lab");
-    QVERIFY2(std::holds_alternative<Script>(again), document->text.text.c_str());
+    std::string text;
+    c.engine.post(FetchScript{[&text](const std::string& script) { text = script; }});
+    QVERIFY(c.waitFor([&] { return !text.empty(); }));
+    QVERIFY2(std::holds_alternative<Script>(parseScript(text, "saved.lab")), text.c_str());
 }
 
 void TestHost::requestsAreHeardAtFullSpeed() {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An engineer drops logs on the window, reads the summary, steps through the outage and recreates it.
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/bridge/observed_player.h"
 #include "ui/widgets/incidents/summary_panel.h"
 #include "ui/widgets/timeline/timeline_view.h"
 
