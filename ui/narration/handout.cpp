@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The voice Handout: key moments as sentences for a reader, who may have no picture beside them.
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/world/command.h"
 #include "ui/narration/key_moments.h"
 #include "ui/narration/narrator.h"
-#include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>
@@ -75,8 +75,7 @@ QString subjectOfWrite(const Event& write, const Trace& trace) {
 
 /// The command `release` of one client that is only waiting has a sentence of its own; else empty.
 QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
-    const std::optional<Command> given = commandOf(trace.text(command.text));
-    const auto* leave = given ? std::get_if<LeaveRecipe>(&*given) : nullptr;
+    const auto* leave = std::get_if<LeaveRecipe>(trace.command(command));
     if (!leave || leave->end != RecipeEnd::Release || leave->last > leave->client) return {};
     for (EventId id = command.id; id > command.id - kReadForHandout && trace.has(id); --id) {
         const Event& e = trace.at(id);

@@ -3,8 +3,8 @@
 
 #include "engine/core/base/event_traits.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/world/command.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/text/command_words.h"
 
 #include <algorithm>
 
@@ -72,8 +72,7 @@ InterestFilter::Match InterestFilter::matchOf(const Event& e) const {
 
 InterestFilter::Match InterestFilter::matchOfCommand(const Event& e) const {
     NamedInCommand named;
-    if (const std::optional<Command> command = commandOf(m_trace.text(e.text)))
-        std::visit(named, static_cast<const AnyCommand&>(*command));
+    if (const AnyCommand* command = m_trace.command(e)) std::visit(named, *command);
     Match match{.server = named.hasAllServers, .path = coversPath(named.path, false)};
     for (const ActorId actor : named.actors) note(match, actor);
     return match;

@@ -22,8 +22,7 @@ bool isCommandedCall(const Trace& trace, const Event& e) {
     if (e.kind != EventKind::ClientRequest) return false;
     if (isRealClient(e.actor.client())) return isRealCall(e);
     const Event* cause = trace.find(e.cause);
-    return cause && (cause->kind == EventKind::ClientThawed ||
-                     (cause->kind == EventKind::Command && doerOf(trace.text(cause->text)) == Doer::Caller));
+    return cause && (cause->kind == EventKind::ClientThawed || doerOf(trace.command(*cause)) == Doer::Caller);
 }
 
 bool isRefusal(const Event& e) {
@@ -91,7 +90,7 @@ std::optional<Weight> KeyMomentFinder::weighTurn(const Event& e) {
         return fields::Call{e}.error() == ErrorCode::Ok ? Weight::Call : Weight::Error;
     if (isRealCall(e) || m_lookups.isNews(e, m_trace)) return Weight::Call;
     if (e.kind == EventKind::Command)
-        return doerOf(m_trace.text(e.text)) == Doer::Lecturer ? Weight::UserAction : Weight::Call;
+        return doerOf(m_trace.command(e)) == Doer::Lecturer ? Weight::UserAction : Weight::Call;
     if (isOutcome(e)) return Weight::Outcome;
     return isRefusal(e) ? std::optional(Weight::Error) : std::nullopt;
 }

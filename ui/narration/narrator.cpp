@@ -46,8 +46,7 @@ QString Narrator::deeds(const std::vector<EventId>& commands) const {
     std::vector<ServerId> crashed;
     for (const EventId id : commands) {
         const Event& deed = *m_trace.find(id);
-        const std::optional<Command> command = commandOf(m_trace.text(deed.text));
-        const auto* crash = command ? std::get_if<CrashServer>(&*command) : nullptr;
+        const auto* crash = std::get_if<CrashServer>(m_trace.command(deed));
         if (crash && !crash->keepUnsynced) crashed.push_back(crash->server);
         else crashed.clear();
         if (crashed.size() > 1) sentences.last() = crashSentence(crashed);

@@ -2,8 +2,8 @@
 #include "ui/narration/transcript.h"
 
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/world/command.h"
 #include "ui/narration/narrator.h"
-#include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>
@@ -76,8 +76,8 @@ Transcript::Likeness Transcript::likenessOf(const Event& e) const {
         case EventKind::LookupDone:
             return {e.kind, e.rule, e.actor, fields::Lookup{e}.registry(), number(fields::Lookup{e}.hasFound())};
         case EventKind::Command: {
-            const std::optional<Command> command = commandOf(m_trace.text(e.text));
-            const auto* made = command ? std::get_if<ClientCall>(&*command) : nullptr;
+            const Command* command = m_trace.command(e);
+            const auto* made = std::get_if<ClientCall>(command);
             if (made) return {e.kind, e.rule, made->client, -1, number(made->request.op())};
             return {e.kind, e.rule, e.actor, command ? number(command->index()) : 0, e.text};
         }

@@ -43,7 +43,7 @@ QString branchName(const BranchInfo& branch) {
     else if (branch.leftAt == kNoEvent)
         words << (title.empty() ? QString::fromStdString(script.file)
                                 : QCoreApplication::translate("Lesson", title.c_str()));
-    for (const BranchInfo::UserAction& deed : branch.deeds) words << actionWords(deed.line);
+    for (const BranchInfo::UserAction& deed : branch.deeds) words << actionWords(deed.command, deed.line);
     return words.isEmpty() ? BranchText::tr("Just let time pass") : words.join(QStringLiteral(" · "));
 }
 

@@ -2,7 +2,6 @@
 #include "ui/text/command_words.h"
 
 #include "engine/script/language/request_lines.h"
-#include "engine/script/language/script.h"
 #include "engine/zookeeper/ops/create.h"
 #include "engine/zookeeper/ops/delete.h"
 #include "engine/zookeeper/ops/multi.h"
@@ -11,7 +10,6 @@
 #include "engine/zookeeper/ops/watches.h"
 #include "engine/zookeeper/tree/access.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -383,14 +381,6 @@ struct UserAction {
     }
 };
 
-/// Whatever can be said to any ensemble with the ids of the shown one.
-Scenario largest() {
-    Scenario scenario;
-    for (int i = 1; i <= kMaxServers; ++i) scenario.ensemble.members.push_back({ServerId{i}, false, 1, 0});
-    scenario.ensemble.myIds = *shownMyIds();
-    return scenario;
-}
-
 struct DoerOf {
     Doer operator()(const ClientCall&) const { return Doer::Caller; }
     template <class C>
@@ -403,40 +393,28 @@ struct DoerOf {
     }
 };
 
-template <class Words>
-auto wordsOf(const std::string& line) {
-    const std::optional<Command> command = commandOf(line);
-    return command ? std::visit(Words{}, static_cast<const AnyCommand&>(*command))
-                   : std::invoke_result_t<Words, ClientCall>();
-}
-
 }  // namespace
-
-std::optional<Command> commandOf(const std::string& line) {
-    const auto parsed = parseLine(line, largest());
-    const auto* statement = std::get_if<Statement>(&parsed);
-    const auto* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
-    return command ? std::optional(*command) : std::nullopt;
-}
 
 QString crashSentence(const std::vector<ServerId>& servers) {
     return CommandText::tr("We crash %1.").arg(names(servers));
 }
 
-Doer doerOf(const std::string& line) { return wordsOf<DoerOf>(line); }
+Doer doerOf(const Command* command) { return command ? std::visit(DoerOf{}, *command) : Doer::Lecturer; }
 
-QString commandSentence(const std::string& line) { return wordsOf<Sentence>(line); }
+QString commandSentence(const Command* command) { return command ? std::visit(Sentence{}, *command) : QString(); }
+
+QString commandWords(const Command& command) { return std::visit(UserAction{}, command); }
 
 QString lineWords(const std::string& line) {
-    const QString plain = QString::fromStdString(line), words = wordsOf<UserAction>(line);
+    const QString plain = QString::fromStdString(line);
     if (line.starts_with("without "))
         return CommandText::tr("rule %1 disabled").arg(plain.section(QLatin1Char(' '), 1));
-    return words.isEmpty() ? plain : words;
+    return plain;
 }
 
-QString actionWords(const std::string& line) {
+QString actionWords(const std::optional<Command>& command, const std::string& line) {
     constexpr qsizetype kLongest = 20;
-    QString words = wordsOf<UserAction>(line);
+    QString words = command ? commandWords(*command) : QString();
     if (words.isEmpty()) words = QString::fromStdString(line);
     return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;
 }

@@ -278,8 +278,7 @@ QString kindName(EventKind kind) { return QCoreApplication::translate("EventKind
 
 QString narrate(const Event& event, const Trace& trace, const Naming& naming) {
     if (trace.observedSince()) return QString::fromStdString(trace.text(event.text));
-    if (event.kind == EventKind::Command)
-        if (const QString sentence = commandSentence(trace.text(event.text)); !sentence.isEmpty()) return sentence;
+    if (const QString sentence = commandSentence(trace.command(event)); !sentence.isEmpty()) return sentence;
     if (isToldByRule(event)) return toldByRule(event, trace, naming);
     const QString ofFault = faultSentence(event, trace, naming);
     return ofFault.isEmpty() ? toldByKind(event, trace, naming) : ofFault;

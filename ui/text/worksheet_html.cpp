@@ -222,10 +222,7 @@ private:
     }
 
     /// Where the window shows only the line, which a student may never have learnt to read.
-    QString rareActionWords(const std::string& line) const {
-        const auto parsed = parseLine(line, m_sheet.scenario);
-        const auto* statement = std::get_if<Statement>(&parsed);
-        const AnyCommand* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
+    static QString rareActionWords(const Command* command, const std::string& line) {
         const QString who = QString::fromStdString(line).section(QLatin1Char(' '), 0, 0),
                       rest = QString::fromStdString(line).section(QLatin1Char(' '), 1);
         if (const auto* c = std::get_if<ClientCall>(command))
@@ -248,8 +245,8 @@ private:
     }
 
     void add(const Worksheet::UserAction& deed) {
-        const QString sentence = commandSentence(deed.line);
-        const QString words = plain(sentence.isEmpty() ? rareActionWords(deed.line) : sentence);
+        const QString sentence = commandSentence(&deed.command);
+        const QString words = plain(sentence.isEmpty() ? rareActionWords(&deed.command, deed.line) : sentence);
         m_rows += row(cell("note", moment(deed.time), wide(11)) + cell("", words, wide(57)) +
                       cell("", code(deed.line), wide(32)));
     }

@@ -5,6 +5,7 @@
 #include "engine/core/base/event.h"
 #include "engine/core/base/phrase.h"
 #include "engine/runs/compare/variation.h"
+#include "engine/simulator/world/command.h"
 
 #include <map>
 #include <memory>
@@ -35,9 +36,10 @@ struct BranchInfo {
     static constexpr std::size_t kMostActions = 3;
     /// A command of a person.
     struct UserAction {
-        std::int64_t step = 0;  ///< so many steps were before it
+        std::int64_t step = 0;  ///< the number of steps before it
         std::string line;
-        bool operator==(const UserAction&) const = default;
+        std::optional<Command> command{};  ///< what the line says; none if a stored line cannot be parsed
+        bool operator==(const UserAction& other) const { return step == other.step && line == other.line; }
     };
     int id = kLesson;
     std::shared_ptr<const Script> script;

@@ -239,6 +239,8 @@ private:
             info.script = scriptUpToDamage(future->text, firstLine > 0 ? firstLine : m_line, m_file, m_document.damage);
         }
         if (!info.script) return;
+        for (BranchInfo::UserAction& action : info.deeds)
+            action.command = parseCommand(action.line, info.script->scenario);
         info.id = m_ids[m_number] = static_cast<int>(all.size());
         all.push_back(std::move(*future));
     }

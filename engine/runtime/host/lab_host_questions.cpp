@@ -10,7 +10,7 @@ void LabHost::carryOutRequest(const TryOption& r) {
     const std::optional<Asking> at = m_branches.askingOf(m_branches.shownId());
     if (!at) return;
     m_playback.pause();
-    auto script = trialOf(m_branches.shown(), *at->question, r.option, r.wording);
+    auto script = trialOf(m_branches.shown(), *at->question, r.option, r.wording, r.commandWording);
     if (auto* why = std::get_if<Phrase>(&script)) return notice(Notice::Kind::Refused, std::move(*why));
     m_branches.addTrial(std::get<Script>(std::move(script)));
     notice(Notice::Kind::Branch, {});

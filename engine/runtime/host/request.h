@@ -60,7 +60,7 @@ struct SeekToCaption { int number = 0; };                     ///< of the lesson
 /// A clicker's one key. At a question with options it plays to the next text, and meanwhile it goes there at once; else it is a step, by texts without a size.
 struct GoOn { std::optional<StepSize> size; };
 /// Of the question at which the run stands: the branch in which that option is right is added, and told by Notice::Kind::Branch; or Refused.
-struct TryOption { std::size_t option = 0; Wording wording; };
+struct TryOption { std::size_t option = 0; Wording wording; CommandWording commandWording; };
 /// A branch that goes on from the present moment with what `make` finds there, and is told by Notice::Kind::Branch; or Refused. `make` runs in the engine's thread.
 struct BranchOff { std::function<std::variant<std::vector<Statement>, Phrase>(const PlayedRun&)> make; };
 struct SeekTo { std::int64_t step; };                         ///< forward too: the script is played up to there

@@ -265,6 +265,13 @@ std::variant<Statement, ScriptError> parseLine(std::string_view text, const Scen
     return std::move(statements.front());
 }
 
+std::optional<Command> parseCommand(std::string_view line, const Scenario& scenario) {
+    const auto parsed = parseLine(line, scenario);
+    const auto* statement = std::get_if<Statement>(&parsed);
+    const auto* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
+    return command ? std::optional(*command) : std::nullopt;
+}
+
 std::string typedPath(std::string_view typed) {
     try {
         std::string_view rest = typed;

@@ -100,6 +100,8 @@ std::vector<Script> branchesOf(Script script);
 std::variant<std::vector<Statement>, ScriptError> parseTyped(std::string_view line, const Scenario& scenario);
 /// Of a line that says one thing.
 std::variant<Statement, ScriptError> parseLine(std::string_view line, const Scenario& scenario);
+/// The same for a line that is a command; none for any other line.
+std::optional<Command> parseCommand(std::string_view line, const Scenario& scenario);
 namespace script {
 /// The moment of a line "at … after …"; nullptr if the statement is none.
 const RunUntil* momentOf(const Statement& statement);

@@ -81,6 +81,11 @@ const std::string& Trace::text(std::int32_t index) const {
     return index < 0 || index >= textCount() ? none : m_texts[static_cast<std::size_t>(index)].text;
 }
 
+const Command* Trace::command(const Event& e) const {
+    const auto* known = e.kind == EventKind::Command ? m_commands.find(e.text) : nullptr;
+    return known ? known->get() : nullptr;
+}
+
 [[gnu::noinline]] void Trace::addMoment(const Event& e) {
     const std::size_t place = momentsBefore(e.id);
     if (place < m_moments.end() && m_moments[place] == e) return;   // it comes again

@@ -8,12 +8,15 @@
 #include "engine/core/base/shared_log.h"
 #include "engine/simulator/trace/event_chunk.h"
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace zab {
+
+struct Command;
 
 /// A value: a copy shares all events and texts, for a few pointers. Copies may be read and go on in different threads.
 class Trace {
@@ -26,6 +29,10 @@ public:
     /// The same with this time and cause in place of the event's own.
     EventId append(const Event& e, SimTime time, EventId cause);
     std::int32_t addText(std::string_view text);   ///< index for Event::text; equal texts share one index
+    /// Keeps the command that this text spells, for as long as the text. It is no part of the digest.
+    void addCommand(std::int32_t text, std::shared_ptr<const Command> command) { m_commands.insertOrAssign(text, std::move(command)); }
+    /// What a Command event carried out; nullptr for other events, and for a command that was given without its line.
+    const Command* command(const Event& e) const;
     EventId size() const { return m_size; }
     bool keeps() const { return m_keep; }
     /// The oldest event that at() can still give: 0 unless there are more than are to be kept.
@@ -86,6 +93,7 @@ private:
     SharedLog<Event, 8> m_moments;                              ///< these, too
     SharedLog<Text, 8> m_texts;
     PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
+    PersistentMap<std::int32_t, std::shared_ptr<const Command>> m_commands;   ///< by the index of their text
     std::int32_t m_lastText = -1;
 };
 

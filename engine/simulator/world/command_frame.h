@@ -9,7 +9,7 @@ namespace zab {
 
 class CommandFrame {
 public:
-    CommandFrame(World& w, std::string_view line, Trace& trace) : m_w(w), m_line(line), m_trace(trace) {}
+    CommandFrame(World& w, std::string_view line, Trace& trace, const Command* given) : m_w(w), m_line(line), m_trace(trace), m_given(given) {}
 
 protected:
     Phrase unknown(ServerId s) const { return m_w.config().has(s) ? Phrase() : say::noSuchServer(s, m_w.config().serverCount()); }
@@ -17,6 +17,7 @@ protected:
         Event e;
         e.kind = EventKind::Command;
         if (!m_line.empty()) e.text = m_trace.addText(m_line);
+        if (e.text >= 0 && !m_trace.command(e)) m_trace.addCommand(e.text, std::make_shared<const Command>(*m_given));
         m_command = m_w.log(m_trace, e, kNoEvent);
     }
     EventId note(EventKind kind, ActorId actor, std::array<std::int64_t, 6> args, ActorId peer = {}) {
@@ -41,6 +42,7 @@ protected:
     World& m_w;
     std::string_view m_line;
     Trace& m_trace;
+    const Command* m_given;   ///< what m_line spells
     EventId m_command = kNoEvent;
 };
 

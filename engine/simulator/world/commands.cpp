@@ -409,15 +409,15 @@ void World::crash(const CrashServer& c, EventId cause, Trace& trace) {
     h.lastDecision = kNoEvent;
 }
 
-[[gnu::noinline]] bool World::intercepts(PendingInput& in, Trace& trace) { return FaultCommands(*this, {}, trace).intercept(in); }
+[[gnu::noinline]] bool World::intercepts(PendingInput& in, Trace& trace) { return FaultCommands(*this, {}, trace, nullptr).intercept(in); }
 
 Phrase World::apply(const Command& command, std::string_view line, Trace& trace) {
     return std::visit(
         [&](const auto& c) -> Phrase {
-            if constexpr (requires(ClientCommands told) { told(c); }) return ClientCommands(*this, line, trace)(c);
-            else if constexpr (requires(DiskCommands disk) { disk(c); }) return DiskCommands(*this, line, trace)(c);
-            else if constexpr (requires(FaultCommands faults) { faults(c); }) return FaultCommands(*this, line, trace)(c);
-            else return ServerCommands(*this, line, trace)(c);
+            if constexpr (requires(ClientCommands told) { told(c); }) return ClientCommands(*this, line, trace, &command)(c);
+            else if constexpr (requires(DiskCommands disk) { disk(c); }) return DiskCommands(*this, line, trace, &command)(c);
+            else if constexpr (requires(FaultCommands faults) { faults(c); }) return FaultCommands(*this, line, trace, &command)(c);
+            else return ServerCommands(*this, line, trace, &command)(c);
         },
         command);
 }

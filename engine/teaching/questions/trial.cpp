@@ -18,13 +18,15 @@ Statement sentenceLine(std::string text) {
     return {0, formatCommand(command), command};
 }
 
-Phrase changesInWords(const std::vector<Try>& changes) {
+Phrase changesInWords(const std::vector<Try>& changes, const Scenario& scenario, const CommandWording& wording) {
     Phrase all;
     const bool hasWords = std::ranges::any_of(changes, [](const Try& change) { return !change.words.empty(); });
     for (const Try& change : changes) {
         if (hasWords && change.words.empty()) continue;
-        const Phrase line = change.kind == Try::Kind::Omit ? say::leftOutLine(say::lineInWords(change.line))
-                                                           : say::lineInWords(change.line);
+        const std::optional<Command> command = parseCommand(change.line, scenario);
+        const std::string words = command && wording ? wording(*command) : std::string();
+        const Phrase named = words.empty() ? say::lineInWords(change.line) : Phrase(words);
+        const Phrase line = change.kind == Try::Kind::Omit ? say::leftOutLine(named) : named;
         const Phrase one = hasWords ? say::lessonText(change.words) : line;
         all = all.empty() ? one : say::twoChanges(all, one);
     }
@@ -72,10 +74,11 @@ bool looksAlike(const ServerView& a, const ServerView& b) {
 class Trial {
 public:
     Trial(const PlayedRun& run, const Lab& asked, const QuestionLines& lines, ReplayScript before, std::size_t option,
-          const Wording& wording)
+          const Wording& wording, const CommandWording& commandWording)
         : m_lines(lines),
           m_option(option),
           m_wording(wording),
+          m_commandWording(commandWording),
           m_firstLeader(before.firstLeader),
           m_asked(asked.view().servers) {
         const Script& lesson = run.player.script();
@@ -99,7 +102,7 @@ public:
                 !why.empty())
                 return why;
         if (Phrase why = missIn(script); !why.empty()) return say::triedOptionFails(script::quoted(text()), why);
-        const Phrase words = changesInWords(changes);
+        const Phrase words = changesInWords(changes, m_base.scenario, m_commandWording);
         script.branch = m_wording(say::whereItIsRight(say::lessonText(text())));
         *std::ranges::find_if(script.statements, textOf) = sentenceLine(m_wording(say::whatIsChanged(words)));
         script.statements.push_back(sentenceLine(m_wording(say::nowItIsRight(say::lessonText(text()), words))));
@@ -183,6 +186,7 @@ private:
     const QuestionLines& m_lines;
     std::size_t m_option;
     const Wording& m_wording;
+    const CommandWording& m_commandWording;
     ServerId m_firstLeader;
     std::vector<ServerView> m_asked;  ///< at the question
     Script m_base;                    ///< with an empty text where the question was
@@ -206,7 +210,7 @@ std::vector<Try> singleChanges(const Lab& atQuestion) {
 }  // namespace
 
 std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& question, std::size_t option,
-                                     const Wording& wording) {
+                                     const Wording& wording, const CommandWording& commandWording) {
     constexpr std::int64_t kMostSearchedSteps =
         10'000;  // nobody has asked for the search, so nobody may have to wait for it
     const std::optional<QuestionLines> lines = questionLinesAt(run.player.script(), question.askAt);
@@ -216,7 +220,7 @@ std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& quest
     asked.player.leave();
     std::optional<ReplayScript> before = replayScript(asked);
     if (!before) return Phrase(say::tooLongToVary);
-    const Trial trial(run, asked.lab, *lines, std::move(*before), option, wording);
+    const Trial trial(run, asked.lab, *lines, std::move(*before), option, wording, commandWording);
 
     const std::vector<const Statement*>& tries = lines->choices[option].tries;
     if (!tries.empty()) {

@@ -15,6 +15,6 @@ namespace zab {
 /// where the question was, and that the option is right, at its end. Else one sentence why there is none. `run` has
 /// come to the question or beyond. Costs a play of the run for each change that is tried.
 std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& question, std::size_t option,
-                                     const Wording& wording);
+                                     const Wording& wording, const CommandWording& commandWording = {});
 
 }  // namespace zab

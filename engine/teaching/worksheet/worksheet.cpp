@@ -202,7 +202,8 @@ private:
         }
         if ((m_pageAsks && !isAsking()) || (!ofClient && givesAway(line, true))) turnPage();
         m_writesInRow = 0;
-        add(Worksheet::UserAction{e.time, line}, 1);
+        if (const Command* command = m_run.lab.trace().command(e))
+            add(Worksheet::UserAction{e.time, line, *command}, 1);
     }
 
     void readLeader(const Event& e) {

@@ -17,6 +17,7 @@ struct Worksheet {
     struct UserAction {
         SimTime time;
         std::string line;
+        Command command;
     };
     /// One that has ended with an established leader.
     struct Election {

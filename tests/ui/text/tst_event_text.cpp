@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every kind and every rule must read as a whole sentence with all its operands in place.
 #include "engine/zookeeper/zab/rules.h"
+#include "tests/engine/script_of.h"
 #include "ui/text/event_text.h"
 #include "ui/text/kind_texts.h"
 
@@ -261,6 +262,7 @@ void TestEventText::whatTheLecturerDoesIsASentence() {
     Event e;
     e.kind = EventKind::Command;
     e.text = trace.addText(QTest::currentDataTag());
+    trace.addCommand(e.text, std::make_shared<const Command>(parseCommand(QTest::currentDataTag(), tests::scriptOf("servers 5\n").scenario).value()));
     QCOMPARE(narrate(e, trace), told);
     QCOMPARE(describe(e, trace), QString(QTest::currentDataTag()));   // as the console takes it
 }

@@ -321,7 +321,7 @@ void LessonRecorder::refreshRows() {
     if (std::exchange(m_worded, m_draft.recordedRun()) != m_draft.recordedRun()) m_actionWords.clear();
     for (auto i = static_cast<std::size_t>(m_actionWords.size()); m_worded && i < m_worded->deeds.size(); ++i) {
         const std::string line = formatCommand(m_worded->deeds[i].command, *shownMyIds());
-        const QString sentence = commandSentence(line);
+        const QString sentence = commandSentence(&m_worded->deeds[i].command);
         m_actionWords << (sentence.isEmpty() ? QString::fromStdString(line) : sentence);
     }
     delete std::exchange(m_here, nullptr);

@@ -3,6 +3,7 @@
 
 #include "engine/teaching/quiz/quiz.h"
 #include "ui/course/poll.h"
+#include "ui/text/command_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/questions/study_mode.h"
@@ -49,7 +50,8 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
                  .menu = {"question", 3},
                  .isEnabled = [this] { return optionToTry().has_value(); }},
                 [this, &client] {
-                    client.ask(TryOption{optionToTry().value_or(0), inPresentLanguage});
+                    client.ask(TryOption{optionToTry().value_or(0), inPresentLanguage,
+                                         [](const Command& c) { return commandWords(c).toStdString(); }});
                 });
     actions.add({.id = "question.again",
                  .label = QT_TRANSLATE_NOOP("Shell", "Vote again"),

@@ -50,6 +50,22 @@ private slots:
         branches.show(kLesson, true);
         QCOMPARE(branches.infos().back().parent, kLesson);
         QCOMPARE(branches.infos().back().deeds.front().line, "cut S5");
+        QVERIFY(branches.infos().back().deeds.front().command == Command(CutLink{ServerId{5}, {}}));
+    }
+
+    void copiesOfATraceShareItsCommands() {
+        const auto newest = [](const Trace& trace) {
+            return trace.command(*trace.lastMoment(EventKind::Command, trace.size()));
+        };
+        Branches branches;
+        cutInsteadOfCrash(branches);
+        const Trace before = branches.shown().lab.trace();
+        QVERIFY(branches.execute(HealAll{}).empty());
+        QVERIFY(std::get_if<HealAll>(newest(branches.shown().lab.trace())));
+        QVERIFY(std::get_if<CutLink>(newest(before)));
+        QVERIFY(branches.execute(CutLink{ServerId{5}, {}}).empty());
+        QVERIFY(newest(branches.shown().lab.trace()) == newest(before));  // a repeated command takes no more memory
+        QVERIFY(!before.command(*before.lastMoment(EventKind::Say, before.size())));
     }
 
     void aKeptBranchOutlivesOthersAndItsLesson() {
