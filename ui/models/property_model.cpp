@@ -46,20 +46,12 @@ QString lampsSummary(const std::vector<PropertyLamp>& lamps) {
 }
 
 bool PropertyModel::show(std::vector<PropertyLamp> lamps) {
-    if (lamps == m_lamps) return false;
-    m_lamps = std::move(lamps);
-    setRows(static_cast<int>(m_lamps.size()));
+    if (lamps == rows()) return false;
+    setRows(std::move(lamps));
     return true;
 }
 
-int PropertyModel::rowOf(Property p) const {
-    const auto it = std::find_if(m_lamps.begin(), m_lamps.end(), [p](const PropertyLamp& lamp) { return lamp.property == p; });
-    return it == m_lamps.end() ? -1 : static_cast<int>(it - m_lamps.begin());
-}
-
-QVariant PropertyModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= static_cast<int>(m_lamps.size())) return {};
-    const PropertyLamp& lamp = m_lamps[static_cast<std::size_t>(index.row())];
+QVariant PropertyModel::cell(const PropertyLamp& lamp, const QModelIndex& index, int role) const {
     if (role == HoldsRole) return lamp.holds();
     if (role == Qt::ToolTipRole) return index.column() == Source ? propertySource(lamp.property) : propertySentence(lamp.property);
     if (role != Qt::DisplayRole) return {};
@@ -74,10 +66,8 @@ QVariant PropertyModel::data(const QModelIndex& index, int role) const {
     }
 }
 
-QVariant PropertyModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    const QString names[ColumnCount] = {tr("Property"), tr("About"), tr("State"), tr("Since"), tr("Description"), tr("Source")};
-    return section >= 0 && section < ColumnCount ? names[section] : QVariant();
+QStringList PropertyModel::titles() const {
+    return {tr("Property"), tr("About"), tr("State"), tr("Since"), tr("Description"), tr("Source")};
 }
 
 }  // namespace zab

@@ -3,8 +3,9 @@
 #pragma once
 
 #include "engine/script/language/script.h"
+#include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
-#include "ui/models/recipe_models.h"
+#include "ui/models/row_table.h"
 #include "ui/text/property_words.h"
 
 #include <vector>
@@ -29,25 +30,22 @@ std::vector<Property> expectedViolations(const Script& script);
 /// "23 properties hold"; "violated: Agreement, TotalOrder".
 QString lampsSummary(const std::vector<PropertyLamp>& lamps);
 
-class PropertyModel : public RecipeTable {
+class PropertyModel : public RowTable<PropertyLamp> {
     Q_OBJECT
 
 public:
     enum Column { Name, Group, State, Since, Meaning, Source, ColumnCount };
     enum Role { HoldsRole = Qt::UserRole + 1 };
-    using RecipeTable::RecipeTable;
+    PropertyModel() : RowTable(ColumnCount) {}
 
     /// False if nothing has changed.
     bool show(std::vector<PropertyLamp> lamps);
-    const std::vector<PropertyLamp>& lamps() const { return m_lamps; }
-    int rowOf(Property p) const;   ///< -1: not shown
-
-    int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    const std::vector<PropertyLamp>& lamps() const { return rows(); }
+    int rowOf(Property p) const { return rowWith(&PropertyLamp::property, p); }   ///< -1: not shown
 
 private:
-    std::vector<PropertyLamp> m_lamps;
+    QStringList titles() const override;
+    QVariant cell(const PropertyLamp& lamp, const QModelIndex& index, int role) const override;
 };
 
 }  // namespace zab

@@ -3,80 +3,57 @@
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
-
-#include <QAbstractTableModel>
+#include "ui/models/row_table.h"
 
 namespace zab {
 
-/// Rows keep their places as far as possible, so that a selection stays while the run goes on.
-class RecipeTable : public QAbstractTableModel {
-public:
-    using QAbstractTableModel::QAbstractTableModel;
-    int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : m_rows; }
-    void retranslate();
-
-protected:
-    /// Tells the views that there are so many rows now, after the data has changed.
-    void setRows(int rows);
-
-private:
-    int m_rows = 0;
-};
-
-class RecipeListModel : public RecipeTable {
+class RecipeListModel : public RowTable<RecipeView> {
     Q_OBJECT
 
 public:
     enum Column { Path, Kind, Summary, Turns, PerReleaseNumbers, ColumnCount };
-    using RecipeTable::RecipeTable;
+    RecipeListModel() : RowTable(ColumnCount) {}
 
-    void setRecipes(const std::vector<RecipeView>& recipes);
-    std::string path(int row) const;
-    int rowOf(const std::string& path) const;   ///< -1 = not there
-
-    int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    void setRecipes(const std::vector<RecipeView>& recipes) { setRows(recipes); }
+    std::string path(int row) const { return rowAt(row) ? rowAt(row)->path : std::string(); }
+    int rowOf(const std::string& path) const { return rowWith(&RecipeView::path, path); }   ///< -1 = not there
 
 private:
-    std::vector<RecipeView> m_recipes;
+    QStringList titles() const override;
+    QVariant cell(const RecipeView& r, const QModelIndex& index, int role) const override;
+    QVariant titleTip(int column) const override;
 };
 
-class RecipePartModel : public RecipeTable {
+class RecipePartModel : public RowTable<RecipePartView> {
     Q_OBJECT
 
 public:
     enum Column { Client, Part, State, WaitsFor, Number, Token, Znode, Session, Since, Knows, ColumnCount };
-    using RecipeTable::RecipeTable;
+    RecipePartModel() : RowTable(ColumnCount) {}
 
     void setRecipe(const RecipeView& recipe);
-    ClientId client(int row) const;
-    int rowOf(ClientId client) const;   ///< -1 = not there
-
-    int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    ClientId client(int row) const { return rowAt(row) ? rowAt(row)->client : ClientId{}; }
+    int rowOf(ClientId client) const { return rowWith(&RecipePartView::client, client); }   ///< -1 = not there
 
 private:
+    QStringList titles() const override;
+    QVariant cell(const RecipePartView& p, const QModelIndex& index, int role) const override;
     RecipeView m_recipe;
 };
 
-class RecipeTurnModel : public RecipeTable {
+class RecipeTurnModel : public RowTable<RecipeTurnView> {
     Q_OBJECT
 
 public:
     enum Column { Number, Client, TimeToAcquire, Held, Notifications, Reads, Packets, ColumnCount };
-    using RecipeTable::RecipeTable;
+    RecipeTurnModel() : RowTable(ColumnCount) {}
 
     /// The newest turn first.
     void setRecipe(const RecipeView& recipe);
 
-    int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
 private:
-    std::vector<RecipeTurnView> m_turns;
+    QStringList titles() const override;
+    QVariant cell(const RecipeTurnView& t, const QModelIndex& index, int role) const override;
     std::int64_t m_all = 0;
 };
 

@@ -24,15 +24,6 @@ QString clients(int first, int count) {
     return count == 1 ? QStringLiteral("C%1").arg(first) : QStringLiteral("C%1-C%2").arg(first).arg(first + count - 1);
 }
 
-QString quoted(QString text) {
-    return QStringLiteral("\"%1\"").arg(text.replace(QLatin1Char('\\'), QStringLiteral("\\\\")).replace(QLatin1Char('"'), QStringLiteral("\\\"")));
-}
-
-QString pathWord(const QString& path) {
-    const bool plain = std::none_of(path.begin(), path.end(), [](QChar c) { return c.isSpace() || QStringLiteral("\"|()[]#").contains(c); });
-    return plain ? path : quoted(path);
-}
-
 bool isThere(const QString& path, const ClusterView& view) {
     return std::any_of(view.servers.begin(), view.servers.end(), [&](const ServerView& s) { return s.serving && s.tree.find(path.toStdString()); });
 }
@@ -63,7 +54,7 @@ private:
         const QString word = QString::fromUtf8(verb.word);
         QString options;
         if (verb.operand == RecipeOperand::Count) options = QStringLiteral(" count %1").arg(m_plan.needed);
-        if (verb.mayHaveText() && !m_plan.text.isEmpty()) options = QLatin1Char(' ') + quoted(m_plan.text);
+        if (verb.mayHaveText() && !m_plan.text.isEmpty()) options = QLatin1Char(' ') + quotedWord(m_plan.text);
         if (m_plan.kind == RecipeKind::Lock && m_plan.naive) options += QStringLiteral(" naive");
         if ((locks || verb.takesLibrary) && m_plan.kazoo) options += QStringLiteral(" like kazoo");
         if (locks && !m_plan.isProtected) options += QStringLiteral(" unprotected");
@@ -91,7 +82,7 @@ private:
         const QString who = clients(m_plan.first, 1);
         for (qsizetype slash = m_plan.path.indexOf(QLatin1Char('/'), 1); slash > 0; slash = m_plan.path.indexOf(QLatin1Char('/'), slash + 1))
             if (const QString above = m_plan.path.left(slash); !isThere(above, m_view)) m_lines << QStringLiteral("%1 create %2").arg(who, pathWord(above));
-        m_lines << QStringLiteral("%1 create %2%3%4").arg(who, m_path, data.isEmpty() ? QString() : QLatin1Char(' ') + quoted(data), async ? QStringLiteral(" async") : QString());
+        m_lines << QStringLiteral("%1 create %2%3%4").arg(who, m_path, data.isEmpty() ? QString() : QLatin1Char(' ') + quotedWord(data), async ? QStringLiteral(" async") : QString());
     }
     /// Whoever comes before the barrier is up would not wait.
     void putUp() {
@@ -117,6 +108,15 @@ private:
 bool isIn(const ContestPlan& plan, ClientId c) { return c.value >= plan.first && c.value < plan.first + plan.count; }
 
 }  // namespace
+
+QString quotedWord(QString text) {
+    return QStringLiteral("\"%1\"").arg(text.replace(QLatin1Char('\\'), QStringLiteral("\\\\")).replace(QLatin1Char('"'), QStringLiteral("\\\"")));
+}
+
+QString pathWord(const QString& path) {
+    const bool plain = std::none_of(path.begin(), path.end(), [](QChar c) { return c.isSpace() || QStringLiteral("\"|()[]#").contains(c); });
+    return plain ? path : quotedWord(path);
+}
 
 QStringList contestLines(const ContestPlan& plan, const ClusterView& view) { return Lines(plan, view).make(); }
 

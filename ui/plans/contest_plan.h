@@ -30,6 +30,9 @@ struct ContestPlan {
     bool goOn = false;             ///< until all have asked
 };
 
+/// A text or a path as one word of a .lab line.
+QString quotedWord(QString text);
+QString pathWord(const QString& path);
 /// The lines, in order. Those who are connected in `view` stay where they are. A run in the middle is to be over before the next line.
 QStringList contestLines(const ContestPlan& plan, const ClusterView& view);
 /// Why it cannot be started, in a sentence; empty if it can.

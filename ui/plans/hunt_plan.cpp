@@ -251,20 +251,17 @@ QStringList rulesNeverHit(const HuntReport& report) {
 
 void FindingModel::setFindings(const std::vector<Finding>& findings) {
     const auto same = [](const Finding& a, const Finding& b) { return a.property == b.property && a.script == b.script; };
-    if (std::equal(findings.begin(), findings.end(), m_findings.begin(), m_findings.end(), same)) return;
-    m_findings = findings;
+    if (std::equal(findings.begin(), findings.end(), rows().begin(), rows().end(), same)) return;
     m_statements.clear();
     for (const Finding& f : findings) {
         const auto parsed = parseScript(f.script, {});
         const auto* script = std::get_if<Script>(&parsed);
         m_statements.push_back(script ? script->statements.size() : 0);
     }
-    setRows(static_cast<int>(m_findings.size()));
+    setRows(findings);
 }
 
-QVariant FindingModel::data(const QModelIndex& index, int role) const {
-    if (!index.isValid() || index.row() >= static_cast<int>(m_findings.size())) return {};
-    const Finding& f = m_findings[static_cast<std::size_t>(index.row())];
+QVariant FindingModel::cell(const Finding& f, const QModelIndex& index, int role) const {
     const QString meaning = f.broken.empty() ? propertySentence(f.property) : QString::fromStdString(f.broken);
     if (role == Qt::ToolTipRole) return meaning;
     if (role != Qt::DisplayRole) return {};
@@ -273,16 +270,14 @@ QVariant FindingModel::data(const QModelIndex& index, int role) const {
         case Where:
             if (f.shownBy > 0) return tr("seed %1, smaller run %2").arg(f.seed).arg(f.shownBy);
             return f.seed > 0 ? tr("seed %1").arg(f.seed) : tr("model checking");
-        case Length: return number(m_statements[static_cast<std::size_t>(index.row())]);
+        case Length: return number(m_statements.value(index.row()));
         case Meaning: return meaning;
         default: return {};
     }
 }
 
-QVariant FindingModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    const QString names[ColumnCount] = {tr("Violated property"), tr("Found by"), tr("Script lines"), tr("Description")};
-    return section >= 0 && section < ColumnCount ? names[section] : QVariant();
+QStringList FindingModel::titles() const {
+    return {tr("Violated property"), tr("Found by"), tr("Script lines"), tr("Description")};
 }
 
 }  // namespace zab

@@ -3,7 +3,8 @@
 #pragma once
 
 #include "engine/runtime/host/hunt_work.h"
-#include "ui/models/recipe_models.h"
+#include "engine/simulator/lab/cluster_view.h"
+#include "ui/models/row_table.h"
 
 #include <QString>
 
@@ -54,23 +55,20 @@ QString huntCoverage(const HuntReport& report);
 /// Their names, each with what it says.
 QStringList rulesNeverHit(const HuntReport& report);
 
-class FindingModel : public RecipeTable {
+class FindingModel : public RowTable<Finding> {
     Q_OBJECT
 
 public:
     enum Column { Name, Where, Length, Meaning, ColumnCount };
-    using RecipeTable::RecipeTable;
+    FindingModel() : RowTable(ColumnCount) {}
 
     void setFindings(const std::vector<Finding>& findings);
-    const std::vector<Finding>& findings() const { return m_findings; }
-
-    int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
+    const std::vector<Finding>& findings() const { return rows(); }
 
 private:
-    std::vector<Finding> m_findings;
-    std::vector<std::size_t> m_statements;   ///< of their scripts: what is left of a run that was made short
+    QStringList titles() const override;
+    QVariant cell(const Finding& f, const QModelIndex& index, int role) const override;
+    QList<std::size_t> m_statements;   ///< of their scripts: what is left of a run that was made short
 };
 
 }  // namespace zab

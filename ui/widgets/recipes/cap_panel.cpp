@@ -10,46 +10,24 @@
 #include "ui/widgets/recipes/cap_controls.h"
 #include "ui/widgets/recipes/cap_setup.h"
 
-#include <QEvent>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QTabWidget>
-#include <QTableView>
 
 namespace zab {
 
-CapPanel::CapPanel(const Workbench& bench, QWidget* parent) : Card(parent), m_bench(bench), m_soon(new QTimer(this)) {
-    constexpr int kTablesMs = 200;
+constexpr int kRegistriesUpdateMs = 200;
+
+CapPanel::CapPanel(const Workbench& bench, QWidget* parent) : TablePanel(bench, kRegistriesUpdateMs, parent) {
     build();
-    connectControls();
     retranslate();
     applyTheme();
-    m_soon->setSingleShot(true);
-    m_soon->setInterval(kTablesMs);
-    connect(m_soon, &QTimer::timeout, this, &CapPanel::refresh);
+    connect(m_open, &QPushButton::clicked, this, &CapPanel::startNewRun);
+    connect(m_controls, &CapControls::benchWanted, this, &CapPanel::benchWanted);
     connect(&m_bench.feed, &TraceFeed::viewChanged, this, &CapPanel::takeSoon);
     connect(&m_bench.feed, &TraceFeed::traceCleared, this, &CapPanel::takeSoon);
-    connect(&m_bench.appearance, &Appearance::themeChanged, this, &CapPanel::applyTheme);
-}
-
-CapPanel::~CapPanel() = default;
-
-QTableView* CapPanel::makeTable(QAbstractItemModel* model) {
-    auto* table = new QTableView;
-    table->setModel(model);
-    table->setItemDelegate(new ComparedCells(m_bench.appearance, table));
-    table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table->setSelectionMode(QAbstractItemView::SingleSelection);
-    table->verticalHeader()->setVisible(model == &m_contents);
-    table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    table->horizontalHeader()->setStretchLastSection(true);
-    table->setShowGrid(false);
-    table->setAlternatingRowColors(true);
-    table->setMinimumHeight(48);
-    m_tabs->addTab(table, QString());
-    return table;
 }
 
 void CapPanel::build() {
@@ -68,8 +46,20 @@ void CapPanel::build() {
     m_controls = new CapControls(m_bench);
     m_tabs = new QTabWidget;
     m_tabs->setDocumentMode(true);
-    m_contentTable = makeTable(&m_contents);
-    m_clientTable = makeTable(&m_clients);
+    m_contentTable = makeTable(m_contents, [this](const QModelIndex& index) {
+        if (index.isValid() && index.column() < m_contents.columnCount()) m_bench.lens.select(Selection::ofServer(ServerId{index.column() + 1}));
+    });
+    m_contentTable->verticalHeader()->show();
+    m_clientTable = makeTable(m_clients, [this](const QModelIndex& index) {
+        if (index.model() == &m_clients) m_bench.lens.select(Selection::ofClient(m_clients.clientAt(index.row())));
+    });
+    for (QTableView* table : {m_contentTable, m_clientTable}) {
+        table->setItemDelegate(new ComparedCells(m_bench.appearance, table));
+        table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+        table->setAlternatingRowColors(true);
+        table->setMinimumHeight(48);
+        m_tabs->addTab(table, QString());
+    }
     benchColumn->addWidget(m_controls);
     benchColumn->addWidget(m_tabs, 1);
     bench->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // it must not widen the window
@@ -81,24 +71,10 @@ void CapPanel::build() {
 
 void CapPanel::startNewRun() { emit benchWanted(std::get<Script>(parseScript(capScript({}), "bench.lab"))); }
 
-void CapPanel::connectControls() {
-    connect(m_open, &QPushButton::clicked, this, &CapPanel::startNewRun);
-    connect(m_controls, &CapControls::benchWanted, this, &CapPanel::benchWanted);
-    for (const auto chosen : {&QTableView::clicked, &QTableView::activated}) {
-        connect(m_clientTable, chosen, this, [this](const QModelIndex& index) {
-            if (index.model() == &m_clients) m_bench.lens.select(Selection::ofClient(m_clients.clientAt(index.row())));
-        });
-        connect(m_contentTable, chosen, this, [this](const QModelIndex& index) {
-            if (index.isValid() && index.column() < m_contents.columnCount())
-                m_bench.lens.select(Selection::ofServer(ServerId{index.column() + 1}));
-        });
-    }
-}
-
 void CapPanel::takeSoon() {
     // Only numbers may lag behind.
     if (isVisible() && m_bench.feed.view()->cap.eureka != (m_stack->currentIndex() == 1)) refresh();
-    else if (!m_soon->isActive()) m_soon->start();
+    else refreshSoon();
 }
 
 void CapPanel::refresh() {
@@ -136,7 +112,7 @@ void CapPanel::applyTheme() {
         table->setFont(font);
         setHeaderFont(*table->horizontalHeader(), font, theme);
         setHeaderFont(*table->verticalHeader(), font, theme);
-        table->verticalHeader()->setDefaultSectionSize(QFontMetrics(font).height() + 6);
+        fitRowHeight(*table, theme);
     }
 }
 
@@ -147,20 +123,13 @@ void CapPanel::retranslate() {
     m_contentTable->setAccessibleName(tr("Servers"));
     m_clientTable->setAccessibleName(tr("Clients"));
     for (int i = 0; i < m_tabs->count(); ++i) m_tabs->setTabText(i, m_tabs->widget(i)->accessibleName());
-    m_contents.retranslate();
     m_clients.retranslate();
     takeSoon();
 }
 
-void CapPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
-}
-
 void CapPanel::showEvent(QShowEvent* event) {
-    Card::showEvent(event);
     applyTheme();  // the style sheet resets the fonts when it first meets a table
-    refresh();
+    TablePanel::showEvent(event);
 }
 
 }  // namespace zab

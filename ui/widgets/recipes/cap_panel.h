@@ -6,10 +6,7 @@
 #include "engine/script/language/script.h"
 #include "ui/models/cap_models.h"
 #include "ui/models/compared_model.h"
-#include "ui/widgets/controls/card.h"
-#include "ui/widgets/shell/workbench.h"
-
-#include <QTimer>
+#include "ui/widgets/recipes/table_panel.h"
 
 #include <array>
 
@@ -17,18 +14,16 @@ class QLabel;
 class QPushButton;
 class QStackedWidget;
 class QTabWidget;
-class QTableView;
 
 namespace zab {
 
 class CapControls;
 
-class CapPanel : public Card {
+class CapPanel : public TablePanel {
     Q_OBJECT
 
 public:
     explicit CapPanel(const Workbench& bench, QWidget* parent = nullptr);
-    ~CapPanel() override;
 
     /// Emits benchWanted() with the default setup.
     void startNewRun();
@@ -38,20 +33,16 @@ signals:
     void benchWanted(const zab::Script& script);
 
 protected:
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
     void build();
-    QTableView* makeTable(QAbstractItemModel* model);
-    void connectControls();
-    void retranslate();
-    void applyTheme();
+    void retranslate() final;
+    void applyTheme() final;
     void takeSoon();
-    void refresh();
+    void refresh() final;
     void compareTables();
 
-    Workbench m_bench;
     CapContentModel m_contents;
     CapClientModel m_clients;
     std::array<ComparedModel, 2> m_compared;  ///< take their places in a comparison
@@ -61,7 +52,6 @@ private:
     QTabWidget* m_tabs = nullptr;
     QTableView *m_contentTable = nullptr, *m_clientTable = nullptr;
     CapControls* m_controls = nullptr;
-    QTimer* m_soon;
 };
 
 }  // namespace zab

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/recipe_acts.h"
 
+#include "engine/runs/compare/difference.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/plans/contest_plan.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/recipe_words.h"
@@ -19,10 +21,6 @@ namespace {
 
 constexpr const char* kIcons[] = {"ok", "restart", "disk", "disk", "disk", "queue", "deliver", "console", "partition", "heal", "inspect", "crash", "freeze", "fast-forward"};
 constexpr double kWatchSeconds = 3;   ///< a session that expires is watched for so long
-
-QString quoted(QString text) {
-    return QStringLiteral("\"%1\"").arg(text.replace(QLatin1Char('\\'), QStringLiteral("\\\\")).replace(QLatin1Char('"'), QStringLiteral("\\\"")));
-}
 
 /// The word with which a part ends; each recipe has its own.
 QString endWord(const RecipeView& recipe, const RecipePartView& part) {
@@ -49,11 +47,7 @@ void RecipeActs::fill(QMenu& menu) const {
     }
 }
 
-const ClientView* RecipeActs::client(ClientId id) const {
-    const auto& clients = m_bench.feed.view()->clients;
-    const auto it = std::find_if(clients.begin(), clients.end(), [&](const ClientView& c) { return c.id == id; });
-    return it == clients.end() ? nullptr : &*it;
-}
+const ClientView* RecipeActs::client(ClientId id) const { return clientIn(*m_bench.feed.view(), id); }
 
 const RecipePartView* RecipeActs::partOf(ClientId id) const {
     if (m_recipe)
@@ -91,11 +85,7 @@ double RecipeActs::sessionSeconds(SessionId session) const {
     return 0;
 }
 
-QString RecipeActs::pathWord() const {
-    const QString path = QString::fromStdString(m_path);
-    const bool plain = std::none_of(path.begin(), path.end(), [](QChar c) { return c.isSpace() || QStringLiteral("\"|()[]#").contains(c); });
-    return plain ? path : quoted(path);
-}
+QString RecipeActs::pathWord() const { return zab::pathWord(QString::fromStdString(m_path)); }
 
 // --- what can be done ---------------------------------------------------------------------------------------------------------
 
@@ -161,12 +151,12 @@ void RecipeActs::act(Act what) {
     switch (what) {
         case Offer:
             return askText(m_actions[Offer]->text(), tr("Item"), QStringLiteral("x"), [this, line, who = actorFor("offer")](const QString& text) {
-                line(who, QStringLiteral("offer %1 %2%3").arg(pathWord(), quoted(text), likeThem()));
+                line(who, QStringLiteral("offer %1 %2%3").arg(pathWord(), quotedWord(text), likeThem()));
             });
         case Take: return line(actorFor("-"), QStringLiteral("take %1%2").arg(pathWord(), likeThem()));
         case Write:
             return askText(m_actions[Write]->text(), tr("Data"), QStringLiteral("timeout=60"), [this, line, who = actorFor("")](const QString& text) {
-                line(who, QStringLiteral("set %1 %2").arg(pathWord(), quoted(text)));
+                line(who, QStringLiteral("set %1 %2").arg(pathWord(), quotedWord(text)));
             });
         case PutUp: return line(actorFor(""), QStringLiteral("create ") + pathWord());
         case TakeAway: return line(actorFor(""), QStringLiteral("delete ") + pathWord());
@@ -178,9 +168,9 @@ void RecipeActs::act(Act what) {
     switch (what) {
         case End: return line(m_subject, endWord(*m_recipe, *part) + QLatin1Char(' ') + pathWord());
         case Again: return m_bench.client.execute(StartRecipe{m_subject, part->options, {}});
-        case Use: return line(m_subject, QStringLiteral("use %1 %2").arg(pathWord(), quoted(actorText(m_subject))));
-        case UseUnfenced: return line(m_subject, QStringLiteral("use %1 %2 unfenced").arg(pathWord(), quoted(actorText(m_subject))));
-        case UseCareless: return line(m_subject, QStringLiteral("use %1 %2 careless").arg(pathWord(), quoted(actorText(m_subject))));
+        case Use: return line(m_subject, QStringLiteral("use %1 %2").arg(pathWord(), quotedWord(actorText(m_subject))));
+        case UseUnfenced: return line(m_subject, QStringLiteral("use %1 %2 unfenced").arg(pathWord(), quotedWord(actorText(m_subject))));
+        case UseCareless: return line(m_subject, QStringLiteral("use %1 %2 careless").arg(pathWord(), quotedWord(actorText(m_subject))));
         case Crash: return line(m_subject, QStringLiteral("crash"));
         case Freeze: return run(QStringLiteral("%1 %2").arg(c && c->frozen ? QStringLiteral("thaw") : QStringLiteral("freeze"), actorText(m_subject)));
         case Expire: return expire();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/recipe_comparison.h"
 
+#include "engine/runs/compare/difference.h"
 #include "ui/paint/stage_painter.h"
 #include "ui/scene/recipe_compare.h"
 #include "ui/text/recipe_words.h"
@@ -48,11 +49,7 @@ RecipeComparison::RecipeComparison(QWidget* parent) : QWidget(parent), m_left(ne
 }
 
 const RecipeView* RecipeComparison::chosen(const QComboBox* box) const {
-    const std::string path = box->currentData().toString().toStdString();
-    if (!m_view || path.empty()) return nullptr;
-    for (const RecipeView& r : m_view->recipes)
-        if (r.path == path) return &r;
-    return nullptr;
+    return m_view ? recipeIn(*m_view, box->currentData().toString().toStdString()) : nullptr;
 }
 
 void RecipeComparison::setView(std::shared_ptr<const ClusterView> view) {

@@ -39,10 +39,7 @@ RecipeFutures::RecipeFutures(const Workbench& bench, QWidget* parent)
     applyTheme();
 }
 
-void RecipeFutures::applyTheme() {
-    const Theme& theme = m_bench.appearance.theme();
-    m_table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
-}
+void RecipeFutures::applyTheme() { fitRowHeight(*m_table, m_bench.appearance.theme()); }
 
 void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page) {
     const auto views = comparedViews(m_bench.feed);

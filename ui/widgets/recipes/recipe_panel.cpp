@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/recipe_panel.h"
 
+#include "engine/runs/compare/difference.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/text/event_text.h"
@@ -13,7 +14,6 @@
 #include "ui/widgets/recipes/recipe_futures.h"
 #include "ui/widgets/recipes/recipe_plots.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -21,7 +21,6 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QTabBar>
-#include <QTableView>
 #include <QToolButton>
 
 #include <algorithm>
@@ -32,20 +31,6 @@ namespace {
 constexpr double kContestPace = 0.25;   ///< virtual seconds a second until all have asked: a packet is still seen
 constexpr int kRecipeUpdateMs = 33;
 constexpr int kRoomyWidth = 1000;   ///< from this width on, the list of recipes shows their kinds
-
-QTableView* makeTable(QAbstractItemModel* model) {
-    auto* view = new QTableView;
-    view->setModel(model);
-    view->verticalHeader()->hide();
-    view->setSelectionBehavior(QAbstractItemView::SelectRows);
-    view->setSelectionMode(QAbstractItemView::SingleSelection);
-    view->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    view->setShowGrid(false);
-    view->setWordWrap(false);
-    view->horizontalHeader()->setStretchLastSection(true);
-    view->setMinimumHeight(60);
-    return view;
-}
 
 /// Qt tells a screen reader that the focus is on a new current row, wherever the focus is.
 void markRow(QTableView& view, int row) {
@@ -59,22 +44,15 @@ void markRow(QTableView& view, int row) {
 }  // namespace
 
 RecipePanel::RecipePanel(const Workbench& bench, QWidget* parent)
-    : Card(parent), m_bench(bench), m_listView(makeTable(&m_list)), m_partView(makeTable(&m_parts)), m_summary(new ElidedLabel), m_tabs(new QTabBar), m_pages(new QStackedWidget),
-      m_plots(new RecipePlots), m_comparison(new RecipeComparison), m_contest(new QToolButton), m_more(new QToolButton), m_acts(bench, this), m_soon(new QTimer(this)) {
+    : TablePanel(bench, kRecipeUpdateMs, parent), m_summary(new ElidedLabel), m_tabs(new QTabBar), m_pages(new QStackedWidget),
+      m_plots(new RecipePlots), m_comparison(new RecipeComparison), m_contest(new QToolButton), m_more(new QToolButton), m_acts(bench, this) {
     build();
     retranslate();
     applyTheme();
-    m_soon->setSingleShot(true);
-    m_soon->setInterval(kRecipeUpdateMs);
-    connect(m_soon, &QTimer::timeout, this, &RecipePanel::update);
-    connect(&m_bench.feed, &TraceFeed::viewChanged, this, [this] {
-        if (!m_soon->isActive()) m_soon->start();
-    });
     connect(&m_bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (what & Lens::SelectionChange) followLens();
     });
     connect(&m_acts, &RecipeActs::problem, this, &RecipePanel::problem);
-    connect(&m_bench.appearance, &Appearance::themeChanged, this, &RecipePanel::applyTheme);
 }
 
 void RecipePanel::buildHead(QHBoxLayout& head) {
@@ -104,6 +82,12 @@ void RecipePanel::buildHead(QHBoxLayout& head) {
 }
 
 void RecipePanel::build() {
+    m_listView = makeTable(m_list, [this](const QModelIndex& index) { showRecipe(m_list.path(index.row())); });
+    m_partView = makeTable(m_parts, [this](const QModelIndex& index) { m_bench.lens.select(Selection::ofRecipePart(m_parts.client(index.row()), m_path)); });
+    for (QTableView* table : {m_listView, m_partView}) {
+        table->setWordWrap(false);
+        table->setMinimumHeight(60);
+    }
     auto* split = new QSplitter(Qt::Horizontal);
     split->setChildrenCollapsible(false);
     auto* right = new QWidget;
@@ -130,40 +114,23 @@ void RecipePanel::build() {
     column()->addWidget(split, 1);
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int page) {
         m_pages->setCurrentIndex(page);
-        update();
+        refresh();
     });
-    const auto chooseRecipe = [this](const QModelIndex& index) { showRecipe(m_list.path(index.row())); };
-    connect(m_listView, &QTableView::clicked, this, chooseRecipe);
-    connect(m_listView, &QTableView::activated, this, chooseRecipe);
-    const auto choosePart = [this](const QModelIndex& index) { m_bench.lens.select(Selection::ofRecipePart(m_parts.client(index.row()), m_path)); };
-    connect(m_partView, &QTableView::clicked, this, choosePart);
-    connect(m_partView, &QTableView::activated, this, choosePart);
 }
 
 // --- what is shown ----------------------------------------------------------------------------------------------------
 
-const RecipeView* RecipePanel::recipe() const {
-    for (const RecipeView& r : m_bench.feed.view()->recipes)
-        if (r.path == m_path) return &r;
-    return nullptr;
-}
-
-const RecipePartView* RecipePanel::partOf(ClientId client) const {
-    if (const RecipeView* r = recipe())
-        for (const RecipePartView& p : r->parts)
-            if (p.client == client) return &p;
-    return nullptr;
-}
+const RecipeView* RecipePanel::recipe() const { return recipeIn(*m_bench.feed.view(), m_path); }
 
 void RecipePanel::showRecipe(const std::string& path) {
     if (path.empty()) return;
     m_path = path;
-    update();
+    refresh();
 }
 
 void RecipePanel::showPage(Page page) { m_tabs->setCurrentIndex(page); }
 
-void RecipePanel::update() {
+void RecipePanel::refresh() {
     if (!isVisible()) return;
     const auto& view = m_bench.feed.view();
     if (!recipe() && !view->recipes.empty()) m_path = view->recipes.front().path;
@@ -223,15 +190,15 @@ void RecipePanel::followLens() {
     if (!client && s.kind != Selection::Kind::None) return;
     m_selected = client;
     m_path = path;
-    update();
+    refresh();
 }
 
 // --- what can be done -------------------------------------------------------------------------------------------------
 
 ClientId RecipePanel::subject() const {
-    if (m_selected && partOf(m_selected)) return m_selected;
     const RecipeView* r = recipe();
     if (!r || r->parts.empty()) return {};
+    if (m_selected && std::ranges::count(r->parts, m_selected, &RecipePartView::client) > 0) return m_selected;
     for (const RecipePartView& p : r->parts)
         if (p.state == RecipeState::Holding) return p.client;
     return r->parts.front().client;
@@ -242,7 +209,7 @@ void RecipePanel::updateActs() { m_acts.update(m_path, recipe(), subject()); }
 void RecipePanel::fillMenu(QMenu& menu, const std::string& path, ClientId client) {
     m_path = path;
     m_selected = client;
-    update();
+    refresh();
     updateActs();   // also while the drawer is closed
     m_acts.fill(menu);
 }
@@ -269,7 +236,7 @@ void RecipePanel::openContest() {
 void RecipePanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     m_acts.applyTheme();
-    for (QTableView* table : {m_listView, m_partView}) table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
+    for (QTableView* table : {m_listView, m_partView}) fitRowHeight(*table, theme);
     m_plots->setTheme(theme);
     m_comparison->setTheme(theme);
     arrange();
@@ -291,12 +258,7 @@ void RecipePanel::retranslate() {
     m_plots->retranslate();
     m_comparison->retranslate();
     updateActs();
-    update();
-}
-
-void RecipePanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
+    refresh();
 }
 
 /// One recipe needs no list, and the projector needs no buttons.
@@ -310,12 +272,7 @@ void RecipePanel::arrange() {
 
 void RecipePanel::resizeEvent(QResizeEvent* event) {
     arrange();
-    Card::resizeEvent(event);
-}
-
-void RecipePanel::showEvent(QShowEvent* event) {
-    Card::showEvent(event);
-    update();
+    TablePanel::resizeEvent(event);
 }
 
 }  // namespace zab

@@ -4,19 +4,14 @@
 
 #include "ui/models/recipe_models.h"
 #include "ui/plans/contest_plan.h"
-#include "ui/widgets/controls/card.h"
 #include "ui/widgets/recipes/recipe_acts.h"
-#include "ui/widgets/shell/workbench.h"
+#include "ui/widgets/recipes/table_panel.h"
 
-#include <QTimer>
-
-class QComboBox;
 class QHBoxLayout;
 class QLabel;
 class QMenu;
 class QStackedWidget;
 class QTabBar;
-class QTableView;
 class QToolButton;
 
 namespace zab {
@@ -25,7 +20,7 @@ class RecipeComparison;
 class RecipeFutures;
 class RecipePlots;
 
-class RecipePanel : public Card {
+class RecipePanel : public TablePanel {
     Q_OBJECT
 
 public:
@@ -52,30 +47,26 @@ signals:
     void problem(const QString& sentence);
 
 protected:
-    void changeEvent(QEvent* event) override;
-    void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     void build();
     void buildHead(QHBoxLayout& head);
-    void retranslate();
-    void applyTheme();
+    void retranslate() final;
+    void applyTheme() final;
     void arrange();
-    void update();
+    void refresh() final;
     void showFutures();
     void updateLists();
     void updateActs();
     void followLens();
     const RecipeView* recipe() const;
-    const RecipePartView* partOf(ClientId client) const;
 
-    Workbench m_bench;
     RecipeListModel m_list;
     RecipePartModel m_parts;
     std::string m_path;
     ClientId m_selected;
-    QTableView *m_listView, *m_partView;
+    QTableView *m_listView = nullptr, *m_partView = nullptr;
     QLabel* m_summary;
     QTabBar* m_tabs;
     QStackedWidget* m_pages;
@@ -84,7 +75,6 @@ private:
     RecipeFutures* m_futures = nullptr;   ///< from the first comparison on
     QToolButton *m_contest, *m_more;
     RecipeActs m_acts;
-    QTimer* m_soon;
 };
 
 }  // namespace zab

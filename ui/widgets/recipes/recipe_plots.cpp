@@ -2,6 +2,7 @@
 #include "ui/widgets/recipes/recipe_plots.h"
 
 #include "ui/widgets/controls/plot_style.h"
+#include "ui/widgets/recipes/table_panel.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -68,7 +69,7 @@ void RecipePlots::setRecipe(const RecipeView& recipe) {
 }
 
 void RecipePlots::setTheme(const Theme& theme) {
-    m_table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
+    fitRowHeight(*m_table, theme);
     for (std::size_t i = 0; i < PlotCount; ++i) {
         QCustomPlot* p = m_plots[i];
         applyThemeTo(*p, theme);
