@@ -55,6 +55,15 @@ class TestStepEnds : public QObject {
     }
 
 private slots:
+    void viewsHaveTheirNamesAndSteps() {
+        for (const ViewKind kind : kAllViews) QVERIFY(viewNamed(viewName(kind)) == kind);
+        QCOMPARE(stepSizeOf(ViewKind::Election), StepSize::OfElection);
+        QCOMPARE(stepSizeOf(ViewKind::Writes), StepSize::OfWrites);
+        QCOMPARE(stepSizeOf(ViewKind::Logs), StepSize::OfLogs);
+        QCOMPARE(stepSizeOf(ViewKind::Tree), StepSize::OfTree);
+        QCOMPARE(stepSizeOf(ViewKind::Cap), StepSize::Milestone);
+    }
+
     void aVoteStepDeliversOneVote() { QVERIFY(restsAtEach(stepsOf(kElection, StepSize::Vote), isVoteArrival)); }
 
     void anExchangeDeliversEveryVoteThatWasInFlight() {
