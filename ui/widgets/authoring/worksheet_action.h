@@ -30,11 +30,12 @@ public:
     void writeTo(const QString& path);
     /// "a/b.pdf": "a/b-key.pdf".
     static QString keyPathOf(const QString& path);
+    /// Starts the work that writeTo() has asked for, once the engine has sent the run's script.
+    void takeScript(const std::string& script);
 
 private:
     void choose();
     void begin(const QString& path);
-    void takeScript(const std::string& script);
     void finish(const Worksheet& sheet);
 
     Shell& m_shell;

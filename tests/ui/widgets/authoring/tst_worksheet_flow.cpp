@@ -78,10 +78,8 @@ private slots:
 
     void quittingCompletesTheWorksheet() {
         part<WorksheetAction>().writeTo(m_dir.filePath("last.html"));
-        Notice document;
-        document.kind = Notice::Kind::Document;
-        document.text.text = content("own.lab").toStdString();
-        emit m_window->feed().noticed(document);  // without an event loop, which could deliver the result
+        // Without an event loop, which could deliver the result.
+        part<WorksheetAction>().takeScript(content("own.lab").toStdString());
         dropWindow();
         QVERIFY(content("last.html").contains("Who?") && content("last-key.html").contains("Who?"));
     }
