@@ -2,6 +2,7 @@
 #include "app/testing/control/wait_goal.h"
 
 #include "app/testing/control/ensemble_facts.h"
+#include "engine/core/base/one_of.h"
 #include "engine/core/base/phrases.h"
 #include "engine/runtime/serve/serving.h"
 #include "engine/script/language/fault_lines.h"
@@ -15,16 +16,11 @@ namespace {
 
 constexpr SimTime kLongestWait = sec(3600);
 
-template <class... Kinds>
-bool isAnyKindOf(const Condition& condition) {
-    return (std::holds_alternative<Kinds>(condition) || ...);
-}
-
 /// A serving ensemble keeps no trace, and does not see into a real client's recipes.
 bool isAboutPresentState(const Condition& condition) {
     using namespace that;
-    return isAnyKindOf<Leads, NobodyLeads, InState, EpochRuns, HasEpoch, HasZxid, Logged, Down, HasZnode, HasChildren,
-                       HasSession, SameTrees, Unanswered, ClientIs, ConnectedTo, HasSeen>(condition);
+    return isOneOf<Leads, NobodyLeads, InState, EpochRuns, HasEpoch, HasZxid, Logged, Down, HasZnode, HasChildren,
+                   HasSession, SameTrees, Unanswered, ClientIs, ConnectedTo, HasSeen>(condition);
 }
 
 }  // namespace

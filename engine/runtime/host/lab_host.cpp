@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/host/lab_host.h"
 
+#include "engine/core/base/one_of.h"
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/process.h"
 #include "engine/runtime/host/branch_gateway.h"
@@ -19,9 +20,6 @@ constexpr std::chrono::milliseconds kSlice{16};
 constexpr int kDropMs = 1000;
 constexpr int kMostClientsOnStage = 300;
 constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
-
-template <class... Kinds>
-bool isOneOf(const EngineRequest& request) { return (std::holds_alternative<Kinds>(request) || ...); }
 
 }  // namespace
 

@@ -2,16 +2,12 @@
 #include "engine/simulator/lab/view_table.h"
 
 #include "engine/core/base/kind_table.h"
+#include "engine/core/base/one_of.h"
 #include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/lab/step_ends.h"
 
 namespace zab {
 namespace {
-
-template <class... Kinds>
-bool isCommandOf(const Command& command) {
-    return (std::holds_alternative<Kinds>(command) || ...);
-}
 
 bool commandSetsWatch(const Command& command) {
     const auto* call = std::get_if<ClientCall>(&command);
@@ -27,14 +23,14 @@ struct ViewRow {
 
 constexpr ViewRow kViewRows[] = {
     {ViewKind::Overview, "overview", nullptr,
-     isCommandOf<StartServers, CrashServer, Partition, HealAll, DisconnectSession, RefuseConnections>},
+     isOneOf<StartServers, CrashServer, Partition, HealAll, DisconnectSession, RefuseConnections>},
     {ViewKind::Election, "election", stopsElectionView},
     {ViewKind::Writes, "writes", stopsWritesView,
-     [](const Command& c) { return isCommandOf<ClientCall, ClientLoad>(c) && !commandSetsWatch(c); }},
+     [](const Command& c) { return isOneOf<ClientCall, ClientLoad>(c) && !commandSetsWatch(c); }},
     {ViewKind::Logs, "logs", stopsLogsView},
     {ViewKind::Tree, "tree", stopsTreeView,
-     [](const Command& c) { return isCommandOf<ExpireSession>(c) || commandSetsWatch(c); }},
-    {ViewKind::Locks, "locks", stopsLocksView, isCommandOf<StartRecipe, LeaveRecipe, UseResource, ClaimLock>},
+     [](const Command& c) { return isOneOf<ExpireSession>(c) || commandSetsWatch(c); }},
+    {ViewKind::Locks, "locks", stopsLocksView, isOneOf<StartRecipe, LeaveRecipe, UseResource, ClaimLock>},
     {ViewKind::Cap, "cap"},
 };
 static_assert(hasRowForEachKind(kViewRows));
