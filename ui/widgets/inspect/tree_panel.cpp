@@ -29,8 +29,6 @@ namespace {
 
 constexpr int kTreeMs = 120;
 
-bool hasTree(const ServerView& s) { return s.life == ServerLife::Up || s.life == ServerLife::Frozen; }
-
 /// The process of that server, from that event on.
 bool beganOrEnded(ServerId server, EventId since, const Trace& trace) {
     for (std::size_t i = trace.moments().end(); i-- > 0 && trace.moments()[i].id >= since;) {
@@ -178,7 +176,7 @@ void TreePanel::update(bool otherServer) {
     m_shownAt = view.events;
     const bool isLive = view.source == ViewSource::Live;   // one tree, whichever server it was read from
     m_server->setVisible(!isLive);
-    m_tree->setEnabled(s->known.hasTree && (isLive || hasTree(*s)));
+    m_tree->setEnabled(s->known.hasTree && (isLive || isRunning(*s)));
     if (!goesOn) m_model.replaceTree(s->tree);
     else m_model.setTree(s->tree);
     if (m_first) m_tree->expandToDepth(0);
@@ -213,8 +211,8 @@ void TreePanel::showAgreement() {
     };
     std::map<std::uint64_t, Group> byDigest;
     for (const ServerView& s : m_bench.feed.view()->servers) {
-        if (!hasTree(s) && s.id == m_bench.lens.treeServer()) return m_agreement->setText(tr("%1 is down. It will rebuild its tree from disk when it starts.").arg(actorText(s.id)));
-        if (!hasTree(s)) continue;
+        if (!isRunning(s) && s.id == m_bench.lens.treeServer()) return m_agreement->setText(tr("%1 is down. It will rebuild its tree from disk when it starts.").arg(actorText(s.id)));
+        if (!isRunning(s)) continue;
         Group& g = byDigest[s.tree.digest()];
         g.zxid = g.names.isEmpty() ? s.lastProcessed : std::min(g.zxid, s.lastProcessed);
         g.names << actorText(s.id);
