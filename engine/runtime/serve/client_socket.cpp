@@ -69,7 +69,7 @@ void ClientSocket::noteRequest(std::int32_t xid, std::int64_t nowMs) {
 void ClientSocket::noteReply(OpCode op, std::int64_t askedMs, PortFacts& port, std::int64_t nowMs) {
     facts.lastOp = op;
     facts.repliedMs = nowMs;
-    for (Traffic* traffic : {&facts.traffic, &port.stats.traffic}) traffic->addLatency(nowMs - askedMs);
+    for (PortTraffic* traffic : {&facts.traffic, &port.stats.traffic}) traffic->addLatency(nowMs - askedMs);
 }
 
 void ClientSocket::answerPing(PortFacts& port, std::int64_t nowMs) {

@@ -70,7 +70,7 @@ public:
 
 private:
     /// As Java prints a double that is rounded to four places: 23.0, 9.5, 0.3333.
-    static std::string average(const Traffic& t) {
+    static std::string average(const PortTraffic& t) {
         const double ms = t.replies == 0 ? 0.0 : static_cast<double>(t.sumMs) / static_cast<double>(t.replies);
         std::string text = QString::number(ms, 'f', 4).toStdString();
         text.resize(std::max(text.find_last_not_of('0'), text.find('.') + 1) + 1);
@@ -160,7 +160,7 @@ private:
     }
     void connections(bool inFull) {
         for (const SocketFacts* s : m_sockets) {
-            const Traffic& t = s->traffic;
+            const PortTraffic& t = s->traffic;
             m_out << " /" << s->address << "[" << (s->isRead ? 1 : 0) << "](queued=" << s->queued
                   << ",recved=" << t.received << ",sent=" << t.sent;
             if (inFull && s->session) {
@@ -178,7 +178,7 @@ private:
         m_out << '\n';
     }
     void status(bool withClients) {
-        const Traffic& t = m_port.stats.traffic;
+        const PortTraffic& t = m_port.stats.traffic;
         m_out << "Zookeeper version: " << version() << '\n';
         if (m_server.isReadOnly()) m_out << "READ-ONLY mode; serving only read-only clients\n";
         if (withClients) m_out << "Clients:\n", connections(false);
@@ -327,7 +327,7 @@ private:
     /// Without a chosen release, mntr also has keys that older tools ask for and that 3.8 does not have.
     bool hasExtraFigures() const { return !m_config.variants.answersAsIn; }
     void mntr() {
-        const Traffic& t = m_port.stats.traffic;
+        const PortTraffic& t = m_port.stats.traffic;
         const DataTree& tree = m_server.tree();
         figure("version", version());
         figure("server_state", mode());

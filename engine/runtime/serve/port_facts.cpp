@@ -8,7 +8,7 @@
 
 namespace zab {
 
-void Traffic::addLatency(std::int64_t ms) {
+void PortTraffic::addLatency(std::int64_t ms) {
     leastMs = ++replies == 1 ? ms : std::min(leastMs, ms);
     mostMs = std::max(mostMs, ms);
     sumMs += lastMs = ms;

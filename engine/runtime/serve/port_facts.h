@@ -14,7 +14,7 @@ struct Host;
 class Replica;
 
 /// What has gone through one socket, or through all of a server.
-struct Traffic {
+struct PortTraffic {
     std::int64_t received = 0, sent = 0;
     std::int64_t replies = 0, leastMs = 0, mostMs = 0, sumMs = 0, lastMs = 0;  ///< from a request to its reply
     void addLatency(std::int64_t ms);
@@ -29,7 +29,7 @@ struct Sizes {
 /// The initial values are those that `cons` shows of a session that has come back and asked nothing yet.
 struct SocketFacts {
     std::string address;  ///< with its port
-    Traffic traffic;
+    PortTraffic traffic;
     std::int64_t queued = 0, establishedMs = 0, repliedMs = 0;
     std::int64_t usedMs = 0;  ///< when a frame came or went last
     SessionId session;
@@ -42,7 +42,7 @@ struct SocketFacts {
 
 /// What srst resets.
 struct ServerStats {
-    Traffic traffic;
+    PortTraffic traffic;
     Sizes proposals, responses;
     std::int64_t connectRequests = 0, revalidations = 0, rejectedConnections = 0, slowFsyncs = 0;
 };

@@ -149,7 +149,7 @@ private slots:
         QCOMPARE(manual.pageName(), QString(kManualContents));
         emit page.anchorClicked(QUrl("language.md#branches"));
         QCOMPARE(manual.pageName(), QString("language.md"));
-        QCOMPARE(manual.section(), QString("grammar"));
+        QCOMPARE(manual.section(), QString("branches"));
         QTest::mouseClick(manual.findChild<QPushButton*>(), Qt::LeftButton);
         QCOMPARE(manual.pageName(), QString(kManualContents));
         emit page.anchorClicked(QUrl("../resources/lessons/04-zxid.lab"));
