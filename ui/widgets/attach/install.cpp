@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/attach/install.h"
-
+// Watching a live ensemble: attach, detach, save and replay.
 #include "engine/real_ensemble/live/watch_file.h"
 #include "ui/widgets/attach/attach_dialog.h"
 #include "ui/widgets/attach/attachment.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 namespace zab {
 

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/authoring/install.h"
-
+// Making a lesson or a worksheet from a run.
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/authoring/worksheet_action.h"
 #include "ui/widgets/controls/save_dialog.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 namespace zab {
 namespace {

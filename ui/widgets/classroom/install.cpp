@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/classroom/install.h"
-
+// The presenter view and the phones of a class.
 #include "ui/course/poll.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/classroom/phone_room.h"
@@ -8,7 +7,7 @@
 #include "ui/widgets/classroom/presenter_window.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/questions/plan_menus.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 namespace zab {
 namespace {

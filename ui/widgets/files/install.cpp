@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/files/install.h"
-
+// Opening, saving, sharing and exporting.
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/export_action.h"
 #include "ui/widgets/files/finder_files.h"
 #include "ui/widgets/files/share_codes.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 #include <QFileInfo>
 

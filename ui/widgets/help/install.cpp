@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/help/install.h"
-
+// Search, the FAQ, the reference and the key list.
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/help/legend_dialog.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
 #include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/details_panel.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 #include <QDialogButtonBox>
 #include <QPushButton>

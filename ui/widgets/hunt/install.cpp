@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/hunt/install.h"
-
+// The search for violations.
 #include "ui/widgets/hunt/hunt_dialog.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 namespace zab {
 namespace {

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/incidents/install.h"
-
+// A real ensemble's logs and data directories in the window: opening them, their summary, and their recreation.
 #include "ui/widgets/incidents/incident_viewer.h"
 #include "ui/widgets/incidents/summary_panel.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 namespace zab {
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/inspect/install.h"
-
+// The details drawer, the znode tree, and the panels with events, properties, plots and the console.
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/inspect/event_panel.h"
 #include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/inspect/property_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 #include <QAbstractItemView>
 

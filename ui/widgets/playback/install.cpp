@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/playback/install.h"
-
+// Play and step, the caption bar, and bookmarks.
 #include "ui/bridge/observed_client.h"
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/playback/bookmark_actions.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/playback/run_actions.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 #include <QTimer>
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/questions/install.h"
-
+// Lessons, their questions, and studying alone.
 #include "ui/course/poll.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/property_words.h"
@@ -10,7 +9,7 @@
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/widgets/questions/question_actions.h"
 #include "ui/widgets/questions/study_mode.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 
 #include <QFileInfo>
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/recipes/install.h"
-
+// The Locks view and the CAP view.
 #include "ui/details/recipe_inspection.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/recipes/cap_panel.h"
 #include "ui/widgets/recipes/recipe_panel.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 

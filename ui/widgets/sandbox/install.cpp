@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/sandbox/install.h"
-
+// What the user does to an ensemble: requests, faults, set-up and real clients.
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/sandbox/call_actions.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
@@ -9,7 +8,7 @@
 #include "ui/widgets/sandbox/quick_actions.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/seal_dialog.h"
-#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/features.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/stage/install.h"
-
+// The Overview: the servers, their links and the packets in flight, and presenting.
+#include "ui/widgets/shell/features.h"
 #include "ui/widgets/shell/message_overlay.h"
-#include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/presenting.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"

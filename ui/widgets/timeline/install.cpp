@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/timeline/install.h"
-
-#include "ui/widgets/shell/shell.h"
+// The timeline panel.
+#include "ui/widgets/shell/features.h"
 #include "ui/widgets/timeline/timeline_panel.h"
 #include "ui/widgets/timeline/timeline_view.h"
 

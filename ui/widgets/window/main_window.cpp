@@ -1,23 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/window/main_window.h"
 
-#include "ui/widgets/attach/install.h"
-#include "ui/widgets/authoring/install.h"
-#include "ui/widgets/branches/install.h"
-#include "ui/widgets/classroom/install.h"
 #include "ui/widgets/controls/keyboard.h"
-#include "ui/widgets/files/install.h"
-#include "ui/widgets/help/install.h"
-#include "ui/widgets/home/install.h"
-#include "ui/widgets/hunt/install.h"
-#include "ui/widgets/incidents/install.h"
-#include "ui/widgets/inspect/install.h"
-#include "ui/widgets/playback/install.h"
-#include "ui/widgets/questions/install.h"
-#include "ui/widgets/recipes/install.h"
-#include "ui/widgets/sandbox/install.h"
-#include "ui/widgets/stage/install.h"
-#include "ui/widgets/timeline/install.h"
+#include "ui/widgets/shell/features.h"
 #include "ui/widgets/window/preferences.h"
 
 #include <QCloseEvent>
