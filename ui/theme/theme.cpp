@@ -244,22 +244,4 @@ QPalette Theme::palette() const {
     return p;
 }
 
-const std::vector<InkPair>& textPairs() {
-    static const std::vector<InkPair> pairs = [] {
-        std::vector<InkPair> all;
-        for (Ink text : {Ink::Text, Ink::TextSoft, Ink::Accent, Ink::LookingText, Ink::FollowingText, Ink::LeadingText,
-                         Ink::ObservingText, Ink::DownText, Ink::SyncText})
-            for (Ink ground : {Ink::Window, Ink::Surface, Ink::Raised}) all.push_back({text, ground});
-        for (Ink surface : {Ink::Looking, Ink::Following, Ink::Leading, Ink::Observing, Ink::Down, Ink::Vote, Ink::Sync,
-                            Ink::Proposal, Ink::Ack, Ink::Commit, Ink::Ping, Ink::Client})
-            all.push_back({onInk(surface), surface});
-        const InkPair rest[] = {{Ink::OnAccent, Ink::Accent},   {Ink::OnStale, Ink::Stale},       {Ink::OnLogCell, Ink::LogCell},
-                                {Ink::OnBubble, Ink::Bubble},   {Ink::Text, Ink::DownSurface},    {Ink::TextSoft, Ink::DownSurface},
-                                {Ink::DownText, Ink::DownSurface}, {Ink::Text, Ink::Highlight},   {Ink::Text, Ink::Track}};
-        all.insert(all.end(), std::begin(rest), std::end(rest));
-        return all;
-    }();
-    return pairs;
-}
-
 }  // namespace zab

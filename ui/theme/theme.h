@@ -93,10 +93,8 @@ private:
     int m_leastPixels = 0;
 };
 
-/// Every pair of text and background that the program draws, for the contrast test.
 struct InkPair {
     Ink text, background;
 };
-const std::vector<InkPair>& textPairs();
 
 }  // namespace zab

@@ -36,7 +36,6 @@ void findRefusedClients(Incident& incident, const ServerLogs& logs);
 
 inline Evidence loggedIn(const Fact& fact) { return {Certainty::Logged, {fact.line}}; }
 inline Evidence inferredFrom(const Fact& fact) { return {Certainty::Inferred, {fact.line}}; }
-inline Evidence inferredFrom(const Evidence& other) { return {Certainty::Inferred, other.lines}; }
 
 /// Adds a line, unless it is there or a reader has enough to look at.
 inline void cite(Evidence& evidence, const LineRef& line) {

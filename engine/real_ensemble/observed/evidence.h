@@ -31,4 +31,6 @@ struct Evidence {
     std::vector<LineRef> lines = {};  ///< the most telling one first
 };
 
+inline Evidence inferredFrom(const Evidence& other) { return {Certainty::Inferred, other.lines}; }
+
 }  // namespace zab::real

@@ -85,7 +85,6 @@ RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Outcom
 /// Whether two runs differ from the logs in the same ways, apart from fractions of a second.
 bool turnOutAlike(const RecreatedComparison& one, const RecreatedComparison& other);
 
-inline Evidence inferredFrom(const Evidence& evidence) { return {Certainty::Inferred, evidence.lines}; }
 /// " S1 S2"
 std::string serverWords(const std::vector<MyId>& servers);
 

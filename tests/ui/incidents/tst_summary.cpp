@@ -8,6 +8,7 @@
 
 using namespace zab;
 using namespace zab::real;
+using real::Evidence, real::Finding;
 
 namespace {
 
