@@ -41,7 +41,7 @@ else()
         # False alarms of GCC 12 when it optimises std::string and std::variant; the sanitizers look for the real ones.
         add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
         # It would look for its own garbage from 128 MB on, which is a tenth of its time.
-        add_compile_options(--param=ggc-min-heapsize=524288)
+        add_compile_options(--param=ggc-min-heapsize=1048576)
         # In unity a source is an include, and GCC takes its own types for those of a header.
         add_compile_options($<$<BOOL:${ZAB_UNITY}>:-Wno-subobject-linkage>)
     endif()
@@ -128,6 +128,45 @@ function(zab_moc target group)
     target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/moc")
 endfunction()
 
+# --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
+
+if(NOT ZAB_PURE_ENGINE)
+    file(CONFIGURE OUTPUT resources.cpp CONTENT "// The resources are object files of their own, beside this one.\n")
+    qt_add_library(zab_resources STATIC "${PROJECT_BINARY_DIR}/resources.cpp")
+    target_link_libraries(zab_resources PUBLIC Qt6::Core)
+    file(GLOB resourceFiles CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/icons/*
+        resources/questions/*.lab resources/phone/* resources/page/* resources/text_ids.tsv
+        resources/assignments/*.py resources/assignments/*/*.py resources/assignments/*/*.md resources/assignments/*/*.json)
+    if(resourceFiles)
+        qt_add_resources(zab_resources files PREFIX "/" BASE resources FILES ${resourceFiles})
+    endif()
+
+    file(GLOB lessons CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/questions/*.lab)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lessons})
+    include(translations/lesson_texts.cmake)
+    zab_lesson_texts(OUTPUT "${PROJECT_BINARY_DIR}/lesson_texts.h" LESSONS ${lessons})
+
+    # The target update_translations brings the .ts files up to date; a second time it changes nothing.
+    file(GLOB translations CONFIGURE_DEPENDS translations/*.ts)
+    file(GLOB_RECURSE translatedSources CONFIGURE_DEPENDS engine/*.h engine/*.cpp ui/*.h ui/*.cpp app/*.h app/*.cpp)
+    qt_add_translations(zab_resources TS_FILES ${translations} RESOURCE_PREFIX "/i18n"
+        SOURCES ${translatedSources} "${PROJECT_BINARY_DIR}/lesson_texts.h"
+        INCLUDE_DIRECTORIES "${PROJECT_SOURCE_DIR}" LUPDATE_OPTIONS -no-obsolete -locations none)
+
+    # English needs no translation but "1 session" and "2 sessions": a file of plurals alone, written by hand, held by tst_translations.
+    add_custom_command(OUTPUT "${PROJECT_BINARY_DIR}/zablab_en.qm" DEPENDS translations/plurals/zablab_en.ts
+        COMMAND Qt6::lrelease -silent "${PROJECT_SOURCE_DIR}/translations/plurals/zablab_en.ts" -qm "${PROJECT_BINARY_DIR}/zablab_en.qm")
+    qt_add_resources(zab_resources plurals PREFIX "/i18n" BASE "${PROJECT_BINARY_DIR}" FILES "${PROJECT_BINARY_DIR}/zablab_en.qm")
+
+    # As an ordinary resource, the manual would be 32 MB of C++ to compile.
+    file(GLOB manual CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" docs/*.md docs/zh_CN/*.md docs/images/*.png)
+    file(RELATIVE_PATH sourceDir "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
+    list(TRANSFORM manual REPLACE "^(.+)$" "<file alias=\"\\1\">${sourceDir}/\\1</file>")
+    list(JOIN manual "\n" manual)
+    file(CONFIGURE OUTPUT manual.qrc CONTENT "<RCC><qresource>\n${manual}\n</qresource></RCC>\n")
+    qt_add_big_resources(manualObject "${PROJECT_BINARY_DIR}/manual.qrc")
+endif()
+
 # --- libraries: one per side of an include border ---------------------------------------------------------------------
 
 # zab_batch(target name [HOT | COLD] GLOB pattern...): adds the sources that no earlier batch has; a new file needs no
@@ -193,6 +232,7 @@ include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 # Ninja starts the batches in the order of their libraries. The longest come first, so that no core idles at the end.
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    target_sources(zab_ui PRIVATE ${manualObject})
     zab_batch(zab_ui phone_server COLD GLOB ui/phones/phone_server)  # its library includes the system's headers
     zab_batch(zab_ui widgets COLD GLOB ui/phones/* ui/widgets/*)
 
@@ -234,46 +274,6 @@ if(NOT ZAB_PURE_ENGINE)
     else()
         zab_batch(zab_host platform GLOB engine/core/platform/posix/*)
     endif()
-
-    # As an ordinary resource, the manual would be 32 MB of C++ to compile.
-    file(GLOB manual CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" docs/*.md docs/zh_CN/*.md docs/images/*.png)
-    file(RELATIVE_PATH sourceDir "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
-    list(TRANSFORM manual REPLACE "^(.+)$" "<file alias=\"\\1\">${sourceDir}/\\1</file>")
-    list(JOIN manual "\n" manual)
-    file(CONFIGURE OUTPUT manual.qrc CONTENT "<RCC><qresource>\n${manual}\n</qresource></RCC>\n")
-    qt_add_big_resources(manualObject "${PROJECT_BINARY_DIR}/manual.qrc")
-    target_sources(zab_ui PRIVATE ${manualObject})
-endif()
-
-# --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
-
-if(NOT ZAB_PURE_ENGINE)
-    file(CONFIGURE OUTPUT resources.cpp CONTENT "// The resources are object files of their own, beside this one.\n")
-    qt_add_library(zab_resources STATIC "${PROJECT_BINARY_DIR}/resources.cpp")
-    target_link_libraries(zab_resources PUBLIC Qt6::Core)
-    file(GLOB resourceFiles CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/icons/*
-        resources/questions/*.lab resources/phone/* resources/page/* resources/text_ids.tsv
-        resources/assignments/*.py resources/assignments/*/*.py resources/assignments/*/*.md resources/assignments/*/*.json)
-    if(resourceFiles)
-        qt_add_resources(zab_resources files PREFIX "/" BASE resources FILES ${resourceFiles})
-    endif()
-
-    file(GLOB lessons CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/questions/*.lab)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lessons})
-    include(translations/lesson_texts.cmake)
-    zab_lesson_texts(OUTPUT "${PROJECT_BINARY_DIR}/lesson_texts.h" LESSONS ${lessons})
-
-    # The target update_translations brings the .ts files up to date; a second time it changes nothing.
-    file(GLOB translations CONFIGURE_DEPENDS translations/*.ts)
-    file(GLOB_RECURSE translatedSources CONFIGURE_DEPENDS engine/*.h engine/*.cpp ui/*.h ui/*.cpp app/*.h app/*.cpp)
-    qt_add_translations(zab_resources TS_FILES ${translations} RESOURCE_PREFIX "/i18n"
-        SOURCES ${translatedSources} "${PROJECT_BINARY_DIR}/lesson_texts.h"
-        INCLUDE_DIRECTORIES "${PROJECT_SOURCE_DIR}" LUPDATE_OPTIONS -no-obsolete -locations none)
-
-    # English needs no translation but "1 session" and "2 sessions": a file of plurals alone, written by hand, held by tst_translations.
-    add_custom_command(OUTPUT "${PROJECT_BINARY_DIR}/zablab_en.qm" DEPENDS translations/plurals/zablab_en.ts
-        COMMAND Qt6::lrelease -silent "${PROJECT_SOURCE_DIR}/translations/plurals/zablab_en.ts" -qm "${PROJECT_BINARY_DIR}/zablab_en.qm")
-    qt_add_resources(zab_resources plurals PREFIX "/i18n" BASE "${PROJECT_BINARY_DIR}" FILES "${PROJECT_BINARY_DIR}/zablab_en.qm")
 endif()
 
 # --- programs ---------------------------------------------------------------------------------------------------------
