@@ -16,7 +16,6 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
 #include "ui/text/own_translations.h"
-#include "ui/text/server_names.h"
 #include "ui/theme/fonts.h"
 
 #include <QBuffer>
@@ -89,7 +88,6 @@ private:
             m_exportedRun = std::make_unique<ExportedRun>(OpenDocument{1, std::move(*document)}, std::move(branches));
             if (which) m_exportedRun->show(m_exportedRun->now().progress.branches.at(*which).id);
         }
-        useMyIds(m_exportedRun->now().progress.branch.script->scenario.ensemble.myIds);
         if (!view.empty())
             m_look.view = parseView(view, m_exportedRun->now().progress.branch.script->scenario.ensemble.serverCount());
         return true;

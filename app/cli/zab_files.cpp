@@ -6,7 +6,6 @@
 #include "ui/files/lab_file.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/own_translations.h"
-#include "ui/text/server_names.h"
 #include "ui/text/text_ids.h"
 
 #include <QCoreApplication>
@@ -31,7 +30,6 @@ std::optional<Document> readDocument(const QString& file, QString& problem) {
     if (error && (!document || document->isScript)) problem = engineSentence(error->phrase());
     if (!document || !problem.isEmpty()) return std::nullopt;
     useOwnTranslations(scriptOfAll(*document));
-    useMyIds(document->futures.front().info.script->scenario.ensemble.myIds);
     tellWarnings(*document->futures.front().info.script);
     return std::move(*document);
 }
@@ -63,9 +61,7 @@ std::optional<std::size_t> chooseBranch(const Document& document, const std::opt
 std::optional<Script> oneScriptOf(const Document& document, const std::optional<QString>& wanted, QString& problem) {
     const std::optional<std::size_t> which = chooseBranch(document, wanted, problem);
     if (!which) return std::nullopt;
-    Script script = std::move(branchesOf(scriptOfAll(document)).at(*which));
-    useMyIds(script.scenario.ensemble.myIds);
-    return script;
+    return std::move(branchesOf(scriptOfAll(document)).at(*which));
 }
 
 std::optional<Script> readOneScript(const QString& file, const std::optional<QString>& wanted, QString& problem) {

@@ -9,7 +9,6 @@
 #include "engine/core/platform/standard_input.h"
 #include "engine/runs/compare/difference.h"
 #include "engine/script/player/played_branches.h"
-#include "engine/simulator/trace/json.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/question.h"
 #include "ui/narration/narrator.h"
@@ -17,7 +16,6 @@
 #include "ui/text/difference_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -92,7 +90,7 @@ public:
         const bool narrates = (!m_options.quiet || m_options.summary) && !toStdout();
         const auto tellOne = [&](const Event& e) {
             if (narrates) m_transcript.take(e, m_examiner.below(e.id));
-            if (m_options.traceFile) lines += toJson(e, m_lab.trace(), m_lab.scenario().ensemble.myIds) + "\n";
+            if (m_options.traceFile) lines += toJson(e, m_lab.trace()) + "\n";
             return false;
         };
         if (narrates || m_options.traceFile) m_lab.anyEvent(m_told, tellOne);
@@ -129,7 +127,7 @@ public:
 private:
     void print(TranscriptEntry entry) {
         for (QString& line : entry.lines) line = printable(line);
-        m_out << inColumns(entry);
+        m_out << inColumns(entry, m_lab.trace());
     }
 
     const RunOptions& m_options;
@@ -152,7 +150,7 @@ void printEnd(const Lab& lab, const Script& script, QTextStream& out) {
     const int expected = expectations(script);
     out << '\n';
     if (expected > 0) out << QCoreApplication::translate("zab", "All expectations hold (%1 checked).").arg(expected) << ' ';
-    out << QCoreApplication::translate("zab", "Virtual time: %1. Events: %2.").arg(timeText(lab.world().now())).arg(lab.trace().size()) << '\n';
+    out << QCoreApplication::translate("zab", "Virtual time: %1. Events: %2.").arg(timeText(lab.world().now(), lab.trace())).arg(lab.trace().size()) << '\n';
 }
 
 /// What has been violated in a run of which nobody says that something will be.
@@ -165,7 +163,7 @@ void tellViolations(const Lab& lab, const Script& script, const QString& file) {
     if (std::any_of(script.statements.begin(), script.statements.end(), speaksOfIt)) return;
     for (const ViolationFound& v : lab.checker().violations())
         platform::ConsoleStream(stderr) << printable(QCoreApplication::translate("zab", "%1: %2 is violated at %3 (event %4).")
-                                             .arg(file, fromStd(propertyInfo(v.property).id), timeText(lab.trace().timeOfViolation(v.event)))
+                                             .arg(file, fromStd(propertyInfo(v.property).id), timeText(lab.trace().timeOfViolation(v.event), lab.trace()))
                                              .arg(v.event))
                             << '\n';
 }
@@ -173,7 +171,7 @@ void tellViolations(const Lab& lab, const Script& script, const QString& file) {
 /// A saved run that goes another way than when it was saved is played all the same.
 void tellNotes(ScriptPlayer& player, const QString& file) {
     platform::ConsoleStream err(stderr);
-    for (const Phrase& note : player.takeNotes()) err << printable(file + QStringLiteral(": ") + engineSentence(note)) << '\n';
+    for (const Phrase& note : player.takeNotes()) err << printable(file + QStringLiteral(": ") + engineSentence(player.script().scenario.ensemble.myIds.in(note))) << '\n';
     if (player.leftOut() > 1) err << printable(QCoreApplication::translate("zab", "%1: %2 commands were skipped in total.").arg(file).arg(player.leftOut())) << '\n';
 }
 
@@ -203,7 +201,6 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
         return badInput(QCoreApplication::translate("zab", "This run has no server %1.").arg(unknown));
     const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
     lab.keepNewest();
-    useMyIds(lab.scenario().ensemble.myIds);
     Examiner examiner;
     Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());
@@ -229,7 +226,7 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
     tellViolations(lab, player.script(), place);
     const auto inBranch = [&](const Phrase& why) { return name.isEmpty() ? engineSentence(why) : QStringLiteral("%1 (%2)").arg(engineSentence(why), name); };
     if (holds) {   // else a question may be broken only by the line that has failed
-        for (const Phrase& why : examiner.problems()) platform::ConsoleStream(stderr) << printable(inBranch(why)) << '\n';
+        for (const Phrase& why : examiner.problems()) platform::ConsoleStream(stderr) << printable(inBranch(lab.trace().myIds().in(why))) << '\n';
         return examiner.problems().empty() ? kAllGood : kExpectationFailed;
     }
     const QString problem = inBranch(player.problem());

@@ -85,6 +85,9 @@ int serve(const QStringList& words) {
     platform::raiseDescriptorLimit();
     platform::outliveTerminal();
     platform::deferSignals();
+    const auto complain = [ids = options.serving.script.scenario.ensemble.myIds](const Phrase& what) {
+        return badInput(engineSentence(ids.in(what)));
+    };
     Serving serving(std::move(options.serving));
     ServeConsole console(serving);
     ControlPort control(serving);
@@ -96,10 +99,10 @@ int serve(const QStringList& words) {
         if (controlPort) platform::ConsoleStream(stdout) << "control " << control.url() << Qt::endl;
     });
     QObject::connect(&serving, &Serving::complains,
-                     [&code](const Phrase& what) { badInput(engineSentence(what)), code = kExpectationFailed; });
-    QObject::connect(&serving, &Serving::warns, [](const Phrase& what) { badInput(engineSentence(what)); });
+                     [&](const Phrase& what) { complain(what), code = kExpectationFailed; });
+    QObject::connect(&serving, &Serving::warns, complain);
     QObject::connect(&serving, &Serving::fails, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
-    if (const Phrase why = serving.start(); !why.empty()) return badInput(engineSentence(why));
+    if (const Phrase why = serving.start(); !why.empty()) return complain(why);
     if (!QHostAddress(address).isLoopback())
         platform::ConsoleStream(stderr)
             << "zab: "
@@ -121,7 +124,7 @@ int serve(const QStringList& words) {
                      .arg(line));
         return kExpectationFailed;
     }
-    return why.empty() ? code : badInput(engineSentence(why));
+    return why.empty() ? code : complain(why);
 }
 
 }  // namespace zab

@@ -9,7 +9,6 @@
 #include "ui/files/files_beside.h"
 #include "ui/files/lab_file.h"
 #include "ui/text/engine_text.h"
-#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QHostAddress>
@@ -44,7 +43,6 @@ public:
         if (m_options.gateway.firstPort + m_options.script.scenario.ensemble.serverCount() - 1 > UINT16_MAX)
             m_reader.fail(tr("The last server's port would be above 65535."));
         if (m_problem.isEmpty()) tellWarnings(m_options.script);
-        useMyIds(m_options.script.scenario.ensemble.myIds);
         return {std::move(m_options), m_controlPort, m_exitsWithParent};
     }
 

@@ -68,7 +68,7 @@ int writeWorksheetOfFile(const QStringList& words, Language& texts) {
     std::optional<Script> script = problem.isEmpty() ? readOneScript(read.file, read.branch, problem) : std::nullopt;
     if (!script) return badInput(problem);
     const Worksheet sheet = worksheetOf(*script);
-    const QString flaw = engineSentence(sheet.problem);
+    const QString flaw = engineSentence(sheet.scenario.ensemble.myIds.in(sheet.problem));
     if (sheet.isBadInput) return badInput(flaw);
 
     if (!read.language.isEmpty()) texts.use(read.language);

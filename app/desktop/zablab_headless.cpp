@@ -73,7 +73,7 @@ private:
         if (trace.observedSince() && m_pictures == 0 && !m_settle.isActive()) return;   // it is told from the moment at which it opens
         for (EventId id = first; id < end; ++id) {
             const Event& e = trace.at(id);
-            if (isLessonText(e.kind) || importance(e) >= kChangeOfState) platform::print(stdout, inColumns(entryOf(e, trace)).toStdString());
+            if (isLessonText(e.kind) || importance(e) >= kChangeOfState) platform::print(stdout, inColumns(entryOf(e, trace), trace).toStdString());
         }
     }
 

@@ -28,7 +28,7 @@ Stage::Stage(const Script& script) : m_script(script), m_lab(settled(script.scen
         const bool aimed = std::holds_alternative<RequestFault>(*command) || std::holds_alternative<RefuseConnections>(*command) || std::holds_alternative<DelayClient>(*command);
         if (recipe || frozen || offline || drawn || aimed) m_problem = say::explorerKnowsNoSuchLine(s.line);
     }
-    if (m_problem.empty()) m_problem = play(m_script, m_lab);
+    if (m_problem.empty()) m_problem = m_script.scenario.ensemble.myIds.in(play(m_script, m_lab));
     if (m_problem.empty()) witness();
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/lab_client.h"
 
-#include "ui/text/server_names.h"
 
 #include <utility>
 
@@ -39,7 +38,6 @@ void LabClient::post(EngineRequest request) { m_engine.post(std::move(request));
 
 void LabClient::setScript(Script script) {
     m_script = std::move(script);
-    useMyIds(m_script.scenario.ensemble.myIds);
     emit scriptChanged();
 }
 

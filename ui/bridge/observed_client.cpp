@@ -4,7 +4,6 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/observation_words.h"
-#include "ui/text/server_names.h"
 
 namespace zab {
 
@@ -18,18 +17,12 @@ ObservedClient::ObservedClient(LabClient& client, TraceFeed& feed, QObject* pare
     connect(&client, &LabClient::scriptChanged, this, &ObservedClient::close);
 }
 
-ObservedClient::~ObservedClient() {
-    if (m_run) useWallClock({});
-}
-
 void ObservedClient::open(real::ObservedInput input, const QString& title, std::optional<real::WallTime> startAt) {
     close();
     if (m_feed.progress().branch.script) m_left = m_feed.progress().branch;
     const real::ObservedRun& run = m_run.emplace(
         std::move(input), [](const real::Observation& seen) { return real::observationSentence(seen).toStdString(); });
     m_grows = run.source() == ViewSource::Live && !startAt;
-    useMyIds(run.myIds());
-    useWallClock(run.zero());
     m_client.openObserved({.seen = std::make_shared<const real::ObservedRun>(run),
                            .grows = m_grows,
                            .title = title.toStdString(),
@@ -41,7 +34,6 @@ void ObservedClient::close() {
     if (!m_run) return;
     m_run.reset();
     m_grows = false;
-    useWallClock({});
     emit closed();
 }
 

@@ -17,7 +17,6 @@ class ObservedClient : public QObject {
     Q_OBJECT
 public:
     ObservedClient(LabClient& client, TraceFeed& feed, QObject* parent);
-    ~ObservedClient() override;
 
     /// Shows the moment `startAt`, or else the newest one.
     void open(real::ObservedInput input, const QString& title, std::optional<real::WallTime> startAt = {});

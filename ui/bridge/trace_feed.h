@@ -27,6 +27,7 @@ public:
     /// Never null: an empty view before the first batch.
     const std::shared_ptr<const ClusterView>& view() const { return m_view; }
     const Progress& progress() const { return m_progress; }
+    const MyIds& myIds() const { return m_progress.myIds; }
     /// The other future of a comparison; empty while there is none. It tells of a batch just before this one does, and has none beside itself.
     TraceFeed& beside() const { return *m_beside; }
     /// Between A and B, in both feeds; null while nothing is compared.

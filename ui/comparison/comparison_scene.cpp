@@ -83,7 +83,7 @@ private:
         const bool one = m_tracks.sides[0].now == m_tracks.sides[1].now;
         for (std::size_t side = 0; side < (one ? 1U : 2U); ++side) {
             const double x = m_scale.xOf(m_tracks.sides[side].now);
-            const QString time = timeText(m_tracks.sides[side].now);
+            const QString time = timeText(m_tracks.sides[side].now, kVirtualClock);
             upright(x, rowOf(side), rowOf(one ? 1 : side), side == 0 ? Ink::Text : Ink::Accent, {});
             m_taken.push_back(around(rowOf(side) - 1, x, m_pen.width(time, FontRole::MonoStrong)));
             m_pen.badge(m_over, m_taken.back(), side, time, FontRole::MonoStrong);
@@ -149,7 +149,7 @@ private:
             if (to - x < 2) continue;
             const InkPair inks = all[i].leaders.size() > 1 ? InkPair{Ink::OnDown, Ink::Down}
                                                            : kInks[static_cast<std::size_t>(all[i].kind)];
-            const QStringList ways = ComparisonWords::band(all[i]);
+            const QStringList ways = ComparisonWords::band(all[i], its.myIds);
             ShapeGroup& g = m_groups.emplace_back();
             g.bounds = box(rowOf(side), x, to - x - 1);
             g.tip = ComparisonWords::of(side,

@@ -15,6 +15,7 @@ struct ComparisonTracks {
     struct Side {
         BranchTrack track;
         SimTime now, end;  ///< `end`: so far it has been played
+        MyIds myIds = {};
     };
     std::array<Side, 2> sides;
     std::optional<SimTime> parting;

@@ -36,8 +36,9 @@ QString ComparisonWords::summary(const TraceFeed& shown, const std::vector<Diffe
     if (!parting) return tr("The two branches are identical at this point.");
     if (parting->time < shown.view()->now)
         return tr("The two branches are identical at this point, but they diverged at %1.")
-            .arg(timeText(parting->time));
-    return tr("The two branches are identical at this point. They will diverge at %1.").arg(timeText(parting->time));
+            .arg(timeText(parting->time, shown.trace()));
+    return tr("The two branches are identical at this point. They will diverge at %1.")
+        .arg(timeText(parting->time, shown.trace()));
 }
 
 QString ComparisonWords::mainDifference(const TraceFeed& shown) {
@@ -75,14 +76,14 @@ QStringList ComparisonWords::spoken(const TraceFeed& shown) {
     return lines << summary(shown, differences(shown));
 }
 
-QStringList ComparisonWords::band(const BranchTrack::Band& band) {
+QStringList ComparisonWords::band(const BranchTrack::Band& band, const MyIds& ids) {
     using Kind = BranchTrack::Band::Kind;
     if (band.kind == Kind::NoLeader) return {tr("no leader")};
     if (band.kind == Kind::Election) return {QStringLiteral("ELECTION")};
     if (band.kind == Kind::Recovery) return {tr("discovery, synchronization"), tr("recovery")};
     QStringList all, names;
     for (const auto& [leader, epoch] : band.leaders) {
-        names << actorText(leader);
+        names << actorText(leader, ids);
         all << tr("%1 is the leader in epoch %2").arg(names.back()).arg(epoch);
     }
     return {listText(all), listText(names)};

@@ -29,7 +29,7 @@ struct ComparisonWords {
     /// All that the eye would catch, for a screen reader.
     static QStringList spoken(const TraceFeed& shown);
     /// The longest way to say it first.
-    static QStringList band(const BranchTrack::Band& band);
+    static QStringList band(const BranchTrack::Band& band, const MyIds& ids);
 
     Q_DECLARE_TR_FUNCTIONS(ComparisonWords)
 };

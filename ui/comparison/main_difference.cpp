@@ -96,8 +96,11 @@ private:
     QString leader() const {
         const ServerId a = m_all.views[0].leader, b = m_all.views[1].leader;
         if (a == b || isStopped(0) || isStopped(1)) return {};
-        if (a && b) return tr("The leader is %1 in A and %2 in B.").arg(actorText(a), actorText(b));
-        return onlyIn(a ? 0 : 1, tr("%1 is the leader in %2, but %3 has no leader."), actorText(a ? a : b));
+        if (a && b)
+            return tr("The leader is %1 in A and %2 in B.")
+                .arg(actorText(a, m_all.views[0].myIds), actorText(b, m_all.views[1].myIds));
+        return onlyIn(a ? 0 : 1, tr("%1 is the leader in %2, but %3 has no leader."),
+                      actorText(a ? a : b, m_all.views[a ? 0 : 1].myIds));
     }
 
     QString lock(const DifferenceKey& key) const {
@@ -121,14 +124,14 @@ private:
         const ClientView *a = clientIn(m_all.views[0], key.actor), *b = clientIn(m_all.views[1], key.actor);
         if (!a || !b || a->expired == b->expired) return {};
         return onlyIn(a->expired ? 0 : 1, tr("In %2, %1 has learned that its session expired. In %3, it has not."),
-                      actorText(key.actor));
+                      actorText(key.actor, m_all.myIds()));
     }
 
     QString reply(const DifferenceKey& key) const {
         const ClientView *a = clientIn(m_all.views[0], key.actor), *b = clientIn(m_all.views[1], key.actor);
         if (!a || !b || !a->alive || !b->alive || a->loading || b->loading) return {};
         if (a->done + a->outstanding != b->done + b->outstanding) return {};  // the last calls are not the same one
-        const QString client = actorText(key.actor);
+        const QString client = actorText(key.actor, m_all.myIds());
         if ((a->outstanding == 0) != (b->outstanding == 0))
             return onlyIn(a->outstanding == 0 ? 0 : 1, tr("%1 has a result in %2, but is still waiting in %3."),
                           client);
@@ -149,7 +152,7 @@ private:
     QString life(const DifferenceKey& key) const {
         const ServerView *a = serverIn(m_all.views[0], key.actor), *b = serverIn(m_all.views[1], key.actor);
         if (!a || !b || lifeOf(*a) == lifeOf(*b)) return {};
-        return tr("%1 %2 in A and %3 in B.").arg(actorText(key.actor), lifeOf(*a), lifeOf(*b));
+        return tr("%1 %2 in A and %3 in B.").arg(actorText(key.actor, m_all.myIds()), lifeOf(*a), lifeOf(*b));
     }
 
     static QString lifeOf(const ServerView& server) {

@@ -107,12 +107,13 @@ QString nextFor(ActorId actor, const ClusterView& view) {
             return Explanation::tr("It will accept the election result in %1, unless a better vote arrives.").arg(wait);
     }
     if (!packet) return {};
-    return filled(Explanation::tr("%1 from %2 will arrive in %3."),
-                  {messageText(packet->type), actorText(packet->from), durationText(packet->due - view.now)});
+    return filled(
+        Explanation::tr("%1 from %2 will arrive in %3."),
+        {messageText(packet->type), actorText(packet->from, view.myIds), durationText(packet->due - view.now)});
 }
 
 Explanation explainServer(const ServerView& server, const Trace& trace, const ClusterView& view) {
-    const QString name = actorText(server.id);
+    const QString name = actorText(server.id, trace);
     Explanation said;
     std::vector<EventId> story = storyOfState(server, trace);
     if (server.life != ServerLife::Up) {

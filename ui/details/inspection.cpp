@@ -33,15 +33,15 @@ QString lifeText(ServerLife life) {
     return {};
 }
 
-QString serverList(const std::vector<ServerId>& servers) {
+QString serverList(const std::vector<ServerId>& servers, const MyIds& ids) {
     QStringList names;
-    for (const ServerId s : servers) names << actorText(s);
+    for (const ServerId s : servers) names << actorText(s, ids);
     return names.isEmpty() ? tr("nobody") : listText(names);
 }
 
 Inspection::Link linkTo(EventId id, const Trace& trace) {
     const Event& e = trace.at(id);
-    return {id, timeText(e.time), actorText(e.actor), shortNames(describe(e, trace))};
+    return {id, timeText(e.time, trace), actorText(e.actor, trace), shortNames(describe(e, trace))};
 }
 
 void addCauses(Inspection& i, EventId at, const Trace& trace) {
@@ -85,9 +85,9 @@ void addEvent(Inspection& i, EventId id, const Trace& trace) {
     i.event = id;
     i.time = e.time;
     i.why = narrate(e, trace);
-    i.operands = operandTexts(e).join(QStringLiteral("   "));
+    i.operands = operandTexts(e, trace.myIds()).join(QStringLiteral("   "));
     if (e.rule != RuleId::None) {
-        i.why = ruleSentence(e);
+        i.why = ruleSentence(e, trace.myIds());
         setRule(i, e.rule);
     }
     addCauses(i, e.cause, trace);
@@ -109,19 +109,19 @@ Inspection inspectEvent(EventId id, const Trace& trace) {
         return i;
     }
     const Event& e = *known;
-    i.badge = actorText(e.actor);
-    i.title = isOfEureka(e) ? deciderText(e) : kindName(e.kind);
+    i.badge = actorText(e.actor, trace);
+    i.title = isOfEureka(e) ? deciderText(e, trace.myIds()) : kindName(e.kind);
     addEvent(i, id, trace);
     return i;
 }
 
-void addVote(Inspection& i, const ServerView& s) {
+void addVote(Inspection& i, const ServerView& s, const MyIds& ids) {
     if (s.state != ServerState::Looking || !s.votes()) return;
     i.facts.emplace_back(tr("Round"), QString::number(s.round));
-    if (s.vote.leader) i.facts.emplace_back(tr("Current vote"), tr("%1, zxid %2, epoch %3").arg(operandText(s.vote.leader.value, OperandType::Server), zxidText(s.vote.zxid)).arg(s.vote.peerEpoch));
+    if (s.vote.leader) i.facts.emplace_back(tr("Current vote"), tr("%1, zxid %2, epoch %3").arg(operandText(s.vote.leader.value, OperandType::Server, ids), zxidText(s.vote.zxid)).arg(s.vote.peerEpoch));
     i.facts.emplace_back(tr("Matching votes"), tr("%1 so far, %2 needed").arg(s.tally).arg(s.needed));
     for (const HeardVote& h : s.heard)
-        i.facts.emplace_back(tr("Vote from %1").arg(actorText(h.from)), tr("%1, zxid %2, round %3").arg(operandText(h.vote.leader.value, OperandType::Server), zxidText(h.vote.zxid)).arg(h.vote.round));
+        i.facts.emplace_back(tr("Vote from %1").arg(actorText(h.from, ids)), tr("%1, zxid %2, round %3").arg(operandText(h.vote.leader.value, OperandType::Server, ids), zxidText(h.vote.zxid)).arg(h.vote.round));
 }
 
 void addHistory(Inspection& i, const ServerView& s) {
@@ -169,20 +169,20 @@ Inspection inspectServer(ServerId id, const Trace& trace, const ClusterView& clu
     Inspection i;
     const auto s = std::find_if(cluster.servers.begin(), cluster.servers.end(), [id](const ServerView& v) { return v.id == id; });
     if (s == cluster.servers.end()) return i;
-    i.badge = actorText(id);
+    i.badge = actorText(id, trace);
     const bool up = s->life == ServerLife::Up || s->life == ServerLife::Frozen;
     i.title = up ? tr("%1, %2").arg(QString::fromUtf8(stateName(s->state)), QString::fromUtf8(phaseName(s->phase))) : lifeText(s->life);
     addEvent(i, s->lastDecision, trace);
     if (s->refusal != RuleId::None) setRule(i, s->refusal);
     if (s->life == ServerLife::Frozen) i.facts.emplace_back(tr("Process"), lifeText(s->life));
-    if (up && s->leader) i.facts.emplace_back(tr("Leader"), actorText(s->leader));
+    if (up && s->leader) i.facts.emplace_back(tr("Leader"), actorText(s->leader, trace));
     if (s->observer) i.facts.emplace_back(tr("Role"), tr("observer: does not vote or send ACKs"));
     if (s->weight != 1 || s->group) i.facts.emplace_back(tr("Weight, group"), tr("%1, %2").arg(s->weight).arg(s->group));
-    if (s->zooCfgDiffers) i.facts.emplace_back(QStringLiteral("zoo.cfg"), tr("voters: %1").arg(serverList(s->zooCfgVoters)));
+    if (s->zooCfgDiffers) i.facts.emplace_back(QStringLiteral("zoo.cfg"), tr("voters: %1").arg(serverList(s->zooCfgVoters, trace.myIds())));
     if (up) i.facts.emplace_back(tr("Serves clients"), s->serving ? tr("yes, %1 connected").arg(s->sessions) : tr("no"));
-    if (up) addVote(i, *s);
+    if (up) addVote(i, *s, trace.myIds());
     addHistory(i, *s);
-    if (s->state == ServerState::Leading && up) i.facts.emplace_back(tr("Synchronized"), serverList(s->synced));
+    if (s->state == ServerState::Leading && up) i.facts.emplace_back(tr("Synchronized"), serverList(s->synced, trace.myIds()));
     if (up && s->serving) addPipeline(i, *s);
     if (const CapServerView* eureka = eurekaAt(cluster.cap, id)) {
         i.facts.emplace_back(QStringLiteral("Eureka"), eurekaSentence(*eureka));
@@ -210,14 +210,14 @@ Inspection inspectPacket(const Selection& s, const Trace& trace, const ClusterVi
         return s.event >= 0 ? inspectEvent(s.event, trace) : i;
     }
     i.badge = messageText(p->type);
-    i.title = tr("%1 → %2").arg(actorText(p->from), actorText(p->to));
+    i.title = tr("%1 → %2").arg(actorText(p->from, trace), actorText(p->to, trace));
     addEvent(i, p->event, trace);
     const bool queued = p->departs > cluster.now;
     i.facts.emplace_back(tr("Where"), p->held ? tr("held: the link is cut") : queued ? tr("in the sender's queue") : tr("in flight"));
-    i.facts.emplace_back(tr("Arrives"), timeText(p->due));
+    i.facts.emplace_back(tr("Arrives"), timeText(p->due, trace));
     if (p->xid != 0) i.facts.emplace_back(tr("xid"), xidText(p->xid));
     if (p->type == MessageType::Notification) {
-        i.facts.emplace_back(tr("Vote"), tr("%1, zxid %2, round %3").arg(operandText(p->voteLeader.value, OperandType::Server), zxidText(p->zxid)).arg(p->voteRound));
+        i.facts.emplace_back(tr("Vote"), tr("%1, zxid %2, round %3").arg(operandText(p->voteLeader.value, OperandType::Server, trace.myIds()), zxidText(p->zxid)).arg(p->voteRound));
         if (p->stale) i.facts.emplace_back(tr("Stale"), tr("from a round older than the receiver's"));
     } else if (p->zxid.value != 0) {
         i.facts.emplace_back(tr("zxid"), zxidText(p->zxid));
@@ -228,13 +228,13 @@ Inspection inspectPacket(const Selection& s, const Trace& trace, const ClusterVi
 Inspection inspectProposal(const Selection& s, const Trace& trace, const ClusterView& cluster) {
     Inspection i;
     i.badge = zxidText(s.zxid);
-    i.title = tr("proposal from %1").arg(actorText(s.server));
+    i.title = tr("proposal from %1").arg(actorText(s.server, trace));
     for (const ServerView& v : cluster.servers) {
         if (v.id != s.server) continue;
         for (const ProposalView& p : v.outstanding) {
             if (p.zxid != s.zxid) continue;
             addEvent(i, p.reason, trace);
-            i.facts.emplace_back(tr("Acknowledged by"), serverList(p.acks));
+            i.facts.emplace_back(tr("Acknowledged by"), serverList(p.acks, trace.myIds()));
             i.facts.emplace_back(tr("Needed"), QString::number(p.needed));
             return i;
         }
@@ -286,26 +286,26 @@ QString watchList(const ClientView& c, ClientWatchView::Kind kind) {
 }
 
 /// "S3 S1 S2", where the one in brackets is that of the connection.
-QString hostList(const ClientView& c) {
+QString hostList(const ClientView& c, const MyIds& ids) {
     QStringList words;
-    for (const ServerId s : c.hosts) words << (s == c.server && c.alive && !c.nextServer ? QStringLiteral("[%1]").arg(actorText(s)) : actorText(s));
+    for (const ServerId s : c.hosts) words << (s == c.server && c.alive && !c.nextServer ? QStringLiteral("[%1]").arg(actorText(s, ids)) : actorText(s, ids));
     return words.join(QLatin1Char(' '));
 }
 
 /// The two threads of the client library.
-void addThreads(Inspection& i, const ClientView& c) {
+void addThreads(Inspection& i, const ClientView& c, const Trace& trace) {
     if (c.state == ClientState::Dead || !c.address.empty()) return;
     if (c.frozen) i.facts.emplace_back(tr("Process"), tr("frozen (packets waiting in its socket: %1, deferred calls: %2)").arg(c.socketSize).arg(c.toldSize));
     i.facts.emplace_back(tr("SendThread: state"), QString::fromLatin1(clientStateName(c.state)));
     i.facts.emplace_back(tr("SendThread: outgoing queue"), callList(c.outgoingSize, c.outgoing));
     i.facts.emplace_back(tr("SendThread: pending queue"), callList(c.pendingSize, c.pending));
     i.facts.emplace_back(tr("SendThread: last xid"), number(c.lastXid));
-    i.facts.emplace_back(tr("SendThread: server list"), hostList(c));
-    if (c.nextServer && c.alive) i.facts.emplace_back(tr("SendThread: sleeping"), tr("until %1; will try %2 next").arg(timeText(c.retryAt), actorText(c.nextServer)));
+    i.facts.emplace_back(tr("SendThread: server list"), hostList(c, trace.myIds()));
+    if (c.nextServer && c.alive) i.facts.emplace_back(tr("SendThread: sleeping"), tr("until %1; will try %2 next").arg(timeText(c.retryAt, trace), actorText(c.nextServer, trace)));
     QStringList auth;
     for (const std::string& a : c.auth) auth << QString::fromStdString(a);
     if (!auth.isEmpty()) i.facts.emplace_back(tr("SendThread: auth sent on each connection"), tr("%1, with xid -4").arg(listText(auth)));
-    i.facts.emplace_back(tr("EventThread: current callback"), c.calling ? tr("%1, until %2").arg(eventWords(c.callback), timeText(c.callbackUntil)) : tr("nobody"));
+    i.facts.emplace_back(tr("EventThread: current callback"), c.calling ? tr("%1, until %2").arg(eventWords(c.callback), timeText(c.callbackUntil, trace)) : tr("nobody"));
     QStringList waiting;
     for (const ClientEventView& e : c.waiting) waiting << eventWords(e);
     i.facts.emplace_back(tr("EventThread: waiting events"), c.waitingSize == 0 ? tr("none") : tr("%1: %2").arg(number(c.waitingSize), listText(waiting)));
@@ -329,12 +329,12 @@ Inspection inspectClient(ClientId id, const Trace& trace, const ClusterView& clu
     const auto c = std::find_if(cluster.clients.begin(), cluster.clients.end(), [id](const ClientView& v) { return v.id == id; });
     if (c == cluster.clients.end()) return i;
     i.badge = actorText(id);
-    i.title = !c->alive ? tr("client, crashed") : c->expired ? tr("client, session expired") : c->connected ? tr("client of %1").arg(actorText(c->server)) : tr("client, not connected");
+    i.title = !c->alive ? tr("client, crashed") : c->expired ? tr("client, session expired") : c->connected ? tr("client of %1").arg(actorText(c->server, trace)) : tr("client, not connected");
     if (!c->address.empty()) i.facts.emplace_back(tr("Real client at"), QString::fromStdString(c->address));
-    if (c->at) i.facts.emplace_back(tr("Co-located with"), tr("%1 (cut off whenever that server is)").arg(actorText(c->at)));
+    if (c->at) i.facts.emplace_back(tr("Co-located with"), tr("%1 (cut off whenever that server is)").arg(actorText(c->at, trace)));
     if (!c->cutFrom.empty()) {
         QStringList servers;
-        for (const ServerId s : c->cutFrom) servers << actorText(s);
+        for (const ServerId s : c->cutFrom) servers << actorText(s, trace);
         i.facts.emplace_back(tr("Network"), c->cut ? tr("cut") : tr("cut off from %1").arg(servers.join(QLatin1Char(' '))));
     }
     i.facts.emplace_back(tr("Session"), operandText(c->session.value, OperandType::Session));
@@ -343,7 +343,7 @@ Inspection inspectClient(ClientId id, const Trace& trace, const ClusterView& clu
     i.facts.emplace_back(tr("Replies received"), QString::number(c->done));
     if (!c->lastCall.empty()) i.facts.emplace_back(tr("Last request"), QString::fromStdString(c->lastCall));
     if (!c->lastReply.empty()) i.facts.emplace_back(tr("Last reply"), QString::fromStdString(c->lastReply));
-    addThreads(i, *c);
+    addThreads(i, *c, trace);
     addWatches(i, *c);
     addEvent(i, trace.lastOf(id, trace.size()), trace);
     return i;
@@ -354,9 +354,9 @@ Inspection inspectLink(ServerId a, ServerId b, const ClusterView& cluster) {
     if (b < a) std::swap(a, b);
     const auto l = std::find_if(cluster.links.begin(), cluster.links.end(), [&](const LinkView& v) { return v.a == a && v.b == b; });
     if (l == cluster.links.end()) return i;
-    i.badge = tr("%1 – %2").arg(actorText(a), actorText(b));
+    i.badge = tr("%1 – %2").arg(actorText(a, cluster.myIds), actorText(b, cluster.myIds));
     i.title = l->cutAB && l->cutBA ? tr("link, cut") : l->cutAB || l->cutBA ? tr("link, cut one way") : tr("link");
-    if (l->cutAB != l->cutBA) i.facts.emplace_back(tr("Cut"), tr("%1 → %2").arg(actorText(l->cutAB ? a : b), actorText(l->cutAB ? b : a)));
+    if (l->cutAB != l->cutBA) i.facts.emplace_back(tr("Cut"), tr("%1 → %2").arg(actorText(l->cutAB ? a : b, cluster.myIds), actorText(l->cutAB ? b : a, cluster.myIds)));
     i.facts.emplace_back(tr("Quorum connection"), l->connected ? tr("yes") : tr("no"));
     i.facts.emplace_back(tr("Latency"), durationText(l->latency));
     if (l->jitter.us) i.facts.emplace_back(tr("Jitter"), durationText(l->jitter));
@@ -378,14 +378,14 @@ Inspection inspectZnode(const Selection& s, const Trace& trace, const ClusterVie
     const bool isLive = cluster.source == ViewSource::Live;
     const UnreadZnode* unread = real::unreadAt(cluster, s.path);
     if (!z) {
-        i.title = isLive ? tr("not among the znodes last read") : tr("does not exist on %1").arg(actorText(s.server));
+        i.title = isLive ? tr("not among the znodes last read") : tr("does not exist on %1").arg(actorText(s.server, trace));
         return i;
     }
     if (unread && unread->children == real::kZnodeNotRead) {
         i.title = unread->isDenied ? tr("an ACL denies reading it") : tr("not read yet");
         return i;
     }
-    i.title = isLive ? tr("znode as last read") : tr("znode as %1 sees it").arg(actorText(s.server));
+    i.title = isLive ? tr("znode as last read") : tr("znode as %1 sees it").arg(actorText(s.server, trace));
     constexpr std::int64_t kShownBytes = 400;
     const auto cut = cluster.cutData.find(s.path);
     const std::int64_t length = cut == cluster.cutData.end() ? std::ssize(z->data) : cut->second;

@@ -71,8 +71,8 @@ bool addDemand(Inspection& i, EventId overdue, const Trace& trace) {
         i.operands.clear();   // the facts below say it
         i.event = overdue;
         i.time = trace.at(overdue).time;
-        i.facts.emplace_back(InspectedText::tr("Required"), InspectedText::tr("at event %1 (%2), with a time limit of %3").arg(at).arg(timeText(e.time), durationText(usec(e.args[1]))));
-        i.facts.emplace_back(InspectedText::tr("Overdue since"), timeText(e.time + usec(e.args[1])));
+        i.facts.emplace_back(InspectedText::tr("Required"), InspectedText::tr("at event %1 (%2), with a time limit of %3").arg(at).arg(timeText(e.time, trace), durationText(usec(e.args[1]))));
+        i.facts.emplace_back(InspectedText::tr("Overdue since"), timeText(e.time + usec(e.args[1]), trace));
         i.also.push_back({InspectedText::tr("Requirement: event %1").arg(at), Selection::ofEvent(at)});
         i.also.push_back({InspectedText::tr("First event after the deadline: %1").arg(overdue), Selection::ofEvent(overdue)});
         return true;

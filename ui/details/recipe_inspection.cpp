@@ -35,11 +35,11 @@ void addTransaction(Inspection& i, const RecipePartView& p, const Trace& trace) 
     if (steps.size() > kMostSteps) steps.erase(steps.begin(), steps.end() - kMostSteps);
     for (const EventId id : steps) {
         const Event& e = trace.at(id);
-        i.also.push_back({tr("transaction %1: %2").arg(zxidText(p.token), QStringLiteral("%1 %2").arg(actorText(e.actor), describe(e, trace))), Selection::ofEvent(id)});
+        i.also.push_back({tr("transaction %1: %2").arg(zxidText(p.token), QStringLiteral("%1 %2").arg(actorText(e.actor, trace), describe(e, trace))), Selection::ofEvent(id)});
     }
 }
 
-void addFacts(Inspection& i, const RecipeView& r, const RecipePartView& p) {
+void addFacts(Inspection& i, const RecipeView& r, const RecipePartView& p, const Trace& trace) {
     const auto fact = [&](const QString& name, const QString& value) {
         if (!value.isEmpty()) i.facts.emplace_back(name, value);
     };
@@ -51,7 +51,7 @@ void addFacts(Inspection& i, const RecipeView& r, const RecipePartView& p) {
     if (p.token.value) fact(tr("Fencing token"), tr("%1 (the zxid of the transaction that created its znode)").arg(zxidText(p.token)));
     fact(tr("Watches"), QString::fromStdString(p.watches));
     if (p.waitsFor) fact(tr("Waiting for"), actorText(p.waitsFor));
-    if (!isRealClient(p.client)) fact(tr("Since"), timeText(p.since));
+    if (!isRealClient(p.client)) fact(tr("Since"), timeText(p.since, trace));
     fact(tr("Known state"), QString::fromStdString(p.detail));
     if (r.accepted + r.rejected > 0) fact(tr("Resource"), tr("highest token %1; writes: %2 accepted, %3 rejected").arg(zxidText(r.highestToken)).arg(r.accepted).arg(r.rejected));
 }
@@ -169,7 +169,7 @@ void addPackets(Inspection& i, const RecipeView& r, const RecipePartView& part, 
         if (!mine) continue;
         const QString where = p.held || p.departs > cluster.now ? tr("queued %1 → %2: %3") : tr("in flight %1 → %2: %3");
         const QString what = messageText(p.type);
-        i.also.push_back({where.arg(actorText(p.from), actorText(p.to), p.zxid.value ? what + QLatin1Char(' ') + zxidText(p.zxid) : what), Selection::ofPacket(p.sequence, p.event)});
+        i.also.push_back({where.arg(actorText(p.from, trace), actorText(p.to, trace), p.zxid.value ? what + QLatin1Char(' ') + zxidText(p.zxid) : what), Selection::ofPacket(p.sequence, p.event)});
         ++shown;
     }
 }
@@ -184,7 +184,7 @@ Inspection inspectRecipePart(ClientId client, const std::string& path, const Tra
             i.badge = actorText(client);
             i.title = recipePartSentence(r, p);
             addEvent(i, p.reason, trace);
-            addFacts(i, r, p);
+            addFacts(i, r, p, trace);
             if (!p.znode.empty()) i.also.push_back({tr("its znode %1").arg(QString::fromStdString(p.znode)), Selection::ofZnode(serverOf(client, cluster), p.znode)});
             i.also.push_back({tr("client %1 and its session").arg(actorText(client)), Selection::ofClient(client)});
             for (const RecipePartView& q : r.parts)

@@ -150,9 +150,10 @@ std::optional<RunPlace> ExportedRun::placeNamed(const QString& name, QString& pr
     if (place) return place;
     const RunPlace end = whole().to;
     const int texts = goTo(end).progress.beat;
-    problem = filled(
-        ExportText::tr("This run has no '%1'. Captions: %2. Bookmarks: %3. Steps: %4. The run ends at %5."),
-        {name, QString::number(texts), QString::number(marks.size()), QString::number(end.step), timeText(end.time)});
+    problem =
+        filled(ExportText::tr("This run has no '%1'. Captions: %2. Bookmarks: %3. Steps: %4. The run ends at %5."),
+               {name, QString::number(texts), QString::number(marks.size()), QString::number(end.step),
+                timeText(end.time, kVirtualClock)});
     return std::nullopt;
 }
 

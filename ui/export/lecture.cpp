@@ -19,7 +19,7 @@ namespace {
 /// A text has no view for a badge, and has just listed the events. So it closes a stop with the standing condition.
 QString closingSentenceOf(const Batch& still) {
     const std::optional<Caption> condition = badgeOf(still.progress, still.progress.asks).condition;
-    return condition && !isAtText(still) ? captionText(*condition) : sentenceOf(still);
+    return condition && !isAtText(still) ? captionText(*condition, still.trace.myIds()) : sentenceOf(still);
 }
 
 bool isLesson(const Chapter& chapter) {
@@ -89,7 +89,7 @@ QString asMarkdownText(const QString& text) {
 QString markdownOfMoments(const Stop& stop) {
     QString out;
     for (const auto& [time, sentence] : Narrator(stop.still.trace).lines(stop.moments))
-        out += QStringLiteral("- `%1` %2\n").arg(timeText(time), asMarkdownText(sentence));
+        out += QStringLiteral("- `%1` %2\n").arg(timeText(time, stop.still.trace), asMarkdownText(sentence));
     return out.isEmpty() ? out : out + QLatin1Char('\n');
 }
 

@@ -176,7 +176,7 @@ private:
         for (const std::size_t place : weightiest(stop.moments, std::move(places), m_mostPictures)) {
             if (place < told) continue;
             const Batch& still = stop.pictures.at(place);
-            const QString before = earlierMarkup(lines(told, place));
+            const QString before = earlierMarkup(lines(told, place), stop.still.trace);
             for (told = place + 1; told < std::min(place + kMostSaid, stop.moments.size()) &&
                                    stop.moments[told].events.back() < still.trace.size();)
                 ++told;  // of the same step
@@ -185,18 +185,19 @@ private:
             out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n")
                        .arg(figureOf(still, false).markup,
                             webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) +
-                                webElement("p", timeText(still.view->now), webClass("asked")) + askedMarkup(still) +
-                                before);
+                                webElement("p", timeText(still.view->now, stop.still.trace), webClass("asked")) +
+                                askedMarkup(still) + before);
         }
         std::vector<ToldLine> rest = lines(told, stop.moments.size());
         if (!rest.empty() && rest.back().sentence == sentenceOf(stop.still)) rest.pop_back();
-        return out + stopMarkup(stop.still, earlierMarkup(rest));
+        return out + stopMarkup(stop.still, earlierMarkup(rest, stop.still.trace));
     }
 
-    static QString earlierMarkup(const std::vector<ToldLine>& lines) {
+    static QString earlierMarkup(const std::vector<ToldLine>& lines, const Trace& trace) {
         constexpr std::size_t kMostOpen = 6;
         QStringList sentences;
-        for (const auto& [time, sentence] : lines) sentences << ExportText::tr("%1: %2").arg(timeText(time), sentence);
+        for (const auto& [time, sentence] : lines)
+            sentences << ExportText::tr("%1: %2").arg(timeText(time, trace), sentence);
         return lines.empty() ? QString()
                              : webDetails(ExportText::tr("Events before this image (%1)").arg(lines.size()),
                                           webList("ul", sentences), "earlier", lines.size() <= kMostOpen);

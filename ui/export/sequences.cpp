@@ -38,7 +38,7 @@ EventId sendingOf(const Event& arrival, const Trace& trace) {
 /// "PROPOSAL 1.2", without whom it goes to.
 QString packetWords(const Event& e, const Trace& trace) {
     const EventId sent = sendingOf(e, trace);
-    return sent == kNoEvent ? messageText(e.message) : packetText(trace.at(sent));
+    return sent == kNoEvent ? messageText(e.message) : packetText(trace.at(sent), trace.myIds());
 }
 
 /// Servers first, each kind by its numbers.
@@ -66,19 +66,20 @@ QByteArray mermaidOf(const Trace& trace, EventId first, bool& isAll) {
         if (isNoise(e) || !(isMessage || isOfAll || hasTrait(e.kind, trait::Note))) continue;
         if (!isOfAll) actors.insert({e.actor, isMessage ? e.peer : e.actor});
         if (isMessage)
-            lines.emplace_back(actorText(arrives ? e.peer : e.actor) + QLatin1String(arrives ? "->>" : "--x") +
-                                   actorText(arrives ? e.actor : e.peer),
+            lines.emplace_back(actorText(arrives ? e.peer : e.actor, trace) + QLatin1String(arrives ? "->>" : "--x") +
+                                   actorText(arrives ? e.actor : e.peer, trace),
                                asMermaidText(packetWords(e, trace)));
         else
-            lines.emplace_back(isOfAll ? QString() : noteOver + actorText(e.actor),
+            lines.emplace_back(isOfAll ? QString() : noteOver + actorText(e.actor, trace),
                                asMermaidText(Narrator(trace).sentence(e, Voice::Headline)));
         letters += (isOfAll ? noteOver : lines.back().first).size() + lines.back().second.size() + kLettersAround;
     }
     isAll = id >= trace.size() && first >= trace.firstKept();
     if (actors.empty()) actors.insert(ServerId{1});
     QString out = QStringLiteral("sequenceDiagram\n");
-    for (const ActorId actor : actors) out += QStringLiteral("    participant %1\n").arg(actorText(actor));
-    const QString overAll = noteOver + actorText(*actors.begin()) + QLatin1Char(',') + actorText(*actors.rbegin());
+    for (const ActorId actor : actors) out += QStringLiteral("    participant %1\n").arg(actorText(actor, trace));
+    const QString overAll =
+        noteOver + actorText(*actors.begin(), trace) + QLatin1Char(',') + actorText(*actors.rbegin(), trace);
     for (const auto& [where, what] : lines)
         out += QStringLiteral("    %1: %2\n").arg(where.isEmpty() ? overAll : where, what);
     return out.toUtf8();
@@ -102,13 +103,16 @@ QByteArray shivizOf(const Trace& trace, EventId first) {
         }
         if (sends) onTheirWay[id] = clock;
         QStringList counts;
-        for (const auto& [actor, count] : clock) counts << QStringLiteral("\"%1\":%2").arg(actorText(actor)).arg(count);
+        for (const auto& [actor, count] : clock)
+            counts << QStringLiteral("\"%1\":%2").arg(actorText(actor, trace)).arg(count);
         // ShiViz is a web page: the signs of markup stand in their wide forms.
-        QString words = QStringLiteral("%1 %2").arg(timeText(e.time), describe(e, trace)).simplified();
+        QString words = QStringLiteral("%1 %2").arg(timeText(e.time, trace), describe(e, trace)).simplified();
         for (QChar& c : words)
             if (QStringView(u"<>&{}").contains(c)) c = QChar(c.unicode() + 0xfee0);
             else if (c.category() == QChar::Other_Control) c = QChar::ReplacementCharacter;
-        out += QStringLiteral("%1 {%2}\n%3\n").arg(actorText(e.actor), counts.join(QLatin1Char(',')), words).toUtf8();
+        out += QStringLiteral("%1 {%2}\n%3\n")
+                   .arg(actorText(e.actor, trace), counts.join(QLatin1Char(',')), words)
+                   .toUtf8();
     }
     return out;
 }

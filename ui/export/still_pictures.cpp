@@ -151,8 +151,8 @@ Picture stripPicture(const std::vector<Batch>& stills, const Look& look) {
     for (std::size_t i = 0; i < stills.size(); ++i) {
         Picture tile = stagePicture(stills[i], look);
         WordBand number(look, tile.size.width());
-        number.write(QStringLiteral("%1 · %2").arg(i + 1).arg(timeText(stills[i].view->now)), FontRole::Body,
-                     Ink::TextSoft, 1);
+        number.write(QStringLiteral("%1 · %2").arg(i + 1).arg(timeText(stills[i].view->now, stills[i].trace)),
+                     FontRole::Body, Ink::TextSoft, 1);
         tile.addBelow(number.take(1));
         tile.addBelow(wordsPicture(stills[i], look, 2));
         ShapeBuilder(look.theme, 1)

@@ -25,7 +25,7 @@ QString seconds(SimTime t) { return capWords(QT_TRANSLATE_NOOP("Cap", "%1 s")).a
 
 // --- contents ---------------------------------------------------------------------------------------------------------------
 
-void CapContentModel::show(const CapView& view, SimTime now) {
+void CapContentModel::show(const CapView& view, SimTime now, const MyIds& ids) {
     std::map<std::string, int> instances;
     for (const std::string& i : view.truth) instances[i] = 1;
     for (const CapServerView& s : view.servers) {
@@ -36,7 +36,7 @@ void CapContentModel::show(const CapView& view, SimTime now) {
     m_servers.clear();
     if (view.eureka) rows[0].header = capWords(QT_TRANSLATE_NOOP("Cap", "self-preservation"));
     for (const CapServerView& s : view.servers) {
-        m_servers.push_back(actorText(s.id));
+        m_servers.push_back(actorText(s.id, ids));
         std::size_t r = 0;
         if (view.eureka) {
             const QString renews = capWords(QT_TRANSLATE_NOOP("Cap", "%1 (needs >%2)")).arg(s.renewsLastMinute).arg(s.threshold);
@@ -82,12 +82,12 @@ QVariant CapClientModel::cell(const CapClientView& c, const QModelIndex& index, 
     const QString none = QStringLiteral("–");
     switch (index.column()) {
         case Client: return actorText(c.id);
-        case At: return c.at ? actorText(c.at) : capWords(QT_TRANSLATE_NOOP("Cap", "anywhere"));
+        case At: return c.at ? actorText(c.at, m_ids) : capWords(QT_TRANSLATE_NOOP("Cap", "anywhere"));
         case Provides: return c.provides.empty() ? none : joined(c.provides);
         case Every: return c.every.us > 0 ? seconds(c.every) : none;
         case Cache: return !c.fetched ? none : role == Qt::ToolTipRole ? joined(c.cache) : QString::number(c.cache.size());
         case Age: return c.fetched ? seconds(c.cacheAge) : none;
-        case Asks: return c.eurekaServer ? actorText(c.eurekaServer) : none;
+        case Asks: return c.eurekaServer ? actorText(c.eurekaServer, m_ids) : none;
         default: return {};
     }
 }

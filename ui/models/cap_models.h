@@ -2,6 +2,7 @@
 // The tables of the Registries panel: what each server knows, and what each client has.
 #pragma once
 
+#include "engine/core/base/my_ids.h"
 #include "engine/simulator/lab/cap_view.h"
 #include "ui/models/row_table.h"
 
@@ -26,7 +27,7 @@ class CapContentModel : public RowTable<CapContentRow> {
 public:
     enum Role { WrongRole = Qt::UserRole + 1 };   ///< knows one that is dead, or lacks one that lives
 
-    void show(const CapView& view, SimTime now);
+    void show(const CapView& view, SimTime now, const MyIds& ids);
 
 private:
     QStringList titles() const override { return m_servers; }
@@ -43,12 +44,17 @@ public:
     enum Column { Client, At, Provides, Every, Cache, Age, Asks, ColumnCount };
     CapClientModel() : RowTable(ColumnCount) {}
 
-    void show(const CapView& view) { setTable(view.clients, ColumnCount); }
+    void show(const CapView& view, const MyIds& ids) {
+        m_ids = ids;
+        setTable(view.clients, ColumnCount);
+    }
     ClientId clientAt(int row) const { return rows()[static_cast<std::size_t>(row)].id; }
 
 private:
     QStringList titles() const override;
     QVariant cell(const CapClientView& c, const QModelIndex& index, int role) const override;
+
+    MyIds m_ids;
 };
 
 }  // namespace zab

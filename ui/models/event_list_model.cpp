@@ -129,8 +129,8 @@ QVariant EventListModel::data(const QModelIndex& index, int role) const {
     const Event& e = *known;
     switch (role) {
         case Qt::DisplayRole:
-            if (index.column() == Time) return timeText(e.time);
-            if (index.column() == Where) return actorText(e.actor);
+            if (index.column() == Time) return timeText(e.time, m_trace);
+            if (index.column() == Where) return actorText(e.actor, m_trace);
             return shortNames(describe(e, m_trace));
         case Qt::ToolTipRole: return narrate(e, m_trace);
         case Qt::TextAlignmentRole: return QVariant::fromValue(index.column() == Time ? Qt::AlignRight | Qt::AlignVCenter : Qt::AlignLeft | Qt::AlignVCenter);

@@ -59,7 +59,7 @@ QVariant PropertyModel::cell(const PropertyLamp& lamp, const QModelIndex& index,
         case Name: return propertyName(lamp.property);
         case Group: return propertyGroupWord(propertyGroup(lamp.property));
         case State: return lamp.holds() ? tr("holds") : tr("violated");
-        case Since: return lamp.holds() ? QString() : tr("event %1 · %2").arg(lamp.violated).arg(timeText(lamp.since));
+        case Since: return lamp.holds() ? QString() : tr("event %1 · %2").arg(lamp.violated).arg(timeText(lamp.since, kVirtualClock));
         case Meaning: return propertySentence(lamp.property);
         case Source: return propertySource(lamp.property);
         default: return {};

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/recipe_models.h"
 
-#include "ui/text/event_text.h"
 #include "ui/text/recipe_words.h"
 
 #include <algorithm>
@@ -44,8 +43,9 @@ QVariant RecipeListModel::titleTip(int column) const {
 
 // --- parts ------------------------------------------------------------------------------------------------------------
 
-void RecipePartModel::setRecipe(const RecipeView& recipe) {
+void RecipePartModel::setRecipe(const RecipeView& recipe, RunClock clock) {
     m_recipe = recipe;
+    m_clock = clock;
     setRows(recipe.parts);
 }
 
@@ -61,7 +61,7 @@ QVariant RecipePartModel::cell(const RecipePartView& p, const QModelIndex& index
         case Token: return zxid(p.token);
         case Znode: return text(p.znode);
         case Session: return p.session.value ? operandText(p.session.value, OperandType::Session) : QString();
-        case Since: return timeText(p.since);
+        case Since: return timeText(p.since, m_clock);
         case Knows: return text(p.detail);
         default: return {};
     }

@@ -4,6 +4,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "ui/models/row_table.h"
+#include "ui/text/event_text.h"
 
 namespace zab {
 
@@ -31,7 +32,7 @@ public:
     enum Column { Client, Part, State, WaitsFor, Number, Token, Znode, Session, Since, Knows, ColumnCount };
     RecipePartModel() : RowTable(ColumnCount) {}
 
-    void setRecipe(const RecipeView& recipe);
+    void setRecipe(const RecipeView& recipe, RunClock clock);
     ClientId client(int row) const { return rowAt(row) ? rowAt(row)->client : ClientId{}; }
     int rowOf(ClientId client) const { return rowWith(&RecipePartView::client, client); }   ///< -1 = not there
 
@@ -39,6 +40,7 @@ private:
     QStringList titles() const override;
     QVariant cell(const RecipePartView& p, const QModelIndex& index, int role) const override;
     RecipeView m_recipe;
+    RunClock m_clock;
 };
 
 class RecipeTurnModel : public RowTable<RecipeTurnView> {

@@ -37,7 +37,7 @@ QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& tr
                           (answer.isCut ? QStringLiteral("…") : QString()),
                   path = QString::fromStdString(trace.text(e.text));
     const QString op = opTextOf(e);
-    const QStringList words{actorText(e.actor), path, actorText(e.peer), value,
+    const QStringList words{actorText(e.actor, trace), path, actorText(e.peer, trace), value,
                             answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
     if (e.kind == EventKind::RecipeLearned) return filled(KeyMomentText::tr("%1 saw a change at %2: “%4”."), words);
     if (answer.error != ErrorCode::Ok && value.isEmpty()) return {};
@@ -84,7 +84,7 @@ QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
             continue;
         return e.kind == EventKind::RecipeWaits
                    ? KeyMomentText::tr("%1 stopped waiting for the lock on %2.")
-                         .arg(actorText(e.actor), QString::fromStdString(trace.text(e.text)))
+                         .arg(actorText(e.actor, trace), QString::fromStdString(trace.text(e.text)))
                    : QString();
     }
     return {};
@@ -97,9 +97,10 @@ QString Narrator::handout(const Event& event) const {
     if (event.kind != EventKind::ProposalMade && event.kind != EventKind::Committed) return {};
     const QString subject = subjectOfWrite(event, m_trace);
     if (subject.isEmpty()) return {};
-    return filled(event.kind == EventKind::Committed ? KeyMomentText::tr("%1 committed write %2: %3.")
-                                                     : KeyMomentText::tr("%1 proposed write %2: %3."),
-                  {actorText(event.actor), operandText(fields::Write{event}.zxid().value, OperandType::Zxid), subject});
+    return filled(
+        event.kind == EventKind::Committed ? KeyMomentText::tr("%1 committed write %2: %3.")
+                                           : KeyMomentText::tr("%1 proposed write %2: %3."),
+        {actorText(event.actor, m_trace), operandText(fields::Write{event}.zxid().value, OperandType::Zxid), subject});
 }
 
 QString Narrator::momentSentence(const KeyMoment& moment) const {

@@ -16,10 +16,10 @@ struct MilestoneText {
     Q_DECLARE_TR_FUNCTIONS(Milestone)
 
 public:
-    static QString ofServer(const Event& e, const QString& path, const Naming& naming);
-    static QString ofLookup(const Event& e, const QString& text);
-    static QString ofCall(const Event& e, const QString& path);
-    static QString ofClient(const Event& e, const QString& path);
+    static QString ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids);
+    static QString ofLookup(const Event& e, const QString& text, const MyIds& ids);
+    static QString ofCall(const Event& e, const QString& path, const MyIds& ids);
+    static QString ofClient(const Event& e, const QString& path, const MyIds& ids);
 };
 
 template <class Code>
@@ -36,17 +36,17 @@ QString pathOfEvent(const Event& e, const Trace& trace, const Naming& naming) {
     return naming.isShort ? shortNames(path) : path;
 }
 
-QString MilestoneText::ofServer(const Event& e, const QString& path, const Naming& naming) {
-    const QString who = actorText(e.actor);
+QString MilestoneText::ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids) {
+    const QString who = actorText(e.actor, ids);
     const auto elected = [&](ServerId leader) {
         return e.actor == ActorId(leader) ? tr("%1 won the election.").arg(who)
-                                          : tr("%1 chose %2 as its leader.").arg(who, actorText(leader));
+                                          : tr("%1 chose %2 as its leader.").arg(who, actorText(leader, ids));
     };
     if (e.rule == RuleId::AuthRefused)
-        return tr("%1 rejected %2's credentials and closed the connection.").arg(who, actorText(e.peer));
+        return tr("%1 rejected %2's credentials and closed the connection.").arg(who, actorText(e.peer, ids));
     if (e.rule == RuleId::AckAlreadyCommitted)
         return tr("%1 ignored a late ACK from %2 because %3 was already committed.")
-            .arg(who, actorText(e.peer), writtenZxid(e));
+            .arg(who, actorText(e.peer, ids), writtenZxid(e));
     switch (e.kind) {
         case EventKind::StateChanged:
             if (fields::State{e}.state() == ServerState::Looking)
@@ -56,11 +56,11 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
         case EventKind::RoundJumped:
             return tr("%1 jumped to election round %2.").arg(who).arg(fields::NewRound{e}.round());
         case EventKind::VoteChanged:
-            return tr("%1 changed its vote to %2.").arg(who, actorText(fields::Vote{e}.candidate()));
+            return tr("%1 changed its vote to %2.").arg(who, actorText(fields::Vote{e}.candidate(), ids));
         case EventKind::LeaderElected: return elected(fields::Vote{e}.candidate());
         case EventKind::SyncPlanned:
             return tr("%1 started synchronizing %2 using %3.")
-                .arg(who, actorText(e.peer), codeText(fields::Sync{e}.mode(), OperandType::SyncMode));
+                .arg(who, actorText(e.peer, ids), codeText(fields::Sync{e}.mode(), OperandType::SyncMode));
         case EventKind::LeaderEstablished:
             return tr("%1 became the leader of epoch %2.").arg(who).arg(fields::Established{e}.epoch());
         case EventKind::QuorumLost: return tr("%1 lost its quorum and stepped down.").arg(who);
@@ -71,17 +71,17 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
                 .arg(who, naming.session(fields::Session{e}.session()));
         case EventKind::WatchFired:
             return tr("A watch fired, and %1 sent %2 to %3.")
-                .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + shortNames(path)).trimmed(), actorText(e.peer));
+                .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + shortNames(path)).trimmed(), actorText(e.peer, ids));
         default: return {};
     }
 }
 
-QString MilestoneText::ofLookup(const Event& e, const QString& text) {
+QString MilestoneText::ofLookup(const Event& e, const QString& text, const MyIds& ids) {
     const QStringList words = text.split(QLatin1Char(' '));  // the path, then the instances
     const bool isOfEureka = e.kind == EventKind::LookupDone
                                 ? static_cast<Registry>(fields::Lookup{e}.registry()) == Registry::Eureka
                                 : e.rule == RuleId::LookupFromClientCache;
-    const QString who = actorText(e.actor),
+    const QString who = actorText(e.actor, ids),
                   registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
     if (e.rule == RuleId::LookupFresh) return tr("%1's list is correct.").arg(who);
     if (e.rule == RuleId::LookupStale)
@@ -105,7 +105,7 @@ QString MilestoneText::ofLookup(const Event& e, const QString& text) {
                : tr("%2 told %1 that %3 has no instances.").arg(who, registry, words.front());
 }
 
-QString MilestoneText::ofCall(const Event& e, const QString& path) {
+QString MilestoneText::ofCall(const Event& e, const QString& path, const MyIds& ids) {
     const OpCode op = fields::Call{e}.op();
     const bool isReply = e.kind == EventKind::ClientReply;
     const ErrorCode error = isReply ? fields::Call{e}.error() : ErrorCode::Ok;
@@ -113,7 +113,7 @@ QString MilestoneText::ofCall(const Event& e, const QString& path) {
     const bool hasFailedPart =
         error != ErrorCode::Ok && error != ErrorCode::ConnectionLoss;  // then the path is that part's
     const bool namesPath = !path.isEmpty() && (!isOfMany || hasFailedPart);
-    const QString who = actorText(e.actor), outcome = codeText(error, OperandType::Error),
+    const QString who = actorText(e.actor, ids), outcome = codeText(error, OperandType::Error),
                   call = codeText(op, OperandType::Op) + (namesPath ? QLatin1Char(' ') + path : QString());
     if (!isReply) return tr("%1 called %2.").arg(who, call);
     if (error == ErrorCode::ConnectionLoss) return tr("%1 got CONNECTIONLOSS instead of a reply to %2.").arg(who, call);
@@ -121,16 +121,16 @@ QString MilestoneText::ofCall(const Event& e, const QString& path) {
         return tr("%1's multiRead returned, but reading %2 failed with %3.").arg(who, path, outcome);
     if (error == ErrorCode::Ok && op == OpCode::Sync) return tr("%1's sync returned.").arg(who);
     if (error == ErrorCode::Ok && op == OpCode::GetData)
-        return tr("%1 read %2 from %3.").arg(who, path, actorText(e.peer));
+        return tr("%1 read %2 from %3.").arg(who, path, actorText(e.peer, ids));
     return tr("%1 got the reply to %2: %3.").arg(who, call, outcome);
 }
 
-QString MilestoneText::ofClient(const Event& e, const QString& path) {
-    const QString who = actorText(e.actor);
+QString MilestoneText::ofClient(const Event& e, const QString& path, const MyIds& ids) {
+    const QString who = actorText(e.actor, ids);
     if (e.rule == RuleId::ClientAuthFails) return tr("%1 got AUTHFAILED. All further requests will fail.").arg(who);
     switch (e.kind) {
-        case EventKind::ClientConnected: return tr("%1 connected to %2.").arg(who, actorText(e.peer));
-        case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
+        case EventKind::ClientConnected: return tr("%1 connected to %2.").arg(who, actorText(e.peer, ids));
+        case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer, ids));
         case EventKind::ClientSessionExpired: return tr("%1 learned that its session had expired.").arg(who);
         case EventKind::ClientWatchEvent:
             return tr("%1 got a watch notification: %2.")
@@ -159,9 +159,9 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::LookupAnswered:
         case EventKind::LookupRefused:
         case EventKind::LookupJudged:
-        case EventKind::LookupDone: return ofLookup(e, path);
+        case EventKind::LookupDone: return ofLookup(e, path, ids);
         case EventKind::ClientRequest:
-        case EventKind::ClientReply: return ofCall(e, path);
+        case EventKind::ClientReply: return ofCall(e, path, ids);
         default: return {};
     }
 }
@@ -174,11 +174,12 @@ bool comparesVotes(RuleId rule) {
 
 QString Narrator::headline(const Event& event, const Naming& naming) const {
     if (comparesVotes(event.rule))
-        return MilestoneText::tr("%1 compared two votes. %2").arg(actorText(event.actor), ruleSentence(event));
+        return MilestoneText::tr("%1 compared two votes. %2")
+            .arg(actorText(event.actor, m_trace), ruleSentence(event, m_trace.myIds()));
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     const QString path = pathOfEvent(event, m_trace, naming);
-    const QString own =
-        event.actor.isServer() ? MilestoneText::ofServer(event, path, naming) : MilestoneText::ofClient(event, path);
+    const QString own = event.actor.isServer() ? MilestoneText::ofServer(event, path, naming, m_trace.myIds())
+                                               : MilestoneText::ofClient(event, path, m_trace.myIds());
     return own.isEmpty() ? narrate(event, m_trace, naming) : own;
 }
 
@@ -186,7 +187,7 @@ QString Narrator::headline(const Event& event, const Naming& naming) const {
 /// next question.
 QString Narrator::inStory(const Event& event, bool goesOn) const {
     const Naming naming = namingAt(event.id, true);
-    const QString who = actorText(event.actor);
+    const QString who = actorText(event.actor, m_trace);
     const RuleId rule = event.rule;
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     if (event.kind == EventKind::TxnApplied)  // a refused write is among it
@@ -194,7 +195,7 @@ QString Narrator::inStory(const Event& event, bool goesOn) const {
     if (event.kind == EventKind::ClientConnected && !goesOn) return headline(event, naming);
     if (event.kind == EventKind::ClientConnected)
         return MilestoneText::tr("%1 connected to %2. Its session will expire after %3 of silence.")
-            .arg(who, actorText(event.peer), durationText(fields::Connected{{event}}.timeout()));
+            .arg(who, actorText(event.peer, m_trace), durationText(fields::Connected{{event}}.timeout()));
     if (rule == RuleId::WatchTriggered)
         return (goesOn ? MilestoneText::tr("%1 sent %2 a notification: %3. The watch was then removed.")
                        : MilestoneText::tr("%1 sent %2 a notification: %3."))

@@ -33,7 +33,7 @@ Naming Narrator::namingAt(EventId event, bool isShort) const {
         for (EventId id = event; session && m_trace.has(id) && id > event - kMostRead; --id) {
             const Event& e = m_trace.at(id);
             if (e.kind == EventKind::ClientConnected && fields::Session{e}.session() == session)
-                return actorText(e.actor);
+                return actorText(e.actor, m_trace);
         }
         return operandText(session.value, OperandType::Session);
     };
@@ -49,7 +49,7 @@ QString Narrator::deeds(const std::vector<EventId>& commands) const {
         const auto* crash = std::get_if<CrashServer>(m_trace.command(deed));
         if (crash && !crash->keepUnsynced) crashed.push_back(crash->server);
         else crashed.clear();
-        if (crashed.size() > 1) sentences.last() = crashSentence(crashed);
+        if (crashed.size() > 1) sentences.last() = crashSentence(crashed, m_trace.myIds());
         else sentences << narrate(deed, m_trace, {.isShort = true});
     }
     if (sentences.size() > kMostTold)

@@ -42,8 +42,8 @@ void RunSummary::followLeaders(const Event& e) {
             m_firstLeader = m_firstLeader.value_or(e.time);
             if (++m_elections <= kMostLeadersListed)
                 m_leaders << SummaryText::tr("%1 (epoch %2, from %3)")
-                                 .arg(actorText(e.actor), QString::number(fields::Established{e}.epoch()),
-                                      timeText(e.time));
+                                 .arg(actorText(e.actor, m_trace), QString::number(fields::Established{e}.epoch()),
+                                      timeText(e.time, m_trace));
             break;
         case EventKind::ServerFrozen: m_frozen.insert(e.actor); break;
         case EventKind::ServerThawed: m_frozen.erase(e.actor); break;
@@ -82,7 +82,7 @@ QStringList RunSummary::lines(SimTime end) const {
     if (m_elections > leaders.size()) leaders << SummaryText::tr("and %1 more").arg(m_elections - leaders.size());
     for (const auto& [kind, count] : m_faults) faults << SummaryText::counted(kindName(kind), QString::number(count));
     for (const auto& [property, time] : m_violations)
-        violations << SummaryText::tr("%1 (at %2)").arg(QString::fromStdString(property), timeText(time));
+        violations << SummaryText::tr("%1 (at %2)").arg(QString::fromStdString(property), timeText(time, m_trace));
     const QString without = durationText(hasLeader() ? m_withoutLeader : m_withoutLeader + (end - m_counted));
     return QStringList{SummaryText::tr("Duration: %1").arg(durationText(end)),
                        SummaryText::tr("Leaders: %1").arg(SummaryText::listOrNone(leaders)),

@@ -44,7 +44,7 @@ QString milestoneNow(const Event& milestone, const Trace& trace) {
     for (EventId id = milestone.id; milestone.kind == EventKind::SyncPlanned && id < trace.size(); ++id)
         if (trace.at(id).kind == EventKind::ServerServing && trace.at(id).actor == milestone.peer)
             return QCoreApplication::translate("Milestone", "%1 has caught up with %2 and is serving clients.")
-                .arg(actorText(milestone.peer), actorText(milestone.actor));
+                .arg(actorText(milestone.peer, trace), actorText(milestone.actor, trace));
     return Narrator(trace).sentence(milestone, Voice::Headline);
 }
 
@@ -56,7 +56,7 @@ QString newestHeadline(const Trace& trace) {
 
 QString observedCaption(const Trace& trace, StepSize size) {
     const Event* step = real::lastStepOf(trace, size);
-    return step ? timeText(step->time) + QStringLiteral("  ") + narrate(*step, trace) : QString();
+    return step ? timeText(step->time, trace) + QStringLiteral("  ") + narrate(*step, trace) : QString();
 }
 
 }  // namespace

@@ -19,9 +19,9 @@ TranscriptEntry entryOf(const Event& e, const Trace& trace, const QStringList& b
     return {e.time, sentence.split(QLatin1Char('\n')) + below, true};
 }
 
-QString inColumns(const TranscriptEntry& entry) {
+QString inColumns(const TranscriptEntry& entry, const Trace& trace) {
     if (entry.lines.isEmpty()) return {};
-    const QString margin = timeText(entry.time).rightJustified(16) + QStringLiteral("  ");
+    const QString margin = timeText(entry.time, trace).rightJustified(16) + QStringLiteral("  ");
     const QString lines = entry.lines.join(QLatin1Char('\n') + QString(margin.size(), QLatin1Char(' ')));
     return (entry.isOfLesson ? QStringLiteral("\n") : QString()) + margin + lines + QLatin1Char('\n');
 }
@@ -113,7 +113,7 @@ void Transcript::endFolds() {
             sentence = filled(fold.last == fold.first.time
                                   ? QCoreApplication::translate("Summary", "%1 (%2 more like this)")
                                   : QCoreApplication::translate("Summary", "%1 (%2 more like this, until %3)"),
-                              {sentence, QString::number(fold.repeats), timeText(fold.last)});
+                              {sentence, QString::number(fold.repeats), timeText(fold.last, m_trace)});
         tellKeyMoment(std::move(fold.first));
     }
     m_foldOf.clear();

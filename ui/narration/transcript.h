@@ -19,7 +19,7 @@ struct TranscriptEntry {
 /// The event in the voice Log. `below`: lines that belong under a text of a lesson.
 TranscriptEntry entryOf(const Event& e, const Trace& trace, const QStringList& below = {});
 /// The time in one column and the lines in another, with a newline at the end.
-QString inColumns(const TranscriptEntry& entry);
+QString inColumns(const TranscriptEntry& entry, const Trace& trace);
 
 /// It holds back a bounded number of lines, so its memory does not grow with the run.
 class Transcript {

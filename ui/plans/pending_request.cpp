@@ -104,9 +104,9 @@ QString PendingRequest::words(const ClusterView& view) const {
     if (const auto* call = std::get_if<ClientCall>(&m_command)) {
         const auto own =
             std::ranges::find(m_notifications, m_reply ? fields::Call{*m_reply}.zxid().value : -1, &Notification::zxid);
-        if (own == m_notifications.end()) return callWords(*call);
+        if (own == m_notifications.end()) return callWords(*call, view.myIds);
         return tr("%1 %2's watch fired: %3.")
-            .arg(callWords(*call), actorText(own->event.actor),
+            .arg(callWords(*call, view.myIds), actorText(own->event.actor, view.myIds),
                  operandText(static_cast<std::int64_t>(fields::Watch{own->event}.type()), OperandType::Watch));
     }
     const auto* connect = std::get_if<ConnectClient>(&m_command);
@@ -114,9 +114,9 @@ QString PendingRequest::words(const ClusterView& view) const {
     const ClientView* client = clientIn(view, connect->client);
     if (!client || !client->connected) return tr("%1 is not connected.").arg(actorText(connect->client));
     if (client->server == connect->server)
-        return tr("%1 is connected to %2.").arg(actorText(client->id), actorText(client->server));
+        return tr("%1 is connected to %2.").arg(actorText(client->id), actorText(client->server, view.myIds));
     return tr("%1 is connected to %2 instead of %3.")
-        .arg(actorText(client->id), actorText(client->server), actorText(connect->server));
+        .arg(actorText(client->id), actorText(client->server, view.myIds), actorText(connect->server, view.myIds));
 }
 
 QString PendingRequest::lockWords(const ClusterView& view) const {
@@ -137,14 +137,14 @@ QString PendingRequest::lockWords(const ClusterView& view) const {
 
 /// In all of its sentences %1 is the client, %2 the path, %3 the server, %4 the data, %5 the operation and %6 the
 /// error.
-QString PendingRequest::callWords(const ClientCall& call) const {
+QString PendingRequest::callWords(const ClientCall& call, const MyIds& ids) const {
     const Request& request = call.request;
     QString pattern = tr("%1 is still waiting for a reply to its %5 request for %2.");
     if (m_reply)
         pattern = error() == ErrorCode::Ok || (request.watch() && error() == ErrorCode::NoNode) ? successWords(request)
                                                                                                 : failureWords(request);
     return filled(pattern, {actorText(call.client), briefData(m_reply ? m_path : request.path()),
-                            m_reply ? actorText(m_reply->peer) : QString(),
+                            m_reply ? actorText(m_reply->peer, ids) : QString(),
                             briefData(request.op() == OpCode::GetData ? m_read.value_or("") : request.data()),
                             operandText(static_cast<std::int64_t>(request.op()), OperandType::Op),
                             m_reply ? operandText(static_cast<std::int64_t>(error()), OperandType::Error) : QString()});

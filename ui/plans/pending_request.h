@@ -40,7 +40,7 @@ private:
     };
     static constexpr std::size_t kMostNotifications = 64;
 
-    QString callWords(const ClientCall& call) const;
+    QString callWords(const ClientCall& call, const MyIds& ids) const;
     QString successWords(const Request& request) const;
     QString failureWords(const Request& request) const;
     QString lockWords(const ClusterView& view) const;

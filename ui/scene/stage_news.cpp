@@ -21,7 +21,8 @@ std::map<int, QString> stageReasons(const ClusterView& view, const Trace& trace)
     for (const ServerView& s : view.servers) {
         if (s.refusal == RuleId::None) continue;
         const EventId id = s.lastDecision;
-        if (trace.has(id) && trace.at(id).rule == s.refusal) reasons[s.id.value] = ruleSentence(trace.at(id));
+        if (trace.has(id) && trace.at(id).rule == s.refusal)
+            reasons[s.id.value] = ruleSentence(trace.at(id), trace.myIds());
     }
     return reasons;
 }

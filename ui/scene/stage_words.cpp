@@ -3,7 +3,6 @@
 
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 
 #include <QStringList>
 
@@ -80,7 +79,7 @@ namespace {
 QString leaderWord(const ClusterView& view) {
     QStringList crowns;
     for (const ServerView& server : view.servers)   // in one epoch there are two only where a rule is broken
-        if (server.id == view.leader || (view.leader && (server.life == ServerLife::Up || server.life == ServerLife::Frozen) && server.state == ServerState::Leading && server.serving && server.epochCandidate == view.epoch)) crowns << serverWord(server.id);
+        if (server.id == view.leader || (view.leader && (server.life == ServerLife::Up || server.life == ServerLife::Frozen) && server.state == ServerState::Leading && server.serving && server.epochCandidate == view.epoch)) crowns << serverWord(server.id, view.myIds);
     if (view.leader) return StageText::tr("leader %1").arg(crowns.join(QLatin1String(" + ")));
     for (const ServerView& server : view.servers) {
         if (!(server.life == ServerLife::Up || server.life == ServerLife::Frozen) || server.state != ServerState::Leading) continue;
@@ -88,7 +87,7 @@ QString leaderWord(const ClusterView& view) {
                             : server.resigning                ? StageText::tr("%1 is stepping down")
                             : server.standsAtDisk             ? StageText::tr("%1 elected, waiting for its disk")
                                                               : StageText::tr("%1 elected, waiting for a quorum");
-        crowns << why.arg(serverWord(server.id));
+        crowns << why.arg(serverWord(server.id, view.myIds));
     }
     return crowns.isEmpty() ? StageText::tr("no leader") : crowns.join(QStringLiteral(" · "));
 }
@@ -121,9 +120,9 @@ QString powerButtonName(const QString& server, bool isRunning) {
 }
 
 QString zxidWord(Zxid zxid) { return Word() << zxid; }
-QString serverWord(ServerId id) { return id ? QString(Word() << "S" << shownMyIds()->of(id)) : QStringLiteral("–"); }
-QString shortIdWord(ServerId id) {
-    const QString whole = QString::number(shownMyIds()->of(id));
+QString serverWord(ServerId id, const MyIds& ids) { return id ? QString(Word() << "S" << ids.of(id)) : QStringLiteral("–"); }
+QString shortIdWord(ServerId id, const MyIds& ids) {
+    const QString whole = QString::number(ids.of(id));
     return whole.size() <= 3 ? whole : QChar(0x2019) + whole.right(2);
 }
 QString clientWord(ClientId id) { return Word() << "C" << std::int64_t{id.value}; }
@@ -210,7 +209,7 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
         const auto ends = std::minmax(server.id, other);
         return std::ranges::none_of(view.links, [&](const LinkView& l) { return l.a == ends.first && l.b == ends.second && (l.cutAB || l.cutBA); });
     };
-    const QString name = serverWord(leader->id);
+    const QString name = serverWord(leader->id, view.myIds);
     if (leader->life == ServerLife::Frozen) return StageText::tr("%1 is frozen").arg(name);
     if (leader->life != ServerLife::Up) return StageText::tr("%1 is down").arg(name);
     if (!reaches(leader->id)) return StageText::tr("cut off from %1").arg(name);
@@ -249,9 +248,9 @@ QString refusalWord(RuleId rule) {
     }
 }
 
-QString packetWord(const PacketView& packet) {
+QString packetWord(const PacketView& packet, const MyIds& ids) {
     if (packet.type == MessageType::Notification) {
-        const QString vote = StageText::tr("vote %1").arg(serverWord(packet.voteLeader));
+        const QString vote = StageText::tr("vote %1").arg(serverWord(packet.voteLeader, ids));
         return packet.stale ? StageText::tr("%1 · stale round %2").arg(vote).arg(packet.voteRound) : vote;
     }
     switch (packet.type) {
@@ -272,36 +271,36 @@ QString packetWord(const PacketView& packet) {
     return word;
 }
 
-QString packetShortWord(const PacketView& packet) {
-    if (packet.type == MessageType::Notification) return StageText::tr("v %1", "short for vote").arg(serverWord(packet.voteLeader));
+QString packetShortWord(const PacketView& packet, const MyIds& ids) {
+    if (packet.type == MessageType::Notification) return StageText::tr("v %1", "short for vote").arg(serverWord(packet.voteLeader, ids));
     const char* name = shortName(packet.type);
-    if (!name) return packetWord(packet);
+    if (!name) return packetWord(packet, ids);
     const QString word = QString::fromLatin1(name);
     return word.size() == 1 ? word + QLatin1Char(' ') + zxidWord(packet.zxid) : word;
 }
 
 namespace {
 
-QString named(const QString& what, const PacketView& packet) {
-    const auto word = [](ActorId who) { return who.isServer() ? serverWord(who.server()) : clientWord(who.client()); };
+QString named(const QString& what, const PacketView& packet, const MyIds& ids) {
+    const auto word = [&ids](ActorId who) { return who.isServer() ? serverWord(who.server(), ids) : clientWord(who.client()); };
     return StageText::tr("%1 from %2 to %3").arg(what, word(packet.from), word(packet.to));
 }
 
 }  // namespace
 
-QString packetName(const PacketView& packet) { return named(packetWord(packet), packet); }
+QString packetName(const PacketView& packet, const MyIds& ids) { return named(packetWord(packet, ids), packet, ids); }
 
-QString packetState(const PacketView& packet, SimTime now) {
+QString packetState(const PacketView& packet, SimTime now, const MyIds& ids) {
     QStringList lines;
     if (packet.held) lines << StageText::tr("Held: the link is cut.");
     else if (packet.departs > now) lines << StageText::tr("Queued; leaves in %1.").arg(durationWord(packet.departs - now));
     else lines << StageText::tr("In flight; arrives in %1.").arg(durationWord({std::max<std::int64_t>(0, packet.due.us - now.us)}));
-    if (packet.type == MessageType::Notification) lines << StageText::tr("Vote for %1 in round %2.").arg(serverWord(packet.voteLeader)).arg(packet.voteRound);
+    if (packet.type == MessageType::Notification) lines << StageText::tr("Vote for %1 in round %2.").arg(serverWord(packet.voteLeader, ids)).arg(packet.voteRound);
     if (packet.stale) lines << StageText::tr("The receiver is in a later round and will not count this vote.");
     return lines.join(QLatin1Char('\n'));
 }
 
-QString serverStateSentence(const ServerView& server) {
+QString serverStateSentence(const ServerView& server, const MyIds& ids) {
     QStringList parts{stateWord(server)};
     if (server.life == ServerLife::Frozen) parts << latin(stateName(server.state));
     if (server.observer) parts << StageText::tr("observer");
@@ -309,10 +308,10 @@ QString serverStateSentence(const ServerView& server) {
     if (server.life == ServerLife::Up || server.life == ServerLife::Frozen) {
         parts << phaseWord(server) << epochWord(server) << StageText::tr("zxid %1").arg(zxidWord(server.lastProcessed));
         if (server.state == ServerState::Looking) {
-            parts << StageText::tr("round %1").arg(server.round) << StageText::tr("votes for %1").arg(serverWord(server.vote.leader))
+            parts << StageText::tr("round %1").arg(server.round) << StageText::tr("votes for %1").arg(serverWord(server.vote.leader, ids))
                   << StageText::tr("votes: %1 so far, %2 needed").arg(server.tally).arg(server.needed);
         } else {
-            if (server.leader && server.leader != server.id) parts << StageText::tr("follows %1").arg(serverWord(server.leader));
+            if (server.leader && server.leader != server.id) parts << StageText::tr("follows %1").arg(serverWord(server.leader, ids));
             parts << clientsWord(server.sessions) << queueWords(server);
         }
     } else {
@@ -322,11 +321,11 @@ QString serverStateSentence(const ServerView& server) {
     return listText(parts);
 }
 
-QString linkStateSentence(const LinkView& link) {
+QString linkStateSentence(const LinkView& link, const MyIds& ids) {
     QStringList parts;
     if (link.cutAB && link.cutBA) parts << StageText::tr("cut");
-    else if (link.cutAB) parts << StageText::tr("cut from %1 to %2").arg(serverWord(link.a), serverWord(link.b));
-    else if (link.cutBA) parts << StageText::tr("cut from %1 to %2").arg(serverWord(link.b), serverWord(link.a));
+    else if (link.cutAB) parts << StageText::tr("cut from %1 to %2").arg(serverWord(link.a, ids), serverWord(link.b, ids));
+    else if (link.cutBA) parts << StageText::tr("cut from %1 to %2").arg(serverWord(link.b, ids), serverWord(link.a, ids));
     if (link.connected) parts << StageText::tr("connected");
     parts << (link.slow ? StageText::tr("slow, %1").arg(durationWord(link.latency)) : StageText::tr("latency %1").arg(durationWord(link.latency)));
     if (link.jitter.us > 0) parts << StageText::tr("jitter %1").arg(durationWord(link.jitter));
@@ -335,24 +334,24 @@ QString linkStateSentence(const LinkView& link) {
     return listText(parts);
 }
 
-QString clientCutWord(const ClientView& client) {
+QString clientCutWord(const ClientView& client, const MyIds& ids) {
     if (client.cut) return StageText::tr("cut off from the network");
     QStringList servers;
-    for (const ServerId s : client.cutFrom) servers << serverWord(s);
+    for (const ServerId s : client.cutFrom) servers << serverWord(s, ids);
     return servers.isEmpty() ? QString() : StageText::tr("cut off from %1", "%1 is a list of servers").arg(listText(servers));
 }
 
-QString clientStateSentence(const ClientView& client) {
+QString clientStateSentence(const ClientView& client, const MyIds& ids) {
     QStringList parts;
     if (!client.address.empty()) parts << StageText::tr("real client at %1").arg(QString::fromStdString(client.address));
     if (!client.alive) parts << StageText::tr("crashed");
     else if (client.expired) parts << StageText::tr("session expired");
-    else if (client.connected) parts << StageText::tr("connected to %1").arg(serverWord(client.server));
-    else if (client.server && !isRealClient(client.id)) parts << StageText::tr("connecting to %1").arg(serverWord(client.server));
+    else if (client.connected) parts << StageText::tr("connected to %1").arg(serverWord(client.server, ids));
+    else if (client.server && !isRealClient(client.id)) parts << StageText::tr("connecting to %1").arg(serverWord(client.server, ids));
     else parts << StageText::tr("not connected");
     if (client.frozen) parts.prepend(StageText::tr("frozen"));
-    if (const QString cut = clientCutWord(client); !cut.isEmpty()) parts << cut;
-    if (client.at) parts << StageText::tr("on %1's side of any partition").arg(serverWord(client.at));
+    if (const QString cut = clientCutWord(client, ids); !cut.isEmpty()) parts << cut;
+    if (client.at) parts << StageText::tr("on %1's side of any partition").arg(serverWord(client.at, ids));
     parts << StageText::tr("has seen %1").arg(zxidWord(client.lastZxid));
     if (client.outstanding > 0) parts << StageText::tr("pending replies: %1").arg(client.outstanding);
     if (!client.lastCall.empty()) parts << QString::fromStdString(client.lastCall);

@@ -16,8 +16,8 @@ struct StageText {
 };
 
 QString zxidWord(Zxid zxid);                           ///< "2.8"
-QString shortIdWord(ServerId id);                      ///< for a lamp: "3", "101"; of a longer id its end: "’01"
-QString serverWord(ServerId id);                       ///< "S3"; "-" for none
+QString shortIdWord(ServerId id, const MyIds& ids);                      ///< for a lamp: "3", "101"; of a longer id its end: "’01"
+QString serverWord(ServerId id, const MyIds& ids);                       ///< "S3"; "-" for none
 QString clientWord(ClientId id);                       ///< "C1"
 QString durationWord(SimTime t);                       ///< "1.2 ms"
 QString clientsWord(int sessions);
@@ -36,17 +36,17 @@ QString obstacleWord(const ClusterView& view, const ServerView& server);
 QString holdingWord(const std::string& path, const std::string& data);
 QString refusalWord(RuleId rule);                      ///< why a process refused to start or ended: "disk full"; empty for other rules
 
-QString packetWord(const PacketView& packet);          ///< "PROPOSAL 2.6"
-QString packetShortWord(const PacketView& packet);     ///< "P 2.6": on a queue cell
-QString packetState(const PacketView& packet, SimTime now);   ///< whether it waits or flies, what it says, and what will come of it; a line each
-QString packetName(const PacketView& packet);          ///< "PROPOSAL 2.6 from S3 to S1"
+QString packetWord(const PacketView& packet, const MyIds& ids);          ///< "PROPOSAL 2.6"
+QString packetShortWord(const PacketView& packet, const MyIds& ids);     ///< "P 2.6": on a queue cell
+QString packetState(const PacketView& packet, SimTime now, const MyIds& ids);   ///< whether it waits or flies, what it says, and what will come of it; a line each
+QString packetName(const PacketView& packet, const MyIds& ids);          ///< "PROPOSAL 2.6 from S3 to S1"
 
 QString headlineText(const ClusterView& view);         ///< "epoch 2 · quorum = 3 of 5 · leader S3"
 QString powerButtonName(const QString& server, bool isUp);
-QString serverStateSentence(const ServerView& server); ///< for screen readers
-QString linkStateSentence(const LinkView& link);
-QString clientStateSentence(const ClientView& client);
+QString serverStateSentence(const ServerView& server, const MyIds& ids); ///< for screen readers
+QString linkStateSentence(const LinkView& link, const MyIds& ids);
+QString clientStateSentence(const ClientView& client, const MyIds& ids);
 /// What is cut of its own network; empty if nothing is.
-QString clientCutWord(const ClientView& client);
+QString clientCutWord(const ClientView& client, const MyIds& ids);
 
 }  // namespace zab

@@ -43,7 +43,8 @@ QString branchName(const BranchInfo& branch) {
     else if (branch.leftAt == kNoEvent)
         words << (title.empty() ? QString::fromStdString(script.file)
                                 : QCoreApplication::translate("Lesson", title.c_str()));
-    for (const BranchInfo::UserAction& deed : branch.deeds) words << actionWords(deed.command, deed.line);
+    for (const BranchInfo::UserAction& deed : branch.deeds)
+        words << actionWords(deed.command, deed.line, script.scenario.ensemble.myIds);
     return words.isEmpty() ? BranchText::tr("Just let time pass") : words.join(QStringLiteral(" · "));
 }
 
@@ -52,7 +53,8 @@ QString branchOrigin(const BranchInfo& branch) {
     if (branch.variation) return BranchText::tr("The same run with one change");
     if (branch.leftAt != kNoEvent && branch.text > 0 && branch.parent <= BranchInfo::kLesson)
         return BranchText::tr("What if · after caption %1").arg(branch.text);
-    if (branch.leftAt != kNoEvent) return BranchText::tr("What if · from %1").arg(timeText(branch.leftTime));
+    if (branch.leftAt != kNoEvent)
+        return BranchText::tr("What if · from %1").arg(timeText(branch.leftTime, kVirtualClock));
     if (branch.script && !branch.script->branch.empty()) return BranchText::tr("A branch from the file");
     return branch.id == BranchInfo::kLesson ? BranchText::tr("The lesson") : BranchText::tr("Custom ensemble");
 }

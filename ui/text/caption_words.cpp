@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/caption_words.h"
 
-#include "ui/text/server_names.h"
-
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -26,9 +24,11 @@ class CaptionName {
     Q_DECLARE_TR_FUNCTIONS(CaptionName)
 
 public:
+    const MyIds& ids;
+
     QString operator()(std::monostate) const { return {}; }
     QString operator()(int number) const { return QString::number(number); }
-    QString operator()(ActorId actor) const { return QString::fromStdString(shownMyIds()->name(actor)); }
+    QString operator()(ActorId actor) const { return QString::fromStdString(ids.name(actor)); }
     QString operator()(Caption::Voters voters) const {
         return (voters.areAll ? tr("%1 servers") : tr("%1 voters")).arg(voters.count);
     }
@@ -65,7 +65,7 @@ bool isCaptionOfOne(const Caption& caption) {
 
 }  // namespace
 
-QString captionText(const Caption& caption) {
+QString captionText(const Caption& caption, const MyIds& ids) {
     const CaptionSentence& forms = kCaptionSentences[static_cast<std::size_t>(caption.id)];
     const QString sentence =
         QCoreApplication::translate("Caption", forms.ofOne && isCaptionOfOne(caption) ? forms.ofOne : forms.usual);
@@ -74,8 +74,8 @@ QString captionText(const Caption& caption) {
         // Chinese has a blank after "S1", but none after a name that ends in a Chinese word.
         const auto isHan = [](QChar c) { return c.script() == QChar::Script_Han; };
         if (sentence[i] == u'%')
-            text +=
-                std::visit(CaptionName(), caption.names.at(static_cast<std::size_t>(sentence[++i].digitValue() - 1)));
+            text += std::visit(CaptionName{ids},
+                               caption.names.at(static_cast<std::size_t>(sentence[++i].digitValue() - 1)));
         else if (sentence[i] != u' ' || text.isEmpty() || !isHan(text.back()) || !isHan(sentence[i + 1]))
             text += sentence[i];
     }

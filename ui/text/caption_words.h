@@ -2,6 +2,7 @@
 // A caption in the language of the moment.
 #pragma once
 
+#include "engine/core/base/my_ids.h"
 #include "engine/teaching/badges/caption.h"
 
 #include <QString>
@@ -9,6 +10,6 @@
 namespace zab {
 
 /// Plain text: a path in it is a user's.
-QString captionText(const Caption& caption);
+QString captionText(const Caption& caption, const MyIds& ids);
 
 }  // namespace zab

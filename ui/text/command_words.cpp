@@ -21,13 +21,13 @@ struct CommandText {
     Q_DECLARE_TR_FUNCTIONS(Command)
 };
 
-QString names(const std::vector<ServerId>& servers) {
+QString names(const std::vector<ServerId>& servers, const MyIds& ids) {
     QStringList out;
-    for (const ServerId s : servers) out << actorText(s);
+    for (const ServerId s : servers) out << actorText(s, ids);
     return out.join(CommandText::tr(", ", "between the names of servers"));
 }
 
-QString names(ClientId first, ClientId last) {
+QString clientRangeText(ClientId first, ClientId last) {
     return last.value > first.value ? QStringLiteral("%1–%2").arg(actorText(first), actorText(last)) : actorText(first);
 }
 
@@ -87,90 +87,98 @@ QString patternOfFault(FaultKind kind) {
 }
 
 struct Sentence {
+    const MyIds& ids;
+
     // Servers
-    QString operator()(const StartServers& c) const { return CommandText::tr("We start %1.").arg(names(c.servers)); }
+    QString operator()(const StartServers& c) const {
+        return CommandText::tr("We start %1.").arg(names(c.servers, ids));
+    }
     QString operator()(const CrashServer& c) const {
         return (c.keepUnsynced ? CommandText::tr("We crash %1, but its unsynced writes survive.")
                                : CommandText::tr("We crash %1."))
-            .arg(actorText(c.server));
+            .arg(actorText(c.server, ids));
     }
     QString operator()(const FreezeServer& c) const {
-        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.server));
+        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1."))
+            .arg(actorText(c.server, ids));
     }
     QString operator()(const ForceTimeout& c) const {
-        return CommandText::tr("We force %1 to time out.").arg(actorText(c.server));
+        return CommandText::tr("We force %1 to time out.").arg(actorText(c.server, ids));
     }
     QString operator()(const SetFsync& c) const {
         return (c.part == DiskPart::DataDir
                     ? CommandText::tr(
                           "We change the disk speed on %1: writing an epoch file or a snapshot now takes %2.")
                     : CommandText::tr("We change the disk speed on %1: a log fsync now takes %2."))
-            .arg(c.server ? actorText(c.server) : CommandText::tr("every server"), durationText(c.latency));
+            .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"), durationText(c.latency));
     }
     QString operator()(const SetLying& c) const {
         return (c.lies ? CommandText::tr("We make %1's disk lie: it reports each fsync as done but writes nothing.")
                        : CommandText::tr("We make %1's disk honest again."))
-            .arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
+            .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"));
     }
     QString operator()(const SetProcessorTime& c) const {
         return (c.processor == Processor::Prepare
                     ? CommandText::tr("From now on, whenever %1 is the leader, it takes %2 to check each write.")
                     : CommandText::tr("From now on, %1 takes %2 to apply each write."))
-            .arg(actorText(c.server), durationText(c.time));
+            .arg(actorText(c.server, ids), durationText(c.time));
     }
     QString operator()(const SetClock& c) const {
-        return CommandText::tr("%1's clock now runs at %2% of normal speed.").arg(actorText(c.server)).arg(c.percent);
+        return CommandText::tr("%1's clock now runs at %2% of normal speed.")
+            .arg(actorText(c.server, ids))
+            .arg(c.percent);
     }
     QString operator()(const WipeDisk& c) const {
-        if (c.part == DiskPart::All) return CommandText::tr("We delete all of %1's files.").arg(actorText(c.server));
+        if (c.part == DiskPart::All)
+            return CommandText::tr("We delete all of %1's files.").arg(actorText(c.server, ids));
         return CommandText::tr("We delete %1's %2.", "%2 is dataDir or dataLogDir")
-            .arg(actorText(c.server), partText(c.part));
+            .arg(actorText(c.server, ids), partText(c.part));
     }
     QString operator()(const CopyDisk& c) const {
-        return CommandText::tr("We back up %1's files.").arg(actorText(c.server));
+        return CommandText::tr("We back up %1's files.").arg(actorText(c.server, ids));
     }
     QString operator()(const RestoreDisk& c) const {
         if (c.from == c.server)
-            return CommandText::tr("We restore %1's files from its backup.").arg(actorText(c.server));
-        return CommandText::tr("We restore %1 from %2's backup.").arg(actorText(c.server), actorText(c.from));
+            return CommandText::tr("We restore %1's files from its backup.").arg(actorText(c.server, ids));
+        return CommandText::tr("We restore %1 from %2's backup.").arg(actorText(c.server, ids), actorText(c.from, ids));
     }
     QString operator()(const FillDisk& c) const {
         if (c.part == DiskPart::All)
             return (c.full ? CommandText::tr("We fill up %1's disk.")
                            : CommandText::tr("We free up space on %1's disk."))
-                .arg(actorText(c.server));
+                .arg(actorText(c.server, ids));
         return (c.full ? CommandText::tr("We fill up %1's %2.", "%2 is dataDir or dataLogDir")
                        : CommandText::tr("We free up space in %1's %2.", "%2 is dataDir or dataLogDir"))
-            .arg(actorText(c.server), partText(c.part));
+            .arg(actorText(c.server, ids), partText(c.part));
     }
     QString operator()(const ChangeZooCfg& c) const {
-        if (c.voters.empty()) return CommandText::tr("We change zoo.cfg on %1.").arg(names(c.servers));
-        return CommandText::tr("We change zoo.cfg on %1. Voters: %2.").arg(names(c.servers), names(c.voters));
+        if (c.voters.empty()) return CommandText::tr("We change zoo.cfg on %1.").arg(names(c.servers, ids));
+        return CommandText::tr("We change zoo.cfg on %1. Voters: %2.").arg(names(c.servers, ids), names(c.voters, ids));
     }
     // Links
     QString operator()(const CutLink& c) const {
-        if (c.b == ActorId()) return CommandText::tr("We cut all links to and from %1.").arg(actorText(c.a));
+        if (c.b == ActorId()) return CommandText::tr("We cut all links to and from %1.").arg(actorText(c.a, ids));
         return (c.oneWay ? CommandText::tr("We cut the link from %1 to %2 (one direction only).")
                          : CommandText::tr("We cut the link between %1 and %2."))
-            .arg(actorText(c.a), actorText(c.b));
+            .arg(actorText(c.a, ids), actorText(c.b, ids));
     }
     QString operator()(const HealLink& c) const {
-        return c.b != ActorId()
-                   ? CommandText::tr("We heal the link between %1 and %2.").arg(actorText(c.a), actorText(c.b))
-                   : CommandText::tr("We heal all links to and from %1.").arg(actorText(c.a));
+        return c.b != ActorId() ? CommandText::tr("We heal the link between %1 and %2.")
+                                      .arg(actorText(c.a, ids), actorText(c.b, ids))
+                                : CommandText::tr("We heal all links to and from %1.").arg(actorText(c.a, ids));
     }
     QString operator()(const HealAll&) const { return CommandText::tr("We heal all links."); }
     QString operator()(const Partition& c) const {
         QStringList sides;
-        for (const auto& side : c.sides) sides << names(side);
+        for (const auto& side : c.sides) sides << names(side, ids);
         return CommandText::tr("We partition the network: %1.").arg(sides.join(QStringLiteral(" | ")));
     }
     QString operator()(const SetLink& c) const {
         const auto percent = [](std::int64_t ppm) { return static_cast<double>(ppm) / 10000; };
         QStringList said(c.b ? CommandText::tr("We set the latency between %1 and %2 to %3.")
-                                   .arg(actorText(c.a), actorText(c.b), durationText(c.latency))
+                                   .arg(actorText(c.a, ids), actorText(c.b, ids), durationText(c.latency))
                              : CommandText::tr("We set the latency on all of %1's links to %2.")
-                                   .arg(actorText(c.a), durationText(c.latency)));
+                                   .arg(actorText(c.a, ids), durationText(c.latency)));
         if (c.jitter.us > 0) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
         if (c.lossPpm > 0) said << CommandText::tr("Loss: %1%.").arg(percent(c.lossPpm));
         if (c.duplicatePpm > 0) said << CommandText::tr("Duplicated votes: %1%.").arg(percent(c.duplicatePpm));
@@ -187,14 +195,15 @@ struct Sentence {
     }
     // Clients
     QString operator()(const ConnectClient& c) const {
-        return c.server ? CommandText::tr("We connect %1 to %2.").arg(names(c.client, c.last), actorText(c.server))
-                        : CommandText::tr("We connect %1.").arg(names(c.client, c.last));
+        return c.server ? CommandText::tr("We connect %1 to %2.")
+                              .arg(clientRangeText(c.client, c.last), actorText(c.server, ids))
+                        : CommandText::tr("We connect %1.").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const CloseClient& c) const {
-        return CommandText::tr("We close the session for %1.").arg(names(c.client, c.last));
+        return CommandText::tr("We close the session for %1.").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const CrashClient& c) const {
-        return CommandText::tr("We crash %1.").arg(names(c.client, c.last));
+        return CommandText::tr("We crash %1.").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const FreezeClient& c) const {
         return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client));
@@ -211,7 +220,7 @@ struct Sentence {
     QString operator()(const RefuseConnections& c) const {
         return (c.refuses ? CommandText::tr("We make %1 refuse new client connections.")
                           : CommandText::tr("We let %1 accept client connections again."))
-            .arg(names(c.servers));
+            .arg(names(c.servers, ids));
     }
     QString operator()(const DelayClient& c) const {
         return filled(c.by.us > 0 ? CommandText::tr("We delay every packet to or from %1 by %2.")
@@ -223,7 +232,7 @@ struct Sentence {
                       {awaitedRequest(c), operandText(static_cast<std::int64_t>(c.error), OperandType::Error)});
     }
     QString operator()(const StartRecipe& c) const {
-        const QStringList words{names(c.client, c.last), QString::fromStdString(c.options.path)};
+        const QStringList words{clientRangeText(c.client, c.last), QString::fromStdString(c.options.path)};
         if (c.options.role == RecipeRole::Provide)
             return filled(CommandText::tr("%1 registers as a provider of %2."), words);
         if (c.options.kind == RecipeKind::Election)
@@ -233,16 +242,16 @@ struct Sentence {
     }
     QString operator()(const LeaveRecipe& c) const {
         return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock on %2.")
-                                                 .arg(names(c.client, c.last), QString::fromStdString(c.path))
+                                                 .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path))
                                            : QString();
     }
     QString operator()(const StandAt& c) const {
-        return c.server ? CommandText::tr("We place %1 next to %2.").arg(actorText(c.client), actorText(c.server))
+        return c.server ? CommandText::tr("We place %1 next to %2.").arg(actorText(c.client), actorText(c.server, ids))
                         : QString();
     }
     QString operator()(const UseResource& c) const {
         return CommandText::tr("%1 tries to use the resource protected by the lock on %2.")
-            .arg(names(c.client, c.last), QString::fromStdString(c.path));
+            .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path));
     }
     QString operator()(const LookupService& c) const {
         return c.every.us == 0
@@ -260,13 +269,13 @@ struct Sentence {
         return CommandText::tr("From now on, each of %1's callbacks takes %2.")
             .arg(actorText(c.client), durationText(c.takes));
     }
-    static QStringList namesOfRanks(const std::string& numbers) {
+    QStringList namesOfRanks(const std::string& numbers) const {
         QStringList names = QString::fromStdString(numbers).split(QLatin1Char(','));
-        for (QString& name : names) name = actorText(ServerId{name.toInt()});
+        for (QString& name : names) name = actorText(ServerId{name.toInt()}, ids);
         return names;
     }
-    static QString reconfigWords(const QString& who, const ops::Reconfig& r) {
-        const auto servers = [](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
+    QString reconfigWords(const QString& who, const ops::Reconfig& r) const {
+        const auto servers = [this](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
         if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos)
             return {};
         return r.leaving.empty()
@@ -335,21 +344,25 @@ struct Sentence {
 };
 
 struct UserAction {
-    static QString ends(ActorId a, ActorId b) {
-        return b == ActorId() ? actorText(a) : QStringLiteral("%1–%2").arg(actorText(a), actorText(b));
+    const MyIds& ids;
+
+    QString ends(ActorId a, ActorId b) const {
+        return b == ActorId() ? actorText(a, ids) : QStringLiteral("%1–%2").arg(actorText(a, ids), actorText(b, ids));
     }
-    QString operator()(const StartServers& c) const { return CommandText::tr("%1 started").arg(names(c.servers)); }
-    QString operator()(const CrashServer& c) const { return CommandText::tr("%1 crashed").arg(actorText(c.server)); }
+    QString operator()(const StartServers& c) const { return CommandText::tr("%1 started").arg(names(c.servers, ids)); }
+    QString operator()(const CrashServer& c) const {
+        return CommandText::tr("%1 crashed").arg(actorText(c.server, ids));
+    }
     QString operator()(const CrashClient& c) const {
-        return CommandText::tr("%1 crashed").arg(names(c.client, c.last));
+        return CommandText::tr("%1 crashed").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const FreezeServer& c) const {
-        return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server));
+        return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server, ids));
     }
     QString operator()(const CutLink& c) const { return CommandText::tr("%1 cut off").arg(ends(c.a, c.b)); }
     QString operator()(const HealLink& c) const { return CommandText::tr("%1 healed").arg(ends(c.a, c.b)); }
     QString operator()(const ConnectClient& c) const {
-        return CommandText::tr("%1 connects").arg(names(c.client, c.last));
+        return CommandText::tr("%1 connects").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const ClientCall& c) const {
         const OpCode op = c.request.op();
@@ -370,7 +383,7 @@ struct UserAction {
         return CommandText::tr("%1 disconnected").arg(sessionOwner(c.who));
     }
     QString operator()(const SetFsync& c) const {
-        return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server), durationText(c.latency))
+        return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server, ids), durationText(c.latency))
                         : QString();
     }
     QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
@@ -395,15 +408,17 @@ struct DoerOf {
 
 }  // namespace
 
-QString crashSentence(const std::vector<ServerId>& servers) {
-    return CommandText::tr("We crash %1.").arg(names(servers));
+QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids) {
+    return CommandText::tr("We crash %1.").arg(names(servers, ids));
 }
 
 Doer doerOf(const Command* command) { return command ? std::visit(DoerOf{}, *command) : Doer::Lecturer; }
 
-QString commandSentence(const Command* command) { return command ? std::visit(Sentence{}, *command) : QString(); }
+QString commandSentence(const Command* command, const MyIds& ids) {
+    return command ? std::visit(Sentence{ids}, *command) : QString();
+}
 
-QString commandWords(const Command& command) { return std::visit(UserAction{}, command); }
+QString commandWords(const Command& command, const MyIds& ids) { return std::visit(UserAction{ids}, command); }
 
 QString lineWords(const std::string& line) {
     const QString plain = QString::fromStdString(line);
@@ -412,9 +427,9 @@ QString lineWords(const std::string& line) {
     return plain;
 }
 
-QString actionWords(const std::optional<Command>& command, const std::string& line) {
+QString actionWords(const std::optional<Command>& command, const std::string& line, const MyIds& ids) {
     constexpr qsizetype kLongest = 20;
-    QString words = command ? commandWords(*command) : QString();
+    QString words = command ? commandWords(*command, ids) : QString();
     if (words.isEmpty()) words = QString::fromStdString(line);
     return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;
 }

@@ -2,6 +2,7 @@
 // What a person does to the ensemble, told as a sentence: "crash S1" -> "We crash S1."
 #pragma once
 
+#include "engine/core/base/my_ids.h"
 #include "engine/simulator/world/command.h"
 
 #include <QString>
@@ -22,13 +23,13 @@ enum class Doer : std::uint8_t {
 Doer doerOf(const Command* command);
 
 /// Empty if there is no command, or if its .lab line says it best.
-QString commandSentence(const Command* command);
+QString commandSentence(const Command* command, const MyIds& ids);
 /// For several servers that crash at the same instant.
-QString crashSentence(const std::vector<ServerId>& servers);
+QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids);
 /// Two or three words: "S5 crashed". Empty for rare commands.
-QString commandWords(const Command& command);
+QString commandWords(const Command& command, const MyIds& ids);
 /// The same for a button, which shows the beginning of the line for a rare command.
-QString actionWords(const std::optional<Command>& command, const std::string& line);
+QString actionWords(const std::optional<Command>& command, const std::string& line, const MyIds& ids);
 /// "rule vote-order disabled" for a `without` line; any other line as it is.
 QString lineWords(const std::string& line);
 

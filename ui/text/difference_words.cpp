@@ -33,8 +33,9 @@ public:
         if (actors.isEmpty()) return field;
         return field.isEmpty() ? few(actors) : tr("%1 at %2").arg(field, few(actors));
     }
-    static QString line(const DifferenceWords& w) {
-        return tr("%1 differs: %2 in A, %3 in B").arg(w.subject.isEmpty() ? actorText(w.actor) : w.subject, w.a, w.b);
+    static QString line(const DifferenceWords& w, const MyIds& ids) {
+        return tr("%1 differs: %2 in A, %3 in B")
+            .arg(w.subject.isEmpty() ? actorText(w.actor, ids) : w.subject, w.a, w.b);
     }
 
 private:
@@ -43,7 +44,7 @@ private:
     };
     static QString text(std::string_view s) { return QString::fromUtf8(s.data(), static_cast<qsizetype>(s.size())); }
     static QString zxid(Zxid z) { return text(toString(z)); }
-    static QString server(ServerId s) { return s ? actorText(s) : tr("none"); }
+    QString server(ServerId s) const { return s ? actorText(s, m_view.myIds) : tr("none"); }
     static QString beginning(std::string_view s) {
         const QString all = text(s.substr(0, 200)).simplified();
         return all.size() > 32 ? all.left(31) + QChar(0x2026) : all;
@@ -58,6 +59,9 @@ private:
         QStringList words;
         for (const auto& element : list) words << word(element);
         return few(words);
+    }
+    QString servers(const std::vector<ServerId>& all) const {
+        return each(all, [this](ServerId s) { return server(s); });
     }
     bool exists() const { return m_all.entries.at(m_key)[m_side] != 0; }
 
@@ -85,7 +89,8 @@ private:
             default: break;
         }
         if (m_key.other.isServer())
-            return {tr("link %1–%2").arg(actorText(m_key.actor), actorText(m_key.other)), link()};
+            return {tr("link %1–%2").arg(actorText(m_key.actor, m_all.myIds()), actorText(m_key.other, m_all.myIds())),
+                    link()};
         if (const ServerView* s = serverIn(m_view, m_key.actor)) return ofServer(*s);
         if (const ClientView* c = clientIn(m_view, m_key.actor)) return ofClient(*c);
         return {{}, tr("does not exist")};
@@ -157,10 +162,10 @@ private:
                                             .arg(s.epochReported.size())
                                             .arg(s.epochAcked.size())
                                             .arg(s.newLeaderAcked.size())};
-            case Aspect::Learners: return {tr("learners"), each(s.synced, server)};
+            case Aspect::Learners: return {tr("learners"), servers(s.synced)};
             case Aspect::Proposals:
-                return {tr("ACKs"), each(s.outstanding, [](const ProposalView& p) {
-                            return QStringLiteral("%1 (%2)").arg(zxid(p.zxid), each(p.acks, server));
+                return {tr("ACKs"), each(s.outstanding, [this](const ProposalView& p) {
+                            return QStringLiteral("%1 (%2)").arg(zxid(p.zxid), servers(p.acks));
                         })};
             case Aspect::Sessions: return {tr("connected clients"), QString::number(s.sessions)};
             case Aspect::Watches:
@@ -184,7 +189,7 @@ private:
     Said ofClient(const ClientView& c) const {
         switch (m_key.aspect) {
             case Aspect::Answer: return {tr("reply"), answer(c)};
-            case Aspect::Cut: return {tr("cut links"), each(c.cutFrom, server)};
+            case Aspect::Cut: return {tr("cut links"), servers(c.cutFrom)};
             case Aspect::Calls: return {tr("requests"), tr("%1 done, %2 pending").arg(c.done).arg(c.outstanding)};
             case Aspect::Seen: return {QStringLiteral("zxid"), zxid(c.lastZxid)};
             case Aspect::Callbacks: return {tr("callbacks"), QString::number(c.waitingSize + (c.calling ? 1 : 0))};
@@ -241,9 +246,10 @@ private:
         QStringList names;
         for (const PacketView& p : m_view.packets) {
             if (!m_all.has({Aspect::Packet, p.from, p.to, p.zxid, std::string(messageName(p.type))})) continue;
-            names << (names.size() < 2
-                          ? QStringLiteral("%1 %2→%3").arg(messageText(p.type), actorText(p.from), actorText(p.to))
-                          : QString());
+            names << (names.size() < 2 ? QStringLiteral("%1 %2→%3")
+                                             .arg(messageText(p.type), actorText(p.from, m_all.myIds()),
+                                                  actorText(p.to, m_all.myIds()))
+                                       : QString());
         }
         return few(names, 2);
     }
@@ -255,7 +261,8 @@ private:
                              .in1;
         return own == m_view.pending.end()
                    ? tr("not in this view")
-                   : tr("%1's next event is at %2").arg(actorText(own->actor), timeText(own->due));
+                   : tr("%1's next event is at %2")
+                         .arg(actorText(own->actor, m_all.myIds()), timeText(own->due, kVirtualClock));
     }
 
     const Differences& m_all;
@@ -304,7 +311,7 @@ std::vector<DifferenceWords> differenceWords(const Differences& differences) {
             all.push_back(words);
             actors.emplace_back();
         }
-        if (words.actor != ActorId()) actors[places[alike]] << actorText(words.actor);
+        if (words.actor != ActorId()) actors[places[alike]] << actorText(words.actor, differences.myIds());
     }
     for (std::size_t i = 0; i < all.size(); ++i) all[i].subject = DifferenceText::subject(actors[i], all[i].subject);
     return all;
@@ -314,7 +321,7 @@ QString differenceLines(const Differences& differences, ActorId actor) {
     QStringList lines;
     for (const auto& [key, prints] : differences.entries)
         if (key.actor == actor && key.other == ActorId())
-            lines << DifferenceText::line(DifferenceText::of(differences, key));
+            lines << DifferenceText::line(DifferenceText::of(differences, key), differences.myIds());
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -4,7 +4,6 @@
 #include "engine/core/base/phrases.h"
 #include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -12,7 +11,7 @@
 namespace zab {
 
 QString engineSentence(const Phrase& phrase) {
-    if (phrase.id == PhraseId{}) return QString::fromStdString(phrase.hasRanks ? shownMyIds()->inLines(phrase.text) : phrase.text);
+    if (phrase.id == PhraseId{}) return QString::fromStdString(phrase.text);
     if (phrase.id == say::lessonText.id) return lessonText(phrase.parts[0].text);
     if (phrase.id == say::lineInWords.id) return lineWords(phrase.parts[0].text);
     QStringList parts;

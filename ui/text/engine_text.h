@@ -8,7 +8,7 @@
 
 namespace zab {
 
-/// Names, numbers, paths and words of the .lab language stay as they are.
+/// Names, numbers, paths and words of the .lab language stay as they are. MyIds::in() gives servers their ids first.
 QString engineSentence(const Phrase& phrase);
 /// The same as a Wording, for what the lab writes into a script.
 std::string inPresentLanguage(const Phrase& phrase);

@@ -28,8 +28,8 @@ bool isOfEureka(const Event& event) {
     return ruleInfo(event.rule).group == RuleGroup::Eureka;
 }
 
-QString deciderText(const Event& event) {
-    const QString actor = actorText(event.actor);
+QString deciderText(const Event& event, const MyIds& ids) {
+    const QString actor = actorText(event.actor, ids);
     if (!isOfEureka(event)) return actor;
     return event.actor.isClient() ? EurekaText::tr("%1's Eureka client").arg(actor) : EurekaText::tr("Eureka on %1").arg(actor);
 }

@@ -15,7 +15,7 @@ const CapServerView* eurekaAt(const CapView& view, ServerId server);
 /// Of a decision that Eureka takes, a server or a client of it; not one of ZooKeeper.
 bool isOfEureka(const Event& event);
 /// Who took a decision: "S5", "C1", and for Eureka's "Eureka at S5", "Eureka client of C1".
-QString deciderText(const Event& event);
+QString deciderText(const Event& event, const MyIds& ids);
 
 QString leasesWord(int leases);                            ///< "2 leases"
 /// "up, 2 leases, self-preservation is on: 3 renewals in the last minute, more than 4 are needed"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/event_text.h"
 
+#include "engine/core/base/check.h"
 #include "engine/core/base/recipe_kind.h"
 #include "engine/simulator/check/safety.h"
 #include "engine/simulator/trace/event_fields.h"
@@ -13,7 +14,6 @@
 #include "ui/text/kind_texts.h"
 #include "ui/text/property_words.h"
 #include "ui/text/real_words.h"
-#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -45,11 +45,11 @@ const char* flagText(std::string_view name) {
     return nullptr;
 }
 
-QStringList arguments(const Event& e, std::span<const Operand> operands, const Naming& naming = {}) {
+QStringList arguments(const Event& e, std::span<const Operand> operands, const MyIds& ids, const Naming& naming = {}) {
     QStringList out;
     for (std::size_t i = 0; i < operands.size() && i < e.args.size(); ++i) {
         const bool isNamed = naming.session && operands[i].type == OperandType::Session;
-        out << (isNamed ? naming.session(SessionId{e.args[i]}) : operandText(e.args[i], operands[i].type));
+        out << (isNamed ? naming.session(SessionId{e.args[i]}) : operandText(e.args[i], operands[i].type, ids));
     }
     return out;
 }
@@ -112,10 +112,10 @@ QString expand(const QString& pattern, const Event& e, const Trace& trace, const
             continue;
         }
         const QChar key = pattern[++i];
-        if (key == QLatin1Char('A')) out += actorText(e.actor);
-        else if (key == QLatin1Char('P')) out += actorText(e.peer);
-        else if (key == QLatin1Char('M')) out += packetText(e);
-        else if (key == QLatin1Char('K')) out += packetPhrase(e);
+        if (key == QLatin1Char('A')) out += actorText(e.actor, trace);
+        else if (key == QLatin1Char('P')) out += actorText(e.peer, trace);
+        else if (key == QLatin1Char('M')) out += packetText(e, trace.myIds());
+        else if (key == QLatin1Char('K')) out += packetPhrase(e, trace.myIds());
         else if (key == QLatin1Char('N')) out += packetNoun(e.message);
         else if (key == QLatin1Char('S')) addWord(out, ownText(e, trace, naming).section(QLatin1Char(' '), 0, 0));
         else if (key == QLatin1Char('L')) out += instancesText(ownText(e, trace, naming));
@@ -141,16 +141,16 @@ bool addsSomething(const Remark& remark, const Event& e) {
 
 /// With a rule the operands are the rule's, so the kind can only say who did what.
 QString toldByRule(const Event& e, const Trace& trace, const Naming& naming) {
-    const QString sentence = ruleSentence(e, naming);
+    const QString sentence = ruleSentence(e, trace.myIds(), naming);
     if (const char* before = kindTexts(e.kind).beforeRule) return paragraphText({expand(said(before), e, trace, {}, naming), sentence});
     const QString subject = subjectOf(e, ownText(e, trace, naming)).what;
-    const QString who = subject.isEmpty() ? deciderText(e) : QStringLiteral("%1 · %2").arg(deciderText(e), subject);
+    const QString who = subject.isEmpty() ? deciderText(e, trace.myIds()) : QStringLiteral("%1 · %2").arg(deciderText(e, trace.myIds()), subject);
     return QStringLiteral("[%1] %2").arg(who, sentence);
 }
 
 QString toldByKind(const Event& e, const Trace& trace, const Naming& naming) {
     const KindTexts& texts = kindTexts(e.kind);
-    const QStringList operands = arguments(e, eventSchema(e.kind).operands, naming);
+    const QStringList operands = arguments(e, eventSchema(e.kind).operands, trace.myIds(), naming);
     const char* sentence = texts.ofItself && e.peer == e.actor ? texts.ofItself : texts.sentence;
     QStringList sentences{expand(said(sentence), e, trace, operands, naming)};
     if (addsSomething(texts.remark, e)) sentences << expand(said(texts.remark.sentence), e, trace, operands, naming);
@@ -190,8 +190,8 @@ QString durationText(SimTime duration) {
     return QCoreApplication::translate("Narration", "%1 s").arg(QString::number(static_cast<double>(us) / 1e6, 'g', 7));
 }
 
-QString timeText(SimTime time) {
-    if (const std::optional<std::int64_t> zero = shownWallClock()) {
+QString timeText(SimTime time, RunClock zero) {
+    if (zero) {
         const real::WallTime at = *zero + time.us / 1000;
         return real::dateText(at) == real::dateText(*zero) ? real::clockText(at) : real::dateText(at) + QLatin1Char(' ') + real::clockText(at);
     }
@@ -200,17 +200,24 @@ QString timeText(SimTime time) {
     return QCoreApplication::translate("Narration", "%1 s").arg(QStringLiteral("%1.%2").arg(us / 1000000).arg(fraction));
 }
 
-QString actorText(ActorId actor) {
-    if (actor.isServer()) return QString::fromStdString(shownMyIds()->name(actor));
-    if (actor.isClient()) return QStringLiteral("C%1").arg(-actor.value);
-    return shownWallClock() ? QCoreApplication::translate("Narration", "the ensemble") : QCoreApplication::translate("Narration", "the simulator");
+QString actorText(ActorId actor, const MyIds& ids) {
+    return actor == ActorId() ? QCoreApplication::translate("Narration", "the simulator") : QString::fromStdString(ids.name(actor));
+}
+
+QString actorText(ActorId actor, const Trace& trace) {
+    return actor == ActorId() && trace.observedSince() ? QCoreApplication::translate("Narration", "the ensemble") : actorText(actor, trace.myIds());
 }
 
 QString operandText(std::int64_t value, OperandType type) {
+    ZAB_CHECK(type != OperandType::Server);
+    return operandText(value, type, MyIds());
+}
+
+QString operandText(std::int64_t value, OperandType type, const MyIds& ids) {
     switch (type) {
         case OperandType::Number: return value == INT64_MIN ? QCoreApplication::translate("Narration", "none") : QString::number(value);
         case OperandType::Zxid: return QString::fromStdString(toString(Zxid{value}));
-        case OperandType::Server: return value > 0 ? actorText(ServerId{static_cast<std::int32_t>(value)}) : QCoreApplication::translate("Narration", "nobody");
+        case OperandType::Server: return value > 0 ? actorText(ServerId{static_cast<std::int32_t>(value)}, ids) : QCoreApplication::translate("Narration", "nobody");
         case OperandType::Session: return value ? QStringLiteral("0x%1").arg(static_cast<quint64>(value), 0, 16) : QCoreApplication::translate("Narration", "none");
         case OperandType::Micros: return durationText(SimTime{value});
         case OperandType::ServerState: return value >= 0 && value < 4 ? view(stateName(static_cast<ServerState>(value))) : QString::number(value);
@@ -228,20 +235,20 @@ QString operandText(std::int64_t value, OperandType type) {
     return QString::number(value);
 }
 
-QString ruleSentence(const Event& event, const Naming& naming) {
+QString ruleSentence(const Event& event, const MyIds& ids, const Naming& naming) {
     if (!hasRule(event)) return {};
     // A client that never got a session has none that could have expired (§7.4).
     if (event.rule == RuleId::ClientHeardNothing && event.args[0] == 0)
         return filled(said(QT_TRANSLATE_NOOP("Narration", "The client has not received a packet for %2 (limit: %3), so it drops the connection.")),
-                      arguments(event, ruleInfo(event.rule).operands));
+                      arguments(event, ruleInfo(event.rule).operands, ids));
     const RuleInfo& rule = ruleInfo(event.rule);
     // Before the first write there is no largest token (§10.7): 0.0 is nobody's.
     const bool firstToken = event.rule == RuleId::FencingAccepts && event.args.size() > 1 && event.args[1] == 0;
     const char* sentence = firstToken ? QT_TRANSLATE_NOOP("Rule", "Token %1 is the first one the resource has seen, so the write is accepted.") : rule.sentence;
-    return filled(QCoreApplication::translate("Rule", sentence), arguments(event, rule.operands, naming));
+    return filled(QCoreApplication::translate("Rule", sentence), arguments(event, rule.operands, ids, naming));
 }
 
-QStringList operandTexts(const Event& event) {
+QStringList operandTexts(const Event& event, const MyIds& ids) {
     const auto operands = hasRule(event) ? ruleInfo(event.rule).operands : operandsOf(event);
     QStringList out;
     for (std::size_t i = 0; i < operands.size() && i < event.args.size(); ++i) {
@@ -250,7 +257,7 @@ QStringList operandTexts(const Event& event) {
             if (event.args[i] != 0) out << said(flag);
             continue;
         }
-        out << QStringLiteral("%1 = %2").arg(view(operands[i].name), operandText(event.args[i], operands[i].type));
+        out << QStringLiteral("%1 = %2").arg(view(operands[i].name), operandText(event.args[i], operands[i].type, ids));
     }
     return out;
 }
@@ -278,7 +285,7 @@ QString kindName(EventKind kind) { return QCoreApplication::translate("EventKind
 
 QString narrate(const Event& event, const Trace& trace, const Naming& naming) {
     if (trace.observedSince()) return QString::fromStdString(trace.text(event.text));
-    if (const QString sentence = commandSentence(trace.command(event)); !sentence.isEmpty()) return sentence;
+    if (const QString sentence = commandSentence(trace.command(event), trace.myIds()); !sentence.isEmpty()) return sentence;
     if (isToldByRule(event)) return toldByRule(event, trace, naming);
     const QString ofFault = faultSentence(event, trace, naming);
     return ofFault.isEmpty() ? toldByKind(event, trace, naming) : ofFault;
@@ -293,10 +300,10 @@ QString shortNames(const QString& text) {
 QString describe(const Event& event, const Trace& trace) {
     if (trace.observedSince()) return narrate(event, trace);
     if (isToldByRule(event)) {
-        if (event.kind == EventKind::Ignored || kindTexts(event.kind).beforeRule) return joined(kindName(event.kind), ruleSentence(event));
-        return isOfEureka(event) ? joined(QStringLiteral("Eureka"), ruleSentence(event)) : ruleSentence(event);
+        if (event.kind == EventKind::Ignored || kindTexts(event.kind).beforeRule) return joined(kindName(event.kind), ruleSentence(event, trace.myIds()));
+        return isOfEureka(event) ? joined(QStringLiteral("Eureka"), ruleSentence(event, trace.myIds())) : ruleSentence(event, trace.myIds());
     }
-    const QString label = expand(said(kindTexts(event.kind).label), event, trace, arguments(event, eventSchema(event.kind).operands));
+    const QString label = expand(said(kindTexts(event.kind).label), event, trace, arguments(event, eventSchema(event.kind).operands, trace.myIds()));
     const QString fault = faultLabel(event);
     return fault.isEmpty() ? label : joined(label, fault);
 }

@@ -28,9 +28,9 @@ QString injectedErrorOf(const Event& e) {
 }
 
 /// What the lost reply would have told the client. Empty for a read, which the client can simply repeat.
-QString untoldOutcomeOf(const Event& e) {
+QString untoldOutcomeOf(const Event& e, const MyIds& ids) {
     const fields::Call call{e};
-    const QString who = actorText(e.actor);
+    const QString who = actorText(e.actor, ids);
     if (!isWrite(call.op())) return {};
     if (call.error() != ErrorCode::Ok)
         return FaultText::tr("The request failed with %2, but %1 does not know it.").arg(who, injectedErrorOf(e));
@@ -39,14 +39,14 @@ QString untoldOutcomeOf(const Event& e) {
     return FaultText::tr("The request succeeded, but %1 does not know it.").arg(who);
 }
 
-QString sentenceOfHit(const Event& e, FaultKind kind, const QString& path) {
-    const QString who = actorText(e.actor),
+QString sentenceOfHit(const Event& e, FaultKind kind, const QString& path, const MyIds& ids) {
+    const QString who = actorText(e.actor, ids),
                   op = operandText(static_cast<std::int64_t>(opFamily(fields::Call{e}.op())), OperandType::Op);
     const QString request = path.isEmpty() ? FaultText::tr("%1's %2 request").arg(who, op)
                                            : FaultText::tr("%1's %2 of %3").arg(who, op, path);
-    const QStringList words{request, who, actorText(e.peer), injectedErrorOf(e)};
+    const QStringList words{request, who, actorText(e.peer, ids), injectedErrorOf(e)};
     const auto withOutcome = [&](const QString& pattern) {
-        const QString first = filled(pattern, words), outcome = untoldOutcomeOf(e);
+        const QString first = filled(pattern, words), outcome = untoldOutcomeOf(e, ids);
         return outcome.isEmpty() ? first : paragraphText({first, outcome});
     };
     switch (kind) {
@@ -86,14 +86,15 @@ QString faultSentence(const Event& event, const Trace& trace, const Naming& nami
         const QString whole = QString::fromStdString(trace.text(event.text));
         return naming.isShort ? shortNames(whole) : whole;
     };
-    if (const std::optional<FaultKind> kind = injectedKindOf(event)) return sentenceOfHit(event, *kind, path());
+    if (const std::optional<FaultKind> kind = injectedKindOf(event))
+        return sentenceOfHit(event, *kind, path(), trace.myIds());
     if (event.kind == EventKind::ClientClaims && event.peer.isClient())
         return FaultText::tr("%1 says that it holds %2, but so does %3.")
-            .arg(actorText(event.actor), path(), actorText(event.peer));
+            .arg(actorText(event.actor, trace), path(), actorText(event.peer, trace));
     if (!isExpiryOnCommand(event, trace)) return {};
     const SessionId session = fields::Session{event}.session();
     return FaultText::tr("An injected fault makes %1 expire the session of %2. Its ephemeral znodes will be deleted.")
-        .arg(actorText(event.actor),
+        .arg(actorText(event.actor, trace),
              naming.session ? naming.session(session) : operandText(session.value, OperandType::Session));
 }
 

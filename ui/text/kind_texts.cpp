@@ -324,8 +324,8 @@ PacketNumbers numbersOf(MessageType type) {
     }
 }
 
-QString voteText(const QString& pattern, const Event& e) {
-    return pattern.arg(operandText(e.args[2], OperandType::Server), operandText(e.args[0], OperandType::Zxid)).arg(e.args[3]);
+QString voteText(const QString& pattern, const Event& e, const MyIds& ids) {
+    return pattern.arg(operandText(e.args[2], OperandType::Server, ids), operandText(e.args[0], OperandType::Zxid)).arg(e.args[3]);
 }
 
 }  // namespace
@@ -335,10 +335,10 @@ const KindTexts& kindTexts(EventKind kind) {
     return kTexts[static_cast<std::size_t>(kind)];
 }
 
-QString packetText(const Event& e) {
+QString packetText(const Event& e, const MyIds& ids) {
     const QString name = messageText(e.message);
     switch (numbersOf(e.message)) {
-        case PacketNumbers::Vote: return voteText(QCoreApplication::translate("Narration", "vote for %1 (zxid %2, round %3)"), e);
+        case PacketNumbers::Vote: return voteText(QCoreApplication::translate("Narration", "vote for %1 (zxid %2, round %3)"), e, ids);
         case PacketNumbers::Epoch: return QCoreApplication::translate("Narration", "%1 epoch %2").arg(name).arg(Zxid{e.args[0]}.epoch());
         case PacketNumbers::Zxid: return QStringLiteral("%1 %2").arg(name, operandText(e.args[0], OperandType::Zxid));
         case PacketNumbers::None: break;
@@ -354,11 +354,11 @@ QString packetNoun(MessageType type) {
     return (startsWithVowel ? QCoreApplication::translate("Narration", "an %1 packet") : QCoreApplication::translate("Narration", "a %1 packet")).arg(name);
 }
 
-QString packetPhrase(const Event& e) {
+QString packetPhrase(const Event& e, const MyIds& ids) {
     switch (numbersOf(e.message)) {
-        case PacketNumbers::Vote: return voteText(QCoreApplication::translate("Narration", "a vote for %1 (zxid %2, round %3)"), e);
+        case PacketNumbers::Vote: return voteText(QCoreApplication::translate("Narration", "a vote for %1 (zxid %2, round %3)"), e, ids);
         case PacketNumbers::Epoch: return QCoreApplication::translate("Narration", "%1 (epoch %2)").arg(messageText(e.message)).arg(Zxid{e.args[0]}.epoch());
-        case PacketNumbers::Zxid: return packetText(e);
+        case PacketNumbers::Zxid: return packetText(e, ids);
         case PacketNumbers::None: break;
     }
     return packetNoun(e.message);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/core/base/event.h"
+#include "engine/core/base/my_ids.h"
 
 #include <QString>
 
@@ -33,9 +34,9 @@ struct KindTexts {
 const KindTexts& kindTexts(EventKind kind);
 
 /// A packet in few words: "PROPOSAL 2.6", "vote for S3 (zxid 2.8, round 2)", "LEADERINFO epoch 3". For events about packets.
-QString packetText(const Event& event);
+QString packetText(const Event& event, const MyIds& ids);
 /// A packet as part of a sentence, with its numbers: "PROPOSAL 2.6", "a vote for S3 (zxid 2.8, round 2)", "a request".
-QString packetPhrase(const Event& event);
+QString packetPhrase(const Event& event, const MyIds& ids);
 /// A type of packet with its article: "an ACK packet", "a vote".
 QString packetNoun(MessageType type);
 

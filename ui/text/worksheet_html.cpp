@@ -130,7 +130,7 @@ private:
         const EnsembleConfig& config = scenario.ensemble;
         QStringList voters, observers;
         for (const MemberConfig& member : config.members)
-            if (member.listed) (member.observer ? observers : voters) << actorText(member.id);
+            if (member.listed) (member.observer ? observers : voters) << actorText(member.id, m_ids);
         m_out += tag("h2", {}, tr("Setup"));
         QStringList sentences{(config.standalone()
                                    ? tr("%1 runs standalone: there is no election, and its own ACK is enough.")
@@ -181,8 +181,8 @@ private:
         for (const MemberConfig& member : m_sheet.scenario.ensemble.members) {
             const auto found = m_sheet.scenario.disks.find(member.id.value);
             const DiskImage disk = found == m_sheet.scenario.disks.end() ? DiskImage() : found->second;
-            rows += row(cell("grid", actorText(member.id)) + epoch(disk.currentEpoch) + epoch(disk.acceptedEpoch) +
-                        cell("grid", logWords(disk)));
+            rows += row(cell("grid", actorText(member.id, m_ids)) + epoch(disk.currentEpoch) +
+                        epoch(disk.acceptedEpoch) + cell("grid", logWords(disk)));
         }
         table(rows);
     }
@@ -245,7 +245,7 @@ private:
     }
 
     void add(const Worksheet::UserAction& deed) {
-        const QString sentence = commandSentence(&deed.command);
+        const QString sentence = commandSentence(&deed.command, m_ids);
         const QString words = plain(sentence.isEmpty() ? rareActionWords(&deed.command, deed.line) : sentence);
         m_rows += row(cell("note", moment(deed.time), wide(11)) + cell("", words, wide(57)) +
                       cell("", code(deed.line), wide(32)));
@@ -275,8 +275,8 @@ private:
 
     void add(const Worksheet::Election& election) {
         using Voter = Worksheet::Election::Voter;
-        const auto vote = [](const Voter& v) {
-            return QStringLiteral("%1, %2, %3").arg(actorText(v.id)).arg(v.epoch).arg(zxidWords(v.zxid));
+        const auto vote = [this](const Voter& v) {
+            return QStringLiteral("%1, %2, %3").arg(actorText(v.id, m_ids)).arg(v.epoch).arg(zxidWords(v.zxid));
         };
         const auto winner = std::ranges::find(election.voters, election.leader, &Voter::id);
         const bool promises =
@@ -294,12 +294,12 @@ private:
                        {tr("First vote"), votes},
                        {tr("Final vote"), votes}});
         for (const Voter& v : election.voters)
-            rows += row(cell("grid", actorText(v.id)) + cell("grid", knownEpoch(v.epoch)) +
+            rows += row(cell("grid", actorText(v.id, m_ids)) + cell("grid", knownEpoch(v.epoch)) +
                         (promises ? cell("grid", knownEpoch(v.acceptedEpoch)) : QString()) +
                         cell("grid", knownZxid(v.zxid)) + cell("grid", answer(vote(v))) +
                         cell("grid", answer(vote(*winner))));
         const QString epoch = blank(election.epochFollows, QString::number(election.epoch));
-        rows += row(cell("grid", tr("Leader: %1").arg(blank(election.leaderFollows, actorText(election.leader))),
+        rows += row(cell("grid", tr("Leader: %1").arg(blank(election.leaderFollows, actorText(election.leader, m_ids))),
                          across(columns - 2)) +
                     cell("grid", tr("New epoch: %1 = %2").arg(letter('e', election.number), epoch), across(2)));
         if (!election.leaderFollows || !election.epochFollows)
@@ -375,6 +375,7 @@ private:
     }
 
     const Worksheet& m_sheet;
+    const MyIds& m_ids = m_sheet.scenario.ensemble.myIds;
     bool m_isKey;
     QString m_out, m_rows;
     std::size_t m_rowsOf = 0;

@@ -31,7 +31,7 @@ struct BandLook {
     QString word;
 };
 
-BandLook bandLook(const LaneBand& band) {
+BandLook bandLook(const LaneBand& band, const MyIds& ids) {
     using S = LaneBand::State;
     if (band.frozen) return {Ink::Track, Ink::Text, TimelinePen::tr("frozen")};
     switch (band.state) {
@@ -41,7 +41,7 @@ BandLook bandLook(const LaneBand& band) {
         case S::Observing: return {Ink::Observing, Ink::Text, QStringLiteral("OBSERVING")};
         case S::Down: return {Ink::DownSurface, Ink::DownText, TimelinePen::tr("DOWN")};
         case S::Connected:
-            return {Ink::Client, Ink::OnClient, TimelinePen::tr("connected to %1").arg(actorText(band.server))};
+            return {Ink::Client, Ink::OnClient, TimelinePen::tr("connected to %1").arg(actorText(band.server, ids))};
         case S::Unconnected: return {Ink::Raised, Ink::TextSoft, TimelinePen::tr("no connection")};
         case S::Expired: return {Ink::DownSurface, Ink::DownText, TimelinePen::tr("session expired")};
         case S::NotServing: return {Ink::Raised, Ink::TextSoft, TimelinePen::tr("not serving")};
@@ -103,7 +103,7 @@ void TimelinePen::drawLane(int lane) {
     g.target = {.kind = actor.isServer() ? HitKind::Server : HitKind::Client,
                 .server = actor.server(),
                 .client = actor.client()};
-    g.name = actorText(actor);
+    g.name = actorText(actor, m_line.trace());
     g.bounds = {0, y - m_frame.pitch / 2, m_frame.lanes.left() - 2, m_frame.pitch};
     if (lit) m_b.rect(g, {0, g.bounds.top(), m_frame.lanes.right(), m_frame.pitch}, 0, faint(Ink::Accent, 50));
     write(g, g.bounds, g.name, Ink::Text, Ink::Surface);
@@ -137,7 +137,7 @@ void TimelinePen::drawLane(int lane) {
 
 void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double right) {
     const ActorId actor = m_line.actorOf(lane);
-    const BandLook look = bandLook(band);
+    const BandLook look = bandLook(band, m_line.trace().myIds());
     const QRectF box(left, std::round(m_frame.yOf(lane) - m_frame.band / 2), right - left, m_frame.band);
     ShapeGroup& g = group();
     g.target = {.kind = actor.isServer() ? HitKind::Server : HitKind::Client,
@@ -151,8 +151,8 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     if (band.waitsForDisk) word = tr("%1 · slow fsync").arg(word);
     else if (band.isPreparing && !band.frozen) word = tr("%1 · not serving yet").arg(word);
     if (m_options.words) {
-        g.name = tr("%1: %2").arg(actorText(actor), word);
-        g.state = tr("from %1").arg(timeText(band.from.time));
+        g.name = tr("%1: %2").arg(actorText(actor, m_line.trace()), word);
+        g.state = tr("from %1").arg(timeText(band.from.time, m_line.trace()));
     }
     // Votes have the colour of LOOKING, and proposals that of FOLLOWING: a band has its full colour only where it
     // begins.

@@ -157,8 +157,8 @@ ShapeGroup& TimelinePen::thing(HitKind kind, const Event& e) {
     if (m_options.words) {
         g.name = e.actor == ActorId() || m_line.trace().observedSince()
                      ? describe(e, m_line.trace())
-                     : tr("%1: %2").arg(actorText(e.actor), describe(e, m_line.trace()));
-        g.state = timeText(e.time);
+                     : tr("%1: %2").arg(actorText(e.actor, m_line.trace()), describe(e, m_line.trace()));
+        g.state = timeText(e.time, m_line.trace());
     }
     return g;
 }
@@ -226,10 +226,11 @@ void TimelinePen::drawRuler() {
                                        ? m_line.compressed().timeAt(static_cast<double>(at)).us / step * step
                                        : at;
         const double x = std::round(xOf(RunSpot{value, usec(value)}));
-        const QString text = counts   ? QLocale(QLocale::English).toString(static_cast<qlonglong>(value))
-                             : isReal ? timeText(usec(value)).chopped(decimals == 0 ? 4 : 3 - std::min(3, decimals))
-                             : value < 1'000'000 ? durationText(usec(value))
-                                                 : tr("%1 s").arg(static_cast<double>(value) / 1e6, 0, 'f', decimals);
+        const QString text =
+            counts   ? QLocale(QLocale::English).toString(static_cast<qlonglong>(value))
+            : isReal ? timeText(usec(value), m_line.trace()).chopped(decimals == 0 ? 4 : 3 - std::min(3, decimals))
+            : value < 1'000'000 ? durationText(usec(value))
+                                : tr("%1 s").arg(static_cast<double>(value) / 1e6, 0, 'f', decimals);
         const QRectF box(x, row.top(), widthOf(text), row.height());
         const bool leftOut = std::any_of(m_silences.begin(), m_silences.end(), [x](const Silence& s) {
             return x > s.area.left() && x < s.area.right() && s.area.width() < 200;
@@ -294,7 +295,7 @@ void TimelinePen::drawCursor() {
 /// On the left of it, for a flag of the same moment is on the right.
 void TimelinePen::drawCursorTime() {
     const double x = xOf(m_options.cursor);
-    const QString text = timeText(m_options.cursor.time);
+    const QString text = timeText(m_options.cursor.time, m_line.trace());
     if (x == inLanes(x)) tag(group(), m_frame.ruler, x - widthOf(text), text, Ink::Accent, Ink::OnAccent);
 }
 

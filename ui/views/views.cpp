@@ -4,7 +4,6 @@
 #include "engine/core/base/kind_table.h"
 #include "ui/narration/step_caption.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
@@ -83,7 +82,6 @@ QString viewChoices() {
 
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {
-    const MyIdsScope names(cluster.myIds);
     const ViewInput in{cluster, trace, options,
                        cluster.isReal() && cluster.playing ? nullptr : focusOf(trace, stepSizeOf(kind))};
     Canvas canvas(theme, size, options.words);

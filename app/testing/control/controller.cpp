@@ -53,19 +53,19 @@ void Controller::carryOut(const QString& typed, const Done& done) {
 
 // All of the commands, or none. A line has one answer, so a warning that it causes becomes that answer.
 ControlAnswer Controller::execute(const QString& text, const std::vector<Command>& commands) {
-    if (const Phrase why = commands.size() > 1 ? m_serving.wouldRefuse(commands) : Phrase(); !why.empty())
-        return {.error = engineSentence(why)};
     const World& world = m_serving.world();
+    if (const Phrase why = commands.size() > 1 ? m_serving.wouldRefuse(commands) : Phrase(); !why.empty())
+        return {.error = engineSentence(world.config().myIds.in(why))};
     Phrase warning;
     for (const Command& command : commands) {
         if (const Phrase why = m_serving.execute(command, &warning); !why.empty())
-            return {.error = engineSentence(why)};
+            return {.error = engineSentence(world.config().myIds.in(why))};
         if (const ServerId server = serverThatRefuses(command, world))
             return {.error = tr("S%1 refuses to start from the data on its disk: %2.")
                                  .arg(world.config().myIds.of(server))
                                  .arg(QString::fromStdString(std::string(ruleInfo(world.host(server).refusal).id)))};
     }
-    if (!warning.empty()) return {.error = engineSentence(warning)};
+    if (!warning.empty()) return {.error = engineSentence(world.config().myIds.in(warning))};
     return {.command = text};
 }
 

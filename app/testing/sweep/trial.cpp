@@ -67,9 +67,11 @@ void Trial::startEnsemble() {
     m_serving = std::make_unique<Serving>(std::move(serving));
     connect(m_serving.get(), &Serving::serves, this, &Trial::startProgram, Qt::QueuedConnection);
     connect(
-        m_serving.get(), &Serving::fails, this, [this](const Phrase& why) { finish(engineSentence(why)); },
+        m_serving.get(), &Serving::fails, this,
+        [this](const Phrase& why) { finish(engineSentence(m_options.scenario.ensemble.myIds.in(why))); },
         Qt::QueuedConnection);
-    if (const Phrase why = m_serving->start(); !why.empty()) return finish(engineSentence(why));
+    if (const Phrase why = m_serving->start(); !why.empty())
+        return finish(engineSentence(m_options.scenario.ensemble.myIds.in(why)));
     m_control = std::make_unique<ControlPort>(*m_serving);
     if (const QString why = m_control->open(0); !why.isEmpty()) finish(why);
 }
@@ -78,7 +80,7 @@ void Trial::startProgram(const QString& hosts) {
     if (!m_done) return;
     const std::optional<RequestFault>& fault = m_result.log.fault();
     if (const Phrase why = fault ? m_serving->execute(*fault) : Phrase(); !why.empty())
-        return finish(engineSentence(why));
+        return finish(engineSentence(m_options.scenario.ensemble.myIds.in(why)));
     QProcessEnvironment environment = m_options.environment;
     environment.insert(QStringLiteral("ZK_HOSTS"), hosts);
     environment.insert(QStringLiteral("ZAB_CONTROL"), m_control->url());
@@ -139,7 +141,8 @@ void Trial::finish(const QString& problem) {
         takeOutput();
         m_result.output = decodedOutput(m_output);
         m_result.hasPassed = m_result.hasPassed && !m_hasFailLine;
-        if (const Phrase why = m_serving->finish(); !why.empty()) m_result.problem = engineSentence(why);
+        if (const Phrase why = m_serving->finish(); !why.empty())
+            m_result.problem = engineSentence(m_options.scenario.ensemble.myIds.in(why));
         m_result.end = {m_serving->steps(), m_serving->world().now()};
     }
     m_control.reset();

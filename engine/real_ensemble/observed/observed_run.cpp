@@ -13,7 +13,7 @@ ObservedRun::ObservedRun(ObservedInput input, Describe describe)
 }
 
 void ObservedRun::redescribe() {
-    m_trace = Trace();
+    m_trace = Trace(true, myIds());
     m_trace.keepNewest(INT32_MAX);
     m_trace.markAsObserved(0);
     m_newest = ObservedState(m_input.source, m_input.servers);

@@ -88,6 +88,8 @@ struct Differences {
     std::array<std::optional<WriteStops>, 2> stops{};
 
     bool empty() const { return entries.empty(); }
+    /// The ids of the side with more servers, so that every server has one.
+    const MyIds& myIds() const { return views[views[1].servers.size() > views[0].servers.size() ? 1 : 0].myIds; }
     bool has(const DifferenceKey& key) const { return entries.contains(key); }
 };
 

@@ -320,6 +320,7 @@ void LabHost::handOver() {
     if (!m_observed) addBeside(batch);
     batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
+    for (Notice& each : batch.notices) each.text = batch.progress.myIds.in(std::move(each.text));
     batch.answers = std::exchange(m_answers, {});
     if (batch.progress.asking && batch.progress.asking->stage == Asking::Stage::Revealed) QTimer::singleShot(0, this, &LabHost::seekTrials);
     if (m_slot.put(std::move(batch))) emit batchReady();

@@ -183,7 +183,7 @@ Script parseBranch(const script::BranchLines& branch, bool isWholeZooCfg, std::s
         throw ParseFailure{f.column, isShared ? say::inBranch(message, nameOf(Token{Token::Kind::Word, branch.name})) : message, line};
     }
     script.title = setup.title;
-    for (ParseFailure& f : setup.warnings) script.warnings.push_back({file, f.line, f.column, std::move(f.message)});
+    for (ParseFailure& f : setup.warnings) script.warnings.push_back({file, f.line, f.column, script.scenario.ensemble.myIds.in(std::move(f.message))});
     script.version = versionOf(setup, script.statements);
     // The first releases had the holes of 3.8's recovery where nothing else was said.
     if (script.version == 1 && !setup.curedRecovery) script.scenario.ensemble.variants.setCuredRecovery(false);

@@ -76,7 +76,8 @@ struct ComparedValue {
 ComparedValue comparedValue(ComparedBy subject, const Lab& lab) {
     if (subject == ComparedBy::Leader) {
         const ServerId leader = script::leaderOf(lab.world());
-        return leader ? ComparedValue{leader.value, say::leads(leader)} : ComparedValue{{}, say::nobodyLeads};
+        return leader ? ComparedValue{leader.value, lab.trace().myIds().in(say::leads(leader))}
+                      : ComparedValue{{}, say::nobodyLeads};
     }
     const RunTotals totals = totalsOf(lab);
     if (subject == ComparedBy::Packets) return {totals.packets, totals.packets};

@@ -46,10 +46,10 @@ std::string hex(std::int64_t v) {
     return buffer;
 }
 
-void addOperand(std::string& out, OperandType type, std::int64_t v, const Trace& trace, const MyIds& myIds) {
+void addOperand(std::string& out, OperandType type, std::int64_t v, const Trace& trace) {
     switch (type) {
         case OperandType::Zxid: appendJsonString(out, toString(Zxid{v})); return;
-        case OperandType::Server: appendJsonString(out, v == 0 ? std::string("none") : myIds.name(ServerId{static_cast<std::int32_t>(v)})); return;
+        case OperandType::Server: appendJsonString(out, v == 0 ? std::string("none") : trace.myIds().name(ServerId{static_cast<std::int32_t>(v)})); return;
         case OperandType::Session:
         case OperandType::Hash: appendJsonString(out, hex(v)); return;
         case OperandType::ServerState:
@@ -90,9 +90,7 @@ void addField(std::string& out, std::string_view name) {
 
 }  // namespace
 
-std::string toJson(const Event& e, const Trace& trace) { return toJson(e, trace, {}); }
-
-std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds) {
+std::string toJson(const Event& e, const Trace& trace) {
     const EventSchema& schema = eventSchema(e.kind);
     std::string out = "{\"id\":" + std::to_string(e.id);
     if (e.cause != kNoEvent) addField(out, "cause"), out += std::to_string(e.cause);
@@ -101,8 +99,8 @@ std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds) {
     addField(out, "kind");
     appendJsonString(out, schema.name);
     addField(out, "at");
-    appendJsonString(out, myIds.name(e.actor));
-    if (e.peer != ActorId{}) addField(out, "peer"), appendJsonString(out, myIds.name(e.peer));
+    appendJsonString(out, trace.myIds().name(e.actor));
+    if (e.peer != ActorId{}) addField(out, "peer"), appendJsonString(out, trace.myIds().name(e.peer));
     if (e.message != MessageType::None) addField(out, "message"), appendJsonString(out, messageName(e.message));
     if (e.rule != RuleId::None) addField(out, "rule"), appendJsonString(out, ruleInfo(e.rule).id);
     const std::span<const Operand> operands = e.rule != RuleId::None ? ruleInfo(e.rule).operands : operandsOf(e);
@@ -116,7 +114,7 @@ std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds) {
             first = false;
             appendJsonString(out, operands[i].name);
             out += ':';
-            addOperand(out, operands[i].type, e.args[i], trace, myIds);
+            addOperand(out, operands[i].type, e.args[i], trace);
         }
         out += '}';
     }

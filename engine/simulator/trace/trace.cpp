@@ -33,7 +33,7 @@ std::uint64_t fingerprint(const Event& e, SimTime time, EventId cause, std::uint
 
 }  // namespace
 
-Trace::Trace(bool keep) : m_keep(keep), m_most(keep ? std::numeric_limits<std::size_t>::max() / 2 : kRecent) {}
+Trace::Trace(bool keep, MyIds myIds) : m_keep(keep), m_most(keep ? std::numeric_limits<std::size_t>::max() / 2 : kRecent), m_myIds(std::move(myIds)) {}
 
 [[gnu::noinline]] EventId Trace::append(const Event& e, SimTime time, EventId cause) {
     if (m_isMute) return kNoEvent;

@@ -4,6 +4,7 @@
 
 #include "engine/core/base/digest.h"
 #include "engine/core/base/event.h"
+#include "engine/core/base/my_ids.h"
 #include "engine/core/base/persistent_map.h"
 #include "engine/core/base/shared_log.h"
 #include "engine/simulator/trace/event_chunk.h"
@@ -22,7 +23,7 @@ struct Command;
 class Trace {
 public:
     /// keep = false: count and digest, and only the newest events can be read (benchmarks, hunts), see firstKept().
-    explicit Trace(bool keep = true);
+    explicit Trace(bool keep = true, MyIds myIds = {});
 
     /// Gives the event its id. O(1). After moveTo() the same events come again, and are only counted.
     EventId append(const Event& e) { return append(e, e.time, e.cause); }
@@ -51,6 +52,8 @@ public:
     /// The events were seen in a real ensemble, and time 0 was `zero` ms after 1970. See engine/real_ensemble/observed.
     void markAsObserved(std::int64_t zero) { m_observedSince = zero; }
     std::optional<std::int64_t> observedSince() const { return m_observedSince; }
+    /// Events hold ranks; texts name servers by these ids.
+    const MyIds& myIds() const { return m_myIds; }
 
     /// From now on nothing is appended, and texts have no index.
     void mute() { m_isMute = true; }
@@ -95,6 +98,7 @@ private:
     PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
     PersistentMap<std::int32_t, std::shared_ptr<const Command>> m_commands;   ///< by the index of their text
     std::int32_t m_lastText = -1;
+    MyIds m_myIds;
 };
 
 /// One JSON object for one event, without line end: {"id":…,"cause":…,"t":…,"kind":…,…}; documented in docs/file-formats.md.

@@ -97,7 +97,8 @@ private:
         }
     }
 
-    void add(int line, const Phrase& text, const Script* branch = nullptr) {
+    void add(int line, const Phrase& byRank, const Script* branch = nullptr) {
+        const Phrase text = (branch ? *branch : m_branches.front()).scenario.ensemble.myIds.in(byRank);
         std::vector<LessonCheck::Finding>& all = m_result.findings;
         auto same =
             std::ranges::find_if(all, [&](const LessonCheck::Finding& f) { return f.line == line && f.text == text; });

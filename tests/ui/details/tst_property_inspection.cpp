@@ -92,7 +92,7 @@ private slots:
         EventId demand = 0;
         while (lab.trace().at(demand).kind != EventKind::Demanded) ++demand;
         const SimTime begun = lab.trace().at(demand).time;
-        QCOMPARE(factOf(i, "Overdue since"), timeText(begun + sec(20)));
+        QCOMPARE(factOf(i, "Overdue since"), timeText(begun + sec(20), kVirtualClock));
         QVERIFY(factOf(i, "Required").contains(QString::number(demand)) && factOf(i, "Violated by").isEmpty());
         QVERIFY(!i.causes.empty() && i.causes.back().event == lab.trace().at(demand).cause);
         QVERIFY(factOf(i, "Differs from ZooKeeper").isEmpty());

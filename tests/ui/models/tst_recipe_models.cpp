@@ -72,7 +72,7 @@ void TestRecipeModels::partsComeAndGo() {
     QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
     for (const int count : {3, 200, 7, 0, 12}) {
         const RecipeView recipe = sample::lock(count);
-        model.setRecipe(recipe);
+        model.setRecipe(recipe, kVirtualClock);
         QCOMPARE(model.rowCount(), count);
         for (int row = 0; row < count; ++row) QCOMPARE(model.client(row), recipe.parts[static_cast<std::size_t>(row)].client);
     }
@@ -82,14 +82,14 @@ void TestRecipeModels::partsComeAndGo() {
     QCOMPARE(model.index(0, RecipePartModel::State).data().toString(), QStringLiteral("holds"));
     RecipeView outdated = sample::lock(2);
     outdated.highestToken = Zxid::make(1, 99);
-    model.setRecipe(outdated);
+    model.setRecipe(outdated, kVirtualClock);
     QCOMPARE(model.index(0, RecipePartModel::State).data().toString(), QStringLiteral("stale holder"));
     // Who only believes it is not said to hold.
     outdated.highestToken = {};
     outdated.parts[1].state = RecipeState::Holding;
     QCOMPARE(recipeSummary(outdated), QStringLiteral("C2 holds, C1 thinks it is the holder, 0 waiting"));
     outdated.parts[0].state = RecipeState::Lost;   // its process has died, its znode is still there
-    model.setRecipe(outdated);
+    model.setRecipe(outdated, kVirtualClock);
     QCOMPARE(model.index(0, RecipePartModel::State).data().toString(), QStringLiteral("crashed"));
     QCOMPARE(recipeSummary(sample::readWrite()), QStringLiteral("holds: C1 C2 C3, 4 waiting"));
 }

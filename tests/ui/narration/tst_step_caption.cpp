@@ -51,7 +51,7 @@ class TestStepCaption : public QObject {
         give(run);
         QVERIFY(badge());
         const QString text = caption(StepSize::Milestone);
-        QVERIFY2(!text.isEmpty() && text != captionText(*badge()), qPrintable(text));
+        QVERIFY2(!text.isEmpty() && text != captionText(*badge(), MyIds()), qPrintable(text));
     }
 
     std::unique_ptr<Replay> m_engine;
@@ -94,7 +94,7 @@ private slots:
         QVERIFY(caption(StepSize::Milestone).contains("S5"));
         stepTo(EventKind::LeaderEstablished, StepSize::OfElection);
         expectBadgeAfter("run 5s");
-        QVERIFY(captionText(*badge()).contains("S5"));
+        QVERIFY(captionText(*badge(), MyIds()).contains("S5"));
     }
 
     void aQuestionHidesTheBadgeAndKeepsItsRow() {

@@ -63,7 +63,7 @@ struct Audience {
             if (!fault && isNew && !judge.comesTrue()) fault = "turns out false";
             if (fault && !refuted.contains(said->id))
                 refuted[said->id] =
-                    QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(captionText(*said), fault);
+                    QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(captionText(*said, MyIds()), fault);
         }
     }
 
@@ -115,7 +115,7 @@ struct Screen : OwnPlayer {
         while (span.us > 0 && own.stepInput(end)) {}
         own.advanceTo(end);
         const auto shown = captioner.update(own, own.view(), playing, (wall += wallSpan).us);
-        return shown ? captionText(*shown) : QString();
+        return shown ? captionText(*shown, MyIds()) : QString();
     }
     QString upon(const std::string& line) { return give(own, line), after({}); }
     QString paused() { return after({}, {}, false); }
@@ -147,7 +147,7 @@ private slots:
         OwnPlayer player(scriptOf(text.substr(0, text.find("# The proof"))));
         QVERIFY2(player.play(), qPrintable(engineSentence(player.problem())));
         const auto shown = Captioner().update(player.lab(), player.lab().view(), false, 0);
-        QCOMPARE(shown ? "# " + captionText(*shown) : QString(),
+        QCOMPARE(shown ? "# " + captionText(*shown, MyIds()) : QString(),
                  QString::fromStdString(text.substr(0, text.find('\n'))));
     }
 
@@ -180,7 +180,7 @@ private slots:
         for (int i = 0; i < static_cast<int>(Property::Count_); ++i) {
             QCOMPARE(QString(kIds[i]).toLower(),
                      QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
-            QVERIFY(captionText({static_cast<CaptionId>(i)}).size() <= 60);
+            QVERIFY(captionText({static_cast<CaptionId>(i)}, MyIds()).size() <= 60);
         }
     }
 
@@ -243,7 +243,7 @@ private slots:
 
     void aPathStaysPlainAndShort() {
         const auto text = [](const std::string& path) {
-            return captionText(caption::tell(CaptionId::DeadClientZnode, ClientId{1}, path));
+            return captionText(caption::tell(CaptionId::DeadClientZnode, ClientId{1}, path), MyIds());
         };
         QCOMPARE(text("/%1<b>"), "C1 crashed, but its znode /%1<b> is still there.");
         QCOMPARE(text("/locks/a/_c_0123456789abcdef-lock-0000000007"),
@@ -259,17 +259,17 @@ private:
 
     static void readAloud(const std::map<CaptionId, Caption>& sentences) {
         for (const auto& [id, said] : sentences) {
-            const QString text = captionText({id, said.names});
+            const QString text = captionText({id, said.names}, MyIds());
             QVERIFY2(text.size() <= 60 || text.contains('/'), qPrintable(text));
             QVERIFY2(!text.contains(QRegularExpression("^ |  | [.,]|S0|\\blab")), qPrintable(text));
         }
         Language chinese;
         chinese.use("zh_CN");
         for (const auto& [id, said] : sentences)
-            QVERIFY2(captionText({id, said.names}).endsWith("。"), qPrintable(captionText(said)));
-        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110})),
+            QVERIFY2(captionText({id, said.names}, MyIds()).endsWith("。"), qPrintable(captionText(said, MyIds())));
+        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110}), MyIds()),
                  "S5 被冻结了，4 台服务器还在跟随它。");
-        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110})),
+        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110}), MyIds()),
                  "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
     }
 };

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every kind and every rule must read as a whole sentence with all its operands in place.
+#include "engine/simulator/lab/lab.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "tests/engine/script_of.h"
+#include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 #include "ui/text/kind_texts.h"
 
@@ -21,6 +23,7 @@ private slots:
     void packets();
     void chineseLeavesOnlyTheNamesOfTheSource();
     void numbersAndUnits();
+    void eachRunHasItsOwnIdsAndClock();
     void oneIsNotMany();
     void anOperandWithAPercentSignStaysAsItIs();
     void theFirstTokenIsComparedWithNone();
@@ -68,6 +71,24 @@ Event withOperands(std::span<const Operand> operands) {
 
 }  // namespace
 
+void TestEventText::eachRunHasItsOwnIdsAndClock() {
+    Scenario scenario = std::get<Script>(parseScript("servers 3\n", {})).scenario;
+    scenario.ensemble.myIds = MyIds({10, 20, 30});
+    const Trace simulated = Lab(scenario).trace();
+    Trace observed(true, MyIds({5, 7, 9}));
+    observed.markAsObserved(1700000000000);
+    const Command crash = CrashServer{ServerId{2}};
+    for (int turn = 0; turn < 2; ++turn) {
+        QCOMPARE(commandWords(crash, simulated.myIds()), "S20 crashed");
+        QCOMPARE(actorText(ServerId{3}, simulated), "S30");
+        QCOMPARE(actorText(ActorId(), simulated), "the simulator");
+        QCOMPARE(timeText(msec(1500), simulated), "1.500000 s");
+        QCOMPARE(actorText(ServerId{3}, observed), "S9");
+        QCOMPARE(actorText(ActorId(), observed), "the ensemble");
+        QVERIFY(timeText(msec(1500), observed).endsWith(":21.500"));
+    }
+}
+
 void TestEventText::oneIsNotMany() {
     Event e;
     e.kind = EventKind::Decided;
@@ -76,7 +97,7 @@ void TestEventText::oneIsNotMany() {
     const QRegularExpression many(QStringLiteral("(?<![\\d.]|of )1 (outstanding )?(transaction|proposal|voter|record|packet|watcher|server|peer)s\\b"));
     for (int rule = 1; rule < static_cast<int>(RuleId::Count_); ++rule) {
         e.rule = static_cast<RuleId>(rule);
-        QVERIFY2(!ruleSentence(e).contains(many), qPrintable(ruleSentence(e)));
+        QVERIFY2(!ruleSentence(e, MyIds()).contains(many), qPrintable(ruleSentence(e, MyIds())));
     }
 }
 
@@ -92,7 +113,7 @@ void TestEventText::everyRuleHasItsOperands() {
     Event e = withOperands(info.operands);
     e.kind = EventKind::Decided;
     e.rule = static_cast<RuleId>(rule);
-    const QString sentence = ruleSentence(e);
+    const QString sentence = ruleSentence(e, MyIds());
     const QString pattern = QString::fromUtf8(info.sentence);
     QVERIFY2(!sentence.contains(QLatin1Char('%')), qPrintable(sentence));
     QVERIFY2(sentence.endsWith(QLatin1Char('.')), qPrintable(sentence));
@@ -100,7 +121,7 @@ void TestEventText::everyRuleHasItsOperands() {
         if (!pattern.contains(QStringLiteral("%%1").arg(i))) continue;
         QVERIFY2(i <= static_cast<int>(info.operands.size()), "a placeholder without an operand");
         const auto at = static_cast<std::size_t>(i - 1);
-        const QString operand = operandText(e.args[at], info.operands[at].type);
+        const QString operand = operandText(e.args[at], info.operands[at].type, MyIds());
         QVERIFY2(sentence.contains(operand), qPrintable(sentence + QStringLiteral(" lacks ") + operand));
     }
     QVERIFY2(info.source.place.empty() == (info.source.program == RuleSource::Program::ZabLab) && !info.section.empty(), "a rule names where it comes from");
@@ -175,9 +196,9 @@ void TestEventText::numbersAndUnits() {
     QCOMPARE(durationText(msec(200)), QStringLiteral("200 ms"));
     QCOMPARE(durationText(usec(2500)), QStringLiteral("2.5 ms"));
     QCOMPARE(durationText(sec(20)), QStringLiteral("20 s"));
-    QCOMPARE(timeText(usec(4218300)), QStringLiteral("4.218300 s"));
-    QCOMPARE(timeText({}), QStringLiteral("0.000000 s"));
-    QCOMPARE(operandText(0, OperandType::Server), QStringLiteral("nobody"));
+    QCOMPARE(timeText(usec(4218300), kVirtualClock), QStringLiteral("4.218300 s"));
+    QCOMPARE(timeText({}, kVirtualClock), QStringLiteral("0.000000 s"));
+    QCOMPARE(operandText(0, OperandType::Server, MyIds()), QStringLiteral("nobody"));
     QCOMPARE(operandText(2, OperandType::ServerState), QStringLiteral("LEADING"));
     QCOMPARE(operandText(Zxid::make(1, 0).value, OperandType::Zxid), QStringLiteral("1.0"));
     QCOMPARE(actorText(ClientId{4}), QStringLiteral("C4"));
@@ -190,9 +211,9 @@ void TestEventText::anOperandWithAPercentSignStaysAsItIs() {
 void TestEventText::theFirstTokenIsComparedWithNone() {
     Event e = withOperands(ruleInfo(RuleId::FencingAccepts).operands);
     e.rule = RuleId::FencingAccepts;
-    QVERIFY2(ruleSentence(e).contains(QStringLiteral("41.51")), qPrintable(ruleSentence(e)));   // the largest so far
+    QVERIFY2(ruleSentence(e, MyIds()).contains(QStringLiteral("41.51")), qPrintable(ruleSentence(e, MyIds())));   // the largest so far
     e.args[1] = 0;
-    QCOMPARE(ruleSentence(e), QStringLiteral("Token 40.50 is the first one the resource has seen, so the write is accepted."));
+    QCOMPARE(ruleSentence(e, MyIds()), QStringLiteral("Token 40.50 is the first one the resource has seen, so the write is accepted."));
 }
 
 void TestEventText::theLeaderHasWhatItHasProcessed() {
@@ -272,12 +293,12 @@ void TestEventText::yesAndNoAreNotNumbers() {
     e.rule = RuleId::LockLowestHolds;
     e.actor = ClientId{1};
     e.args = {0, 4, Zxid::make(1, 9).value, 1, 0, 0};
-    QStringList told = operandTexts(e);
+    QStringList told = operandTexts(e, MyIds());
     QCOMPARE(told.last(), QStringLiteral("exclusive"));
     QVERIFY(!told.join(QLatin1Char(' ')).contains(QStringLiteral("again")));
     e.args[3] = 0;
     e.args[4] = 1;
-    told = operandTexts(e);
+    told = operandTexts(e, MyIds());
     QCOMPARE(told.last(), QStringLiteral("again"));
     QVERIFY(!told.contains(QStringLiteral("exclusive")));
 }
@@ -287,10 +308,10 @@ void TestEventText::noSessionIsNotCalledNone() {
     e.rule = RuleId::ClientHeardNothing;
     e.actor = ClientId{1};
     e.args = {0, sec(5).us, sec(4).us, 0, 0, 0};
-    QVERIFY2(!ruleSentence(e).contains(QStringLiteral("none")), qPrintable(ruleSentence(e)));
-    QVERIFY(ruleSentence(e).contains(durationText(sec(5))));
+    QVERIFY2(!ruleSentence(e, MyIds()).contains(QStringLiteral("none")), qPrintable(ruleSentence(e, MyIds())));
+    QVERIFY(ruleSentence(e, MyIds()).contains(durationText(sec(5))));
     e.args[0] = 0x1000;
-    QVERIFY(ruleSentence(e).contains(QStringLiteral("0x1000")));
+    QVERIFY(ruleSentence(e, MyIds()).contains(QStringLiteral("0x1000")));
 }
 
 QTEST_GUILESS_MAIN(TestEventText)

@@ -72,7 +72,7 @@ private slots:
                 const QPolygonF& shaft = vote->shapes.front().points;
                 QVERIFY2(QPointF::dotProduct(shaft.back() - shaft.front(), way) > 0, whereIs(moment));
                 if (textOf(*vote).isEmpty()) continue;
-                QVERIFY2(textOf(*vote).contains(serverWord(packet->voteLeader)), whereIs(moment));
+                QVERIFY2(textOf(*vote).contains(serverWord(packet->voteLeader, moment.cluster.myIds)), whereIs(moment));
                 ++labels;
             }
         }
@@ -89,8 +89,9 @@ private slots:
                     ballot->target.other == server.id)
                     continue;
                 const auto heard = std::ranges::find(server.heard, ballot->target.other, &HeardVote::from);
-                const QString wanted =
-                    heard == server.heard.end() ? "not received" : "vote for " + serverWord(heard->vote.leader);
+                const QString wanted = heard == server.heard.end()
+                                           ? "not received"
+                                           : "vote for " + serverWord(heard->vote.leader, moment.cluster.myIds);
                 QVERIFY2(ballot->state == wanted, whereIs(moment));
                 ++ballots;
             }

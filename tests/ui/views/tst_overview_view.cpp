@@ -4,7 +4,6 @@
 #include "engine/simulator/world/command.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
-#include "ui/text/server_names.h"
 #include "ui/views/kit/parts.h"
 
 using namespace zab;
@@ -61,7 +60,6 @@ private slots:
 
     void everyServerHasACardWithItsStateAndValue() {
         for (const tests::Moment& moment : m_moments) {
-            const MyIdsScope names(moment.cluster.myIds);
             const StageScene scene = overviewOf(moment);
             QCOMPARE(thingsOf(scene, HitKind::Server).size(), moment.cluster.servers.size());
             for (const ServerView& server : moment.cluster.servers)

@@ -39,7 +39,7 @@ void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
 
 void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& server, const QRectF& card,
                     bool showsListing) {
-    const QString id = serverWord(server.id);
+    const QString id = serverWord(server.id, in.cluster.myIds);
     canvas.begin(keyOf("eureka", server.id.value), {HitKind::Eureka, server.id}, card);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Eureka on %1").arg(id),
@@ -104,7 +104,8 @@ void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client,
     const QString address = addresses.empty() ? QString() : QString::fromStdString(addresses.front());
     const QString trouble = capTroubleWord(client, card);
     const bool isTall = card.height() >= 3.4;
-    const QString place = client.service->at ? ViewText::tr("at %1").arg(serverWord(client.service->at)) : QString();
+    const QString place =
+        client.service->at ? ViewText::tr("at %1").arg(serverWord(client.service->at, in.cluster.myIds)) : QString();
     const QString usual = isTall || address.isEmpty() ? place : address;
     const auto drawRole = [&](const QRectF& room) {
         if (!isTall) return;

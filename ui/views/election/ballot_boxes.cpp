@@ -18,7 +18,9 @@ struct BallotColumns {
     }
 };
 
-QString voteOrStateWords(const ServerView& server) { return isRunning(server) ? voteWords(server) : stateWord(server); }
+QString voteOrStateWords(const ServerView& server, const MyIds& ids) {
+    return isRunning(server) ? voteWords(server, ids) : stateWord(server);
+}
 
 /// A vote that was discarded or only replied to leaves the box as it was.
 bool isBallotOfStep(const ViewInput& in, ServerId server, ServerId from) {
@@ -32,9 +34,10 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
     const auto vote = std::ranges::find(box.votes, from, &HeardVote::from);
     const bool isThere = vote != box.votes.end();
     canvas.begin(keyOf("ballot", server.id.value, from.value), {HitKind::HeardLamp, server.id, from}, cell);
-    const QString candidate = isThere ? serverWord(vote->vote.leader) : QString();
+    const QString candidate = isThere ? serverWord(vote->vote.leader, in.cluster.myIds) : QString();
     if (canvas.hasWords())
-        canvas.describe(ViewText::tr("%1's vote in %2's ballot box").arg(serverWord(from), serverWord(server.id)),
+        canvas.describe(ViewText::tr("%1's vote in %2's ballot box")
+                            .arg(serverWord(from, in.cluster.myIds), serverWord(server.id, in.cluster.myIds)),
                         isThere ? ViewText::tr("vote for %1").arg(candidate) : ViewText::tr("not received"));
     if (!isThere)
         return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::Line), {}}, Edge::Dashed, 0.35);
@@ -45,7 +48,7 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
     const bool isNew = isBallotOfStep(in, server.id, from);
     if (isNew) tone.edge = canvas.color(Ink::Text);
     canvas.box(cell, tone, isNew ? Edge::Bold : Edge::Thin, 0.35);
-    canvas.text(cell, {candidate, shortIdWord(vote->vote.leader), {}},
+    canvas.text(cell, {candidate, shortIdWord(vote->vote.leader, in.cluster.myIds), {}},
                 {cell.width() < 2.4 ? TextSize::Small : TextSize::Body,
                  agrees && !box.isPast ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
 }
@@ -55,16 +58,18 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
                const QRectF& room) {
     const bool isLooking = server.state == ServerState::Looking;
     const bool hasTwoLines = room.height() >= 2.2;
-    const QString count = ViewText::tr("%n votes for %1", nullptr, box.count).arg(serverWord(box.choice));
+    const QString count =
+        ViewText::tr("%n votes for %1", nullptr, box.count).arg(serverWord(box.choice, in.cluster.myIds));
     const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
     const QString wait = ViewText::tr("%1 ms wait").arg((left.us + 999) / 1000);
     const QString state = box.isPast                ? ViewText::tr("decided in round %1").arg(box.round)
-                          : !isLooking              ? voteWords(server)
+                          : !isLooking              ? voteWords(server, in.cluster.myIds)
                           : server.finalizing       ? wait
                           : !in.cluster.knowsVoters ? QString()
                                                     : ViewText::tr("needs %1").arg(server.needed);
     canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
-    canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id)), count + QLatin1Char('\n') + state);
+    canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)),
+                    count + QLatin1Char('\n') + state);
     const bool hasQuorum = !box.isPast && (!isLooking || server.finalizing);
     const QColor color = canvas.color(hasQuorum ? Ink::LeadingText : Ink::TextSoft);
     const QString brief = ViewText::tr("%n votes", nullptr, box.count);
@@ -94,10 +99,11 @@ void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server
     const QRectF head(row.topLeft(), QSizeF(columns.head - 0.5, row.height()));
     if (withCard) drawServerCard(canvas, in, server, head);
     canvas.begin(keyOf("row", server.id.value));
-    if (!withCard) canvas.userText(head, serverWord(server.id), {TextSize::Large, FontRole::Strong});
+    if (!withCard) canvas.userText(head, serverWord(server.id, in.cluster.myIds), {TextSize::Large, FontRole::Strong});
     const std::optional<BallotBox> box = ballotBoxOf(in, server);
     if (!box) {
-        canvas.text(row.adjusted(columns.head, 0, 0, 0), {voteOrStateWords(server)}, softType(canvas, TextSize::Body));
+        canvas.text(row.adjusted(columns.head, 0, 0, 0), {voteOrStateWords(server, in.cluster.myIds)},
+                    softType(canvas, TextSize::Body));
         return;
     }
     for (std::size_t i = 0; i < columns.voters.size(); ++i)
@@ -134,8 +140,8 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
         const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::max(1.0, height / kLowestRow));
         std::vector<const ServerView*> folded(end, rows.end());
         std::ranges::sort(folded, {}, &ServerView::id);
-        drawFoldedServers(canvas, in, folded, voteOrStateWords,
-                          lineOf(area, area.height() - kFoldedHeight, kFoldedHeight));
+        const auto words = [&in](const ServerView& s) { return voteOrStateWords(s, in.cluster.myIds); };
+        drawFoldedServers(canvas, in, folded, words, lineOf(area, area.height() - kFoldedHeight, kFoldedHeight));
         rows.erase(end, rows.end());
     }
     const bool hasWords = columns.pitch >= 4;
@@ -143,10 +149,11 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
         canvas.text({area.left(), area.top() + kHeadingHeight, columns.head - 0.3, 1.2}, {ViewText::tr("from"), {}},
                     softType(canvas, TextSize::Small, Qt::AlignRight));
     for (std::size_t i = 0; i < columns.voters.size(); ++i) {
-        const QString id = serverWord(columns.voters[i]);
-        canvas.text(columns.cellOf(lineOf(area, kHeadingHeight, 1.2), i),
-                    {hasWords ? ViewText::tr("from %1").arg(id) : id, id, shortIdWord(columns.voters[i]), {}},
-                    softType(canvas, TextSize::Small, Qt::AlignHCenter));
+        const QString id = serverWord(columns.voters[i], in.cluster.myIds);
+        canvas.text(
+            columns.cellOf(lineOf(area, kHeadingHeight, 1.2), i),
+            {hasWords ? ViewText::tr("from %1").arg(id) : id, id, shortIdWord(columns.voters[i], in.cluster.myIds), {}},
+            softType(canvas, TextSize::Small, Qt::AlignHCenter));
     }
     const double pitch = std::min(4.2, height / std::max<double>(1, std::ssize(rows)));
     QRectF row = lineOf(table, kTop, pitch - (pitch > 2.8 ? 0.5 : 0.2));

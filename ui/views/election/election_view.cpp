@@ -19,7 +19,8 @@ void drawRoundHeading(Canvas& canvas, const ViewInput& in, const QRectF& line) {
         most = std::max(most.value_or(server.round), server.round);
     }
     QString title = ViewText::tr("No election");
-    if (in.cluster.leader) title = ViewText::tr("%1 is the leader").arg(serverWord(in.cluster.leader));
+    if (in.cluster.leader)
+        title = ViewText::tr("%1 is the leader").arg(serverWord(in.cluster.leader, in.cluster.myIds));
     else if (!most && in.cluster.isReal()) title = ViewText::tr("No known leader");
     else if (!most && std::ranges::any_of(in.cluster.servers, isRunning)) title = ViewText::tr("The votes are in");
     if (least && most)

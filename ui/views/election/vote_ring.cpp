@@ -34,7 +34,8 @@ void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server,
             canvas.text(lineOf(room, 0, half),
                         {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxidWord(zxid)), history, {}});
         const QRectF last = half >= 1 ? lineOf(room, half, half) : room;
-        const double used = canvas.text(last, {voteWords(server), {}}, {TextSize::Body, FontRole::Strong});
+        const double used =
+            canvas.text(last, {voteWords(server, in.cluster.myIds), {}}, {TextSize::Body, FontRole::Strong});
         canvas.text(last.adjusted(used + 0.4, 0.1, 0, 0), {ringCardRemark(server), {}},
                     softType(canvas, TextSize::Small, Qt::AlignRight));
     });
@@ -49,14 +50,14 @@ Ring voteRingIn(const ViewInput& in, const QRectF& area) {
 
 }  // namespace
 
-QString voteWords(const ServerView& server) {
+QString voteWords(const ServerView& server, const MyIds& ids) {
     if (!isRunning(server) || !server.known.hasRole) return {};
     if (server.state == ServerState::Looking && !server.known.hasVote && !server.observer)
         return ViewText::tr("vote unknown");
     if (server.state == ServerState::Leading) return ViewText::tr("elected");
-    if (server.state != ServerState::Looking) return ViewText::tr("follows %1").arg(serverWord(server.leader));
+    if (server.state != ServerState::Looking) return ViewText::tr("follows %1").arg(serverWord(server.leader, ids));
     if (server.observer || !server.vote.leader) return ViewText::tr("has no vote");
-    return ViewText::tr("votes for %1").arg(serverWord(server.vote.leader));
+    return ViewText::tr("votes for %1").arg(serverWord(server.vote.leader, ids));
 }
 
 bool hasRoomForRing(const ViewInput& in, QSizeF area) {
@@ -76,7 +77,7 @@ void drawVoteRing(Canvas& canvas, const ViewInput& in, const QRectF& area) {
         const ServerView *a = in.server(link.a), *b = in.server(link.b);
         if (way.isNull() || !a || !b) continue;
         const bool isCut = link.cutAB || link.cutBA;
-        beginLink(canvas, link, {way.p1(), way.p2()});
+        beginLink(canvas, link, {way.p1(), way.p2()}, in.cluster.myIds);
         canvas.line({way.p1(), way.p2()}, canvas.color(isCut ? Ink::Down : Ink::Line),
                     isCut || !isRunning(*a) || !isRunning(*b) ? Edge::Dashed : Edge::Thin);
     }

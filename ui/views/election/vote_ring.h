@@ -10,6 +10,6 @@ bool hasRoomForRing(const ViewInput& in, QSizeF area);
 void drawVoteRing(Canvas& canvas, const ViewInput& in, const QRectF& area);
 
 /// "votes for S2", "follows S2", "elected".
-QString voteWords(const ServerView& server);
+QString voteWords(const ServerView& server, const MyIds& ids);
 
 }  // namespace zab

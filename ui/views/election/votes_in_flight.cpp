@@ -43,9 +43,9 @@ QRectF rectAroundOrigin(double width, double height) { return {-width / 2, -heig
 
 QPointF directionOfVote(const QLineF& way) { return (way.p2() - way.p1()) / std::max(way.length(), 1e-6); }
 
-QString votePillWords(ServerId candidate, bool namesLeader, bool isShort) {
-    if (namesLeader) return ViewText::tr("%1 leads").arg(serverWord(candidate));
-    return (isShort ? ViewText::tr("for %1") : ViewText::tr("vote for %1")).arg(serverWord(candidate));
+QString votePillWords(ServerId candidate, bool namesLeader, bool isShort, const MyIds& ids) {
+    if (namesLeader) return ViewText::tr("%1 leads").arg(serverWord(candidate, ids));
+    return (isShort ? ViewText::tr("for %1") : ViewText::tr("vote for %1")).arg(serverWord(candidate, ids));
 }
 
 Tone votePillTone(const Canvas& canvas, bool namesLeader) {
@@ -53,20 +53,19 @@ Tone votePillTone(const Canvas& canvas, bool namesLeader) {
 }
 
 /// The one vote that the step is about gets an arrow all the way.
-void drawHandledVote(Canvas& canvas, const Event& arrival, const Ring& ring, VotePlaces& places) {
+void drawHandledVote(Canvas& canvas, const Event& arrival, const Ring& ring, VotePlaces& places, const MyIds& ids) {
     const QLineF way = ring.wayBetween(arrival.peer.server(), arrival.actor.server());
     if (way.isNull()) return;
     const bool namesLeader = isReplyWithLeader(arrival);
-    const QString words = votePillWords(fields::Vote{arrival}.candidate(), namesLeader, false);
+    const QString words = votePillWords(fields::Vote{arrival}.candidate(), namesLeader, false, ids);
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     QRectF pill = rectAroundOrigin(canvas.widthOf(words, type) + 1.2, 1.6).translated(way.center());
     const QLineF inward(way.center(), ring.center());
     for (int i = 0; i < 24 && inward.length() > 1 && !places.isFree(pill); ++i)
         pill.translate(directionOfVote(inward) * 0.4);
     canvas.begin(keyOf("handled", arrival.id), {.kind = HitKind::Decision, .event = arrival.id}, pill);
-    canvas.describe(
-        words,
-        ViewText::tr("from %1 to %2").arg(serverWord(arrival.peer.server()), serverWord(arrival.actor.server())));
+    canvas.describe(words, ViewText::tr("from %1 to %2")
+                               .arg(serverWord(arrival.peer.server(), ids), serverWord(arrival.actor.server(), ids)));
     const Tone tone = votePillTone(canvas, namesLeader);
     canvas.arrow(way.p1(), way.p2(), tone.fill, Edge::Bold);
     const bool hasPill = places.isFree(pill);
@@ -86,7 +85,7 @@ double drawFlyingVote(Canvas& canvas, const ViewInput& in, const PacketView& pac
     const QPointF along = directionOfVote(way);
     const double share = std::min(limit, 0.2 + 0.6 * shareOfWay(packet, in.cluster.now));
     if (votes <= kMostLabeledVotes) {
-        const QString words = votePillWords(packet.voteLeader, namesLeader, votes > 3);
+        const QString words = votePillWords(packet.voteLeader, namesLeader, votes > 3, in.cluster.myIds);
         const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
         const QRectF pill = rectAroundOrigin(canvas.widthOf(words, type) + 1, kVotePillHeight);
         const QPointF edge = along * std::min(pill.right() / std::max(std::abs(along.x()), 1e-6),
@@ -121,7 +120,7 @@ void drawVotesInFlight(Canvas& canvas, const ViewInput& in, const Ring& ring) {
     for (const LinkView& link : in.cluster.links)
         if (link.cutAB || link.cutBA)
             places.reserve(rectAroundOrigin(2, 2).translated(ring.wayBetween(link.a, link.b).center()));
-    if (const Event* arrival = handledVote(in)) drawHandledVote(canvas, *arrival, ring, places);
+    if (const Event* arrival = handledVote(in)) drawHandledVote(canvas, *arrival, ring, places, in.cluster.myIds);
 
     std::vector<const PacketView*> votes;
     for (const PacketView& packet : in.cluster.packets)

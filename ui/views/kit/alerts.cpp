@@ -49,10 +49,10 @@ std::vector<Alert> alertsOf(const ViewInput& in) {
 }
 
 /// At the right end of `room`. It gives way to the alerts, which say the same more briefly.
-void drawCondition(Canvas& canvas, const Caption& condition, const QRectF& room) {
+void drawCondition(Canvas& canvas, const Caption& condition, const QRectF& room, const MyIds& ids) {
     constexpr double kPadding = 0.8, kNarrowest = 12;
     const Type type{TextSize::Small, FontRole::Strong};
-    const QString text = captionText(condition);
+    const QString text = captionText(condition, ids);
     if (room.width() < kNarrowest) return;
     QRectF badge = room;
     badge.setLeft(std::max(room.left(), room.right() - canvas.widthOf(text, type) - 2 * kPadding - 0.2));
@@ -93,13 +93,13 @@ QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area) {
         room.setLeft(chip.right() + 0.5);
         if (isRest) break;
     }
-    if (in.options.badge.condition) drawCondition(canvas, *in.options.badge.condition, room);
+    if (in.options.badge.condition) drawCondition(canvas, *in.options.badge.condition, room, in.cluster.myIds);
     return area.adjusted(0, kAlertRowHeight + 0.5, 0, 0);
 }
 
 void drawBadgeWithoutRow(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     if (in.options.badge.condition && !hasAlertRow(in, area, !alertsOf(in).empty()))
-        drawCondition(canvas, *in.options.badge.condition, lineOf(area, 0, kAlertRowHeight));
+        drawCondition(canvas, *in.options.badge.condition, lineOf(area, 0, kAlertRowHeight), in.cluster.myIds);
 }
 
 }  // namespace zab

@@ -3,7 +3,6 @@
 
 #include "engine/simulator/world/command.h"
 #include "ui/scene/stage_words.h"
-#include "ui/text/server_names.h"
 
 namespace zab {
 namespace {
@@ -44,13 +43,14 @@ QString foldedStateOf(const FoldedGroup& group) {
 }
 
 /// Each card gets one button and the room for its words. The width that is left goes to more buttons, in turn.
-void shareFoldedLine(const Canvas& canvas, std::vector<FoldedGroup>& groups, double width, double button) {
+void shareFoldedLine(const Canvas& canvas, std::vector<FoldedGroup>& groups, double width, double button,
+                     const MyIds& ids) {
     const auto count = static_cast<double>(groups.size());
     double spare = width + kFoldedGap - count * (kFoldedGap + button), open = count;
     std::vector<FoldedGroup*> byNeed;
     for (FoldedGroup& group : groups) {
         group.words = 2 * kFoldedMargin + 0.1 +
-                      std::max(canvas.widthOf(serverRangeWords(group.servers), kFoldedNamesType),
+                      std::max(canvas.widthOf(serverRangeWords(group.servers, ids), kFoldedNamesType),
                                canvas.widthOf(foldedStateOf(group), kFoldedSmallType));
         group.buttons = button > 0 ? 1 : 0;
         byNeed.push_back(&group);
@@ -66,10 +66,10 @@ void shareFoldedLine(const Canvas& canvas, std::vector<FoldedGroup>& groups, dou
 }
 
 /// The id above the button says which server it acts on.
-void drawFoldedPower(Canvas& canvas, const ServerView& server, const QRectF& place) {
+void drawFoldedPower(Canvas& canvas, const ServerView& server, const QRectF& place, const MyIds& ids) {
     constexpr double kRadius = 0.72;
     const bool isOn = isRunning(server);
-    const QString id = serverWord(server.id);
+    const QString id = serverWord(server.id, ids);
     canvas.begin(keyOf("folded power", server.id.value), {HitKind::Power, server.id}, place);
     canvas.describe((isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id));
     canvas.onClick(isOn ? Command(CrashServer{server.id}) : Command(StartServers{{server.id}}));
@@ -82,13 +82,13 @@ void drawFoldedPower(Canvas& canvas, const ServerView& server, const QRectF& pla
 
 }  // namespace
 
-QString serverRangeWords(const std::vector<const ServerView*>& servers) {
-    const auto myIdAt = [&servers](std::size_t i) { return shownMyIds()->of(servers[i]->id); };
+QString serverRangeWords(const std::vector<const ServerView*>& servers, const MyIds& ids) {
+    const auto myIdAt = [&](std::size_t i) { return ids.of(servers[i]->id); };
     QStringList ranges;
     for (std::size_t first = 0, last = 0; first < servers.size(); first = ++last) {
         while (last + 1 < servers.size() && myIdAt(last + 1) == myIdAt(last) + 1) ++last;
-        ranges << serverWord(servers[first]->id);
-        if (last > first) ranges.back() += QStringLiteral("–") + serverWord(servers[last]->id);
+        ranges << serverWord(servers[first]->id, ids);
+        if (last > first) ranges.back() += QStringLiteral("–") + serverWord(servers[last]->id, ids);
     }
     return ranges.join(QStringLiteral(", "));
 }
@@ -100,13 +100,14 @@ void drawFoldedServers(Canvas& canvas, const ViewInput& in, const std::vector<co
     if (in.options.powerButtons)
         for (const ServerView* server : servers)
             button = std::max(
-                button, std::clamp(canvas.widthOf(serverWord(server->id), kFoldedSmallType) + 0.5, 2.0, kWidestId));
+                button, std::clamp(canvas.widthOf(serverWord(server->id, in.cluster.myIds), kFoldedSmallType) + 0.5,
+                                   2.0, kWidestId));
     std::vector<FoldedGroup> groups =
         foldedGroupsOf(servers, stateOf, static_cast<std::size_t>(std::max(1.0, line.width() / (kNarrowest + button))));
-    shareFoldedLine(canvas, groups, line.width(), button);
+    shareFoldedLine(canvas, groups, line.width(), button, in.cluster.myIds);
     double left = line.left();
     for (const FoldedGroup& group : groups) {
-        const QString names = serverRangeWords(group.servers), state = foldedStateOf(group);
+        const QString names = serverRangeWords(group.servers, in.cluster.myIds), state = foldedStateOf(group);
         const QRectF words(left, line.top(), group.words, line.height());
         const QRectF card = words.adjusted(0, 0, button * static_cast<double>(group.buttons), 0);
         const bool isFocus =
@@ -119,7 +120,7 @@ void drawFoldedServers(Canvas& canvas, const ViewInput& in, const std::vector<co
         canvas.userText(lineOf(words, 1.5, 1.2, kFoldedMargin), state, kFoldedSmallType);
         QRectF place(words.right() - 0.25, line.top() + 0.15, button, line.height() - 0.35);
         for (std::size_t i = 0; i < group.buttons; ++i, place.translate(button, 0))
-            drawFoldedPower(canvas, *group.servers[i], place);
+            drawFoldedPower(canvas, *group.servers[i], place, in.cluster.myIds);
         left = card.right() + kFoldedGap;
     }
 }

@@ -9,7 +9,7 @@ namespace zab {
 inline constexpr double kFoldedHeight = 2.9;
 
 /// "S1, S3–S7".
-QString serverRangeWords(const std::vector<const ServerView*>& servers);
+QString serverRangeWords(const std::vector<const ServerView*>& servers, const MyIds& ids);
 
 /// Servers with the same `stateOf` share a card, which names them and that state. It has a power button for as many of
 /// them as fit, and at least for the first.

@@ -91,7 +91,7 @@ Tone toneOf(const Canvas& canvas, MessageType type) {
 }
 
 QString serverSentence(const ViewInput& in, const ServerView& server) {
-    return in.cluster.isReal() ? stateWord(server) : serverStateSentence(server);
+    return in.cluster.isReal() ? stateWord(server) : serverStateSentence(server, in.cluster.myIds);
 }
 
 QString writeWord(const LogCell& entry) {
@@ -115,7 +115,7 @@ void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const
 void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
                     const CardContent& drawContent) {
     const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.8;
-    const QString id = serverWord(server.id), state = stateWord(server);
+    const QString id = serverWord(server.id, in.cluster.myIds), state = stateWord(server);
     canvas.begin(keyOf("server", server.id.value), {HitKind::Server, server.id}, card);
     if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverSentence(in, server));
     const Edge edge = in.isFocus(server.id) ? Edge::Bold : Edge::Normal;
@@ -162,7 +162,8 @@ void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& clien
     const bool hasPower = in.options.powerButtons && card.width() >= 6 && !isRealClient(client.id);
     const QString id = clientWord(client.id);
     canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
-    if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), clientStateSentence(client));
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("Client %1").arg(id), clientStateSentence(client, in.cluster.myIds));
     canvas.box(card, toneOf(canvas, client), in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
     const QRectF head = headOf(card, hasPower);
     const double used = drawId(canvas, head, id);
@@ -196,12 +197,12 @@ const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b) 
     return found == cluster.links.end() ? nullptr : &*found;
 }
 
-void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path) {
+void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path, const MyIds& ids) {
     canvas.begin(keyOf("link", link.a.value, link.b.value), {HitKind::Link, link.a, link.b});
     canvas.follows(path);
     if (canvas.hasWords())
-        canvas.describe(ViewText::tr("Link between %1 and %2").arg(serverWord(link.a), serverWord(link.b)),
-                        linkStateSentence(link));
+        canvas.describe(ViewText::tr("Link between %1 and %2").arg(serverWord(link.a, ids), serverWord(link.b, ids)),
+                        linkStateSentence(link, ids));
 }
 
 void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPointF center) {
@@ -213,7 +214,7 @@ void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPo
                  {center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius});
     canvas.describe(
         (isCut ? ViewText::tr("Heal the link between %1 and %2") : ViewText::tr("Cut the link between %1 and %2"))
-            .arg(serverWord(link.a), serverWord(link.b)));
+            .arg(serverWord(link.a, in.cluster.myIds), serverWord(link.b, in.cluster.myIds)));
     canvas.onClick(isCut ? Command(HealLink{link.a, link.b}) : Command(CutLink{link.a, link.b}));
     Tone tone = canvas.plain();
     if (isCut) tone.edge = tone.text = canvas.color(Ink::DownText);
@@ -224,14 +225,15 @@ void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPo
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds) {
     canvas.begin(keyOf("message", static_cast<std::int64_t>(packet.sequence)),
                  {.kind = HitKind::Packet, .sequence = packet.sequence, .event = packet.event}, bounds);
-    if (canvas.hasWords()) canvas.describe(packetName(packet), packetState(packet, in.cluster.now));
+    if (canvas.hasWords())
+        canvas.describe(packetName(packet, in.cluster.myIds), packetState(packet, in.cluster.now, in.cluster.myIds));
 }
 
 void drawMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& pill, const QLineF& way) {
     beginMessage(canvas, in, packet, pill);
     canvas.travels(way.p1(), way.p2());
     canvas.box(pill, toneOf(canvas, packet.type), Edge::Thin, std::min(pill.width(), pill.height()) / 2);
-    canvas.text(pill, {packetWord(packet), packetShortWord(packet), {}},
+    canvas.text(pill, {packetWord(packet, in.cluster.myIds), packetShortWord(packet, in.cluster.myIds), {}},
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
@@ -250,11 +252,12 @@ Tone toneOf(const Canvas& canvas, LogLook look, Ink ink) {
 
 Edge edgeOf(LogLook look) { return look < LogLook::Fsynced ? Edge::Dashed : Edge::Thin; }
 
-void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, Ink ink) {
+void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, const MyIds& ids,
+                  Ink ink) {
     canvas.begin(keyOf("entry", server.value, entry.zxid.value),
                  {.kind = HitKind::LogCell, .server = server, .zxid = entry.zxid}, cell);
     if (canvas.hasWords())
-        canvas.describe(ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server)),
+        canvas.describe(ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server, ids)),
                         writeWord(entry) + QLatin1Char('\n') + logLookWord(entry.look));
     canvas.box(cell, toneOf(canvas, entry.look, ink), edgeOf(entry.look), 0.35);
     canvas.text(cell, {zxidWord(entry.zxid)}, {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});

@@ -50,7 +50,7 @@ void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center);
 void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
                 Command command, bool isMain = false);
 /// Starts the thing for a link, which is clicked near `path`.
-void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path);
+void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path, const MyIds& ids);
 /// Scissors that cut a link, shown while the pointer is on the link; or, always, the mark of a cut link, which heals
 /// it.
 void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPointF center);
@@ -66,7 +66,8 @@ bool isPing(const PacketView& packet);
 /// Filled: applied. Tinted: on disk. Dashed: being written.
 Tone toneOf(const Canvas& canvas, LogLook look, Ink ink = Ink::LogCell);
 Edge edgeOf(LogLook look);
-void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, Ink ink = Ink::LogCell);
+void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, const MyIds& ids,
+                  Ink ink = Ink::LogCell);
 /// Explains these three from the right end of `line`.
 void drawLogLegend(Canvas& canvas, const QRectF& line);
 

@@ -190,7 +190,8 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
 
     canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
     if (canvas.hasWords())
-        canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)), clientStateSentence(client));
+        canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
+                        clientStateSentence(client, picture.in.cluster.myIds));
     canvas.box(card, standing.card, isFocus ? Edge::Bold : Edge::Normal);
     drawLockCardHead(canvas, obeys ? head.adjusted(0, 0, -2 * kButtonRadius, 0) : head, client);
     if (countdown) drawLockCountdown(canvas, button, *countdown);

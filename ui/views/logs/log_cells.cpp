@@ -91,8 +91,9 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
         const EntryState open = state == EntryState::Unsure ? state : EntryState::NotCommitted;
         QStringList states{writeWord(entry), entryStateWord(entry.committed ? EntryState::Committed : open)};
         if (state >= EntryState::NotOnDisk) states << entryStateWord(state);
-        canvas.describe(ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server.id)),
-                        states.join(QLatin1Char('\n')));
+        canvas.describe(
+            ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server.id, in.cluster.myIds)),
+            states.join(QLatin1Char('\n')));
     }
     if (entry.doomed) canvas.travels(cell.center(), cell.center() + QPointF(0, cell.height() / 2));
     else if (server.leader) canvas.travels({cell.center().x(), leaderY}, cell.center());

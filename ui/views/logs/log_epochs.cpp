@@ -22,7 +22,7 @@ void drawEpochBand(Canvas& canvas, const ViewInput& in, Epoch epoch, const QRect
     QString whole = name, brief = name;
     if (const ServerView* leader = in.server(leaderOfEpoch(in.trace, epoch))) {
         const bool leads = leader->id == in.cluster.leader && epoch == in.cluster.epoch;
-        const QString id = serverWord(leader->id);
+        const QString id = serverWord(leader->id, in.cluster.myIds);
         whole += QStringLiteral(" · ") + (leads ? ViewText::tr("%1 leads") : ViewText::tr("led by %1")).arg(id);
         brief += QStringLiteral(" · ") + id;
     }

@@ -49,7 +49,7 @@ double leastLogColumnOf(const Canvas& canvas, const std::vector<LogRow>& rows, c
     return width;
 }
 
-QString recoverySentenceOf(const LogRow& row) {
+QString recoverySentenceOf(const LogRow& row, const MyIds& ids) {
     const bool isOver = row.recovery.isOver;
     QString sentence = isOver ? ViewText::tr("DIFF: %1 got the missing entries from %2")
                               : ViewText::tr("DIFF: %1 gets the missing entries from %2");
@@ -59,12 +59,12 @@ QString recoverySentenceOf(const LogRow& row) {
     if (row.recovery.mode == SyncMode::Snap)
         sentence = isOver ? ViewText::tr("SNAP: %1 replaced its log with a snapshot from %2")
                           : ViewText::tr("SNAP: %1 replaces its log with a snapshot from %2");
-    return sentence.arg(serverWord(row.server->id), serverWord(row.recovery.leader));
+    return sentence.arg(serverWord(row.server->id, ids), serverWord(row.recovery.leader, ids));
 }
 
-QString recoveryWordOf(const LogRow& row) {
+QString recoveryWordOf(const LogRow& row, const MyIds& ids) {
     return ViewText::tr("%1 from %2")
-        .arg(QString::fromLatin1(syncName(row.recovery.mode).data()), serverWord(row.recovery.leader));
+        .arg(QString::fromLatin1(syncName(row.recovery.mode).data()), serverWord(row.recovery.leader, ids));
 }
 
 void drawLogsHeader(Canvas& canvas, const ViewInput& in, const std::vector<LogRow>& rows,
@@ -81,7 +81,8 @@ void drawLogsHeader(Canvas& canvas, const ViewInput& in, const std::vector<LogRo
     if (!recovers) return;
     canvas.begin(keyOf("recovery"));
     canvas.text(hasTwoLines ? lineOf(header, 2.2, 1.6) : header.adjusted(4.2, 0.15, 0, 0),
-                {recoverySentenceOf(*recovering), recoveryWordOf(*recovering), {}}, {TextSize::Body, FontRole::Strong});
+                {recoverySentenceOf(*recovering, in.cluster.myIds), recoveryWordOf(*recovering, in.cluster.myIds), {}},
+                {TextSize::Body, FontRole::Strong});
 }
 
 /// Why its log does not grow like the others; empty if nothing is in the way.
@@ -89,7 +90,8 @@ QString logObstacleOf(const ViewInput& in, const ServerView& server, const Serve
     if (QString refusal = refusalWord(server.refusal); !refusal.isEmpty()) return refusal;
     if (server.dataDirFull || server.dataLogDirFull) return ViewText::tr("disk full");
     const LinkView* link = leader ? linkBetween(in.cluster, leader->id, server.id) : nullptr;
-    if (link && (link->cutAB || link->cutBA)) return ViewText::tr("cut off from %1").arg(serverWord(leader->id));
+    if (link && (link->cutAB || link->cutBA))
+        return ViewText::tr("cut off from %1").arg(serverWord(leader->id, in.cluster.myIds));
     return server.slowDisk.us > 0 ? ViewText::tr("slow disk") : QString();
 }
 
@@ -115,7 +117,8 @@ void drawLogCard(Canvas& canvas, const ViewInput& in, const LogRow& row, const S
             return;
         }
         canvas.box(line, canvas.solid(Ink::Text, Ink::Surface), Edge::Thin, 0.3);
-        canvas.text(line, {recoveryWordOf(row), QString::fromLatin1(syncName(row.recovery.mode).data())},
+        canvas.text(line,
+                    {recoveryWordOf(row, in.cluster.myIds), QString::fromLatin1(syncName(row.recovery.mode).data())},
                     {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
     });
 }
@@ -133,7 +136,7 @@ void drawLinksOfLogs(Canvas& canvas, const ViewInput& in, const std::vector<LogR
         if (!link) continue;
         const QPolygonF path{{left, layout.middleOf(i)}, {right, layout.middleOf(i)}};
         const bool isCut = link->cutAB || link->cutBA;
-        beginLink(canvas, *link, path);
+        beginLink(canvas, *link, path, in.cluster.myIds);
         canvas.line(path, canvas.color(isCut ? Ink::Down : Ink::LineStrong),
                     isCut || !link->connected ? Edge::Dashed : Edge::Normal);
         drawScissors(canvas, in, *link, {(left + right) / 2, layout.middleOf(i)});

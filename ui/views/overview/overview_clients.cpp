@@ -53,7 +53,7 @@ QString troubleOf(const ViewInput& in, const ClientView& client) {
     if (client.connected) return {};
     if (!client.server) return ViewText::tr("no server");
     return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
-        .arg(serverWord(client.server));
+        .arg(serverWord(client.server, in.cluster.myIds));
 }
 
 void drawSeenZxid(Canvas& canvas, const ClientView& client, const QRectF& line, Qt::Alignment align) {
@@ -115,14 +115,14 @@ std::optional<QRectF> placeForChip(ServerId home, QSizeF size, const Ways& ways,
 
 /// False if there is no room.
 bool drawPile(Canvas& canvas, ServerId home, int count, bool isRest, const Floor& floor, const Ways& ways,
-              FreeRoom& room) {
+              FreeRoom& room, const MyIds& ids) {
     const QString words = (isRest ? QStringLiteral("+") : QString()) + clientsWord(count);
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     const std::optional<QRectF> place = placeForChip(home, {canvas.widthOf(words, type) + 1.2, 1.8}, ways, room);
     if (!place) return false;
     const QLineF wire = wireBetween(*place, floor.cards.at(home));
     canvas.begin(keyOf("clients", home.value), {HitKind::ClientPile, home}, *place);
-    canvas.describe(StageText::tr("%n more clients at %1", nullptr, count).arg(serverWord(home)));
+    canvas.describe(StageText::tr("%n more clients at %1", nullptr, count).arg(serverWord(home, ids)));
     canvas.box(*place, toneOf(canvas, ClientView()), Edge::Thin);
     canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient), Edge::Thin);
     canvas.text(*place, {words}, type);
@@ -153,7 +153,8 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
         }
     int hidden = 0;
     for (const auto& [home, count] : counted)
-        if (!drawPile(canvas, home, count, count < std::ssize(clients.at(home)), floor, ways, room)) hidden += count;
+        if (!drawPile(canvas, home, count, count < std::ssize(clients.at(home)), floor, ways, room, in.cluster.myIds))
+            hidden += count;
     return hidden;
 }
 

@@ -16,12 +16,12 @@ constexpr QSizeF kScissorsSize{2 * kButtonRadius + 0.2, 2 * kButtonRadius + 0.2}
 bool hasCut(const LinkView& link) { return link.cutAB || link.cutBA; }
 bool isImpaired(const LinkView& link) { return link.slow || link.lossPpm > 0 || link.duplicatePpm > 0; }
 
-QString faultWords(const LinkView& link) {
+QString faultWords(const LinkView& link, const MyIds& ids) {
     const auto percent = [](std::int64_t ppm) { return QString::number(static_cast<double>(ppm) / 10000, 'g', 3); };
     if (link.cutAB && link.cutBA) return {};
     if (hasCut(link))
         return StageText::tr("cut from %1 to %2")
-            .arg(serverWord(link.cutAB ? link.a : link.b), serverWord(link.cutAB ? link.b : link.a));
+            .arg(serverWord(link.cutAB ? link.a : link.b, ids), serverWord(link.cutAB ? link.b : link.a, ids));
     QStringList words;
     if (link.slow) words << StageText::tr("slow, %1").arg(durationWord(link.latency));
     if (link.lossPpm > 0) words << StageText::tr("%1% loss").arg(percent(link.lossPpm));
@@ -30,7 +30,7 @@ QString faultWords(const LinkView& link) {
 }
 
 void drawLink(Canvas& canvas, const ViewInput& in, const LinkView& link, const QPolygonF& way) {
-    beginLink(canvas, link, way);
+    beginLink(canvas, link, way, in.cluster.myIds);
     const bool bothRun = isRunning(*in.server(link.a)) && isRunning(*in.server(link.b));
     const bool isInUse = link.connected && bothRun, isStrong = isInUse && in.cluster.servers.size() <= 9;
     const Ink ink = hasCut(link) ? Ink::Down : isImpaired(link) ? Ink::Looking : isInUse ? Ink::TextSoft : Ink::Line;
@@ -43,8 +43,8 @@ void drawLink(Canvas& canvas, const ViewInput& in, const LinkView& link, const Q
 }
 
 /// False if there is no room.
-bool drawLinkNote(Canvas& canvas, const LinkView& link, const QPolygonF& way, FreeRoom& room) {
-    const QString words = faultWords(link);
+bool drawLinkNote(Canvas& canvas, const LinkView& link, const QPolygonF& way, FreeRoom& room, const MyIds& ids) {
+    const QString words = faultWords(link, ids);
     if (words.isEmpty()) return false;
     const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
     const QSizeF size(canvas.widthOf(words, type) + 0.9, 1.4);
@@ -135,8 +135,8 @@ UndrawnMessages drawMessages(Canvas& canvas, const ViewInput& in, const Ways& wa
     for (const PacketView* packet : shown) {
         Lane& lane = lanes.at({packet->from, packet->to});
         const auto place = [&](const QString& words) { return placeMessage(canvas, in, *packet, words, lane, room); };
-        const bool isLabeled =
-            shown.size() <= kMostLabeled && (place(packetWord(*packet)) || place(packetShortWord(*packet)));
+        const bool isLabeled = shown.size() <= kMostLabeled && (place(packetWord(*packet, in.cluster.myIds)) ||
+                                                                place(packetShortWord(*packet, in.cluster.myIds)));
         if (!isLabeled && !place({})) count(*packet);
         --lane.waiting;
     }
@@ -164,7 +164,7 @@ UndrawnMessages drawTraffic(Canvas& canvas, const ViewInput& in, const Ways& way
         const QPolygonF way = hasCut(link) || isImpaired(link) ? ways.between(link.a, link.b) : QPolygonF();
         if (way.isEmpty()) continue;
         if (hasCut(link)) placeScissors(canvas, in, link, way, room);
-        if (notes < kMostLinkNotes && drawLinkNote(canvas, link, way, room)) ++notes;
+        if (notes < kMostLinkNotes && drawLinkNote(canvas, link, way, room, in.cluster.myIds)) ++notes;
     }
     const UndrawnMessages undrawn = drawMessages(canvas, in, ways, room);
     // Last, so that pointing at a link moves no message.

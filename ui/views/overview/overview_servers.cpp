@@ -16,9 +16,9 @@ struct Badge {
     QString shortText = {};
 };
 
-Badge listBadge(const ServerView& server) {
+Badge listBadge(const ServerView& server, const MyIds& ids) {
     QStringList names;
-    for (const ServerId voter : voterListOf(server)) names << serverWord(voter);
+    for (const ServerId voter : voterListOf(server)) names << serverWord(voter, ids);
     return {ViewText::tr("list: %1").arg(names.join(QLatin1Char(' '))), Ink::Looking,
             ViewText::tr("%1 in list").arg(names.size())};
 }
@@ -57,7 +57,7 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
             StageText::tr("frozen"));
     if (server.dataDirFull || server.dataLogDirFull) add(StageText::tr("disk full"), Ink::Down);
     if (!server.member) add(ViewText::tr("not in the list"), Ink::LineStrong);
-    else if (listsDiffer) badges.push_back(listBadge(server));
+    else if (listsDiffer) badges.push_back(listBadge(server, in.cluster.myIds));
     add(obstacleWord(in.cluster, server), Ink::Down);
     if (server.slowDisk.us > 0)
         add(ViewText::tr("slow disk: %1").arg(durationWord(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"));
@@ -156,7 +156,7 @@ void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
                  row);
     if (canvas.hasWords())
-        canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id)),
+        canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)),
                         (QStringList{text} + remarks).join(QLatin1Char('\n')));
     // A tree that serves nobody may hold what was never committed.
     const bool isInDoubt = znode && !server.serving && std::ranges::any_of(server.log, [&](const LogCell& entry) {
@@ -177,7 +177,8 @@ void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& s
     QStringList lines{serverSentence(in, server)};
     for (const Badge& badge : badges) lines << badge.text;
     if (in.options.reasons.contains(server.id.value)) lines << in.options.reasons.at(server.id.value);
-    canvas.describe(ViewText::tr("Server %1").arg(serverWord(server.id)), lines.join(QLatin1Char('\n')));
+    canvas.describe(ViewText::tr("Server %1").arg(serverWord(server.id, in.cluster.myIds)),
+                    lines.join(QLatin1Char('\n')));
 }
 
 }  // namespace

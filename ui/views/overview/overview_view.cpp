@@ -52,15 +52,15 @@ QString leadersTitle(const ClusterView& cluster) {
                           : leader.serving                  ? ViewText::tr("%1 leads")
                                                             : ViewText::tr("%1 is elected");
     const bool goesByHost = !leader.known.hasId && !leader.known.host.empty();
-    return markedIf(isInferred(&leader),
-                    title.arg(goesByHost ? QString::fromStdString(leader.known.host) : serverWord(leader.id)));
+    return markedIf(isInferred(&leader), title.arg(goesByHost ? QString::fromStdString(leader.known.host)
+                                                              : serverWord(leader.id, cluster.myIds)));
 }
 
 QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
     if (const ServerView* stale = staleLeader(in.cluster))
         return (stale->resigning ? StageText::tr("%1 is stepping down")
                                  : ViewText::tr("%1 may still think that it leads"))
-            .arg(serverWord(stale->id));
+            .arg(serverWord(stale->id, in.cluster.myIds));
     if (!in.cluster.knowsVoters) return ViewText::tr("the list of voters is unknown");
     if (const int unknown = unknownServers(in.cluster); unknown > 0)
         return ViewText::tr("the state of %n servers is unknown", nullptr, unknown);

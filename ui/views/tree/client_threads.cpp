@@ -128,21 +128,22 @@ void drawMainThread(Canvas& canvas, const ClientView& client, const QRectF& box)
     canvas.userText(line, reply, answer.op == OpCode::None ? softType(canvas) : Type());
 }
 
-QString sendThreadState(const ClientView& client) {
+QString sendThreadState(const ClientView& client, const MyIds& ids) {
     if (client.frozen) return ViewText::tr("frozen; packets in its socket: %1").arg(client.socketSize);
     if (!client.alive || client.expired) return ViewText::tr("has exited");
-    if (client.nextServer) return ViewText::tr("sleeping; will try %1").arg(serverWord(client.nextServer));
+    if (client.nextServer) return ViewText::tr("sleeping; will try %1").arg(serverWord(client.nextServer, ids));
     if (!client.connected && isRealClient(client.id)) return ViewText::tr("disconnected");  // its next try is unknown
-    if (!client.connected) return ViewText::tr("connecting to %1").arg(serverWord(client.server));
-    return ViewText::tr("talking to %1: calls, replies, pings").arg(serverWord(client.server));
+    if (!client.connected) return ViewText::tr("connecting to %1").arg(serverWord(client.server, ids));
+    return ViewText::tr("talking to %1: calls, replies, pings").arg(serverWord(client.server, ids));
 }
 
-void drawSendThread(Canvas& canvas, const ClientView& client, const QRectF& box) {
+void drawSendThread(Canvas& canvas, const ClientView& client, const QRectF& box, const MyIds& ids) {
     const HitTarget thread{.kind = HitKind::ClientThread, .sequence = 1, .client = client.id};
-    const QString brief =
-        client.connected && !client.frozen ? ViewText::tr("talking to %1").arg(serverWord(client.server)) : QString();
+    const QString brief = client.connected && !client.frozen
+                              ? ViewText::tr("talking to %1").arg(serverWord(client.server, ids))
+                              : QString();
     const QRectF queue =
-        drawThreadFrame(canvas, thread, box, QStringLiteral("SendThread"), sendThreadState(client), brief);
+        drawThreadFrame(canvas, thread, box, QStringLiteral("SendThread"), sendThreadState(client, ids), brief);
     std::vector<ThreadCell> cells;
     for (const bool isSent : {true, false})
         for (const ClientCallView& call : isSent ? client.pending : client.outgoing)
@@ -337,7 +338,7 @@ void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& cl
     double top = hasMain ? kMainThreadHeight + kThreadGap : 0;
     const double height = std::min(kThreadHeight, (room.height() - top - kThreadGap) / 2);
     if (hasMain) drawMainThread(canvas, client, lineOf(room, 0, kMainThreadHeight));
-    drawSendThread(canvas, client, lineOf(room, top, height));
+    drawSendThread(canvas, client, lineOf(room, top, height), in.cluster.myIds);
     drawEventThread(canvas, in, client, lineOf(room, top + height + kThreadGap, height));
     top += 2 * height + kThreadGap;
     const std::vector<WatchRegistration> rows = watchRowsOf(in, client);

@@ -45,16 +45,18 @@ SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const 
     const bool isKnown = shown && shown->tree.sessionTimeout(client.lastSession);
     const QString ended = ViewText::tr("session ended"), open = ViewText::tr("session open");
     if (!shown || (!leader && isKnown)) return {ViewText::tr("session open: only a leader can end it"), open, open};
-    if (isKnown) return {ViewText::tr("session ended, but not yet on %1").arg(serverWord(shown->id)), ended, ended};
-    return only(leader ? ended : ViewText::tr("session unknown on %1").arg(serverWord(shown->id)));
+    if (isKnown)
+        return {ViewText::tr("session ended, but not yet on %1").arg(serverWord(shown->id, in.cluster.myIds)), ended,
+                ended};
+    return only(leader ? ended : ViewText::tr("session unknown on %1").arg(serverWord(shown->id, in.cluster.myIds)));
 }
 
-QString connectionWord(const ClientView& client) {
+QString connectionWord(const ClientView& client, const MyIds& ids) {
     const QString state = QString::fromLatin1(clientStateName(client.state));
     if (client.state == ClientState::Dead) return ViewText::tr("CRASHED");
     if (client.frozen) return ViewText::tr("FROZEN");
     if (client.cut) return ViewText::tr("CUT OFF");
-    return client.connected ? ViewText::tr("CONNECTED to %1").arg(serverWord(client.server)) : state;
+    return client.connected ? ViewText::tr("CONNECTED to %1").arg(serverWord(client.server, ids)) : state;
 }
 
 /// Its oldest call without a reply, which is the change that the tree is about to show.
@@ -74,12 +76,12 @@ void drawSessionBar(Canvas& canvas, const ClientView& client, const QRectF& bar,
 
 void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& card, const SessionWords& words) {
     const ClientView& client = *card.client;
-    const QString state = connectionWord(client), call = openCallWords(client);
+    const QString state = connectionWord(client, in.cluster.myIds), call = openCallWords(client);
     const bool isOneLine = card.rect.height() < kSessionCardHeight;
     drawClientCard(canvas, in, client, card.rect, state, [&](const QRectF& room) {
         if (canvas.hasWords())
             canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
-                            clientStateSentence(client) + QLatin1Char('\n') + words.full);
+                            clientStateSentence(client, in.cluster.myIds) + QLatin1Char('\n') + words.full);
         if (isOneLine) {
             const double used = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong}) +
                                 canvas.widthOf(state, {TextSize::Small, FontRole::Strong});

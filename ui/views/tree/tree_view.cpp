@@ -21,8 +21,9 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
     QString remark = ViewText::tr("at zxid %1").arg(zxidWord(zxid));
     const ServerView* chosen = in.server(in.options.treeServer);
     if (chosen && chosen != shown && !isRunning(*chosen) && chosen->known.state != Certainty::Unknown)
-        remark += QStringLiteral(" · ") + ViewText::tr("%1 is down").arg(serverWord(in.options.treeServer));
-    drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id)), remark);
+        remark +=
+            QStringLiteral(" · ") + ViewText::tr("%1 is down").arg(serverWord(in.options.treeServer, in.cluster.myIds));
+    drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id, in.cluster.myIds)), remark);
     if (left >= line.right()) return;
     const double pitch = (line.right() - left + 0.4) / static_cast<double>(in.cluster.servers.size());
     const QRectF bar(left + pitch * static_cast<double>(shown - in.cluster.servers.data()) + 0.4, line.bottom() + 0.3,
@@ -107,9 +108,10 @@ void drawNotification(Canvas& canvas, const ViewInput& in, const TreeNotificatio
     canvas.begin(keyOfNotification(in, *card->client, *packet),
                  {.kind = HitKind::Packet, .sequence = packet->sequence, .event = packet->event}, pill);
     if (canvas.hasWords())
-        canvas.describe(packetName(*packet), QString::fromStdString(packet->watchEvent) + QLatin1Char(' ') +
-                                                 shortPathWord(packet->watchPath) + QLatin1Char('\n') +
-                                                 packetState(*packet, in.cluster.now));
+        canvas.describe(packetName(*packet, in.cluster.myIds),
+                        QString::fromStdString(packet->watchEvent) + QLatin1Char(' ') +
+                            shortPathWord(packet->watchPath) + QLatin1Char('\n') +
+                            packetState(*packet, in.cluster.now, in.cluster.myIds));
     canvas.travels(way.front(), card->socketPort());
     canvas.box(pill, canvas.solid(Ink::Looking, Ink::OnLooking), Edge::Thin, pill.height() / 2);
     if (in.focus && in.focus->kind == EventKind::WatchFired && in.focus->peer == packet->to) canvas.focus();

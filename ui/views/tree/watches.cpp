@@ -37,23 +37,23 @@ Tone watchBandTone(const Canvas& canvas, WatchBand band) {
 }
 
 /// "C1 C2", or "C1 on S1, C2 on S3"; a number if they are many.
-QString watcherNames(const Watchers& watchers, bool withServers) {
+QString watcherNames(const Watchers& watchers, bool withServers, const MyIds& ids) {
     if (std::ssize(watchers.first) < watchers.count) return ViewText::tr("%n clients", nullptr, watchers.count);
     QStringList names;
     for (const auto& [client, server] : watchers.first)
-        names << (withServers ? ViewText::tr("%1 on %2").arg(clientWord(client), serverWord(server))
+        names << (withServers ? ViewText::tr("%1 on %2").arg(clientWord(client), serverWord(server, ids))
                               : clientWord(client));
     return names.join(withServers ? QStringLiteral(", ") : QStringLiteral(" "));
 }
 
 /// The longest first.
-QStringList watchBandWordings(WatchBand band, const Watchers& watchers) {
+QStringList watchBandWordings(WatchBand band, const Watchers& watchers, const MyIds& ids) {
     const std::array brief{ViewText::tr("data: %1"), ViewText::tr("child: %1"), ViewText::tr("persistent: %1"),
                            ViewText::tr("recursive: %1")};
-    const QString names = watcherNames(watchers, false), full = ViewText::tr("%1: %2").arg(watchBandName(band));
+    const QString names = watcherNames(watchers, false, ids), full = ViewText::tr("%1: %2").arg(watchBandName(band));
     const QString& shortForm = brief.at(static_cast<std::size_t>(band));
     QStringList wordings;
-    if (watchers.count == 1) wordings << full.arg(watcherNames(watchers, true));
+    if (watchers.count == 1) wordings << full.arg(watcherNames(watchers, true, ids));
     return wordings << full.arg(names) << shortForm.arg(names) << names
                     << ViewText::tr("%n clients", nullptr, watchers.count);
 }
@@ -112,18 +112,20 @@ QString watchBandName(WatchBand band) {
 
 const char* watchBandIcon(WatchBand band) { return band == WatchBand::Child ? "tree" : "observer"; }
 
-QStringList watchLines(const WatchesOnZnode& watches) {
+QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids) {
     QStringList lines;
     for (const auto& [band, watchers] : watches)
-        lines << ViewText::tr("%1: %2").arg(watchBandName(band), watcherNames(watchers, true));
+        lines << ViewText::tr("%1: %2").arg(watchBandName(band), watcherNames(watchers, true, ids));
     return lines;
 }
 
-void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box) {
+void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
+                    const MyIds& ids) {
     double top = box.height() - static_cast<double>(watches.size()) * kWatchBandHeight - 0.1;
     for (const auto& [band, watchers] : watches) {
         canvas.begin(keyOf("watches", path, static_cast<int>(band)));
-        drawWatchBand(canvas, band, lineOf(box, top, kWatchBandHeight - 0.15, 0.25), watchBandWordings(band, watchers));
+        drawWatchBand(canvas, band, lineOf(box, top, kWatchBandHeight - 0.15, 0.25),
+                      watchBandWordings(band, watchers, ids));
         top += kWatchBandHeight;
     }
 }

@@ -27,10 +27,11 @@ WatchesOnZnode watchesOn(const ClusterView& cluster, const std::string& path);
 QString watchBandName(WatchBand band);
 const char* watchBandIcon(WatchBand band);
 /// A line for each band, such as "data watch: C2 on S2".
-QStringList watchLines(const WatchesOnZnode& watches);
+QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids);
 
 /// The bands fill the bottom of `box`.
-void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box);
+void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
+                    const MyIds& ids);
 void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRectF& room);
 
 }  // namespace zab

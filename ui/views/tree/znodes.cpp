@@ -67,9 +67,9 @@ QString dissentWord(const ServerView& server, const std::string& path) {
     return znode->data.empty() ? ViewText::tr("version %1").arg(znode->version) : quotedData(znode->data, 10);
 }
 
-QString dissenterNames(const ZnodeFacts& facts) {
+QString dissenterNames(const ZnodeFacts& facts, const MyIds& ids) {
     QStringList names;
-    for (const ServerView* server : facts.dissenters) names << serverWord(server->id);
+    for (const ServerView* server : facts.dissenters) names << serverWord(server->id, ids);
     return names.join(QLatin1Char(' '));
 }
 
@@ -77,9 +77,9 @@ void describeZnode(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts)
     const OutlineItem& item = facts.item;
     QStringList lines{joinedByDot(item.znode ? znodeValueWord(*item.znode, 60) : QString(), znodeKindWord(in, item))};
     if (facts.write) lines << pendingWriteWordings(facts).front();
-    lines << watchLines(facts.watches);
+    lines << watchLines(facts.watches, in.cluster.myIds);
     for (const ServerView* server : facts.dissenters)
-        lines << serverWord(server->id) + QStringLiteral(": ") + dissentWord(*server, item.path);
+        lines << serverWord(server->id, in.cluster.myIds) + QStringLiteral(": ") + dissentWord(*server, item.path);
     if (item.znode && in.options.powerButtons) lines << ViewText::tr("Double-click to write a new value.");
     canvas.describe(ViewText::tr("Znode %1").arg(shortPathWord(item.path)), lines.join(QLatin1Char('\n')));
 }
@@ -141,7 +141,8 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
     }
     if (!hasValue) return;
     const Type type{TextSize::Small, FontRole::Body, Qt::AlignRight};
-    if (!facts.dissenters.empty() && canvas.text(line, {QStringLiteral("≠ ") + dissenterNames(facts), {}}, type) > 0)
+    if (!facts.dissenters.empty() &&
+        canvas.text(line, {QStringLiteral("≠ ") + dissenterNames(facts, in.cluster.myIds), {}}, type) > 0)
         return;
     if (item.znode && item.znode->isEphemeral()) canvas.text(line, {znodeOwnerWord(in, *item.znode), {}}, type);
     else if (!item.znode || item.hidden > 0 || !unreadZnodeWord(in, item.path).isEmpty())
@@ -149,7 +150,7 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
     else if (line.width() >= 2) canvas.userText(line, znodeValueWord(*item.znode, 24), type);
 }
 
-void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
+void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box, const MyIds& ids) {
     const std::string& path = facts.item.path;
     if (facts.write) {
         canvas.begin(keyOf("pending write", path));
@@ -157,7 +158,7 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
                      pendingWriteTone(canvas), pendingWriteWordings(facts));
     }
     if (facts.dissenters.empty()) return;
-    const QString names = dissenterNames(facts), theirs = dissentWord(*facts.dissenters.front(), path);
+    const QString names = dissenterNames(facts, ids), theirs = dissentWord(*facts.dissenters.front(), path);
     QStringList wordings;
     if (std::ranges::all_of(facts.dissenters, [&](const ServerView* s) { return dissentWord(*s, path) == theirs; }))
         wordings << names + QStringLiteral(": ") + theirs;
@@ -217,9 +218,9 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
     } else {
         writeZnodeLine(canvas, in, facts, head, layout.detail == ZnodeDetail::Line);
     }
-    if (hasBands) drawWatchBands(canvas, item.path, facts.watches, box);
+    if (hasBands) drawWatchBands(canvas, item.path, facts.watches, box, in.cluster.myIds);
     if (index == 0) return;
-    if (isCard) drawZnodeTags(canvas, facts, box);
+    if (isCard) drawZnodeTags(canvas, facts, box, in.cluster.myIds);
     drawZnodeFold(canvas, in, item, box);
 }
 

@@ -38,12 +38,14 @@ void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader,
                       .event = proposal.reason},
                      bounds);
         if (canvas.hasWords())
-            canvas.describe(ViewText::tr("ACK for %1 from %2").arg(zxidWord(proposal.zxid), serverWord(voter)),
-                            hasAcked ? ViewText::tr("counted") : ViewText::tr("not counted"));
+            canvas.describe(
+                ViewText::tr("ACK for %1 from %2").arg(zxidWord(proposal.zxid), serverWord(voter, in.cluster.myIds)),
+                hasAcked ? ViewText::tr("counted") : ViewText::tr("not counted"));
         if (hasAcked && focusedZxid(in, leader.id) == proposal.zxid && in.focus->peer == ActorId(voter)) canvas.focus();
         canvas.circle(center, radius, hasAcked ? canvas.solid(Ink::Ack, Ink::OnAck) : missing,
                       hasAcked ? Edge::Thin : Edge::Dashed);
-        canvas.text(bounds.adjusted(0.1, 0, -0.1, 0), {serverWord(voter), shortIdWord(voter), {}},
+        canvas.text(bounds.adjusted(0.1, 0, -0.1, 0),
+                    {serverWord(voter, in.cluster.myIds), shortIdWord(voter, in.cluster.myIds), {}},
                     {TextSize::Small, hasAcked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
         center.rx() += pitch;
     }

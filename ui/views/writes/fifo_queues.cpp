@@ -24,7 +24,7 @@ void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet
     if (isFocusedMessage(in, packet)) canvas.focus();
     canvas.box(cell, toneOf(canvas, packet.type), Edge::Thin, lane.flowsRight ? 0.35 : cell.height() / 2);
     const QRectF room = cell.adjusted(0.15, 0, -0.15, 0);
-    const QString whole = packetWord(packet), brief = packetShortWord(packet);
+    const QString whole = packetWord(packet, in.cluster.myIds), brief = packetShortWord(packet, in.cluster.myIds);
     const QString name = whole.section(QLatin1Char(' '), 0, 0), zxid = whole.section(QLatin1Char(' '), 1);
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     if (cell.height() < 2.3 || zxid.isEmpty()) {
@@ -84,7 +84,8 @@ QString linkRemark(const LinkView& link) {
 }
 
 /// One band holds both directions, so that an ACK is not mistaken for the next follower's.
-void drawConnection(Canvas& canvas, const QRectF& area, const QueueRow& row, ServerId learner, const LinkView& link) {
+void drawConnection(Canvas& canvas, const QRectF& area, const QueueRow& row, ServerId learner, const LinkView& link,
+                    const MyIds& ids) {
     canvas.begin(keyOf("queue", learner.value), {}, area);
     canvas.box(area.adjusted(0.2, 0, -0.2, 0),
                {mixed(canvas.color(Ink::Surface), canvas.color(Ink::Text), 0.06), {}, {}}, Edge::Thin, 0.4);
@@ -93,7 +94,7 @@ void drawConnection(Canvas& canvas, const QRectF& area, const QueueRow& row, Ser
         canvas.line({{row.pipe.left(), y}, {row.pipe.right(), y}}, canvas.color(Ink::TextSoft), Edge::Thin);
     if (row.title.isEmpty()) return;
     QRectF rest = row.title.adjusted(0, 0, 0, -0.1);
-    const QString name = ViewText::tr("FIFO queue for %1").arg(serverWord(learner));
+    const QString name = ViewText::tr("FIFO queue for %1").arg(serverWord(learner, ids));
     rest.adjust(canvas.text(rest, {name, QStringLiteral("FIFO")}, {TextSize::Body, FontRole::Strong}) + 0.7, 0, 0, 0);
     const Type warning{TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)};
     rest.adjust(canvas.text(rest, {linkRemark(link), {}}, warning) + 0.7, 0, 0, 0);
@@ -119,11 +120,11 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
     const std::vector<const PacketView*> returning = messagesBetween(in, learner.id, leader.id);
     const bool isOpen = std::ranges::count(leader.synced, learner.id) > 0 || !out.empty() || !returning.empty() ||
                         (isRunning(learner) && learner.leader == leader.id && learner.state != ServerState::Looking);
-    if (isOpen) drawConnection(canvas, area, row, learner.id, *link);
+    if (isOpen) drawConnection(canvas, area, row, learner.id, *link, in.cluster.myIds);
     else drawNoConnection(canvas, area, learner.id);
 
     const bool isCut = link->cutAB || link->cutBA;
-    beginLink(canvas, *link, {{area.left(), y}, {area.right(), y}});
+    beginLink(canvas, *link, {{area.left(), y}, {area.right(), y}}, in.cluster.myIds);
     if (isOpen) {
         const QColor color = canvas.color(isCut ? Ink::Down : Ink::TextSoft);
         const Edge edge = isCut ? Edge::Dashed : Edge::Thin;

@@ -43,7 +43,8 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
         LogCell shown = entry;
         if (entry.zxid > server.lastSynced) shown.look = std::min(entry.look, LogLook::Appended);
         drawLogEntry(canvas, server.id, shown,
-                     {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()});
+                     {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()},
+                     in.cluster.myIds);
         if (!isLeading(server) && entry.zxid == focusedZxid(in, server.id)) canvas.focus();
     }
 }
@@ -95,7 +96,7 @@ void drawHeldValues(Canvas& canvas, const ViewInput& in, const ServerView& serve
         if (chip.isEmpty()) return;
         canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
                      chip);
-        canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id)), words);
+        canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)), words);
         if (znode && in.isFocus(server.id) && in.focus->rule == RuleId::ReadLocal && in.options.paths.size() == 1)
             canvas.focus();
         const Tone served{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};

@@ -8,7 +8,6 @@
 #include "ui/text/command_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 #include "ui/widgets/authoring/lesson_recorder_editor.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
@@ -229,7 +228,8 @@ std::string LessonRecorder::offeredText() const {
     told.text = told.question = nullptr;  // what a lesson has said there is an entry already
     if (feed.trace().size() == 0) return {};
     // The recorded lesson will have no badge, so its caption is offered the standing condition.
-    if (const auto condition = badgeOf(feed.progress(), false).condition) return captionText(*condition).toStdString();
+    if (const auto condition = badgeOf(feed.progress(), false).condition)
+        return captionText(*condition, m_bench.feed.myIds()).toStdString();
     return headlineOf(told, feed.trace(), feed.view()->now, feed.progress()).toStdString();
 }
 
@@ -320,8 +320,8 @@ void LessonRecorder::refreshRows() {
     const Theme& theme = m_bench.appearance.theme();
     if (std::exchange(m_worded, m_draft.recordedRun()) != m_draft.recordedRun()) m_actionWords.clear();
     for (auto i = static_cast<std::size_t>(m_actionWords.size()); m_worded && i < m_worded->deeds.size(); ++i) {
-        const std::string line = formatCommand(m_worded->deeds[i].command, *shownMyIds());
-        const QString sentence = commandSentence(&m_worded->deeds[i].command);
+        const std::string line = formatCommand(m_worded->deeds[i].command, m_worded->scenario.ensemble.myIds);
+        const QString sentence = commandSentence(&m_worded->deeds[i].command, m_worded->scenario.ensemble.myIds);
         m_actionWords << (sentence.isEmpty() ? QString::fromStdString(line) : sentence);
     }
     delete std::exchange(m_here, nullptr);
@@ -418,7 +418,8 @@ void LessonRecorder::refreshVerdict() {
             tr("Drag the timeline cursor, step through the run, or click a row. Then add a caption at that point."),
             theme.color(Ink::TextSoft));
     else if (needsAttention(*item))
-        showInLabel(*m_verdict, engineSentence(item->verdict.problem), theme.color(Ink::DownText));
+        showInLabel(*m_verdict, engineSentence(m_bench.feed.myIds().in(item->verdict.problem)),
+                    theme.color(Ink::DownText));
     else if (const auto right = item->verdict.right)
         showInLabel(*m_verdict,
                     tr("In this run, the answer is “%1”. Different network delays do not change it.")

@@ -111,7 +111,8 @@ void WorksheetAction::finish(const Worksheet& sheet) {
     if (m_isQuitting) return;  // the shell is already destroyed
     m_shell.actions.action("worksheet").setEnabled(true);
     // The lines of the document are not those of the file, so no place is told.
-    const QString flaw = engineSentence(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem);
+    const QString flaw = engineSentence(
+        sheet.scenario.ensemble.myIds.in(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem));
     if (sheet.isBadInput)
         return m_shell.messages.complain("worksheet", tr("Cannot create a worksheet from this run: %1").arg(flaw));
     if (!failure.isEmpty()) return m_shell.messages.complain("worksheet", failure);

@@ -269,8 +269,8 @@ std::vector<MenuEntry> BranchActions::entries(bool asB) {
 std::vector<MenuEntry> BranchActions::actionEntries() {
     std::vector<MenuEntry> list;
     for (const BranchInfo::UserAction& done : m_shell.progress().branch.deeds)
-        list.push_back(
-            {actionWords(done.command, done.line), [this, step = done.step] { m_shell.bench.client.seek(step); }});
+        list.push_back({actionWords(done.command, done.line, m_shell.bench.feed.myIds()),
+                        [this, step = done.step] { m_shell.bench.client.seek(step); }});
     return list;
 }
 

@@ -42,6 +42,7 @@ void ComparisonAxis::refresh() {
         if (const std::pair whose(branch.id, branch.script); std::exchange(m_whose[i], whose) != whose) m_whole[i] = {};
         m_whole[i].read(feed.trace(), branch.tells ? feed.progress().beats : 0);
         side.now = feed.view()->now;
+        side.myIds = feed.myIds();
         side.track = asks ? m_whole[i].upTo(feed.trace().size(), side.now) : m_whole[i];
         side.end = asks ? side.now : branch.end;
     }

@@ -195,7 +195,7 @@ void PresenterWindow::refresh() {
             ? tr("Step %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch))
             : branchName(progress.branch));
     QStringList notes = cues.notes;
-    for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(problem));
+    for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(progress.myIds.in(problem)));
     const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();
     if (hidesReveal) notes = QStringList(tr("Hidden until the answer is revealed."));
     m_notes.heading->setText(tr("Notes"));

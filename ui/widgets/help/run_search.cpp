@@ -83,7 +83,8 @@ void RunSearch::nextEvent(std::vector<Hit>& hits) {
     auto known = m_forms.find(form);
     if (known == m_forms.end()) known = m_forms.insert(form, m_plainWords.areIn(wordsOf(e)));
     if (!*known || !m_words.areIn(wordsOf(e))) return;
-    hits.push_back({Selection::ofEvent(e.id), QStringLiteral("%1 · %2").arg(timeText(e.time), narrate(e, m_trace))});
+    hits.push_back(
+        {Selection::ofEvent(e.id), QStringLiteral("%1 · %2").arg(timeText(e.time, m_trace), narrate(e, m_trace))});
     ++m_events;
 }
 

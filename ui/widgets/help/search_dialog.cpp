@@ -72,7 +72,10 @@ void SearchDialog::build() {
 
 void SearchDialog::addActors() {
     const auto add = [this](const QString& kind, ActorId actor, const QString& state, const Selection& what) {
-        m_entries.push_back({kind, actorText(actor) + QLatin1Char(' ') + state, {}, {}, [this, what] { goTo(what); }});
+        m_entries.push_back(
+            {kind, actorText(actor, m_bench.feed.myIds()) + QLatin1Char(' ') + state, {}, {}, [this, what] {
+                 goTo(what);
+             }});
     };
     const QString roles[] = {QStringLiteral("LOOKING"), tr("follower (FOLLOWING)"), tr("leader (LEADING)"),
                              tr("observer (OBSERVING)")};
@@ -89,7 +92,9 @@ void SearchDialog::addActors() {
 void SearchDialog::addServerMenus() {
     const QString typed = m_input->text().normalized(QString::NormalizationForm_KC);
     for (const ServerView& s : m_bench.feed.view()->servers) {
-        if (!typed.contains(actorText(s.id), Qt::CaseInsensitive) || !m_named.insert(s.id.value).second) continue;
+        if (!typed.contains(actorText(s.id, m_bench.feed.myIds()), Qt::CaseInsensitive) ||
+            !m_named.insert(s.id.value).second)
+            continue;
         HitTarget target;
         target.kind = HitKind::Server;
         target.server = s.id;
@@ -98,7 +103,8 @@ void SearchDialog::addServerMenus() {
         connect(this, &QObject::destroyed, menu, &QObject::deleteLater);
         const auto known = std::ssize(m_entries);
         for (QAction* action : menu->actions())
-            if (action->text().contains(actorText(s.id)) && action->isEnabled() && !action->menu())
+            if (action->text().contains(actorText(s.id, m_bench.feed.myIds())) && action->isEnabled() &&
+                !action->menu())
                 m_entries.push_back(
                     {tr("Action"), action->text().section(QLatin1Char('\t'), 0, 0), {}, action->statusTip(), [action] {
                          action->trigger();

@@ -14,7 +14,6 @@
 namespace zab {
 namespace {
 
-/// Not actorText(), which uses the server ids of the open document.
 QString homeServerName(ServerId server) { return QStringLiteral("S%1").arg(server.value); }
 
 }  // namespace

@@ -7,7 +7,6 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 #include "ui/widgets/controls/appearance.h"
 
 #include <QEvent>
@@ -102,7 +101,7 @@ void ConsolePanel::returnWaiting() {
 void ConsolePanel::onBatch() {
     if (!m_running || m_bench.feed.waits() || m_bench.feed.progress().playing) return;
     m_running = false;
-    print(tr("Current time: %1.").arg(timeText(m_bench.feed.view()->now)), Tone::Answer);
+    print(tr("Current time: %1.").arg(timeText(m_bench.feed.view()->now, m_bench.feed.trace())), Tone::Answer);
     enterWaiting();
 }
 
@@ -143,7 +142,7 @@ void ConsolePanel::printHelp() {
     print(tr("You can enter any script command, for example:"), Tone::Answer);
     for (const char* line : {"crash S3", "start S3", "cut S1-S2", "partition S1 S2 | S3 S4 S5", "heal all", "C1 connect S1", "C1 create /app \"data\"",
                              "C1 get /app watch", "run 500ms", "run until leader", "step vote-round", "expect same trees"})
-        print(QStringLiteral("    ") + QString::fromStdString(shownMyIds()->inLines(line)), Tone::Answer);
+        print(QStringLiteral("    ") + QString::fromStdString(m_bench.feed.myIds().inLines(line)), Tone::Answer);
 }
 
 void ConsolePanel::print(const QString& text, Tone tone) {
@@ -168,7 +167,7 @@ void ConsolePanel::onNotice(const Notice& notice) {
         case Notice::Kind::BrokenLesson:
         case Notice::Kind::Stopped: print(text, Tone::Problem); break;
         case Notice::Kind::BrokenPromise: print(tr("Internal simulator error: %1").arg(text), Tone::Problem); break;
-        case Notice::Kind::Outcome: printOutcome(text, QString::fromStdString(english(shownMyIds()->in(notice.text)))); break;
+        case Notice::Kind::Outcome: printOutcome(text, QString::fromStdString(english(notice.text))); break;
         case Notice::Kind::Done:
             if (!m_given.isEmpty()) m_given.removeFirst();
             break;

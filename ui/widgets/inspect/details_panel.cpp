@@ -113,12 +113,15 @@ void DetailsPanel::inspectReal(const Selection& subject) {
         m_inspection = inspect(subject, feed.trace(), *feed.view());
         m_inspection.also.clear();
     } else {
-        m_inspection.badge = subject.kind == Selection::Kind::Server ? actorText(subject.server) : tr("Details");
+        m_inspection.badge = subject.kind == Selection::Kind::Server
+                                 ? actorText(subject.server, m_shell.bench.feed.myIds())
+                                 : tr("Details");
     }
     QString page;
     for (const EventId id : run ? observationsBehind(subject, *run, feed.trace().size()) : std::vector<EventId>()) {
         const real::Observation& seen = run->at(id);
-        const QString time = linkHtml(QStringLiteral("goto:%1").arg(id), timeText(run->timeAt(id + 1)));
+        const QString time =
+            linkHtml(QStringLiteral("goto:%1").arg(id), timeText(run->timeAt(id + 1), m_shell.bench.feed.trace()));
         page +=
             paragraphHtml(time + ' ' + certaintyTag(seen.evidence.certainty) + sentenceHtml(real::bareSentence(seen)),
                           "heading") +
@@ -200,7 +203,9 @@ QString DetailsPanel::eventsHtml() const {
     if (m_inspection.event == kNoEvent) return {};
     const QString where = m_inspection.time == kNever
                               ? tr("Go to event %1").arg(m_inspection.event)
-                              : tr("Go to event %1, at %2").arg(m_inspection.event).arg(timeText(m_inspection.time));
+                              : tr("Go to event %1, at %2")
+                                    .arg(m_inspection.event)
+                                    .arg(timeText(m_inspection.time, m_shell.bench.feed.trace()));
     return paragraphHtml(linkHtml(QStringLiteral("goto:%1").arg(m_inspection.event), where)) +
            eventListHtml(tr("Caused by"), m_inspection.causes) + eventListHtml(tr("Led to"), m_inspection.effects);
 }

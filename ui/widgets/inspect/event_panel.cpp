@@ -4,7 +4,6 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 #include "ui/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
@@ -208,17 +207,17 @@ void EventPanel::showCount() {
     m_count->setText(tr("%1 of %2 events").arg(locale.toString(m_model.rowCount()), locale.toString(static_cast<qlonglong>(trace.size()))));
     const bool hasOlder = trace.firstKept() > 0 && trace.has(trace.firstKept());
     m_older->setVisible(hasOlder);
-    if (hasOlder) m_older->setText(tr("Before %1, the list shows only commands, faults, and new leaders. Press Enter or double-click to go to an event.").arg(timeText(trace.at(trace.firstKept()).time)));
+    if (hasOlder) m_older->setText(tr("Before %1, the list shows only commands, faults, and new leaders. Press Enter or double-click to go to an event.").arg(timeText(trace.at(trace.firstKept()).time, trace)));
 }
 
 void EventPanel::fillServers() {
     const int servers = static_cast<int>(m_bench.feed.view()->servers.size());
-    if (servers == m_servers && *shownMyIds() == m_myIds) return;
+    if (servers == m_servers && m_bench.feed.myIds() == m_myIds) return;
     m_servers = servers;
-    m_myIds = *shownMyIds();
+    m_myIds = m_bench.feed.myIds();
     m_server->clear();
     m_server->addItem(tr("all servers"));
-    for (int s = 1; s <= servers; ++s) m_server->addItem(actorText(ServerId{s}));
+    for (int s = 1; s <= servers; ++s) m_server->addItem(actorText(ServerId{s}, m_myIds));
     EventFilter filter = m_bench.lens.filter();
     if (filter.server.value > servers) filter.server = {};
     m_server->setCurrentIndex(filter.server.value);

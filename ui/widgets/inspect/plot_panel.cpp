@@ -5,7 +5,6 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 #include "ui/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/plot_style.h"
@@ -157,7 +156,7 @@ void PlotPanel::showValues() {
     m_cells[Latency].value->setText(sample.commitLatency.us ? durationText(sample.commitLatency) : tr("no commit yet"));
     const auto worst = std::max_element(sample.lag.begin(), sample.lag.end());
     if (worst == sample.lag.end() || *worst <= 0) m_cells[Lag].value->setText(tr("none"));
-    else m_cells[Lag].value->setText(tr("S%1: behind by %2").arg(shownMyIds()->of(ServerId{static_cast<std::int32_t>(worst - sample.lag.begin() + 1)})).arg(*worst));
+    else m_cells[Lag].value->setText(tr("S%1: behind by %2").arg(m_bench.feed.myIds().of(ServerId{static_cast<std::int32_t>(worst - sample.lag.begin() + 1)})).arg(*worst));
 }
 
 void PlotPanel::replot() {

@@ -4,7 +4,6 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 #include "ui/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/pointer_watch.h"
@@ -155,9 +154,9 @@ void TreePanel::keyPressEvent(QKeyEvent* event) {
 
 void TreePanel::fillServers() {
     const int servers = static_cast<int>(m_bench.feed.view()->servers.size());
-    if (servers == m_servers && *shownMyIds() == m_myIds) return;
+    if (servers == m_servers && m_bench.feed.myIds() == m_myIds) return;
     m_servers = servers;
-    m_myIds = *shownMyIds();
+    m_myIds = m_bench.feed.myIds();
     m_server->clear();
     for (int s = 1; s <= servers; ++s) m_server->addItem(tr("as S%1 sees it").arg(m_myIds.of(ServerId{s})));
     if (servers && m_bench.lens.treeServer().value > servers) m_bench.lens.setTreeServer(ServerId{1});
@@ -211,11 +210,11 @@ void TreePanel::showAgreement() {
     };
     std::map<std::uint64_t, Group> byDigest;
     for (const ServerView& s : m_bench.feed.view()->servers) {
-        if (!isRunning(s) && s.id == m_bench.lens.treeServer()) return m_agreement->setText(tr("%1 is down. It will rebuild its tree from disk when it starts.").arg(actorText(s.id)));
+        if (!isRunning(s) && s.id == m_bench.lens.treeServer()) return m_agreement->setText(tr("%1 is down. It will rebuild its tree from disk when it starts.").arg(actorText(s.id, m_bench.feed.myIds())));
         if (!isRunning(s)) continue;
         Group& g = byDigest[s.tree.digest()];
         g.zxid = g.names.isEmpty() ? s.lastProcessed : std::min(g.zxid, s.lastProcessed);
-        g.names << actorText(s.id);
+        g.names << actorText(s.id, m_bench.feed.myIds());
     }
     std::vector<Group> groups;
     for (auto& [digest, group] : byDigest) groups.push_back(std::move(group));

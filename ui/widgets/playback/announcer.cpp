@@ -54,7 +54,8 @@ void Announcer::explain(EventId event) {
     m_unexplained = event >= trace.size() ? std::optional(event) : std::nullopt;
     if (m_unexplained || event < trace.firstKept()) return;
     const Event& e = trace.at(event);
-    say(e.rule == RuleId::None ? narrate(e, trace) : tr("%1: %2").arg(actorText(e.actor), ruleSentence(e)));
+    say(e.rule == RuleId::None ? narrate(e, trace)
+                               : tr("%1: %2").arg(actorText(e.actor, trace), ruleSentence(e, m_bench.feed.myIds())));
 }
 
 /// Speech is slower than play: while the run moves, only violations and the lesson's texts are told.
@@ -68,7 +69,7 @@ void Announcer::tellNews() {
         QStringList headlines = progress.comparison ? ComparisonWords::spoken(m_bench.feed) << m_captions.caption()
                                                     : QStringList(m_captions.caption());
         const ConditionBadge badge = badgeOf(progress, progress.asks);
-        if (badge.condition && !progress.comparison) headlines << captionText(*badge.condition);
+        if (badge.condition && !progress.comparison) headlines << captionText(*badge.condition, m_bench.feed.myIds());
         for (const QString& line : headlines)
             if (!m_headlines.contains(line)) news << line;
         m_headlines = headlines;
@@ -102,7 +103,7 @@ QString Announcer::newDecision() const {
     for (EventId id = trace.size() - 1; id >= std::max({m_heard, trace.firstKept(), trace.size() - kAnnouncedEvents});
          --id)
         if (const Event& e = trace.at(id); e.rule != RuleId::None && !isNoise(e))
-            return tr("%1: %2").arg(actorText(e.actor), ruleSentence(e));
+            return tr("%1: %2").arg(actorText(e.actor, trace), ruleSentence(e, m_bench.feed.myIds()));
     return {};
 }
 

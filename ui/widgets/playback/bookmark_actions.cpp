@@ -67,7 +67,7 @@ void BookmarkActions::askForNote() {
     auto* dialog = new QInputDialog(&m_shell.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Note"));
-    dialog->setLabelText(tr("Show this note at %1:").arg(timeText(at.time)));
+    dialog->setLabelText(tr("Show this note at %1:").arg(timeText(at.time, m_shell.bench.feed.trace())));
     dialog->setTextValue(present() ? QString::fromStdString(present()->note) : QString());
     connect(dialog, &QInputDialog::textValueSelected, this, [this, at](const QString& text) {
         m_shell.bench.client.post(SetBookmark{{at, text.trimmed().toStdString()}});
@@ -91,7 +91,9 @@ std::vector<MenuEntry> BookmarkActions::entries() const {
     std::vector<MenuEntry> list;
     for (const Bookmark& each : all()) {
         const QString note = QString::fromStdString(each.note).simplified().left(60);
-        list.push_back({QStringLiteral("%1 · %2  %3").arg(list.size() + 1).arg(timeText(each.at.time), note),
+        list.push_back({QStringLiteral("%1 · %2  %3")
+                            .arg(list.size() + 1)
+                            .arg(timeText(each.at.time, m_shell.bench.feed.trace()), note),
                         [this, at = each.at] { m_shell.bench.client.ask(SeekToPlace{at}); }});
     }
     return list;

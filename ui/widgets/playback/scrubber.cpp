@@ -145,8 +145,9 @@ bool Scrubber::event(QEvent* event) {
     const int value = valueAtX(help->x()), index = value / kPerStop;
     const Trace& trace = m_shell.bench.feed.trace();
     const Stop& stop = m_stops.at(static_cast<std::size_t>(index));
-    QString tip =
-        value % kPerStop == 0 ? timeText(stop.time) : tr("Now: %1").arg(timeText(m_shell.bench.feed.view()->now));
+    QString tip = value % kPerStop == 0
+                      ? timeText(stop.time, m_shell.bench.feed.trace())
+                      : tr("Now: %1").arg(timeText(m_shell.bench.feed.view()->now, m_shell.bench.feed.trace()));
     if (value % kPerStop == 0 && trace.has(stop.event))
         tip += QLatin1Char('\n') + Narrator(trace).sentence(trace.at(stop.event), Voice::Headline);
     if (isByCaptions()) tip = tr("Step %1 of %2").arg(index).arg(m_stops.size() - 1);

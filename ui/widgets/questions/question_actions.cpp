@@ -51,7 +51,9 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
                  .isEnabled = [this] { return optionToTry().has_value(); }},
                 [this, &client] {
                     client.ask(TryOption{optionToTry().value_or(0), inPresentLanguage,
-                                         [](const Command& c) { return commandWords(c).toStdString(); }});
+                                         [ids = m_shell.bench.feed.myIds()](const Command& c) {
+                                             return commandWords(c, ids).toStdString();
+                                         }});
                 });
     actions.add({.id = "question.again",
                  .label = QT_TRANSLATE_NOOP("Shell", "Vote again"),

@@ -114,12 +114,12 @@ void CapControls::show(const ClusterView& view) {
 /// A box for each; of a new ensemble the largest minority is ticked.
 void CapControls::showServers(int count) {
     if (const QList<QAction*> boxes = m_sidesMenu->actions(); boxes.size() == count) {
-        for (int s = 1; s <= count; ++s) boxes[s - 1]->setText(actorText(ServerId{s}));  // the ids may be others
+        for (int s = 1; s <= count; ++s) boxes[s - 1]->setText(actorText(ServerId{s}, m_bench.feed.myIds()));  // the ids may be others
         return;
     }
     m_sidesMenu->clear();
     for (int s = 1; s <= count; ++s) {
-        QAction* box = m_sidesMenu->addAction(actorText(ServerId{s}));
+        QAction* box = m_sidesMenu->addAction(actorText(ServerId{s}, m_bench.feed.myIds()));
         box->setCheckable(true);
         box->setChecked(s <= std::max(1, (count - 1) / 2));
     }
@@ -140,9 +140,9 @@ void CapControls::nameCut() {
     for (std::size_t i = 0; i < off.size();) {   // three in a row and more are a range
         std::size_t end = i + 1;
         while (end < off.size() && off[end].value == off[end - 1].value + 1) ++end;
-        if (end - i > 2) names << tr("%1 to %2").arg(actorText(off[i]), actorText(off[end - 1]));
+        if (end - i > 2) names << tr("%1 to %2").arg(actorText(off[i], m_bench.feed.myIds()), actorText(off[end - 1], m_bench.feed.myIds()));
         else
-            for (std::size_t k = i; k < end; ++k) names << actorText(off[k]);
+            for (std::size_t k = i; k < end; ++k) names << actorText(off[k], m_bench.feed.myIds());
         i = end;
     }
     const bool two = !off.empty() && static_cast<int>(off.size()) < m_sidesMenu->actions().size();

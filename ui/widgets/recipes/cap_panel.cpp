@@ -84,8 +84,8 @@ void CapPanel::refresh() {
     if (!view.cap.eureka) return;
     m_controls->show(view);
     compareTables();
-    m_contents.show(view.cap, view.now);
-    m_clients.show(view.cap);
+    m_contents.show(view.cap, view.now, view.myIds);
+    m_clients.show(view.cap, view.myIds);
 }
 
 void CapPanel::compareTables() {
@@ -98,8 +98,8 @@ void CapPanel::compareTables() {
     std::array<CapClientModel, 2> clients;
     const auto views = comparedViews(m_bench.feed);
     for (std::size_t i = 0; i < views.size(); ++i) {
-        contents.at(i).show(views.at(i)->cap, views.at(i)->now);
-        clients.at(i).show(views.at(i)->cap);
+        contents.at(i).show(views.at(i)->cap, views.at(i)->now, views.at(i)->myIds);
+        clients.at(i).show(views.at(i)->cap, views.at(i)->myIds);
     }
     m_compared.front().compare(contents.front(), contents.back(), 0);
     m_compared.back().compare(clients.front(), clients.back(), 1);

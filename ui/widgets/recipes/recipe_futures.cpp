@@ -54,7 +54,7 @@ void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page) 
         m_titles[side]->setFont(projectorFont(m_bench.appearance.theme(), *this));
         lists[side].setRecipes(views[side]->recipes);
         if (!recipe) continue;
-        parts[side].setRecipe(*recipe);
+        parts[side].setRecipe(*recipe, kVirtualClock);
         turns[side].setRecipe(*recipe);
     }
     m_table->setAccessibleName(tr("The recipe in A and B"));

@@ -166,7 +166,7 @@ void RecipePanel::updateLists() {
     if (m_list.rowCount() != before || m_bench.feed.progress().comparison.has_value() != (m_pages->currentWidget() == m_futures)) arrange();
     const int row = m_list.rowOf(m_path);
     if (row >= 0) markRow(*m_listView, row);
-    m_parts.setRecipe(recipe() ? *recipe() : RecipeView());
+    m_parts.setRecipe(recipe() ? *recipe() : RecipeView(), m_bench.feed.progress().wallClock);
     const int part = m_selected ? m_parts.rowOf(m_selected) : -1;
     if (part < 0) m_partView->clearSelection();
     else markRow(*m_partView, part);

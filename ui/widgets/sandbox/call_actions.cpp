@@ -146,9 +146,9 @@ void CallActions::fillForServer(QMenu* menu, ServerId server) {
     add("client", tr("Connect a client here"), Qt::Key_C, [this, server] {
         m_requests.send({ConnectClient{newClient(), server, {}}});
     });
-    add("disk", tr("Write through %1…").arg(actorText(server)), Qt::Key_W,
+    add("disk", tr("Write through %1…").arg(actorText(server, m_bench.feed.myIds())), Qt::Key_W,
         [this, server] { ask(server, OpCode::SetData, {}); });
-    add("tree", tr("Read from %1…").arg(actorText(server)), Qt::Key_R,
+    add("tree", tr("Read from %1…").arg(actorText(server, m_bench.feed.myIds())), Qt::Key_R,
         [this, server] { ask(server, OpCode::GetData, {}); });
 }
 

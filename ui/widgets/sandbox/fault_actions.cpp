@@ -97,8 +97,8 @@ void FaultActions::addLinkFaults() {
                  .keys = "Ctrl+Shift+P",
                  .menu = {"faults", 12}},
                 [this] {
-                    auto* dialog =
-                        new SidesDialog(static_cast<int>(m_shell.bench.feed.view()->servers.size()), &m_shell.window);
+                    auto* dialog = new SidesDialog(static_cast<int>(m_shell.bench.feed.view()->servers.size()),
+                                                   m_shell.bench.feed.myIds(), &m_shell.window);
                     dialog->setAttribute(Qt::WA_DeleteOnClose);
                     connect(dialog, &SidesDialog::chosen, this,
                             [this](const Partition& sides) { m_shell.bench.client.execute(sides); });
@@ -156,7 +156,8 @@ void FaultActions::onServer(bool mustRun, const std::function<Command(const Serv
         return m_shell.messages.confirm(mustRun ? tr("No server is running.") : tr("All servers are running."));
     auto* menu = new QMenu(&m_shell.window);
     for (const ServerView* server : fitting)
-        menu->addAction(actorText(server->id), this, [&client, command = make(*server)] { client.execute(command); });
+        menu->addAction(actorText(server->id, m_shell.bench.feed.myIds()), this,
+                        [&client, command = make(*server)] { client.execute(command); });
     popUp(menu);
 }
 
@@ -172,7 +173,7 @@ void FaultActions::askForLink() {
     auto* menu = new QMenu(&m_shell.window);
     const ClusterView& view = *m_shell.bench.feed.view();
     for (const ServerView& server : view.servers) {
-        QMenu* links = menu->addMenu(tr("%1's links").arg(actorText(server.id)));
+        QMenu* links = menu->addMenu(tr("%1's links").arg(actorText(server.id, m_shell.bench.feed.myIds())));
         const auto add = [this, links](const QString& text, const Command& command) {
             links->addAction(text, this, [this, command] { m_shell.bench.client.execute(command); });
         };
@@ -181,8 +182,9 @@ void FaultActions::askForLink() {
         links->addSeparator();
         for (const LinkView& link : view.links) {
             if (link.a != server.id && link.b != server.id) continue;
-            const QString other = actorText(link.a == server.id ? link.b : link.a);
-            add((isCutAnyWay(link) ? tr("Heal %1 – %2") : tr("Cut %1 – %2")).arg(actorText(server.id), other),
+            const QString other = actorText(link.a == server.id ? link.b : link.a, m_shell.bench.feed.myIds());
+            add((isCutAnyWay(link) ? tr("Heal %1 – %2") : tr("Cut %1 – %2"))
+                    .arg(actorText(server.id, m_shell.bench.feed.myIds()), other),
                 toggleLink(link));
         }
     }

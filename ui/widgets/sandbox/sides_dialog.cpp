@@ -2,7 +2,6 @@
 #include "ui/widgets/sandbox/sides_dialog.h"
 
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -20,7 +19,7 @@ constexpr int kMostSides = 3;
 
 }  // namespace
 
-SidesDialog::SidesDialog(int servers, QWidget* parent) : QDialog(parent), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)) {
+SidesDialog::SidesDialog(int servers, const MyIds& ids, QWidget* parent) : QDialog(parent), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)) {
     setWindowTitle(tr("Partition"));
     auto* column = new QVBoxLayout(this);
     column->addWidget(new QLabel(tr("Servers on different sides cannot talk to each other.")));
@@ -30,9 +29,9 @@ SidesDialog::SidesDialog(int servers, QWidget* parent) : QDialog(parent), m_butt
         for (int side = 0; side < kMostSides; ++side) box->addItem(tr("side %1").arg(QChar(QLatin1Char(static_cast<char>('A' + side)))));
         // A majority on one side, the rest on the other: the case that is taught first.
         box->setCurrentIndex(s <= servers / 2 ? 0 : 1);
-        auto* label = new QLabel(actorText(ServerId{s}));
+        auto* label = new QLabel(actorText(ServerId{s}, ids));
         label->setBuddy(box);
-        box->setAccessibleName(tr("Side for S%1").arg(shownMyIds()->of(ServerId{s})));
+        box->setAccessibleName(tr("Side for S%1").arg(ids.of(ServerId{s})));
         grid->addWidget(label, (s - 1) / 3, (s - 1) % 3 * 2);
         grid->addWidget(box, (s - 1) / 3, (s - 1) % 3 * 2 + 1);
         connect(box, &QComboBox::currentIndexChanged, this, &SidesDialog::check);

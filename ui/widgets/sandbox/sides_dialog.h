@@ -2,6 +2,7 @@
 // Which server is on which side of a partition.
 #pragma once
 
+#include "engine/core/base/my_ids.h"
 #include "engine/simulator/world/command.h"
 
 #include <QDialog>
@@ -17,7 +18,7 @@ class SidesDialog : public QDialog {
     Q_OBJECT
 
 public:
-    explicit SidesDialog(int servers, QWidget* parent = nullptr);
+    SidesDialog(int servers, const MyIds& ids, QWidget* parent = nullptr);
 
     Partition partition() const;
 

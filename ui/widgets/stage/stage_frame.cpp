@@ -118,7 +118,8 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     m_letter->setText(letter);
     m_letter->setFixedSize(QSize(3, 3) * m_name->fontInfo().pixelSize() / 2);
     m_name->setText(branchName(progress.branch));
-    if (progress.comparison->alignment != Alignment::Time) m_origin->setText(timeText(m_feed.view()->now));
+    if (progress.comparison->alignment != Alignment::Time)
+        m_origin->setText(timeText(m_feed.view()->now, m_feed.trace()));
     else m_origin->setText(wide ? branchOrigin(progress.branch) : QString());
     showWords(theme, wordsHeight);
     if (asked && !progress.asks) m_words->clear();

@@ -62,7 +62,7 @@ void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
 
 /// What can be done to its files; nobody takes them from a process that uses them.
 void StageView::Private::fillFilesMenu(QMenu* menu, const ServerView& s) {
-    const QString id = serverWord(s.id);
+    const QString id = serverWord(s.id, view->myIds);
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
     QMenu* files = menu->addMenu(themedIcon(QStringLiteral("save"), theme), StageView::tr("Files on disk"));
     add(files, "save", StageView::tr("Back up %1's files").arg(id), CopyDisk{s.id})->setStatusTip(StageView::tr("Only the latest backup is kept. You can restore it later"));
@@ -82,19 +82,19 @@ void StageView::Private::fillFilesMenu(QMenu* menu, const ServerView& s) {
 /// Who votes, according to the file that this server reads when it starts next.
 void StageView::Private::fillZooCfgMenu(QMenu* menu, const ServerView& s) {
     QMenu* file = menu->addMenu(themedIcon(QStringLiteral("vote"), theme), StageView::tr("Voters in its zoo.cfg"));
-    file->menuAction()->setStatusTip(StageView::tr("%1 reads this file the next time it starts. The other servers' files do not change").arg(serverWord(s.id)));
+    file->menuAction()->setStatusTip(StageView::tr("%1 reads this file the next time it starts. The other servers' files do not change").arg(serverWord(s.id, view->myIds)));
     for (const ServerView& other : view->servers) {
         ChangeZooCfg change{{s.id}, s.zooCfgVoters, {}, {}, 0, 0};
         const auto at = std::find(change.voters.begin(), change.voters.end(), other.id);
         const bool votes = at != change.voters.end();
         if (votes) change.voters.erase(at);
         else change.voters.push_back(other.id);
-        addTick(file, serverWord(other.id), change, votes)->setEnabled(!change.voters.empty());
+        addTick(file, serverWord(other.id, view->myIds), change, votes)->setEnabled(!change.voters.empty());
     }
 }
 
 void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
-    const QString id = serverWord(s.id);
+    const QString id = serverWord(s.id, view->myIds);
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
     emit q->menuBegun(menu, s.id);
     if (up) {
@@ -143,7 +143,7 @@ void StageView::Private::fillLinkMenu(QMenu* menu, const LinkView& l) {
         link.lossPpm = ppm;
         return link;
     };
-    const QString a = serverWord(l.a), b = serverWord(l.b);
+    const QString a = serverWord(l.a, view->myIds), b = serverWord(l.b, view->myIds);
     if (!l.cutAB || !l.cutBA) add(menu, "scissors", StageView::tr("Cut both ways"), CutLink{l.a, l.b, false});
     if (!l.cutAB) add(menu, "cut-one-way", StageView::tr("Cut only from %1 to %2").arg(a, b), CutLink{l.a, l.b, true});
     if (!l.cutBA) add(menu, "cut-one-way", StageView::tr("Cut only from %1 to %2").arg(b, a), CutLink{l.b, l.a, true});
@@ -180,7 +180,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     QObject::connect(card, &QAction::triggered, q, [this, client] { q->openClient(client); emit q->threadsRequested(); });
     QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Co-located with"));
     beside->menuAction()->setStatusTip(StageView::tr("If the chosen server is cut off from another server, the client cannot reach that server either"));
-    for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id), StandAt{client, s.id}, it->at == s.id);
+    for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id, view->myIds), StandAt{client, s.id}, it->at == s.id);
     addTick(beside, StageView::tr("None (not affected by partitions)"), StandAt{client, {}}, !it->at);
     if (!it->cut) add(menu, "scissors", StageView::tr("Cut its network connection"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Neither side is notified: the client and the servers just stop hearing from each other"));
     if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network connection"), HealLink{client, {}});
@@ -189,7 +189,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     add(menu, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(it->alive && !it->expired);
     if (isRealClient(client)) return;   // the rest is up to its program
     QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
-    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
+    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id, view->myIds), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
     QMenu* callback = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Callback duration"));
     for (const std::int64_t us : withPresent({0, 100000, 1000000, 5000000, 30000000}, it->callbackTime.us))
         addTick(callback, us == 0 ? StageView::tr("Instant") : durationWord(usec(us)), SetCallbackTime{client, usec(us)}, it->callbackTime.us == us);

@@ -5,7 +5,6 @@
 #include "engine/runs/document/document.h"
 #include "engine/script/language/properties.h"
 #include "engine/script/player/played_run.h"
-#include "engine/simulator/trace/json.h"
 #include "engine/teaching/lesson_check/claims.h"
 #include "engine/teaching/quiz/quiz.h"
 
@@ -228,7 +227,7 @@ private slots:
             "all\n");
         const MyIds& ids = run.lab.scenario().ensemble.myIds;
         for (EventId id = 0; id < run.lab.trace().size(); ++id) {
-            const std::string json = toJson(run.lab.trace().at(id), run.lab.trace(), ids);
+            const std::string json = toJson(run.lab.trace().at(id), run.lab.trace());
             QVERIFY2(!namesARank(json), json.c_str());
         }
         const std::string saved = run.player.document();

@@ -55,7 +55,7 @@ private slots:
     void theRegistriesStandSideBySide() {
         const CapView view = viewAfter("cap-partition.lab", "heal all");
         CapContentModel model;
-        model.show(view, sec(1));
+        model.show(view, sec(1), MyIds());
         QCOMPARE(model.columnCount(), 5);
         QVERIFY(model.rowCount() >= 5);   // self-preservation and four instances
         QVERIFY(model.headerData(1, Qt::Vertical).toString().startsWith("orders1:80"));
@@ -63,7 +63,7 @@ private slots:
         QVERIFY(!cell(model, 1, 4).contains(QRegularExpression("[0-9]")));
         QVERIFY(model.index(1, 4).data(CapContentModel::WrongRole).toBool());
         CapClientModel clients;
-        clients.show(view);
+        clients.show(view, MyIds());
         QVERIFY(clients.rowCount() >= 5);
         QCOMPARE(cell(clients, 0, CapClientModel::At), QString("S1"));
         QCOMPARE(cell(clients, 0, CapClientModel::Provides), QString("orders1:80"));

@@ -122,7 +122,7 @@ void TestFlows::crashAndRecoverByClicks() {
     clickOn(leader);
     rest();
     QCOMPARE(m_window->lens().selection(), Selection::ofServer(old));
-    QTRY_COMPARE(details().inspection().badge, actorText(old));
+    QTRY_COMPARE(details().inspection().badge, actorText(old, MyIds()));
     clickPower(old.value);
     QCOMPARE(server(old.value).life, ServerLife::Down);
     for (int i = 0; i < 3000 && (!view().leader || view().leader == old); ++i) {
