@@ -1440,6 +1440,197 @@
     </message>
 </context>
 <context>
+    <name>ComparisonWords</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 (A: %2; B: %3)</source>
+        <translation>%1（A：%2；B：%3）</translation>
+    </message>
+    <message>
+        <source>Current differences: %1</source>
+        <translation>此刻的差异：%1</translation>
+    </message>
+    <message>
+        <source>A and B got there at the same time</source>
+        <translation>时间相同</translation>
+    </message>
+    <message>
+        <source>%1 got there %2 later</source>
+        <translation>%1 晚 %2</translation>
+    </message>
+    <message>
+        <source>Both branches have a leader: %1.</source>
+        <translation>两边都有了 leader：%1。</translation>
+    </message>
+    <message>
+        <source>Both branches have committed a write: %1.</source>
+        <translation>两边都提交了一次写入：%1。</translation>
+    </message>
+    <message>
+        <source>A server has crashed in both branches: %1.</source>
+        <translation>两边都有服务器崩溃：%1。</translation>
+    </message>
+    <message>
+        <source>A leader has lost its quorum in both branches: %1.</source>
+        <translation>两边都有 leader 失去了过半支持：%1。</translation>
+    </message>
+    <message>
+        <source>A session has expired in both branches: %1.</source>
+        <translation>两边都有会话过期：%1。</translation>
+    </message>
+    <message>
+        <source>A client has gotten its turn in both branches: %1.</source>
+        <translation>两边都轮到了一个客户端：%1。</translation>
+    </message>
+    <message>
+        <source>A property is violated in both branches: %1.</source>
+        <translation>两边都有性质被违反：%1。</translation>
+    </message>
+    <message>
+        <source>Each branch has its own clock: %1.</source>
+        <translation>各用各的时钟：%1。</translation>
+    </message>
+    <message>
+        <source>Your actions apply to %1.</source>
+        <translation>当前操作的是 %1。</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有 leader</translation>
+    </message>
+    <message>
+        <source>discovery, synchronization</source>
+        <translation>发现、同步</translation>
+    </message>
+    <message>
+        <source>recovery</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in epoch %2</source>
+        <translation>%1 是 epoch %2 的 leader</translation>
+    </message>
+    <message>
+        <source>not played yet</source>
+        <translation>尚未运行</translation>
+    </message>
+    <message>
+        <source>diverge here</source>
+        <translation>在此分开</translation>
+    </message>
+    <message>
+        <source>last step</source>
+        <translation>最后一步</translation>
+    </message>
+    <message>
+        <source>Differences:</source>
+        <translation>此刻的差异：</translation>
+    </message>
+    <message>
+        <source>Main difference: %1. In A: %2. In B: %3.</source>
+        <translation>主要区别：%1。A：%2。B：%3。</translation>
+    </message>
+    <message>
+        <source>The property %1 is violated in %2, but not in %3.</source>
+        <translation>性质 %1 在 %2 中被违反，在 %3 中没有。</translation>
+    </message>
+    <message>
+        <source>Writes have been stalled for %1 in A and for %2 in B.</source>
+        <translation>写入在 A 中已中断 %1，在 B 中已中断 %2。</translation>
+    </message>
+    <message>
+        <source>Writes stalled for a total of %1 in %2, but not in %3.</source>
+        <translation>写入在 %2 中共中断了 %1，在 %3 中没有中断。</translation>
+    </message>
+    <message>
+        <source>Writes stalled for %1 in %2, but not in %3.</source>
+        <translation>写入在 %2 中曾中断 %1，在 %3 中没有中断。</translation>
+    </message>
+    <message>
+        <source>Writes stalled for a total of %1 in A and %2 in B.</source>
+        <translation>写入在 A 中共中断了 %1，在 B 中共中断了 %2。</translation>
+    </message>
+    <message>
+        <source>Writes stalled for %1 in A and for %2 in B.</source>
+        <translation>写入在 A 中曾中断 %1，在 B 中曾中断 %2。</translation>
+    </message>
+    <message>
+        <source>Writes have just stalled in %1, but they are going through in %2.</source>
+        <translation>写入在 %1 中刚刚中断，在 %2 中正常。</translation>
+    </message>
+    <message>
+        <source>Writes have been stalled for %1 in %2, but they are going through in %3.</source>
+        <translation>写入在 %2 中已中断 %1，在 %3 中正常。</translation>
+    </message>
+    <message>
+        <source>Writes have been stalled for %1 in %3, but in %4 they resumed after %2.</source>
+        <translation>写入在 %3 中已中断 %1，而在 %4 中于 %2 后恢复。</translation>
+    </message>
+    <message>
+        <source>The leader is %1 in A and %2 in B.</source>
+        <translation>A 的 leader 是 %1，B 的 leader 是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in %2, but %3 has no leader.</source>
+        <translation>%2 的 leader 是 %1，而 %3 没有 leader。</translation>
+    </message>
+    <message>
+        <source>Lock %1 is held by %2 in %3, but is free in %4.</source>
+        <translation>锁 %1 在 %3 中由 %2 持有，在 %4 中无人持有。</translation>
+    </message>
+    <message>
+        <source>Lock %1 is held by %2 in A and by %3 in B.</source>
+        <translation>锁 %1 在 A 中由 %2 持有，在 B 中由 %3 持有。</translation>
+    </message>
+    <message>
+        <source>In %2, %1 has learned that its session expired. In %3, it has not.</source>
+        <translation>%1 在 %2 中已得知会话过期，在 %3 中没有。</translation>
+    </message>
+    <message>
+        <source>%1 has a result in %2, but is still waiting in %3.</source>
+        <translation>%1 在 %2 中已得到结果，在 %3 中仍在等待。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 request returned %3 in A and %4 in B.</source>
+        <translation>%1 的 %2 在 A 中返回 %3，在 B 中返回 %4。</translation>
+    </message>
+    <message>
+        <source>%1 %2 in A and %3 in B.</source>
+        <translation>%1 在 A 中%2，在 B 中%3。</translation>
+    </message>
+    <message>
+        <source>is frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>is running</source>
+        <translation>正在运行</translation>
+    </message>
+    <message>
+        <source>is down</source>
+        <translation>已停机</translation>
+    </message>
+    <message>
+        <source>The two branches are identical at this point.</source>
+        <translation>两个分支此刻相同。</translation>
+    </message>
+    <message>
+        <source>The two branches are identical at this point, but they diverged at %1.</source>
+        <translation>两个分支此刻相同。它们曾在 %1 分开。</translation>
+    </message>
+    <message>
+        <source>The two branches are identical at this point. They will diverge at %1.</source>
+        <translation>两个分支此刻相同。它们在 %1 分开。</translation>
+    </message>
+    <message>
+        <source>Two branches. A: %1. B: %2.</source>
+        <translation>两个分支。A：%1。B：%2。</translation>
+    </message>
+</context>
+<context>
     <name>Contest</name>
     <message>
         <source>Enter a path, such as %1.</source>
@@ -14546,20 +14737,12 @@ Screenshots: %1, saved in %2</source>
         <translation>在树视图中显示这些客户端的线程，例如 C1,C2。</translation>
     </message>
     <message>
-        <source>Show this view: overview, election, writes, logs, tree, locks, or cap.</source>
-        <translation>显示这个视图：overview、election、writes、logs、tree、locks 或 cap。</translation>
-    </message>
-    <message>
         <source>Open this panel: details, timeline, event, console, plot, property, branches, znodes, recipes, or registries.</source>
         <translation>打开这个面板：details、timeline、event、console、plot、property、branches、znodes、recipes 或 registries。</translation>
     </message>
     <message>
         <source>--panel takes details, timeline, event, console, plot, property, branches, znodes, recipes, or registries, not &apos;%1&apos;.</source>
         <translation>--panel 可以是 details、timeline、event、console、plot、property、branches、znodes、recipes 或 registries，不能是“%1”。</translation>
-    </message>
-    <message>
-        <source>--view takes overview, election, writes, logs, tree, locks, or cap, not &apos;%1&apos;.</source>
-        <translation>--view 可以是 overview、election、writes、logs、tree、locks 或 cap，不能是“%1”。</translation>
     </message>
     <message>
         <source>Cannot open a window: Qt&apos;s platform plugin &apos;%1&apos; is missing or cannot be loaded. Install it, or install ZabLab again with all its files.</source>
@@ -14576,6 +14759,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>A .lab document or script, a share code (zab1:…), ZooKeeper logs, or a saved watch. If omitted, ZabLab opens the Home page.</source>
         <translation>.lab 文档或脚本、分享码（zab1:…）、ZooKeeper 日志，或保存的观察记录。不指定时 ZabLab 打开首页。</translation>
+    </message>
+    <message>
+        <source>Show this view: %1.</source>
+        <translation>显示这个视图：%1。</translation>
+    </message>
+    <message>
+        <source>--view takes %1, not &apos;%2&apos;.</source>
+        <translation>--view 可以是 %1，不能是“%2”。</translation>
     </message>
 </context>
 <context>
@@ -15082,54 +15273,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1, contenders: %2, turns: %3</source>
         <translation>%1，竞争者：%2，轮次：%3</translation>
-    </message>
-    <message>
-        <source>In line</source>
-        <translation>排队中</translation>
-    </message>
-    <message>
-        <source>Not in line</source>
-        <translation>不在队中</translation>
-    </message>
-    <message>
-        <source>Producers</source>
-        <translation>放入元素</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>取出元素</translation>
-    </message>
-    <message>
-        <source>Service providers</source>
-        <translation>提供服务</translation>
-    </message>
-    <message>
-        <source>Watching the instance list</source>
-        <translation>跟踪实例列表</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>等待</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>已通过</translation>
-    </message>
-    <message>
-        <source>Joining or rejoining</source>
-        <translation>正在加入或重新加入</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>Watching the configuration</source>
-        <translation>跟踪配置</translation>
     </message>
     <message>
         <source>is watching</source>
@@ -18736,197 +18879,6 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
-    <name>ComparisonWords</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 (A: %2; B: %3)</source>
-        <translation>%1（A：%2；B：%3）</translation>
-    </message>
-    <message>
-        <source>Current differences: %1</source>
-        <translation>此刻的差异：%1</translation>
-    </message>
-    <message>
-        <source>A and B got there at the same time</source>
-        <translation>时间相同</translation>
-    </message>
-    <message>
-        <source>%1 got there %2 later</source>
-        <translation>%1 晚 %2</translation>
-    </message>
-    <message>
-        <source>Both branches have a leader: %1.</source>
-        <translation>两边都有了 leader：%1。</translation>
-    </message>
-    <message>
-        <source>Both branches have committed a write: %1.</source>
-        <translation>两边都提交了一次写入：%1。</translation>
-    </message>
-    <message>
-        <source>A server has crashed in both branches: %1.</source>
-        <translation>两边都有服务器崩溃：%1。</translation>
-    </message>
-    <message>
-        <source>A leader has lost its quorum in both branches: %1.</source>
-        <translation>两边都有 leader 失去了过半支持：%1。</translation>
-    </message>
-    <message>
-        <source>A session has expired in both branches: %1.</source>
-        <translation>两边都有会话过期：%1。</translation>
-    </message>
-    <message>
-        <source>A client has gotten its turn in both branches: %1.</source>
-        <translation>两边都轮到了一个客户端：%1。</translation>
-    </message>
-    <message>
-        <source>A property is violated in both branches: %1.</source>
-        <translation>两边都有性质被违反：%1。</translation>
-    </message>
-    <message>
-        <source>Each branch has its own clock: %1.</source>
-        <translation>各用各的时钟：%1。</translation>
-    </message>
-    <message>
-        <source>Your actions apply to %1.</source>
-        <translation>当前操作的是 %1。</translation>
-    </message>
-    <message>
-        <source>no leader</source>
-        <translation>没有 leader</translation>
-    </message>
-    <message>
-        <source>discovery, synchronization</source>
-        <translation>发现、同步</translation>
-    </message>
-    <message>
-        <source>recovery</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>%1 is the leader in epoch %2</source>
-        <translation>%1 是 epoch %2 的 leader</translation>
-    </message>
-    <message>
-        <source>not played yet</source>
-        <translation>尚未运行</translation>
-    </message>
-    <message>
-        <source>diverge here</source>
-        <translation>在此分开</translation>
-    </message>
-    <message>
-        <source>last step</source>
-        <translation>最后一步</translation>
-    </message>
-    <message>
-        <source>Differences:</source>
-        <translation>此刻的差异：</translation>
-    </message>
-    <message>
-        <source>Main difference: %1. In A: %2. In B: %3.</source>
-        <translation>主要区别：%1。A：%2。B：%3。</translation>
-    </message>
-    <message>
-        <source>The property %1 is violated in %2, but not in %3.</source>
-        <translation>性质 %1 在 %2 中被违反，在 %3 中没有。</translation>
-    </message>
-    <message>
-        <source>Writes have been stalled for %1 in A and for %2 in B.</source>
-        <translation>写入在 A 中已中断 %1，在 B 中已中断 %2。</translation>
-    </message>
-    <message>
-        <source>Writes stalled for a total of %1 in %2, but not in %3.</source>
-        <translation>写入在 %2 中共中断了 %1，在 %3 中没有中断。</translation>
-    </message>
-    <message>
-        <source>Writes stalled for %1 in %2, but not in %3.</source>
-        <translation>写入在 %2 中曾中断 %1，在 %3 中没有中断。</translation>
-    </message>
-    <message>
-        <source>Writes stalled for a total of %1 in A and %2 in B.</source>
-        <translation>写入在 A 中共中断了 %1，在 B 中共中断了 %2。</translation>
-    </message>
-    <message>
-        <source>Writes stalled for %1 in A and for %2 in B.</source>
-        <translation>写入在 A 中曾中断 %1，在 B 中曾中断 %2。</translation>
-    </message>
-    <message>
-        <source>Writes have just stalled in %1, but they are going through in %2.</source>
-        <translation>写入在 %1 中刚刚中断，在 %2 中正常。</translation>
-    </message>
-    <message>
-        <source>Writes have been stalled for %1 in %2, but they are going through in %3.</source>
-        <translation>写入在 %2 中已中断 %1，在 %3 中正常。</translation>
-    </message>
-    <message>
-        <source>Writes have been stalled for %1 in %3, but in %4 they resumed after %2.</source>
-        <translation>写入在 %3 中已中断 %1，而在 %4 中于 %2 后恢复。</translation>
-    </message>
-    <message>
-        <source>The leader is %1 in A and %2 in B.</source>
-        <translation>A 的 leader 是 %1，B 的 leader 是 %2。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader in %2, but %3 has no leader.</source>
-        <translation>%2 的 leader 是 %1，而 %3 没有 leader。</translation>
-    </message>
-    <message>
-        <source>Lock %1 is held by %2 in %3, but is free in %4.</source>
-        <translation>锁 %1 在 %3 中由 %2 持有，在 %4 中无人持有。</translation>
-    </message>
-    <message>
-        <source>Lock %1 is held by %2 in A and by %3 in B.</source>
-        <translation>锁 %1 在 A 中由 %2 持有，在 B 中由 %3 持有。</translation>
-    </message>
-    <message>
-        <source>In %2, %1 has learned that its session expired. In %3, it has not.</source>
-        <translation>%1 在 %2 中已得知会话过期，在 %3 中没有。</translation>
-    </message>
-    <message>
-        <source>%1 has a result in %2, but is still waiting in %3.</source>
-        <translation>%1 在 %2 中已得到结果，在 %3 中仍在等待。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s %2 request returned %3 in A and %4 in B.</source>
-        <translation>%1 的 %2 在 A 中返回 %3，在 B 中返回 %4。</translation>
-    </message>
-    <message>
-        <source>%1 %2 in A and %3 in B.</source>
-        <translation>%1 在 A 中%2，在 B 中%3。</translation>
-    </message>
-    <message>
-        <source>is frozen</source>
-        <translation>已冻结</translation>
-    </message>
-    <message>
-        <source>is running</source>
-        <translation>正在运行</translation>
-    </message>
-    <message>
-        <source>is down</source>
-        <translation>已停机</translation>
-    </message>
-    <message>
-        <source>The two branches are identical at this point.</source>
-        <translation>两个分支此刻相同。</translation>
-    </message>
-    <message>
-        <source>The two branches are identical at this point, but they diverged at %1.</source>
-        <translation>两个分支此刻相同。它们曾在 %1 分开。</translation>
-    </message>
-    <message>
-        <source>The two branches are identical at this point. They will diverge at %1.</source>
-        <translation>两个分支此刻相同。它们在 %1 分开。</translation>
-    </message>
-    <message>
-        <source>Two branches. A: %1. B: %2.</source>
-        <translation>两个分支。A：%1。B：%2。</translation>
-    </message>
-</context>
-<context>
     <name>ViewText</name>
     <message>
         <source>serving</source>
@@ -20775,6 +20727,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 may still think that it leads</source>
         <translation>%1 可能仍以为自己是 leader</translation>
     </message>
+    <message>
+        <source>%1, or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -22504,16 +22460,6 @@ zxids, and ACKs, and the lesson&apos;s questions.</source>
         <translation>生成答案：带答案的同一份练习</translation>
     </message>
     <message>
-        <source>--view takes overview, election, writes, logs, tree, locks, or cap, not &apos;%1&apos;.</source>
-        <translation>--view 可以是 overview、election、writes、logs、tree、locks 或 cap，不能是“%1”。</translation>
-    </message>
-    <message>
-        <source>overview, election, writes, logs, tree, locks, or cap (default: the
-lesson&apos;s choice, or the view that best shows what is happening)</source>
-        <translation>overview、election、writes、logs、tree、locks 或 cap
-（默认：课程选定的视图，或与当前操作相符的视图）</translation>
-    </message>
-    <message>
         <source>Summary</source>
         <translation>总结</translation>
     </message>
@@ -23001,6 +22947,16 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。
         <source>Each file or folder in &apos;%1&apos; is one submission. Submissions: %2.</source>
         <translation>“%1”中的每个文件或文件夹是一份提交，共 %2 份。</translation>
     </message>
+    <message>
+        <source>--view takes %1, not &apos;%2&apos;.</source>
+        <translation>--view 可以是 %1，不能是“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 (default: the
+lesson&apos;s choice, or the view that best shows what is happening)</source>
+        <translation>%1
+（默认：课程选定的视图，或与当前操作相符的视图）</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -23085,13 +23041,6 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。
     <message>
         <source>Discard</source>
         <translation>放弃</translation>
-    </message>
-</context>
-<context>
-    <name>zab::BackgroundJob</name>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -23218,6 +23167,41 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。
     <message>
         <source>With a different seed</source>
         <translation>换一个随机种子</translation>
+    </message>
+</context>
+<context>
+    <name>zab::BranchesPanel</name>
+    <message>
+        <source>Open by itself</source>
+        <translation>单独打开</translation>
+    </message>
+    <message>
+        <source>Compare with the current run</source>
+        <translation>与当前运行对比</translation>
+    </message>
+    <message>
+        <source>Edit name and note…</source>
+        <translation>编辑名称和备注…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Click a branch to compare it. Right-click to open, rename, or delete it.</source>
+        <translation>单击分支可进行比较；右键单击可打开、重命名或删除。</translation>
+    </message>
+    <message>
+        <source>To start a branch, crash a server during a lesson.</source>
+        <translation>在课程中让一台服务器崩溃，即可创建分支。</translation>
+    </message>
+    <message>
+        <source>%1 · pinned</source>
+        <translation>%1 · 已固定</translation>
     </message>
 </context>
 <context>
@@ -23514,6 +23498,32 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。
     <message>
         <source>differs in the other branch</source>
         <translation>与另一分支有差异</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ComparisonAxis</name>
+    <message>
+        <source>Time axis for both branches</source>
+        <translation>两个分支的时间轴</translation>
+    </message>
+    <message>
+        <source>Use the Up and Down Arrow keys to move from one change to the next</source>
+        <translation>用上下方向键在各次变化之间移动</translation>
+    </message>
+    <message>
+        <source>Drag to move through both branches. Long waits are compressed</source>
+        <translation>拖动可同时移动两个分支。长时间的等待已被压缩</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ComparisonPanel</name>
+    <message>
+        <source>Current differences</source>
+        <translation>此刻的差异</translation>
+    </message>
+    <message>
+        <source>Show all %1</source>
+        <translation>列出全部 %1 项</translation>
     </message>
 </context>
 <context>
@@ -24102,125 +24112,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::PendingRequest</name>
-    <message>
-        <source>%1 %2&apos;s watch fired: %3.</source>
-        <translation>%1%2 的监听已触发：%3。</translation>
-    </message>
-    <message>
-        <source>%1 is not connected.</source>
-        <translation>%1 未连接。</translation>
-    </message>
-    <message>
-        <source>%1 is connected to %2.</source>
-        <translation>%1 已连接到 %2。</translation>
-    </message>
-    <message>
-        <source>%1 is connected to %2 instead of %3.</source>
-        <translation>%1 连接的是 %2，而不是 %3。</translation>
-    </message>
-    <message>
-        <source>No client holds the lock.</source>
-        <translation>没有客户端持有这把锁。</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>%1 is still waiting for a reply to its %5 request for %2.</source>
-        <translation>%1 还没有收到 %5 %2 的应答。</translation>
-    </message>
-    <message>
-        <source>%1 created %2 with the value “%4” through %3.</source>
-        <translation>%1 通过 %3 创建了 %2，数据为“%4”。</translation>
-    </message>
-    <message>
-        <source>%1 wrote “%4” to %2 through %3.</source>
-        <translation>%1 通过 %3 把“%4”写入了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 deleted %2 through %3.</source>
-        <translation>%1 通过 %3 删除了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 set a watch for the next change to %2.</source>
-        <translation>%1 为 %2 的下一次变化注册了监听。</translation>
-    </message>
-    <message>
-        <source>%1 set a watch for the creation of %2.</source>
-        <translation>%1 注册了监听，等待 %2 被创建。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3. The znode has changed since then.</source>
-        <translation>%1 在 %3 上读取了 %2。此后这个 znode 已有变化。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3: no data.</source>
-        <translation>%1 在 %3 上读取了 %2：没有数据。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3: “%4”.</source>
-        <translation>%1 在 %3 上读取了 %2：“%4”。</translation>
-    </message>
-    <message>
-        <source>%3 replied to %1&apos;s %5 request.</source>
-        <translation>%3 应答了 %1 的 %5。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that the parent of %2 does not exist (%6).</source>
-        <translation>%3 告知 %1：%2 的父节点不存在（%6）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 does not exist (%6).</source>
-        <translation>%3 告知 %1：%2 不存在（%6）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 already exists (%6).</source>
-        <translation>%3 告知 %1：%2 已存在（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 could not delete %2 because the znode has children (%6). Delete them first.</source>
-        <translation>%1 未能删除 %2：请先删除它的子节点（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 could not create %2: an ephemeral znode cannot have children (%6).</source>
-        <translation>%1 未能创建 %2：临时节点不能有子节点（%6）。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s session has ended (%6). Reconnect the client.</source>
-        <translation>%1 的会话已结束：请重新连接这个客户端（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 lost its connection and cannot tell whether %2 was changed (%6).</source>
-        <translation>%1 的连接已断开，无法知道 %2 是否已被修改（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 could not connect to a server, so its request was never sent (%6).</source>
-        <translation>%1 连不上任何服务器，请求没有发出（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 lost its connection before a reply arrived (%6).</source>
-        <translation>%1 在收到应答之前连接就断开了（%6）。</translation>
-    </message>
-    <message>
-        <source>%2 is reserved for ZooKeeper, so the %5 request was rejected (%6).</source>
-        <translation>%2 是 ZooKeeper 自身的节点：%5 被拒绝（%6）。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s %5 request for %2 was rejected (%6).</source>
-        <translation>%1 的 %5 %2 被拒绝（%6）。</translation>
-    </message>
-    <message>
-        <source>Lock %1: %2.</source>
-        <translation>锁 %1：%2。</translation>
-    </message>
-    <message>
-        <source>The lock on %1 was granted to %2. Waiting: %3.</source>
-        <translation>锁 %1 已授予 %2。等待者：%3。</translation>
-    </message>
-</context>
-<context>
     <name>zab::EventListModel</name>
     <message>
         <source>Time</source>
@@ -24724,41 +24615,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::BranchesPanel</name>
-    <message>
-        <source>Open by itself</source>
-        <translation>单独打开</translation>
-    </message>
-    <message>
-        <source>Compare with the current run</source>
-        <translation>与当前运行对比</translation>
-    </message>
-    <message>
-        <source>Edit name and note…</source>
-        <translation>编辑名称和备注…</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Branches</source>
-        <translation>分支</translation>
-    </message>
-    <message>
-        <source>Click a branch to compare it. Right-click to open, rename, or delete it.</source>
-        <translation>单击分支可进行比较；右键单击可打开、重命名或删除。</translation>
-    </message>
-    <message>
-        <source>To start a branch, crash a server during a lesson.</source>
-        <translation>在课程中让一台服务器崩溃，即可创建分支。</translation>
-    </message>
-    <message>
-        <source>%1 · pinned</source>
-        <translation>%1 · 已固定</translation>
-    </message>
-</context>
-<context>
     <name>zab::GatewayPanel</name>
     <message>
         <source>Real clients have been disconnected. To allow them again, choose Tools &gt; Let real clients connect.</source>
@@ -24972,6 +24828,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Added to the lines that you pasted before. To start over, go back to the simulator first.</source>
         <translation>已添加到之前粘贴的日志中。要重新开始，请先返回模拟器。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -25537,6 +25397,125 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::PendingRequest</name>
+    <message>
+        <source>%1 %2&apos;s watch fired: %3.</source>
+        <translation>%1%2 的监听已触发：%3。</translation>
+    </message>
+    <message>
+        <source>%1 is not connected.</source>
+        <translation>%1 未连接。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2.</source>
+        <translation>%1 已连接到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2 instead of %3.</source>
+        <translation>%1 连接的是 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>No client holds the lock.</source>
+        <translation>没有客户端持有这把锁。</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1 is still waiting for a reply to its %5 request for %2.</source>
+        <translation>%1 还没有收到 %5 %2 的应答。</translation>
+    </message>
+    <message>
+        <source>%1 created %2 with the value “%4” through %3.</source>
+        <translation>%1 通过 %3 创建了 %2，数据为“%4”。</translation>
+    </message>
+    <message>
+        <source>%1 wrote “%4” to %2 through %3.</source>
+        <translation>%1 通过 %3 把“%4”写入了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 through %3.</source>
+        <translation>%1 通过 %3 删除了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch for the next change to %2.</source>
+        <translation>%1 为 %2 的下一次变化注册了监听。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch for the creation of %2.</source>
+        <translation>%1 注册了监听，等待 %2 被创建。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3. The znode has changed since then.</source>
+        <translation>%1 在 %3 上读取了 %2。此后这个 znode 已有变化。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3: no data.</source>
+        <translation>%1 在 %3 上读取了 %2：没有数据。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3: “%4”.</source>
+        <translation>%1 在 %3 上读取了 %2：“%4”。</translation>
+    </message>
+    <message>
+        <source>%3 replied to %1&apos;s %5 request.</source>
+        <translation>%3 应答了 %1 的 %5。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that the parent of %2 does not exist (%6).</source>
+        <translation>%3 告知 %1：%2 的父节点不存在（%6）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 does not exist (%6).</source>
+        <translation>%3 告知 %1：%2 不存在（%6）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 already exists (%6).</source>
+        <translation>%3 告知 %1：%2 已存在（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 could not delete %2 because the znode has children (%6). Delete them first.</source>
+        <translation>%1 未能删除 %2：请先删除它的子节点（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 could not create %2: an ephemeral znode cannot have children (%6).</source>
+        <translation>%1 未能创建 %2：临时节点不能有子节点（%6）。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session has ended (%6). Reconnect the client.</source>
+        <translation>%1 的会话已结束：请重新连接这个客户端（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection and cannot tell whether %2 was changed (%6).</source>
+        <translation>%1 的连接已断开，无法知道 %2 是否已被修改（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 could not connect to a server, so its request was never sent (%6).</source>
+        <translation>%1 连不上任何服务器，请求没有发出（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection before a reply arrived (%6).</source>
+        <translation>%1 在收到应答之前连接就断开了（%6）。</translation>
+    </message>
+    <message>
+        <source>%2 is reserved for ZooKeeper, so the %5 request was rejected (%6).</source>
+        <translation>%2 是 ZooKeeper 自身的节点：%5 被拒绝（%6）。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %5 request for %2 was rejected (%6).</source>
+        <translation>%1 的 %5 %2 被拒绝（%6）。</translation>
+    </message>
+    <message>
+        <source>Lock %1: %2.</source>
+        <translation>锁 %1：%2。</translation>
+    </message>
+    <message>
+        <source>The lock on %1 was granted to %2. Waiting: %3.</source>
+        <translation>锁 %1 已授予 %2。等待者：%3。</translation>
+    </message>
+</context>
+<context>
     <name>zab::PhoneCover</name>
     <message>
         <source>This computer only: phones cannot open this address</source>
@@ -25875,14 +25854,6 @@ S%1 多一次写入</translation>
     <message>
         <source>violated: %1</source>
         <translation>被违反：%1</translation>
-    </message>
-    <message>
-        <source>%1: holds</source>
-        <translation>%1：成立</translation>
-    </message>
-    <message>
-        <source>%1: violated since event %2</source>
-        <translation>%1：自事件 %2 起被违反</translation>
     </message>
     <message>
         <source>holds</source>
@@ -27211,32 +27182,6 @@ S%1 多一次写入</translation>
     <message>
         <source>The znodes that have been read so far. Expand one to read its children.</source>
         <translation>这些是目前已读取的 znode。展开一个即可读取它的子节点。</translation>
-    </message>
-</context>
-<context>
-    <name>zab::ComparisonAxis</name>
-    <message>
-        <source>Time axis for both branches</source>
-        <translation>两个分支的时间轴</translation>
-    </message>
-    <message>
-        <source>Use the Up and Down Arrow keys to move from one change to the next</source>
-        <translation>用上下方向键在各次变化之间移动</translation>
-    </message>
-    <message>
-        <source>Drag to move through both branches. Long waits are compressed</source>
-        <translation>拖动可同时移动两个分支。长时间的等待已被压缩</translation>
-    </message>
-</context>
-<context>
-    <name>zab::ComparisonPanel</name>
-    <message>
-        <source>Current differences</source>
-        <translation>此刻的差异</translation>
-    </message>
-    <message>
-        <source>Show all %1</source>
-        <translation>列出全部 %1 项</translation>
     </message>
 </context>
 <context>
