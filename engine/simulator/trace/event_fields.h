@@ -59,10 +59,14 @@ struct Proposal : Write {
 /// AckCounted and Committed.
 struct Acks : Write {
     std::int64_t count() const { return e.args[1]; }
-    std::int64_t needed() const { return e.args[e.rule == RuleId::TwoQuorumsCommit ? 3 : 2]; }
+    bool needsTwoQuorums() const { return e.rule == RuleId::AcksOfTwoLists || e.rule == RuleId::TwoQuorumsCommit; }
+    std::int64_t needed() const { return e.args[needsTwoQuorums() ? 3 : 2]; }
+    bool areEnough() const {
+        return needsTwoQuorums() ? e.args[2] >= needed() && e.args[4] >= e.args[5] : count() >= needed();
+    }
 };
 
-/// The rule TwoQuorumsCommit: the ACKs from the current configuration and from the other one.
+/// If needsTwoQuorums(): the ACKs from the current configuration and from the other one.
 struct TwoQuorums : Acks {
     std::int64_t current() const { return e.args[2]; }
     std::int64_t other() const { return e.args[4]; }

@@ -39,7 +39,7 @@ std::optional<Draft> writeInTime(DryRun& r, ClientId client, const std::string& 
     const Zxid zxid = made ? fields::Write{*made}.zxid() : Zxid();
     const std::int64_t acks = counted ? fields::Acks{*counted}.count() : 0,
                        needed = counted ? fields::Acks{*counted}.needed() : quorumSize(w.configOf(leader));
-    if (made && acks >= needed) {
+    if (counted && fields::Acks{*counted}.areEnough()) {
         if (acks < w.configOf(leader).voterCount())
             yes.reason = say::quizCommittedBy(zxid, acks, w.configOf(leader).voterCount());
         if (w.host(leader).dataLogDir.fsync >= sec(1)) no.belief = say::quizBeliefLeadersDisk;

@@ -108,6 +108,7 @@ private:
         std::size_t item = 0;
         std::int64_t reachable = 0;  ///< voters that could acknowledge it when it was made
         bool disturbed = false;      ///< something was done to a server or a link since
+        bool needsTwoQuorums = false;
     };
 
     bool isAsking() const { return m_answerAt && m_run.player.beat() <= *m_answerAt; }
@@ -280,6 +281,7 @@ private:
         if (open == m_open.end()) return;
         Worksheet::Write& write = writeAt(open->second.item);
         write.counted = fields::Acks{e}.count(), write.needed = fields::Acks{e}.needed();
+        open->second.needsTwoQuorums = fields::Acks{e}.needsTwoQuorums();
         write.committed = e.kind == EventKind::Committed;
         if (!write.committed) return;
         settle(open->second, true);
@@ -289,9 +291,8 @@ private:
     /// `isOver`: no more ACKs will be counted for it in this run.
     void settle(const OpenWrite& open, bool isOver) {
         Worksheet::Write& write = writeAt(open.item);
-        const bool byWeight =
-            m_sheet.scenario.ensemble.members.front().group != 0;  // then it matters whose ACK comes first
-        write.countFollows = isOver && !byWeight && write.counted == std::min(open.reachable, write.needed) &&
+        const bool orderMatters = m_sheet.scenario.ensemble.members.front().group != 0 || open.needsTwoQuorums;
+        write.countFollows = isOver && !orderMatters && write.counted == std::min(open.reachable, write.needed) &&
                              (!open.disturbed || !write.committed);
     }
 

@@ -42,6 +42,15 @@ class TestEventFields : public QObject {
     }
 
 private slots:
+    void aReconfigurationNeedsBothQuorums() {
+        const auto areEnough = [](std::int64_t current, std::int64_t other) {
+            Event e = of(R::AcksOfTwoLists);
+            e.args = std::array<std::int64_t, 6>{1, 3, current, 2, other, 3};
+            return fields::Acks{e}.areEnough();
+        };
+        QVERIFY(areEnough(2, 3) && !areEnough(3, 2) && !areEnough(1, 3));
+    }
+
     void elections() {
         using fields::Vote, fields::VoteOrder, fields::NewRound, fields::State;
         for (const Event& e : {of(K::VoteChanged), of(K::VoteRecorded), of(K::LeaderElected), of(R::RoundBegins),
@@ -81,7 +90,7 @@ private slots:
             QCOMPARE(names<Write>(e, &Write::zxid), "zxid");
         QCOMPARE(names<Proposal>(of(K::ProposalMade), &Proposal::zxid, &Proposal::session, &Proposal::xid),
                  "zxid session xid");
-        for (const Event& e : {of(K::AckCounted), of(K::Committed), of(R::TwoQuorumsCommit)})
+        for (const Event& e : {of(K::AckCounted), of(K::Committed), of(R::AcksOfTwoLists), of(R::TwoQuorumsCommit)})
             QCOMPARE(names<Acks>(e, &Acks::zxid, &Acks::count, &Acks::needed), "zxid acks needed");
         QCOMPARE(names<TwoQuorums>(of(R::TwoQuorumsCommit), &TwoQuorums::current, &TwoQuorums::other,
                                    &TwoQuorums::otherNeeded),
