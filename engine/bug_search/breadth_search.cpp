@@ -20,6 +20,11 @@ BreadthSearch::BreadthSearch(const Stage& stage, const ExploreOptions& options, 
     for (std::size_t i = 1; i < m_workers.size() && !m_violatedAtStart; ++i) m_threads.emplace_back([this, i] { work(i); });
 }
 
+BreadthSearch::~BreadthSearch() {
+    m_barrier.cancel();
+    for (std::thread& t : m_threads) t.join();
+}
+
 bool BreadthSearch::advance() {
     if (m_violatedAtStart || !mayGoOn()) return false;
     batch();
@@ -28,9 +33,6 @@ bool BreadthSearch::advance() {
 
 std::optional<Property> BreadthSearch::finish(std::vector<Move>& path) {
     if (m_violatedAtStart) return m_violatedAtStart;
-    m_done = true;
-    m_barrier.arriveAndWait();
-    for (std::thread& t : m_threads) t.join();
     std::bitset<static_cast<std::size_t>(RuleId::Count_)> rules;
     for (const auto& w : m_workers) rules |= w->space.rules();
     for (std::size_t i = 1; i < rules.size(); ++i)
@@ -46,14 +48,12 @@ std::optional<Property> BreadthSearch::finish(std::vector<Move>& path) {
 }
 
 void BreadthSearch::work(std::size_t worker) {
-    for (;;) {
-        m_barrier.arriveAndWait();
-        if (m_done) return;
+    while (m_barrier.arriveAndWait()) {
         expand(worker);
-        m_barrier.arriveAndWait();
+        if (!m_barrier.arriveAndWait()) return;
         takeIn(worker);
         m_barrier.arriveAndWait();
-        m_barrier.arriveAndWait();   // the first one arranges
+        if (!m_barrier.arriveAndWait()) return;   // the first one arranges
         place(worker);
         m_barrier.arriveAndWait();
     }

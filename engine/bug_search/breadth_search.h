@@ -23,6 +23,7 @@ class BreadthSearch {
 public:
     using Progress = std::function<bool(const ExploreProgress&)>;
     BreadthSearch(const Stage& stage, const ExploreOptions& options, Shared& shared, ExploreResult& result, const Progress& progress);
+    ~BreadthSearch();
     /// Expands one batch of states. False when the search is over.
     bool advance();
     /// The violated property and the shortest way to it; nothing if there is none, and result.end says why.
@@ -85,7 +86,6 @@ private:
     std::size_t m_nextCount = 0;
     std::uint64_t m_told = 0;
     std::atomic<bool> m_cancelled{false};
-    bool m_done = false;
 };
 
 }  // namespace zab

@@ -46,7 +46,7 @@ struct ExploreResult {
 /// jobs. `progress` is called some fifty times a second from the calling thread, by what was done and not by a clock; false ends the
 /// search at once.
 ExploreResult explore(const Script& script, const ExploreOptions& options, const std::function<bool(const ExploreProgress&)>& progress = {});
-/// The same search. With more than one job, it must be called to its end, which joins the threads.
+/// The same search. It can be abandoned after any slice.
 Slices<ExploreResult> exploreInSlices(Script script, const ExploreOptions& options, std::function<bool(const ExploreProgress&)> progress);
 
 }  // namespace zab

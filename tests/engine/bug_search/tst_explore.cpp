@@ -54,6 +54,12 @@ class TestExplore : public QObject {
     Q_OBJECT
 
 private slots:
+    void aSearchWithThreadsCanBeAbandoned() {
+        ExploreOptions options;
+        options.jobs = 3;
+        QVERIFY(!exploreInSlices(scriptOf("servers 3\nstart all\n"), options, {})().has_value());
+    }
+
     void seesWhatWholeWorldsComeTo_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("depth");
