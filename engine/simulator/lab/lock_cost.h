@@ -12,7 +12,7 @@ inline constexpr int kMostWaitingCounted = 12;
 
 /// In a run without faults. tst_locks_view counts each of these results in the simulator.
 inline RecipeHandover countedHandover(bool isNaive, int waiting) {
-    const int counted = std::min(waiting, kMostWaitingCounted);
+    const int counted = std::clamp(waiting, 1, kMostWaitingCounted);
     return {.woken = isNaive ? counted : 1, .waiting = counted};
 }
 

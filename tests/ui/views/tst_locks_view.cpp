@@ -147,6 +147,7 @@ private slots:
     }
 
     void theHerdIsCountedInARun() {
+        QVERIFY(countedHandover(false, 0) == countedHandover(false, 1));
         for (int clients = 3; clients <= 1 + kMostWaitingCounted; ++clients)
             for (const bool isNaive : {false, true}) {
                 const tests::Moment moment = tests::momentAfter(lineOfClients(clients, isNaive ? " naive" : "") +
