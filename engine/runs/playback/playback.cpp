@@ -170,6 +170,10 @@ bool Playback::backToQuestion() {
 
 bool Playback::run(const std::function<bool()>& isGreeting) {
     if (!playing() || can().grows) return false;
+    if (m_pacing.unlimited && !can().hasScript) {
+        catchUp();
+        return true;
+    }
     const std::int64_t nowUs = m_clock(), passedUs = nowUs - std::exchange(playing()->lastRunUs, nowUs);
     if (nowUs < playing()->holdUntilUs) return false;
     hurryToAnswer();

@@ -55,6 +55,17 @@ class TestObservedPlayback : public QObject {
     };
 
 private slots:
+    void unlimitedPlayEndsAtOnceOnASlowMachine() {
+        Branches none;
+        real::ObservedSource source{runOf(100), false};
+        std::int64_t nowUs = 0;
+        Playback playback{none, [&nowUs] { return nowUs += 1'000'000; }, [](const Notice&) {}};
+        playback.reset(&source);
+        playback.setPacing({.unlimited = true}, true);
+        playback.play(false);
+        QVERIFY(playback.run() && source.place().step == 100 && !playback.isPlaying());
+    }
+
     void playShowsOneKeyMomentASecondAndEndsQuietly() {
         Player player;
         player.playback.play(false);
