@@ -62,7 +62,10 @@ public:
     Headless(MainWindow& window, const QDir& folder) : m_window(window), m_folder(folder) {
         connect(&window.feed(), &TraceFeed::eventsAppended, this, [this](EventId first, EventId end) { tell(first, end); });
         connect(&window.feed(), &TraceFeed::noticed, this, [this](const Notice& notice) { onNotice(notice); });
-        connect(&window.feed(), &TraceFeed::batchArrived, this, [this] { m_settle.start(kSettleMs); });
+        connect(&window.feed(), &TraceFeed::batchArrived, this, [this] {
+            m_isFirstBatch = false;
+            m_settle.start(kSettleMs);
+        });
         m_settle.setSingleShot(true);
         connect(&m_settle, &QTimer::timeout, this, [this] { beatShown(); });
     }
@@ -70,7 +73,7 @@ public:
 private:
     void tell(EventId first, EventId end) {
         const Trace& trace = m_window.feed().trace();
-        if (trace.observedSince() && m_pictures == 0 && !m_settle.isActive()) return;   // it is told from the moment at which it opens
+        if (trace.observedSince() && m_isFirstBatch) return;   // it is told from the moment at which it opens
         for (EventId id = first; id < end; ++id) {
             const Event& e = trace.at(id);
             if (isLessonText(e.kind) || importance(e) >= kChangeOfState) platform::print(stdout, inColumns(entryOf(e, trace), trace).toStdString());
@@ -101,7 +104,7 @@ private:
     QDir m_folder;
     QTimer m_settle;
     int m_pictures = 0;
-    bool m_ended = false, m_failed = false;
+    bool m_isFirstBatch = true, m_ended = false, m_failed = false;
 };
 
 }  // namespace
