@@ -27,8 +27,6 @@ void LabClient::reopenObserved(UpdateObserved request) {
     emit runOpened(m_run);
 }
 
-void LabClient::samplePlots(SimTime length) { m_engine.post(SamplePlots{length}); }
-
 void LabClient::cancel() {
     m_engine.cancel();
     emit asked();
@@ -92,7 +90,6 @@ void LabClient::stepForward(StepSize size) { ask(StepForwardBy{size}); }
 void LabClient::stepBack(StepSize size) { ask(StepBackBy{size}); }
 void LabClient::playScript() { ask(PlayScript{}); }
 void LabClient::nextBeat(bool asStep) { ask(NextBeat{asStep}); }
-void LabClient::previousBeat() { ask(PreviousBeat{}); }
 void LabClient::seek(std::int64_t step) { ask(SeekTo{step}); }
 void LabClient::seekToEvent(EventId event) { ask(SeekToEvent{event}); }
 void LabClient::toViolation(std::optional<Property> wanted) {

@@ -39,8 +39,6 @@ public:
     void ask(EngineRequest request);
     /// The same for one that moves no run: asked() does not come.
     void post(EngineRequest request);
-    /// Answered by TraceFeed::sampled(). No person has asked for it: asked() does not come.
-    void samplePlots(SimTime length);
     void startOver();
     /// All that is left of the script, at once.
     void playScript();
@@ -52,7 +50,6 @@ public:
     void stepForward(StepSize size);
     void stepBack(StepSize size);
     void nextBeat(bool asStep = false);
-    void previousBeat();
     void seek(std::int64_t step);
     /// To the end of the step that the event belongs to.
     void seekToEvent(EventId event);

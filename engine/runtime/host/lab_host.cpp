@@ -21,6 +21,26 @@ constexpr int kDropMs = 1000;
 constexpr int kMostClientsOnStage = 300;
 constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
 
+/// The requests that need only the playback.
+struct PlaybackRequests {
+    Playback& playback;
+    void operator()(const StepForwardBy& r) const { playback.stepForward(r.size); }
+    void operator()(const StepBackBy& r) const { playback.stepBack(r.size); }
+    void operator()(const GoOn& r) const { playback.next(r.size); }
+    void operator()(const PlayScript&) const { playback.playScript(); }
+    void operator()(const NextBeat& r) const { playback.nextCaption(r.asStep); }
+    void operator()(const PreviousBeat&) const { playback.previousCaption(); }
+    void operator()(const SeekToCaption& r) const { playback.seekCaption(r.number); }
+    void operator()(const SeekTo& r) const { playback.paused().seekStep(r.step); }
+    void operator()(const SeekToEvent& r) const { playback.paused().seekEvent(r.event); }
+    void operator()(const ToViolation& r) const { playback.toViolation(r.wanted); }
+    void operator()(const Play& r) const { playback.play(r.toText); }
+    void operator()(const Pause&) const { playback.pause(); }
+    void operator()(const Cancel&) const { playback.cancel(); }
+    void operator()(const SetPacing& r) const { playback.setPacing(r.pacing, r.readingPauses); }
+    void operator()(const SeekToTime& r) const { playback.paused().seekTime(r.time); }
+};
+
 }  // namespace
 
 LabHost::LabHost(BatchSlot& slot)
@@ -48,8 +68,12 @@ bool LabHost::admits(const EngineRequest& request) {
 
 void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_request = number;
+    const auto carryOut = [this](const auto& r) {
+        if constexpr (std::is_invocable_v<PlaybackRequests, decltype(r)>) PlaybackRequests{m_playback}(r);
+        else this->carryOutRequest(r);
+    };
     try {
-        if (admits(request)) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+        if (admits(request)) std::visit(carryOut, request);
     } catch (const std::exception& e) {
         broken(e.what());
     }
@@ -168,21 +192,6 @@ void LabHost::carryOutRequest(const RunStatement& r) {
     notice(Notice::Kind::Outcome, outcome.empty() ? Phrase(r.statement.source) : std::move(outcome));
 }
 
-void LabHost::carryOutRequest(const StepForwardBy& r) { m_playback.stepForward(r.size); }
-void LabHost::carryOutRequest(const StepBackBy& r) { m_playback.stepBack(r.size); }
-void LabHost::carryOutRequest(const GoOn& r) { m_playback.next(r.size); }
-void LabHost::carryOutRequest(const PlayScript&) { m_playback.playScript(); }
-void LabHost::carryOutRequest(const NextBeat& r) { m_playback.nextCaption(r.asStep); }
-void LabHost::carryOutRequest(const PreviousBeat&) { m_playback.previousCaption(); }
-void LabHost::carryOutRequest(const SeekToCaption& r) { m_playback.seekCaption(r.number); }
-void LabHost::carryOutRequest(const SeekTo& r) { m_playback.paused().seekStep(r.step); }
-void LabHost::carryOutRequest(const SeekToEvent& r) { m_playback.paused().seekEvent(r.event); }
-void LabHost::carryOutRequest(const ToViolation& r) { m_playback.toViolation(r.wanted); }
-void LabHost::carryOutRequest(const Play& r) { m_playback.play(r.toText); }
-void LabHost::carryOutRequest(const Pause&) { m_playback.pause(); }
-void LabHost::carryOutRequest(const Cancel&) { m_playback.cancel(); }
-void LabHost::carryOutRequest(const SetPacing& r) { m_playback.setPacing(r.pacing, r.readingPauses); }
-void LabHost::carryOutRequest(const SeekToTime& r) { m_playback.paused().seekTime(r.time); }
 void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
 
 void LabHost::carryOutRequest(const SetGateway& r) {

@@ -49,24 +49,9 @@ private:
     void carryOutRequest(const OpenObserved& r);
     void carryOutRequest(const UpdateObserved& r);
     void carryOutRequest(const ShowBranch& r);
-    void carryOutRequest(const PlayScript& r);
     void carryOutRequest(const StartOver& r);
     void carryOutRequest(const Execute& r);
     void carryOutRequest(const RunStatement& r);
-    void carryOutRequest(const StepForwardBy& r);
-    void carryOutRequest(const StepBackBy& r);
-    void carryOutRequest(const NextBeat& r);
-    void carryOutRequest(const PreviousBeat& r);
-    void carryOutRequest(const GoOn& r);
-    void carryOutRequest(const SeekToCaption& r);
-    void carryOutRequest(const SeekTo& r);
-    void carryOutRequest(const SeekToEvent& r);
-    void carryOutRequest(const ToViolation& r);
-    void carryOutRequest(const Play& r);
-    void carryOutRequest(const Pause& r);
-    void carryOutRequest(const Cancel& r);
-    void carryOutRequest(const SetPacing& r);
-    void carryOutRequest(const SeekToTime& r);
     void carryOutRequest(const SamplePlots& r);
     void carryOutRequest(const SetGateway& r);
     // Two futures (lab_host_branches.cpp)

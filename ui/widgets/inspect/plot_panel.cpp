@@ -162,7 +162,7 @@ void PlotPanel::showValues() {
 void PlotPanel::replot() {
     if (!isVisible() || !m_fresh) return;
     m_fresh = false;
-    if (m_jumped && !visibleRegion().isEmpty() && !m_bench.feed.waits() && !m_bench.feed.progress().broken) m_bench.client.samplePlots(sec(qRound(kShownSeconds)));
+    if (m_jumped && !visibleRegion().isEmpty() && !m_bench.feed.waits() && !m_bench.feed.progress().broken) m_bench.client.post(SamplePlots{sec(qRound(kShownSeconds))});
     const Event* pointed = m_bench.feed.trace().find(m_bench.lens.pointed().event);
     const double seconds = pointed ? static_cast<double>(pointed->time.us) / 1e6 : 0;
     for (Cell& cell : m_cells) {

@@ -154,7 +154,7 @@ void RunActions::step(bool forward) {
     if (forward && !m_mayContinue()) return;
     LabClient& client = m_shell.bench.client;
     if (const std::optional<StepSize> size = engineSize()) forward ? client.stepForward(*size) : client.stepBack(*size);
-    else forward ? client.nextBeat(true) : client.previousBeat();
+    else forward ? client.nextBeat(true) : client.ask(PreviousBeat{});
 }
 
 // Above the highest rate comes full speed.

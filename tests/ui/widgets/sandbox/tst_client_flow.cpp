@@ -131,7 +131,7 @@ void TestClientFlow::aStepBackTakesTheStepBack() {
     beats(3);
     open();
     QVERIFY(shape(HitKind::WatchStep, 3, "data /a")->target.event != kNoEvent);
-    m_window->client().previousBeat();
+    m_window->client().ask(PreviousBeat{});
     rest();
     QVERIFY(shape(HitKind::WatchStep, 1, "data /a")->target.event != kNoEvent);
     QCOMPARE(shape(HitKind::WatchStep, 2, "data /a")->target.event, kNoEvent);

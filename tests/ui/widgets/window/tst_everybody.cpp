@@ -219,7 +219,7 @@ private slots:
             return stage().scene().find({.kind = HitKind::RecipePart, .client = ClientId{1}, .path = path}) != nullptr;
         };
         QVERIFY(draws("/zz"));
-        m_window->client().previousBeat();
+        m_window->client().ask(PreviousBeat{});
         QTRY_VERIFY(draws("/z") && !draws("/zz"));
         type("Esc");
         QVERIFY(!shell().mode.state().presents);
