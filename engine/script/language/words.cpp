@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/language/words.h"
 
+#include "engine/core/base/split.h"
+
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
@@ -32,15 +34,6 @@ std::optional<Decimal> parseDecimal(std::string_view text) {
     }
     d.unit = text;
     return d;
-}
-
-std::string decimals(std::int64_t value, std::int64_t scale) {
-    std::string out = std::to_string(value / scale);
-    std::int64_t rest = value % scale;
-    if (rest == 0) return out;
-    out += '.';
-    for (; rest; rest = rest * 10 % scale) out += static_cast<char>('0' + rest * 10 / scale);
-    return out;
 }
 
 }  // namespace
@@ -127,11 +120,11 @@ std::string momentText(SimTime time, std::int64_t step, std::uint32_t mark) {
     return "at " + secondsText(time) + " after " + std::to_string(step) + digits;
 }
 
-std::string percentText(std::int64_t ppm) { return decimals(ppm, 10000) + "%"; }
+std::string percentText(std::int64_t ppm) { return decimalText(ppm, 10000) + "%"; }
 
 std::string factorText(double factor) {
     const auto tenThousandths = static_cast<std::int64_t>(std::llround(std::fabs(factor) * 10000.0));
-    return (factor < 0 ? "-" : "") + decimals(tenThousandths, 10000);
+    return (factor < 0 ? "-" : "") + decimalText(tenThousandths, 10000);
 }
 
 std::optional<ErrorCode> errorByName(std::string_view name) {

@@ -8,7 +8,6 @@
 namespace zab::caption {
 namespace {
 
-bool isContested(const RecipeView& r) { return isChain(r.kind); }
 CaptionId lockOrJob(const RecipeView& r, CaptionId lock, CaptionId job) {
     return r.kind == RecipeKind::Election ? job : lock;
 }
@@ -19,7 +18,7 @@ const RecipePartView* partIn(const RecipeView& r, RecipeState state) {
 
 /// The part that has the lowest znode; nullptr also where that is a znode of which no client knows.
 const RecipePartView* trueHolder(const Facts& f, const RecipeView& r) {
-    if (!isContested(r)) return nullptr;
+    if (!isChain(r.kind)) return nullptr;
     const DataTree& tree = f.leader->tree;
     const auto first =
         std::ranges::find_if(r.parts, [&](const RecipePartView& p) { return !p.znode.empty() && tree.find(p.znode); });
@@ -73,7 +72,7 @@ Said lockSleepingHolder(const Facts& f) {
 
 Said lockUnsureHolder(const Facts& f) {
     for (const RecipeView& r : f.view.recipes)
-        if (const RecipePartView* p = partIn(r, RecipeState::Unsure); p && isContested(r) && !isRealClient(p->client))
+        if (const RecipePartView* p = partIn(r, RecipeState::Unsure); p && isChain(r.kind) && !isRealClient(p->client))
             return tell(lockOrJob(r, CaptionId::LockUnsureHolder, CaptionId::JobUnsureHolder), p->client);
     return {};
 }

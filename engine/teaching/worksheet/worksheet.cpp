@@ -54,13 +54,13 @@ std::optional<std::size_t> answerAt(const Script& script, std::size_t askAt) {
 }
 
 /// A script that steps back is told as the run that it leaves.
-Script straightened(const Script& script, const std::function<bool()>& givesUp) {
+Script straightened(const Script& script) {
     const auto stepsBack = [](const Statement& s) {
         return std::holds_alternative<StepBy>(s.what) && std::get<StepBy>(s.what).back;
     };
     if (std::ranges::none_of(script.statements, stepsBack)) return script;
     PlayedRun run(script);
-    while (!run.player.atEnd() && run.lab.step() < Worksheet::kMostSteps && !(givesUp && givesUp()))
+    while (!run.player.atEnd() && run.lab.step() < Worksheet::kMostSteps)
         if (run.player.next() == Unit::Failed && run.player.isBadInput()) return script;
     auto parsed = parseScript(run.player.document(), script.file);
     return std::holds_alternative<Script>(parsed) ? std::get<Script>(std::move(parsed)) : script;
@@ -73,11 +73,11 @@ public:
     }
 
     /// Plays one step, or completes the sheet.
-    std::optional<Worksheet> next(const std::function<bool()>& givesUp) {
+    std::optional<Worksheet> next() {
         auto& [lab, player] = m_run;
         const bool hasMore = !player.atEnd() && !m_sheet.isBadInput;
         const bool isFull = m_lines >= Worksheet::kMostLines * (isAsking() ? 2 : 1);
-        m_sheet.isCut = hasMore && (isFull || lab.step() >= Worksheet::kMostSteps || (givesUp && givesUp()));
+        m_sheet.isCut = hasMore && (isFull || lab.step() >= Worksheet::kMostSteps);
         if (hasMore && !m_sheet.isCut) {
             if (!player.isOnItsWay()) readStatement(player.beat());
             const EventId first = lab.trace().size();
@@ -322,17 +322,15 @@ private:
 
 }  // namespace
 
-Slices<Worksheet> worksheetInSlices(const Script& script, const std::function<bool()>& givesUp) {
+Slices<Worksheet> worksheetInSlices(const Script& script) {
     Worksheet sheet;
     sheet.file = script.file, sheet.title = script.title, sheet.branch = script.branch;
     sheet.scenario = script.scenario;
     sheet.unusual = unusualSetup(script.scenario);
-    const auto writer = std::make_shared<SheetWriter>(straightened(script, givesUp), std::move(sheet));
-    return [writer, givesUp] { return writer->next(givesUp); };
+    const auto writer = std::make_shared<SheetWriter>(straightened(script), std::move(sheet));
+    return [writer] { return writer->next(); };
 }
 
-Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp) {
-    return finishSlices(worksheetInSlices(script, givesUp));
-}
+Worksheet worksheetOf(const Script& script) { return finishSlices(worksheetInSlices(script)); }
 
 }  // namespace zab

@@ -78,9 +78,8 @@ struct Worksheet {
     static constexpr int kMostWritesInRow = 6;
 };
 
-/// Plays the script, without its other branches, until the page is full. `givesUp` is asked at every step; yes cuts the
-/// page there.
-Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp = {});
-Slices<Worksheet> worksheetInSlices(const Script& script, const std::function<bool()>& givesUp);
+/// Plays the script, without its other branches, until the page is full.
+Worksheet worksheetOf(const Script& script);
+Slices<Worksheet> worksheetInSlices(const Script& script);
 
 }  // namespace zab

@@ -145,7 +145,6 @@ private slots:
         QVERIFY(std::ranges::any_of(itemsOf<Worksheet::Write>(sheet),
                                     [](const Worksheet::Write& w) { return w.untold > 90; }));
         QVERIFY(worksheetHtml(sheet, SheetSide::Blanks).contains("The run continues"));
-        QVERIFY(worksheetOf(scriptOf(kLesson), [] { return true; }).isCut);
     }
 
     void whatTheScriptTakesBackIsNotOnThePage() {

@@ -25,7 +25,7 @@ std::optional<Worksheet> continueWorksheet(Slices<Worksheet>& next, const std::s
         if (next) return next();
         const auto parsed = parseScript(document, file);
         if (const auto* script = std::get_if<Script>(&parsed)) {
-            next = worksheetInSlices(*script, {});
+            next = worksheetInSlices(*script);
             return std::nullopt;
         }
         problem = std::get<ScriptError>(parsed).message;
