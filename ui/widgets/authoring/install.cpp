@@ -5,6 +5,9 @@
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/features.h"
 
+#include <QMessageBox>
+#include <QPushButton>
+
 namespace zab {
 namespace {
 
@@ -12,6 +15,29 @@ void askAboutDraft(Shell& shell, LessonRecorder& recorder, const std::function<v
     askWhetherToSave(
         shell.window, LessonRecorder::tr("Your lesson has not been saved. Save it now?"),
         LessonRecorder::tr("Quit without saving"), [&recorder] { recorder.saveByDialog(); }, quit);
+}
+
+/// Quitting waits for a pending save. If the save fails, the window stays open to show why.
+template <class Saver>
+void waitForSaveOnQuit(Shell& shell, Saver* saver) {
+    shell.addQuitGuard([&shell, saver](const std::function<void()>& quit) {
+        if (!saver->isSaving()) return true;
+        auto* box = new QMessageBox(QMessageBox::Information, {},
+                                    LessonRecorder::tr("ZabLab will quit as soon as your file is saved."),
+                                    QMessageBox::Discard | QMessageBox::Cancel, &shell.window);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->setDefaultButton(QMessageBox::Cancel);
+        box->button(QMessageBox::Discard)->setText(LessonRecorder::tr("Quit without saving"));
+        QObject::connect(box->button(QMessageBox::Discard), &QAbstractButton::clicked, box, quit);
+        QObject::connect(saver, &Saver::failed, box, &QDialog::reject);
+        QObject::connect(saver, &Saver::saved, box, [box, quit] {
+            if (!box->isVisible()) return;
+            box->accept();
+            quit();
+        });
+        box->open();
+        return false;
+    });
 }
 
 }  // namespace
@@ -33,10 +59,12 @@ void installAuthoring(Shell& shell) {
         QT_TRANSLATE_NOOP("Shell", "While creating a lesson: add a caption, a question, or an answer"));
     QObject::connect(recorder, &LessonRecorder::said, &shell.messages, &Messages::announce);
     shell.addQuitGuard([&shell, recorder](const std::function<void()>& quit) {
-        if (recorder->hasUnsavedWork()) askAboutDraft(shell, *recorder, quit);
-        return !recorder->hasUnsavedWork();
+        const bool asks = recorder->hasUnsavedWork() && !recorder->draft().isSaving();
+        if (asks) askAboutDraft(shell, *recorder, quit);
+        return !asks;
     });
-    new WorksheetAction(shell);
+    waitForSaveOnQuit(shell, &recorder->draft());
+    waitForSaveOnQuit(shell, new WorksheetAction(shell));
 }
 
 }  // namespace zab

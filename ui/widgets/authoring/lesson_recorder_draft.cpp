@@ -83,21 +83,6 @@ LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* 
     connect(&bench.appearance, &Appearance::languageChanged, this, &LessonDraft::review);
 }
 
-LessonDraft::~LessonDraft() {
-    if (m_saveTo.isEmpty() || !m_recordedRun) return;
-    blockSignals(true);  // the window is already being destroyed
-    try {
-        const auto read = recording::recordedRunOf(m_document);
-        const auto* newest = std::get_if<recording::RecordedRun>(&read);
-        m_text =
-            recording::lessonOf(newest ? *newest : *m_recordedRun, m_title, entriesOfItems(m_items), inPresentLanguage)
-                .text;
-    } catch (const std::exception&) {
-        if (m_text.empty()) return;  // otherwise the last reviewed text is saved
-    }
-    write(m_saveTo);
-}
-
 void LessonDraft::inBackground(Job& job, Job::Work work) {
     job.start([this, work = std::move(work)](Job::Control& control) -> Job::Then {
         if (control.shouldStop) return [] {};

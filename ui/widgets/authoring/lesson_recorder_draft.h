@@ -34,8 +34,6 @@ public:
     };
 
     LessonDraft(const Workbench& bench, Documents& documents, QObject* parent = nullptr);
-    /// Completes a save that is still waiting for the verdicts.
-    ~LessonDraft() override;
 
     /// While it follows, the shown branch of its run is the one that the lesson plays. Until somebody writes, any shown
     /// run is, with its texts.
@@ -57,6 +55,7 @@ public:
     /// The verdicts are those of the texts and the run as they are now.
     bool isSettled() const;
     bool hasUnsavedWork() const { return m_edits != m_savedEdits; }
+    bool isSaving() const { return !m_saveTo.isEmpty(); }
     bool canUndo() const { return !m_undone.empty(); }
 
     void setTitle(std::string title);

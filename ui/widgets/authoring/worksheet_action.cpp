@@ -50,11 +50,6 @@ WorksheetAction::WorksheetAction(Shell& shell)
         [this] { choose(); });
 }
 
-WorksheetAction::~WorksheetAction() {
-    m_isQuitting = true;
-    m_job.wait(-1);
-}
-
 QString WorksheetAction::keyPathOf(const QString& path) {
     return QString(path).insert(path.lastIndexOf(QLatin1Char('.')), QLatin1String("-key"));
 }
@@ -82,8 +77,7 @@ void WorksheetAction::writeTo(const QString& path) {
 }
 
 void WorksheetAction::begin(const QString& path) {
-    if (!m_path.isEmpty())
-        return m_shell.messages.complain("worksheet", tr("Another worksheet is still being created."));
+    if (isSaving()) return m_shell.messages.complain("worksheet", tr("Another worksheet is still being created."));
     m_path = path;
     m_file = m_bench.client.script().file;
     m_shell.actions.action("worksheet").setEnabled(false);
@@ -92,7 +86,8 @@ void WorksheetAction::begin(const QString& path) {
 
 void WorksheetAction::takeScript(const std::string& script) {
     Slices<Worksheet> next;
-    m_job.start([this, next, document = script, file = m_file](Job::Control&) mutable -> Job::Then {
+    m_job.start([this, next, document = script, file = m_file](Job::Control& control) mutable -> Job::Then {
+        if (control.shouldStop) return [] {};
         if (auto made = continueWorksheet(next, document, file))
             return [this, sheet = std::move(*made)] { finish(sheet); };
         return {};
@@ -108,17 +103,20 @@ void WorksheetAction::finish(const Worksheet& sheet) {
         if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty())
             failure = tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(file), reason);
     }
-    if (m_isQuitting) return;  // the shell is already destroyed
     m_shell.actions.action("worksheet").setEnabled(true);
     // The lines of the document are not those of the file, so no place is told.
     const QString flaw = engineSentence(
         sheet.scenario.ensemble.myIds.in(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem));
-    if (sheet.isBadInput)
-        return m_shell.messages.complain("worksheet", tr("Cannot create a worksheet from this run: %1").arg(flaw));
-    if (!failure.isEmpty()) return m_shell.messages.complain("worksheet", failure);
+    if (sheet.isBadInput) failure = tr("Cannot create a worksheet from this run: %1").arg(flaw);
+    if (!failure.isEmpty()) {
+        m_shell.messages.complain("worksheet", failure);
+        emit failed(failure);
+        return;
+    }
     const QString done = tr("Saved the worksheet as %1 and the answer key as %2.")
                              .arg(QDir::toNativeSeparators(path), QFileInfo(keyPath).fileName());
     m_shell.messages.confirm(flaw.isEmpty() ? done : tr("%1 Please review the answer key: %2").arg(done, flaw));
+    emit saved();
 }
 
 }  // namespace zab

@@ -21,8 +21,6 @@ class WorksheetAction : public QObject {
 
 public:
     explicit WorksheetAction(Shell& shell);
-    /// Completes the worksheet whose run is being played.
-    ~WorksheetAction() override;
 
     /// What the action does when the file is chosen: `path` ends in .pdf or .html, and the key gets keyPathOf(path).
     /// Asks first if either is there. Returns at once: the run is played in the background, and the action is
@@ -30,12 +28,16 @@ public:
     void writeTo(const QString& path);
     /// "a/b.pdf": "a/b-key.pdf".
     static QString keyPathOf(const QString& path);
-    /// Starts the work that writeTo() has asked for, once the engine has sent the run's script.
-    void takeScript(const std::string& script);
+    bool isSaving() const { return !m_path.isEmpty(); }
+
+signals:
+    void saved();
+    void failed(const QString& sentence);
 
 private:
     void choose();
     void begin(const QString& path);
+    void takeScript(const std::string& script);
     void finish(const Worksheet& sheet);
 
     Shell& m_shell;
@@ -43,7 +45,6 @@ private:
     QWidget& m_window;
     QString m_path;  ///< empty unless one is being made
     std::string m_file;
-    bool m_isQuitting = false;
     Job m_job;
 };
 

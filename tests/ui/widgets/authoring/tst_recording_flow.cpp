@@ -43,8 +43,10 @@ private slots:
         LessonDraft& draft = m_recorder->draft();
         draft.setTitle("Typed last");
         draft.save(file.fileName());
-        QVERIFY(!file.exists());
-        dropWindow();
+        QVERIFY(!file.exists() && !m_window->close());
+        const QPointer<QMessageBox> box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+        QVERIFY(box && box->text().contains("will quit"));
+        QTRY_VERIFY(!box);
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("Typed last"));
     }
 

@@ -78,15 +78,16 @@ private slots:
 
     void quittingCompletesTheWorksheet() {
         part<WorksheetAction>().writeTo(m_dir.filePath("last.html"));
-        // Without an event loop, which could deliver the result.
-        part<WorksheetAction>().takeScript(content("own.lab").toStdString());
-        dropWindow();
+        QVERIFY(!m_window->close());
+        QTRY_VERIFY(!m_window->isVisible());
         QVERIFY(content("last.html").contains("Who?") && content("last-key.html").contains("Who?"));
     }
 
     void aFailureIsASentence() {
         part<WorksheetAction>().writeTo(m_dir.filePath("no/folder.pdf"));
+        QVERIFY(!m_window->close());
         QTRY_VERIFY(!message("worksheet").isEmpty());
+        QVERIFY(m_window->isVisible() && !QApplication::activeModalWidget());
         QVERIFY(message("worksheet").contains("folder.pdf") && action("worksheet").isEnabled());
     }
 
