@@ -427,7 +427,7 @@ QString lineWords(const std::string& line) {
     return plain;
 }
 
-QString actionWords(const std::optional<Command>& command, const std::string& line, const MyIds& ids) {
+QString actionWords(const std::shared_ptr<const Command>& command, const std::string& line, const MyIds& ids) {
     constexpr qsizetype kLongest = 20;
     QString words = command ? commandWords(*command, ids) : QString();
     if (words.isEmpty()) words = QString::fromStdString(line);

@@ -29,7 +29,7 @@ QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids);
 /// Two or three words: "S5 crashed". Empty for rare commands.
 QString commandWords(const Command& command, const MyIds& ids);
 /// The same for a button, which shows the beginning of the line for a rare command.
-QString actionWords(const std::optional<Command>& command, const std::string& line, const MyIds& ids);
+QString actionWords(const std::shared_ptr<const Command>& command, const std::string& line, const MyIds& ids);
 /// "rule vote-order disabled" for a `without` line; any other line as it is.
 QString lineWords(const std::string& line);
 

@@ -264,7 +264,7 @@ Phrase Branches::execute(const Command& command) {
     notePath(info, &command);
     const auto* sent = std::get_if<RealSend>(&command);  // a ping is nobody's action
     if (!sent || sent->xid != kPingXid || info.deeds.empty())
-        info.deeds.push_back({step, shown().lab.commands().back().line, command});
+        info.deeds.push_back({step, shown().lab.commands().back().line, std::make_shared<const Command>(command)});
     if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
     if (m_both) pairUp();
     return {};

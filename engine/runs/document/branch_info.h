@@ -38,7 +38,7 @@ struct BranchInfo {
     struct UserAction {
         std::int64_t step = 0;  ///< the number of steps before it
         std::string line;
-        std::optional<Command> command{};  ///< what the line says; none if a stored line cannot be parsed
+        std::shared_ptr<const Command> command{};  ///< what the line says; null if a stored line cannot be parsed
         bool operator==(const UserAction& other) const { return step == other.step && line == other.line; }
     };
     int id = kLesson;

@@ -240,7 +240,8 @@ private:
         }
         if (!info.script) return;
         for (BranchInfo::UserAction& action : info.deeds)
-            action.command = parseCommand(action.line, info.script->scenario);
+            if (auto command = parseCommand(action.line, info.script->scenario))
+                action.command = std::make_shared<const Command>(std::move(*command));
         info.id = m_ids[m_number] = static_cast<int>(all.size());
         all.push_back(std::move(*future));
     }

@@ -50,7 +50,8 @@ private slots:
         branches.show(kLesson, true);
         QCOMPARE(branches.infos().back().parent, kLesson);
         QCOMPARE(branches.infos().back().deeds.front().line, "cut S5");
-        QVERIFY(branches.infos().back().deeds.front().command == Command(CutLink{ServerId{5}, {}}));
+        QVERIFY(branches.infos().back().deeds.front().command);
+        QVERIFY(*branches.infos().back().deeds.front().command == Command(CutLink{ServerId{5}, {}}));
     }
 
     void copiesOfATraceShareItsCommands() {

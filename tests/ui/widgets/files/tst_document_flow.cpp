@@ -49,7 +49,7 @@ class TestDocumentFlow : public QuestionWindow {
     void expectTheLecture() {
         QCOMPARE(progress().branches.size(), 2U);
         QCOMPARE(progress().branch.deeds.at(0).line, "crash S1");
-        QVERIFY(progress().branch.deeds.at(0).command == Command(CrashServer{ServerId{1}}));
+        QVERIFY(*progress().branch.deeds.at(0).command == Command(CrashServer{ServerId{1}}));
         QCOMPARE(progress().branches[0].bookmarks.at(0).note, "<b>ask</b> the last row");
         QCOMPARE(progress().branches[0].votes.begin()->second, (std::vector{1, 2, 0}));
     }
