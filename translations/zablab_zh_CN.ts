@@ -25268,6 +25268,10 @@ S%1 多一次写入</translation>
         <source>Quit without saving</source>
         <translation>不保存，直接退出</translation>
     </message>
+    <message>
+        <source>ZabLab will quit as soon as your file is saved.</source>
+        <translation>文件保存完成后，ZabLab 将立即退出。</translation>
+    </message>
 </context>
 <context>
     <name>zab::LivePicture</name>
