@@ -60,7 +60,7 @@ const QHash<QString, int>& levels() {
             for (const QString& pattern : lines[level].split(' ', Qt::SkipEmptyParts)) {
                 const QString parent = pattern.section('/', 0, -2);
                 for (const QString& name : QDir(ZAB_SOURCE_DIR "/" + parent).entryList({pattern.section('/', -1)}, QDir::Dirs | QDir::NoDotAndDotDot))
-                    read.insert(parent + '/' + name, level);
+                    if (!read.contains(parent + '/' + name)) read.insert(parent + '/' + name, level);
             }
         return read;
     }();

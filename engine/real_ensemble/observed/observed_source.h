@@ -31,7 +31,7 @@ public:
     void seekTime(SimTime time) override { m_place = {m_run->positionAt(time), std::clamp(time, SimTime(), end())}; }
 
 private:
-    static constexpr double kCostOfSentence = 4;  ///< one a second at the normal rate
+    static constexpr int kCostOfSentence = 4;  ///< one a second at the normal rate
 
     Unit moveTo(EventId position);
 
