@@ -186,9 +186,4 @@ bool BranchesPanel::eventFilter(QObject* watched, QEvent* event) {
     return true;
 }
 
-void BranchesPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) showRows();
-    Card::changeEvent(event);
-}
-
 }  // namespace zab

@@ -21,7 +21,7 @@ public:
     BranchesPanel(const Workbench& bench, BranchActions& actions);
 
 protected:
-    void changeEvent(QEvent* event) override;
+    void retranslate() final { showRows(); }
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:

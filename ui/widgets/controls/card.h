@@ -2,6 +2,7 @@
 // A rounded card for the content of a dock.
 #pragma once
 
+#include <QEvent>
 #include <QFrame>
 #include <QVBoxLayout>
 
@@ -15,6 +16,14 @@ public:
         m_layout->setSpacing(6);
     }
     QVBoxLayout* column() { return m_layout; }
+
+protected:
+    /// Called when the language has changed.
+    virtual void retranslate() {}
+    void changeEvent(QEvent* event) override {
+        if (event->type() == QEvent::LanguageChange) retranslate();
+        QFrame::changeEvent(event);
+    }
 
 private:
     QVBoxLayout* m_layout;

@@ -9,7 +9,6 @@
 #include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
 
-#include <QEvent>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -226,11 +225,6 @@ void ConsolePanel::retranslate() {
     m_input->setPlaceholderText(tr("Enter a command such as 'crash S3', or type 'help'"));
     m_input->setAccessibleName(tr("Console input"));
     m_output->setAccessibleName(tr("Console output"));
-}
-
-void ConsolePanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
 }
 
 }  // namespace zab

@@ -29,7 +29,6 @@ public:
     QString reason() const;
 
 protected:
-    void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -43,7 +42,7 @@ private:
     void onBatch();
     bool enterLine(const QString& line);
     void explain(const QString& why, const QString& line);
-    void retranslate();
+    void retranslate() final;
     void print(const QString& text, Tone tone);
     void printHelp();
     void printOutcome(const QString& text, const QString& english);

@@ -11,7 +11,6 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -237,11 +236,6 @@ void EventPanel::retranslate() {
     fillServers();
     m_model.retranslate();
     showCount();
-}
-
-void EventPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
 }
 
 }  // namespace zab

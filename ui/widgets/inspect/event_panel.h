@@ -25,14 +25,11 @@ public:
     EventListModel& model() { return m_model; }
     QTableView* table() { return m_table; }
 
-protected:
-    void changeEvent(QEvent* event) override;
-
 private:
     void build();
     void fitToLetters();
     void connectFeed();
-    void retranslate();
+    void retranslate() final;
     void fillServers();
     void filterByControls();
     void showFilter();

@@ -10,7 +10,6 @@
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/controls/pointer_watch.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <qcustomplot.h>
@@ -198,11 +197,6 @@ void PlotPanel::retranslate() {
         cell.plot->setToolTip(tr("Horizontal axis: virtual time in seconds"));
     }
     showValues();
-}
-
-void PlotPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
 }
 
 /// From behind a tab it comes without a show event.

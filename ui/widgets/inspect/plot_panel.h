@@ -28,7 +28,6 @@ public:
     int points(int plot) const;
 
 protected:
-    void changeEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
@@ -41,7 +40,7 @@ private:
         QCPItemStraightLine* pointed = nullptr;   ///< the time of what is under the pointer, here or elsewhere
     };
     void build();
-    void retranslate();
+    void retranslate() final;
     void applyTheme();
     void onView();
     void take(const PlotSample& sample);

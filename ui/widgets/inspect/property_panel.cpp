@@ -7,7 +7,6 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/property_mark.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -188,11 +187,6 @@ void PropertyPanel::fitColumns() {
 bool PropertyPanel::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_table->viewport() && event->type() == QEvent::Resize) fitColumns();
     return Card::eventFilter(watched, event);
-}
-
-void PropertyPanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
 }
 
 }  // namespace zab

@@ -24,13 +24,12 @@ public:
     void addAction(QAction* action);
 
 protected:
-    void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void build();
     void update();
-    void retranslate();
+    void retranslate() final;
     /// Every column is to be seen, whatever the width.
     void fitColumns();
     void choose(int row);

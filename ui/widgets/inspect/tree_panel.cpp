@@ -238,11 +238,6 @@ void TreePanel::retranslate() {
     showAgreement();
 }
 
-void TreePanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
-}
-
 void TreePanel::resizeEvent(QResizeEvent* event) {
     Card::resizeEvent(event);
     // The name comes first: the details have the rest, and at least a quarter.

@@ -31,7 +31,6 @@ signals:
 protected:
     void contextMenuEvent(QContextMenuEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -39,7 +38,7 @@ private:
     void build();
     void choose(const QModelIndex& index);
     void openMenu(const QModelIndex& index);
-    void retranslate();
+    void retranslate() final;
     void update(bool otherServer);
     void fillServers();
     void showAgreement();

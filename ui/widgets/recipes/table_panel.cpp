@@ -4,7 +4,6 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
 
-#include <QEvent>
 #include <QHeaderView>
 #include <QTimer>
 
@@ -38,11 +37,6 @@ QTableView* TablePanel::makeTable(QAbstractItemModel& model, const std::function
     connect(table, &QTableView::clicked, this, choose);
     connect(table, &QTableView::activated, this, choose);
     return table;
-}
-
-void TablePanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
 }
 
 void TablePanel::showEvent(QShowEvent* event) {

@@ -22,11 +22,9 @@ protected:
 
     virtual void refresh() = 0;
     virtual void applyTheme() = 0;
-    virtual void retranslate() = 0;
     void refreshSoon();
     /// `choose` gets the cell that the user clicks or activates.
     QTableView* makeTable(QAbstractItemModel& model, const std::function<void(const QModelIndex&)>& choose);
-    void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
     Workbench m_bench;

@@ -202,7 +202,6 @@ void TimelinePanel::retranslate() {
 void TimelinePanel::wheelEvent(QWheelEvent* event) { static_cast<QObject*>(m_lanes)->event(event); }
 
 bool TimelinePanel::event(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
     if (event->type() == QEvent::Resize) fitChips();
     return Card::event(event);
 }

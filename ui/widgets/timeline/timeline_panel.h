@@ -27,7 +27,7 @@ protected:
     void wheelEvent(QWheelEvent* event) override;
 
 private:
-    void retranslate();
+    void retranslate() final;
     void showState();
     /// Lanes come first, and no word is cut: chips that have no room are in a menu.
     void fitChips();
