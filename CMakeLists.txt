@@ -41,7 +41,7 @@ else()
         # False alarms of GCC 12 when it optimises std::string and std::variant; the sanitizers look for the real ones.
         add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
         # It would look for its own garbage from 128 MB on, which is a tenth of its time.
-        add_compile_options(--param=ggc-min-heapsize=1048576)
+        add_compile_options(--param=ggc-min-heapsize=524288)
         # In unity a source is an include, and GCC takes its own types for those of a header.
         add_compile_options($<$<BOOL:${ZAB_UNITY}>:-Wno-subobject-linkage>)
     endif()
@@ -165,6 +165,7 @@ if(NOT ZAB_PURE_ENGINE)
     list(JOIN manual "\n" manual)
     file(CONFIGURE OUTPUT manual.qrc CONTENT "<RCC><qresource>\n${manual}\n</qresource></RCC>\n")
     qt_add_big_resources(manualObject "${PROJECT_BINARY_DIR}/manual.qrc")
+    target_sources(zab_resources PRIVATE ${manualObject})
 endif()
 
 # --- libraries: one per side of an include border ---------------------------------------------------------------------
@@ -232,7 +233,6 @@ include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 # Ninja starts the batches in the order of their libraries. The longest come first, so that no core idles at the end.
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    target_sources(zab_ui PRIVATE ${manualObject})
     zab_batch(zab_ui phone_server COLD GLOB ui/phones/phone_server)  # its library includes the system's headers
     zab_batch(zab_ui widgets COLD GLOB ui/phones/* ui/widgets/*)
 
