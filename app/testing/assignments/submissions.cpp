@@ -25,6 +25,7 @@ public:
         if (trouble.isEmpty()) return {};
         const QString kind = trouble.value(0), path = trouble.value(1), detail = trouble.value(2);
         if (kind == u"missing") return tr("There is no %1 in '%2', and no other Python file.").arg(detail, path);
+        if (kind == u"helper") return tr("'%1' is a helper module of '%2', which has its own row.").arg(path, detail);
         if (kind == u"several")
             return tr("Several files could be the solution, so grade the right one by itself: %1.")
                 .arg(firstFewFiles(trouble.mid(1)).join(QLatin1String(", ")));
@@ -67,7 +68,8 @@ std::vector<Submission> findSubmissions(const SubmissionSearch& search, const QS
         const QStringList trouble = row["trouble"].toStringList();
         submissions.push_back({row["student"].toString(), row["file"].toString(), row["origin"].toString(),
                                firstFewFiles(row["others"].toStringList()), SubmissionText::of(trouble),
-                               trouble.value(0) == u"missing", reply["folder"].toString()});
+                               trouble.value(0) == u"missing" || trouble.value(0) == u"helper",
+                               reply["folder"].toString()});
     }
     if (reply.isEmpty()) {
         const QString error = lastWordsOf(QString::fromUtf8(python.readAllStandardError()));

@@ -15,7 +15,7 @@ struct Submission {
     QString origin;          ///< where the user finds that file, which may be in an archive
     QStringList otherFiles;  ///< the first few
     QString problem;         ///< why there is nothing to grade, as one sentence
-    bool isMissing = false;  ///< all of it could be read, and it has no Python code
+    bool isMissing = false;  ///< all of it could be read, and it has no Python code or only a helper module
     QString classFolder;     ///< the folder or archive whose entries are the submissions
 };
 
