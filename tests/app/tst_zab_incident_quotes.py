@@ -65,6 +65,23 @@ class Quotes(Case):
             with self.subTest(message=message, exception=exception):
                 self.assertNotIn("No fault", self.zab(HEALTHY + record(*message) + exception + "\n"))
 
+    def test_an_exit_reason_needs_no_timestamp(self):
+        for line in ["# A fatal error has been detected by the Java Runtime Environment:",
+                     "# There is insufficient memory for the Java Runtime Environment to continue.",
+                     "Invalid config, exiting abnormally", "Starting zookeeper ... FAILED TO START",
+                     "zkServer.sh: line 9: 71 Killed java", "zk1 exited with code 137",
+                     "zookeeper.service: Main process exited, code=killed, status=9/KILL"]:
+            with self.subTest(line):
+                said = self.zab(HEALTHY + line + "\n")
+                self.assertIn(line, said.partition("Exit reason: ")[2])
+                self.assertNotIn("No fault", said)
+        self.assertIn("No fault", self.zab(HEALTHY + "zk1 exited with code 0\n"))
+
+    def test_a_closed_connection_is_routine_in_chinese_too(self):
+        for words in "连接被对方重设", "断开的管道", "远程主机强迫关闭了一个现有的连接。", "你的主机中的软件中止了一个已建立的连接。":
+            log = HEALTHY + record("WARN", "Unexpected exception") + f"java.io.IOException: {words}\n"
+            self.assertIn("No fault", self.zab(log), words)
+
     def test_repetitions_are_counted(self):
         log = HEALTHY + "".join(record("ERROR", f"Unsuccessful handshake with session {i:#x}") for i in range(500))
         quotes = json.loads(self.zab(log, "--json"))["unexplained"]

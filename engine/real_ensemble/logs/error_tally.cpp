@@ -65,6 +65,41 @@ constexpr std::string_view kRoutineExceptions[] = {
     "Channel eof",
     "java.lang.Exception: shutdown ",
     "as it has seen zxid",
+    // Java passes on the system's own words for a reset or a broken pipe: first glibc's, then those of Windows.
+    "连接被对方重",
+    "断开的管道",
+    "forcibly closed by the remote host",
+    "connection was aborted by the software",
+    "远程主机强迫关闭了一个现有的连接",
+    "软件中止了一个已建立的连接",
+};
+
+/// How the JVM, start scripts, shells, systemd and container tools report an exit, outside of any log record.
+constexpr std::string_view kBareExitReasons[] = {
+    "the Java Runtime",
+    "initialization of VM",
+    "create the Java Virtual",
+    "load main class",
+    "exiting abnormally",
+    "FAILED TO ",
+    "JAVA_HOME is not set",
+    "java: not found",
+    "java: command not found",
+    "Cannot allocate memory",
+    "Killed",
+    "Aborted",
+    "Segmentation fault",
+    "Bus error",
+    "core dumped",
+    "已杀死",
+    "段错误",
+    "核心已转储",
+    "oom-kill",
+    "process exited, code=",
+    "exited with code ",
+    "exit code ",
+    "Exit Code:",
+    "CrashLoopBackOff",
 };
 
 bool mentionsAny(std::string_view text, std::span<const std::string_view> phrases) {
@@ -169,6 +204,15 @@ void ErrorTally::close(SuspectRecord& record, const std::string& file) {
         }
         m_errors.quotes.push_back(std::move(quote));
     }
+}
+
+void ErrorTally::addBareLine(std::string_view line, std::int64_t number, const std::string& file) {
+    constexpr std::string_view kCleanExits[] = {"code 0", "Code:    0", "status=0"};
+    if (!mentionsAny(line, kBareExitReasons) || mentionsAny(line, kCleanExits)) return;
+    SuspectRecord record;
+    record.m_severity = QuotedError::Severity::Exit;
+    record.addPart(line, line, number);
+    close(record, file);
 }
 
 UnexplainedErrors ErrorTally::finish() {

@@ -44,6 +44,8 @@ public:
 
     /// Counts an open record if it needs quoting.
     void close(SuspectRecord& record, const std::string& file);
+    /// Counts a line that belongs to no record if it is an exit reason.
+    void addBareLine(std::string_view line, std::int64_t number, const std::string& file);
     UnexplainedErrors finish();
 
 private:

@@ -109,6 +109,8 @@ void LogCollector::addLine(std::string_view text) {
         if (!text.ends_with('\0')) text.remove_prefix(text.rfind('\0') + 1);
     }
     const LogLine line = m_parser.parse(text);
+    if (line.type == Type::Unknown || line.type == Type::Blank)
+        m_errors.addBareLine(line.text, m_fileCounts.lines, m_file);
     if (line.type == Type::Record) {
         addRecord(sourceOf(line.origin), line);
     } else if (line.type == Type::Exception || line.type == Type::Frame) {
