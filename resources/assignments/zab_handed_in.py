@@ -23,7 +23,7 @@ _ZIP_NAME_IS_UTF8 = 0x800
 
 
 class Trouble(Exception):
-    """Why there is nothing to grade: a kind that app/testing/assignments/submissions.cpp puts into words, and its details."""
+    """Why there is nothing to grade: a kind that submissions.cpp puts into words, and its details."""
 
 
 def decoded(data: bytes, western: str = "latin-1") -> str:

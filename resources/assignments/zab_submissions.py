@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import collections
 import contextlib
+import functools
 import importlib.util
 import json
 import os
@@ -24,6 +25,7 @@ _MOST_COPIED = 64 * MEGABYTE
 
 _PYTHON = re.compile(r"\.py(\.txt)?$", re.I)  # Notepad adds .txt
 _DEFINITION = re.compile(rb"\bdef \w+\(.*:")
+_SCAFFOLDING = re.compile(r"(test_.*|.*_test|tests?|conftest|setup|__init__)\.py", re.I)
 _CLUTTER = re.compile(r"__MACOSX|__pycache__|site-packages|Thumbs\.db|desktop\.ini|\.(_.*|git|github|hg|svn|idea|vs"
                       r"|vscode|history|venv|tox|\w*cache|ipynb_checkpoints|Trash.*)")
 # NAME_ID_assignsubmission_PLUGIN is a folder, or the start of a file's name.
@@ -44,6 +46,35 @@ def contents(folder: Entry) -> list[Entry]:
             and (not one.name.startswith(".") or one.has_children or _PYTHON.search(one.name))]
 
 
+def has_name(name: str, wanted: str) -> bool:
+    """Browsers and Canvas number the copies of a file."""
+    return bool(re.fullmatch(re.escape(Path(wanted).stem) + r"( ?\(\d+\)|-\d+)*" + _PYTHON.pattern, name, re.I))
+
+
+@functools.lru_cache(maxsize=32)
+def text_of(entry: Entry) -> str:
+    """Empty if the file cannot be read."""
+    with contextlib.suppress(Trouble):
+        return decoded(importable(entry.read(MEGABYTE))).lstrip("\ufeff")
+    return ""
+
+
+def imports(entry: Entry, file_name: str) -> bool:
+    module = re.escape(re.sub(r"-\d+$", "", _PYTHON.sub("", file_name)))
+    return bool(re.search(rf"(?m)^[ \t]*(from|import) [^#\n]*\b{module}\b", text_of(entry)))
+
+
+def definitions(entry: Entry) -> set[str]:
+    return set(re.findall(r"(?m)^(?:def|class) (?!main\b)(\w+)", text_of(entry)))
+
+
+def independent_of(solution: File, files: list[File]) -> list[File]:
+    """The other Python files, without the solution's modules and tests."""
+    return [one for one in files if one is not solution and _PYTHON.search(one.entry.name)
+            and not _SCAFFOLDING.fullmatch(one.entry.name)
+            and not imports(solution.entry, one.entry.name) and not imports(one.entry, solution.entry.name)]
+
+
 # --- Who has handed in what -------------------------------------------------------------------------------------------
 
 def exported(entry: Entry) -> re.Match[str] | None:
@@ -56,12 +87,26 @@ def student_of(entry: Entry) -> str:
     return (entry.opener and re.sub(r"\.py$", "", entry.name)) or entry.name
 
 
-def class_in(top: Entry, ignored: str) -> tuple[Entry, list[Entry]]:
+def holds_class(folder: Entry, wanted: str) -> bool:
+    """Whether the folder has several solutions, and none in the place where one student would put it."""
+    code = [one for one in files_in(folder)[0] if _PYTHON.search(one.entry.name)]
+    named = [one for one in code if has_name(one.entry.name, wanted)]
+    if not code or any(len(one.folders) == 1 for one in named):
+        return False
+    first = (named or code)[0]
+    return len({one.folders for one in named}) > 1 or any(
+        definitions(one.entry) & definitions(first.entry) for one in independent_of(first, code)
+        if not named or one.folders != first.folders)
+
+
+def class_in(top: Entry, ignored: str, wanted: str) -> tuple[Entry, list[Entry]]:
     """The class's folder and its entries, each of which is one submission."""
     folder = top
     entries = [one for one in contents(top) if not one.path or os.path.realpath(one.path) != os.path.realpath(ignored)]
-    # Packing a folder usually puts the folder itself into the archive.
-    while top.opener and len(entries) == 1 and not entries[0].opener and not exported(entries[0]):
+    # Packing a folder usually puts the folder itself into the archive, and unpacking may add another.
+    while len(entries) == 1 and not entries[0].opener and not exported(entries[0]):
+        if not top.opener and not holds_class(entries[0], wanted):
+            break
         inside = contents(entries[0])
         if len(inside) < 2 and not any(one.has_children for one in inside):
             break
@@ -81,6 +126,20 @@ def uploaded_with(solution: Entry, entries: list[Entry], wanted: str) -> list[Fi
             if name.lower() != wanted.lower() and re.search(rf"\b{re.escape(_PYTHON.sub('', name))}\b", source):
                 found.append(File((), replace(one, name=name)))
     return found
+
+
+def refuse_helper(upload: Entry, entries: list[Entry], wanted: str) -> None:
+    """A flat export makes a submission of each module that a solution imports."""
+    if upload not in entries or not (own := exported(upload)) or has_name(own["file"], wanted):
+        return
+    users = {match["file"]: one.shown for one in entries
+             if one is not upload and (match := exported(one)) and match["student"] == own["student"]
+             and _PYTHON.search(one.name) and not _SCAFFOLDING.fullmatch(match["file"]) and imports(one, own["file"])}
+    for name, shown in users.items():
+        if has_name(name, wanted):
+            raise Trouble("helper", upload.shown, shown)
+    if users:
+        raise Trouble("several", upload.shown, *users.values())
 
 
 # --- Which file is the solution ---------------------------------------------------------------------------------------
@@ -118,12 +177,20 @@ def may_be_code(entry: Entry, wanted: str) -> bool:
     return False
 
 
-def choose(top: Entry, files: list[File], troubles: list[Trouble], wanted: str) -> File:
+def rivals_of(named: File, files: list[File], wanted: str, may_be_class: bool) -> list[File]:
+    """Files with other names that may be the real solution, or that of another student."""
+    if len(named.folders) < 2 and not may_be_class:
+        return []
+    return [one for one in independent_of(named, files) if definitions(one.entry) & definitions(named.entry)
+            or (named.folders and named.folders[-1] not in one.folders
+                and (may_be_class or Path(wanted).stem.lower() in one.entry.name.lower()))]
+
+
+def choose(top: Entry, files: list[File], troubles: list[Trouble], wanted: str, may_be_class: bool) -> File:
     """Never guesses between different files that could each be the solution."""
     code = [one for one in files if _PYTHON.search(one.entry.name)]
-    # Browsers and Canvas number the copies of a file.
-    numbered = re.compile(re.escape(Path(wanted).stem) + r"( ?\(\d+\)|-\d+)*" + _PYTHON.pattern, re.I)
-    best = [one for one in code if numbered.fullmatch(one.entry.name)] or code
+    named = [one for one in code if has_name(one.entry.name, wanted)]
+    best = list(dict.fromkeys(named + rivals_of(named[0], code, wanted, may_be_class))) if named else code
     outermost = (next(filter(None, map(exported, (*one.folders, one.entry))), None) for one in code)
     if len({match["student"] for match in outermost if match}) > 1 and all(len(one.folders) > 1 for one in best):
         raise Trouble("class", top.shown)
@@ -131,6 +198,10 @@ def choose(top: Entry, files: list[File], troubles: list[Trouble], wanted: str) 
         raise troubles[0]  # the solution may be in the part that could not be read
     if any(one.entry.read(_MOST_CODE) != best[0].entry.read(_MOST_CODE) for one in best[1:]):
         raise Trouble("several", *(one.entry.shown for one in best))
+    for _, entry in files if best and not named else []:  # the only Python file may be a notebook's test or module
+        is_likely = entry.name.lower().endswith(".ipynb") or Path(entry.name).stem.lower() == Path(wanted).stem.lower()
+        if is_likely and any(name not in text_of(best[0].entry) for name in re.findall(r"def \w+\(", text_of(entry))):
+            raise Trouble("misnamed", entry.shown, wanted)
     if best:
         return best[0]
     for one in files:
@@ -155,6 +226,12 @@ def importable(source: bytes) -> bytes:
 def runs_in_place(entry: Entry) -> bool:
     source, path = entry.read(_MOST_CODE), entry.path
     return bool(path and path.suffix == ".py" and str(path).isprintable() and importable(source) == source)
+
+
+def needs_converting(entry: Entry) -> bool:
+    with contextlib.suppress(Trouble):
+        return entry.name.endswith(".py") and importable(source := entry.read(_MOST_CODE)) != source
+    return False
 
 
 def copied(top: Entry, solution: File, files: list[File], wanted: str, scratch: str) -> Path:
@@ -192,10 +269,11 @@ def row_of(top: Entry, whole_class: list[Entry], wanted: str, scratch: str) -> d
         if not whole_class and not top.opener:  # a student's working folder, where drafts lie beside the solution
             solution = next((one for one in files
                              if one.folders == (top,) and one.entry.name.lower() == wanted.lower()), None)
-        solution = solution or choose(top, files, troubles, wanted)
+        solution = solution or choose(top, files, troubles, wanted, len(whole_class) == 1)
+        refuse_helper(solution.entry, whole_class, wanted)
         uploads = uploaded_with(solution.entry, whole_class, wanted)
         files += uploads
-        stays = runs_in_place(solution.entry) and not uploads
+        stays = runs_in_place(solution.entry) and not uploads and not any(needs_converting(one.entry) for one in files)
         path = solution.entry.path if stays else copied(top, solution, files, wanted, scratch)
         row.update(origin=solution.entry.shown, file=str(path))
     except Trouble as trouble:
@@ -212,7 +290,7 @@ def main() -> None:
     try:
         if request["isClass"] and not top.has_children:
             raise Trouble("no class", top.shown)
-        folder, entries = class_in(top, request["ignored"]) if request["isClass"] else (top, [])
+        folder, entries = class_in(top, request["ignored"], wanted) if request["isClass"] else (top, [])
         rows = [row_of(one, entries, wanted, request["scratch"]) for one in (entries if request["isClass"] else [top])]
         json.dump({"folder": folder.shown, "rows": rows}, sys.stdout)
     except Trouble as trouble:

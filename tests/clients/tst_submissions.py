@@ -117,7 +117,7 @@ class Packaging(CourseCase):
             "anon_aB3xZ_504_hello.py.txt": saying("c"),
             "wudi_14_text.html": "",
         })})
-        self.expect_table(0, {"leeann_11_501_hello-2": "ran a", "leeann_11_502_util-1": "ran a",
+        self.expect_table(0, {"leeann_11_501_hello-2": "ran a", "leeann_11_502_util-1": "^no solution file: .*helper",
                               "李四_LATE_12_503_hw.tar.gz": "ran b", "anon_aB3xZ_504_hello.py.txt": "ran c",
                               "wudi_14_text.html": "^no solution file"}, "submissions.zip")
 
@@ -129,6 +129,26 @@ class Packaging(CourseCase):
     def test_names_never_split_a_row(self):
         self.write("class/ada", {"hello.py": saying("a"), "run_1_1_out.txt": "", "run_2_1_out.txt": ""})
         self.expect_table(0, {"ada": "ran a"})
+
+    def test_an_extra_folder_around_the_class_hides_nobody(self):
+        for top, folder in ("once", "hw1"), ("twice", "hw1/hw1"):
+            self.write(f"{top}/{folder}", {"Cy/hello.py": RIGHT + saying("c"), "Di.py": RIGHT + saying("d")})
+            self.expect_table(0, {"Cy": "ran c", "Di": "ran d"}, top)
+        self.write("class/hw1", {"Cy/hello.py": RIGHT, "Di.py": ""})
+        self.expect_table(INCOMPLETE, {"hw1": "^not graded: .*Di.py"})
+
+    def test_a_class_of_one_keeps_its_row(self):
+        self.write("class/ada", {"src/hello.py": "import util", "src/util.py": saying("a"), "test_hello.py": ""})
+        self.expect_table(0, {"ada": "ran a"})
+
+    def test_a_test_or_the_starter_code_is_not_taken_for_the_solution(self):
+        self.write("class", {"nb/hello.ipynb": '["def greet(zk):"]', "nb/test_hello.py": "",
+                             "renamed/starter/hello.py": "", "renamed/张三_hello.py": RIGHT})
+        self.expect_table(INCOMPLETE, {"nb": "^not graded: .*hello.ipynb", "renamed": "^not graded: Several"})
+
+    def test_a_helper_module_in_another_encoding(self):
+        self.write("class/ada", {"hello.py": "import util", "util.py": saying("赵").encode("gbk")})
+        self.expect_table(0, {"ada": "ran 赵"})
 
     def test_data_files_are_unpacked_too(self):
         reads = "import pathlib\nraise Exception(pathlib.Path(__file__).with_name('n.txt').read_text())"
@@ -195,6 +215,9 @@ class Verdicts(CourseCase):
         self.write("class", {"Ada.py": RIGHT})
         for old, new, error in [("grader.wait", "grader.wiat", "wiat"), ("grader.holder", "grader.hodler", "hodler"),
                                 ("client.zk", "clinet.zk", "clinet"), ("run(story)", "run(", "SyntaxError"),
+                                ("client.zk", "'/' + 1", "TypeError"), ("client.zk", "''.fromat()", "fromat"),
+                                (", work)", ", work())", "not callable"),
+                                ("client.zk", "client.zk.get('/typo')", "NoNodeError"),
                                 ('grader.holder("/")', "grader.has_fault and 1 / 0", "ZeroDivisionError")]:
             with self.subTest(new):
                 self.write("hello", {"grader.py": GRADER.replace(old, new)})
