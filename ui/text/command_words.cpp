@@ -421,7 +421,7 @@ QString commandSentence(const Command* command, const MyIds& ids) {
 QString commandWords(const Command& command, const MyIds& ids) { return std::visit(UserAction{ids}, command); }
 
 QString lineWords(const std::string& line) {
-    const QString plain = QString::fromStdString(line);
+    QString plain = QString::fromStdString(line);
     if (line.starts_with("without "))
         return CommandText::tr("rule %1 disabled").arg(plain.section(QLatin1Char(' '), 1));
     return plain;
