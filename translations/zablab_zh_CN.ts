@@ -183,6 +183,10 @@
         <source>&apos;%1&apos; and &apos;%2&apos; are different versions of one file. Remove one.</source>
         <translation>“%1”和“%2”是同一个文件的不同版本。请移除其中一个。</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; is a helper module of &apos;%2&apos;, which has its own row.</source>
+        <translation>“%1”是“%2”的辅助模块，后者另有一行。</translation>
+    </message>
 </context>
 <context>
     <name>Branch</name>
