@@ -417,6 +417,7 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
         }
     }
     if (v.leader) v.needed = quorumSize(world.configOf(v.leader)), v.voters = world.configOf(v.leader).voterCount();
+    v.countdowns = countdownsOf(world);
     showReasons(v, trace);
     showPackets(v, world);
     showLinks(v, world);

@@ -8,6 +8,7 @@
 #include "engine/core/base/my_ids.h"
 #include "engine/simulator/lab/cap_view.h"
 #include "engine/simulator/lab/recipe_view.h"
+#include "engine/simulator/verdicts/countdown.h"
 #include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/tree/data_tree.h"
 
@@ -266,8 +267,10 @@ struct ClusterView {
     std::int64_t step = 0;              ///< inputs carried out so far
     EventId events = 0;                 ///< number of events in the trace
     SimTime now;
+    SimTime lastAction;                 ///< when a user or a script last did something
+    std::vector<Countdown> countdowns;  ///< the earliest first
     bool playing = false;
-    ServerId leader;                    ///< established leader, 0 = none
+    ServerId leader;                    ///< established, and not replaced; it may be frozen or cut off; 0 = none
     Phase phase = Phase::Election;      ///< of the ensemble: that of its most advanced leader
     Epoch epoch = 0;
     Zxid committed;                     ///< the newest write that any leader has committed; 0 = none
@@ -288,6 +291,8 @@ struct ClusterView {
 inline const ServerView* serverIn(const ClusterView& view, ActorId actor) { return findBy(view.servers, actor.server(), &ServerView::id); }
 inline const ClientView* clientIn(const ClusterView& view, ActorId actor) { return findBy(view.clients, actor.client(), &ClientView::id); }
 inline const RecipeView* recipeIn(const ClusterView& view, std::string_view path) { return findBy(view.recipes, path, &RecipeView::path); }
+/// The countdown of a server or a client that ends first; nullptr if it has none.
+inline const Countdown* countdownIn(const ClusterView& view, ActorId owner) { return findBy(view.countdowns, owner, &Countdown::owner); }
 
 /// The server's process exists, even if it is frozen.
 inline bool isRunning(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }

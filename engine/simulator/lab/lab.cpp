@@ -31,7 +31,7 @@ void Lab::checkpoint() {
         m_checkpointEvery *= 2;
     }
     m_checkpoints.push_back(
-        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_services, m_trace.size(), m_trace.digestState(), m_lastStep}));
+        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_services, m_referee, m_trace.size(), m_trace.digestState(), m_lastStep}));
 }
 
 void Lab::reseed(std::uint64_t seed) {
@@ -54,12 +54,13 @@ void Lab::beginStep() {
     if (m_stepEvents.end() - m_stepEvents.first() > m_mostSteps) m_stepEvents.keepNewest(m_mostSteps);
 }
 
-void Lab::endStep(EventId first) {
+void Lab::endStep(EventId first, const Command* command) {
     ++m_step;
     m_lastStep = instant();
     if (m_trace.size() != first + 1 || !isLessonText(m_trace.at(first).kind)) ++m_lastStep.steps;
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
+    if (m_checks && m_trace.keeps()) m_referee.observe(m_world, m_checker, m_trace, first, command);
     // Before the clock goes on by itself: so is the state when somebody comes here by steps.
     if (m_trace.keeps() && (m_step & (m_checkpointEvery - 1)) == 0 && isCheckpointDue()) checkpoint();
 }
@@ -119,7 +120,7 @@ Phrase Lab::execute(const Command& command, std::string_view line) {
     if (m_trace.keeps()) m_stepEvents.push_back(first);
     m_commands->push_back({m_step, command, time, std::string(line), mark});
     ++m_nextCommand;
-    endStep(first);
+    endStep(first, &command);
     return {};
 }
 
@@ -149,7 +150,7 @@ bool Lab::replayCommand(SimTime limit) {
     m_world.advanceTo(c.time);
     ZAB_CHECK(m_world.apply(c.command, c.line, m_trace).empty());
     ++m_nextCommand;
-    endStep(first);
+    endStep(first, &c.command);
     return true;
 }
 
@@ -217,6 +218,7 @@ void Lab::restore(const Checkpoint& c) {
     m_checker = c.checker;
     m_recipes = c.recipes;
     m_services = c.services;
+    m_referee = c.referee;
     m_trace.moveTo(c.events, c.digest);
     m_step = c.step;
     m_lastStep = c.instant;
@@ -274,6 +276,7 @@ ClusterView Lab::view() const {
     ClusterView v = buildView(m_world, m_trace, m_checker);
     v.recipes = buildRecipes(m_world, m_recipes, m_trace);
     v.cap = buildCap(m_world, m_services);
+    v.lastAction = m_referee.lastAction();
     v.run = m_run;
     v.step = m_step;
     return v;

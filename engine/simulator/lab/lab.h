@@ -9,6 +9,7 @@
 #include "engine/simulator/lab/recipe_observer.h"
 #include "engine/simulator/lab/step.h"
 #include "engine/simulator/trace/trace.h"
+#include "engine/simulator/verdicts/referee.h"
 #include "engine/simulator/world/command.h"
 #include "engine/simulator/world/world.h"
 
@@ -39,6 +40,8 @@ public:
     const SafetyChecker& checker() const { return m_checker; }
     const RecipeObserver& recipes() const { return m_recipes; }
     const ServiceObserver& services() const { return m_services; }   ///< what became of every lookup
+    /// An action is still playing out: its verdict will appear in the trace without another command.
+    bool awaitsVerdict() const { return m_referee.isWaiting(); }
     /// Also those that were undone by going back, as long as nothing else was done there.
     const std::vector<LoggedCommand>& commands() const { return *m_commands; }
     std::int64_t step() const { return m_step; }
@@ -103,6 +106,7 @@ private:
         SafetyChecker checker;
         RecipeObserver recipes;
         ServiceObserver services;
+        Referee referee;
         EventId events;
         Digest digest;
         Instant instant;
@@ -121,7 +125,7 @@ private:
     bool isCommandNext() const;
     bool replayCommand(SimTime limit);
     void beginStep();
-    void endStep(EventId first);
+    void endStep(EventId first, const Command* command = nullptr);
     void check(EventId first);
     void judge(Event e);
     std::int64_t longestLog() const;
@@ -134,6 +138,7 @@ private:
     SafetyChecker m_checker;
     RecipeObserver m_recipes;
     ServiceObserver m_services;
+    Referee m_referee;
     std::shared_ptr<std::vector<LoggedCommand>> m_commands = std::make_shared<std::vector<LoggedCommand>>();   ///< cloned before it is changed, if a copy has it too
     Checkpoints m_checkpoints;                 ///< by step, also behind the present one
     SharedLog<EventId, 12> m_stepEvents;       ///< trace size before each step, by step; also behind the present one

@@ -18,6 +18,7 @@
 namespace zab {
 
 struct Command;
+struct Verdict;
 
 /// A value: a copy shares all events and texts, for a few pointers. Copies may be read and go on in different threads.
 class Trace {
@@ -75,8 +76,15 @@ public:
     const Event* lastMoment(EventKind kind, EventId before) const;
     /// When the decisive event of a violation happened, also where it has left memory.
     SimTime timeOfViolation(EventId decisive) const;
+    /// Verdicts are derived from the run. They are no events and no part of the digest, and are never forgotten.
+    void addVerdict(Verdict verdict);
+    /// The newest verdict whose event is before `before`; nullptr if there is none. O(log verdicts).
+    const Verdict* lastVerdict(EventId before) const;
+    /// The verdict that was reached with this event, which is the last of its input; else nullptr.
+    const Verdict* verdictAt(EventId id) const;
 
 private:
+    std::size_t verdictsBefore(EventId id) const;
     std::size_t momentsBefore(EventId id) const;
     void addMoment(const Event& e);
     bool comesAgain(const Event& event, EventId id, SimTime time, EventId cause);
@@ -94,6 +102,7 @@ private:
     Digest m_digest;
     SharedLog<Event, EventChunk::kBits, EventChunk> m_events;   ///< also those that were undone, and may come again
     SharedLog<Event, 8> m_moments;                              ///< these, too
+    SharedLog<std::shared_ptr<const Verdict>, 6> m_verdicts;    ///< and these
     SharedLog<Text, 8> m_texts;
     PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
     PersistentMap<std::int32_t, std::shared_ptr<const Command>> m_commands;   ///< by the index of their text

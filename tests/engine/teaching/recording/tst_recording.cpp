@@ -101,7 +101,7 @@ QStringList changesIn(Demonstration& d) {
     const std::vector<recording::Outcome> outcomes = d.lesson().verdicts.front().outcomes;
     for (const recording::Outcome& outcome : outcomes) {
         d.entries.front().choices = outcome.choices;
-        const Verdict verdict = outcome.changes ? d.lesson().verdicts.front() : Verdict();
+        const recording::Verdict verdict = outcome.changes ? d.lesson().verdicts.front() : recording::Verdict();
         if (outcome.changes)
             found << QString::fromStdString(
                 outcome.key + ": " + (verdict.right ? outcome.choices[*verdict.right].text : english(verdict.problem)));

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/trace/verdict.h"
+
+#include "engine/simulator/trace/trace.h"
+
+namespace zab {
+
+std::size_t Trace::verdictsBefore(EventId id) const {
+    return m_verdicts.partitionPoint([id](const auto& verdict) { return verdict->event < id; });
+}
+
+void Trace::addVerdict(Verdict verdict) {
+    const std::size_t place = verdictsBefore(verdict.event);
+    if (place < m_verdicts.end() && *m_verdicts[place] == verdict) return;  // replayed after going back
+    m_verdicts.truncate(place);
+    m_verdicts.push_back(std::make_shared<const Verdict>(std::move(verdict)));
+}
+
+const Verdict* Trace::lastVerdict(EventId before) const {
+    const std::size_t count = verdictsBefore(std::min(before, m_size));
+    return count == 0 ? nullptr : m_verdicts[count - 1].get();
+}
+
+const Verdict* Trace::verdictAt(EventId id) const {
+    const Verdict* verdict = lastVerdict(id + 1);
+    return verdict && verdict->event == id ? verdict : nullptr;
+}
+
+}  // namespace zab

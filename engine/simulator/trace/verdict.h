@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How an action came out, as a value without words. engine/simulator/verdicts computes it, and ui/text says it.
+#pragma once
+
+#include "engine/core/base/types.h"
+#include "engine/zookeeper/wire/codes.h"
+#include "engine/zookeeper/zab/quorum.h"
+
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace zab {
+
+/// The list is engine/simulator/verdicts/clauses_list.h.
+enum class ClauseId : std::uint8_t;
+
+/// One fact that can be checked against the run. It becomes one sentence.
+struct Clause {
+    /// A string is a path or a znode's data: a user's text.
+    using Value = std::variant<ActorId, ServerSet, Zxid, SimTime, int, ErrorCode, std::string>;
+
+    ClauseId id{};
+    std::vector<Value> values = {};  ///< for %1, %2, ...
+    bool operator==(const Clause&) const = default;
+};
+
+struct Verdict {
+    enum class Topic : std::uint8_t { Ensemble, Leadership, Write, Recovery, Znode, Lock, Lookup };
+
+    EventId event = kNoEvent;           ///< the last event of the input that decided it
+    std::vector<EventId> actions = {};  ///< the Command events that it is about
+    std::vector<Clause> clauses = {};   ///< the most important first
+    Topic topic = Topic::Ensemble;
+    ActorId actor = {};    ///< whom the first clause is about, if anyone
+    Zxid zxid = {};        ///< the write that it is about, if any
+    bool isStuck = false;  ///< a request cannot go on; another verdict follows when it ends
+    bool isLast = false;   ///< no action is still playing out
+    bool operator==(const Verdict&) const = default;
+};
+
+}  // namespace zab

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Verdicts and countdowns in the current language.
+#pragma once
+
+#include "engine/core/base/my_ids.h"
+#include "engine/simulator/trace/verdict.h"
+#include "engine/simulator/verdicts/countdown.h"
+
+#include <QString>
+
+namespace zab {
+
+/// Whole sentences, as plain text: paths and data in it are a user's.
+QString verdictText(const Verdict& verdict, const MyIds& ids);
+/// A label for the owner's card: "gives up on S5 in 6 s".
+QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids);
+
+}  // namespace zab
