@@ -2,6 +2,7 @@
 // One event as one JSON object. The format is documented in docs/file-formats.md.
 #include "engine/core/base/utf8.h"
 #include "engine/simulator/trace/json.h"
+#include "engine/simulator/trace/trace.h"
 #include "engine/core/base/recipe_kind.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/effects.h"
