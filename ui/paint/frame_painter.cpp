@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
+#include "ui/paint/shape_geometry.h"
 
 namespace zab {
 namespace {
@@ -100,6 +101,12 @@ void FramePainter::paintBox(Pixels& pixels, const Shape& shape, double ratio) {
         for (const QRect& part :
              {QRect(left + r, top, wide, r), QRect(left, top + r, box.width(), high), QRect(left + r, bottom, wide, r)})
             if (!part.isEmpty()) pixels.fill(part, shape.fill.rgba());
+    }
+    if (shape.hatch.isValid()) {
+        Shape inside = shape;  // the ends of a stripe must not reach beyond the edge
+        inside.rect.adjust(1, 1, -1, -1);
+        for (const QLineF& line : hatchLines(inside))
+            pixels.line({line.p1() * ratio, line.p2() * ratio}, hatchWidth(shape) * ratio, shape.hatch.rgba(), 0, 0);
     }
     if (pen > 0 && shape.stroke != shape.fill) {
         for (const int y : {top, bottom + r - pen}) fillStroke(pixels, {left + r, y, wide, pen}, true, shape, ratio);

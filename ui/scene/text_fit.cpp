@@ -3,6 +3,7 @@
 
 #include <QFontMetricsF>
 #include <QHash>
+#include <QRegularExpression>
 #include <QTextBoundaryFinder>
 #include <QTextLayout>
 
@@ -113,6 +114,25 @@ std::optional<double> widthOfNumber(const Measured& m, const QString& text) {
     return width;
 }
 
+QString shortenedByWords(const QFontMetricsF& metrics, QString text, double width) {
+    // What can be left out, the least telling first.
+    static const std::array kOmissions{
+        QRegularExpression(QStringLiteral("_c_[0-9a-f-]{36}-")),                      // Curator's protection
+        QRegularExpression(QStringLiteral("(?<![^ ])…?/[^/ ]+(?=/[^/ ])")),           // a parent
+        QRegularExpression(QStringLiteral("(?<!\\d)0{6}(?=\\d{4}(?!\\d))")),          // the padding of a sequence number
+        QRegularExpression(QStringLiteral("[^ ]+…(?=\\d{4}(?!\\d))")),                // the name before that number
+        QRegularExpression(QStringLiteral("(?<== )\\p{L}[\\p{L} ]*(?= \\d+$)"))};     // the words of "/a = value 2"
+    const QString dots = QStringLiteral("…");
+    for (const QRegularExpression& omission : kOmissions)
+        for (auto match = omission.match(text); match.hasMatch(); match = omission.match(text)) {
+            text.replace(match.capturedStart(), match.capturedLength(), dots);
+            if (metrics.horizontalAdvance(text) <= width) return text;
+        }
+    const QString cut = metrics.elidedText(text, Qt::ElideRight, width);
+    const qsizetype space = cut.isEmpty() ? -1 : text.lastIndexOf(QLatin1Char(' '), cut.size() - 1);
+    return 3 * space >= 2 * (cut.size() - 1) && space > 0 ? text.left(space) + dots : cut;
+}
+
 }  // namespace
 
 double textWidth(FontRole role, int pixels, const QString& text) {
@@ -138,12 +158,12 @@ FittedText fitText(FontRole role, int pixels, int minPixels, const QString& text
     return fitted;
 }
 
-QString fitMiddle(FontRole role, int pixels, const QString& text, double width) {
+QString shortenedToFit(FontRole role, int pixels, const QString& text, double width) {
     if (textWidth(role, pixels, text) <= width) return text;   // a look-up, where eliding would shape it anew
     Measured& m = measured(role, std::max(1, pixels));
     if (const auto it = m.elided.constFind({text, width}); it != m.elided.constEnd()) return *it;
     if (m.elided.size() > 4000) m.elided.clear();
-    return *m.elided.insert({text, width}, m.metrics.elidedText(text, Qt::ElideMiddle, std::max(0.0, width)));
+    return *m.elided.insert({text, width}, shortenedByWords(m.metrics, text, std::max(0.0, width)));
 }
 
 WrappedText wrapText(FontRole role, int pixels, const QString& text, double width, int maxLines) {

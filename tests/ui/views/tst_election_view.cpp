@@ -98,7 +98,7 @@ private slots:
             for (const ShapeGroup* tally : thingsOf(scene, HitKind::Tally)) {
                 const ServerView& server = moment.cluster.servers.at(tally->target.server.value - 1);
                 if (server.state != ServerState::Looking || !server.settled.empty()) continue;
-                QVERIFY2(tally->state.startsWith(QStringLiteral("%1 vote").arg(server.tally)), whereIs(moment));
+                QVERIFY2(tally->state.startsWith(QStringLiteral("%1 for").arg(server.tally)), whereIs(moment));
             }
         }
         QVERIFY(ballots > 0);

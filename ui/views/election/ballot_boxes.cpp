@@ -29,71 +29,6 @@ bool isBallotOfStep(const ViewInput& in, ServerId server, ServerId from) {
            anyEffectOf(in, *handled, [](const Event& e) { return e.kind == EventKind::VoteRecorded; });
 }
 
-void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box, ServerId from,
-                const QRectF& cell) {
-    const auto vote = std::ranges::find(box.votes, from, &HeardVote::from);
-    const bool isThere = vote != box.votes.end();
-    canvas.begin(keyOf("ballot", server.id.value, from.value), {HitKind::HeardLamp, server.id, from}, cell);
-    const QString candidate = isThere ? serverWord(vote->vote.leader, in.cluster.myIds) : QString();
-    if (canvas.hasWords())
-        canvas.describe(ViewText::tr("%1's vote in %2's ballot box")
-                            .arg(serverWord(from, in.cluster.myIds), serverWord(server.id, in.cluster.myIds)),
-                        isThere ? ViewText::tr("vote for %1").arg(candidate) : ViewText::tr("not received"));
-    if (!isThere)
-        return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::Line), {}}, Edge::Dashed, 0.35);
-    const bool agrees = vote->vote.leader == box.choice;
-    Tone tone = agrees ? canvas.solid(Ink::Vote, Ink::OnVote) : canvas.plain();
-    if (vote->state != ServerState::Looking) tone = canvas.tinted(Ink::Following);
-    if (box.isPast) tone = {canvas.color(Ink::Raised), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
-    const bool isNew = isBallotOfStep(in, server.id, from);
-    if (isNew) tone.edge = canvas.color(Ink::Text);
-    canvas.box(cell, tone, isNew ? Edge::Bold : Edge::Thin, 0.35);
-    canvas.text(cell, {candidate, shortIdWord(vote->vote.leader, in.cluster.myIds), {}},
-                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body,
-                 agrees && !box.isPast ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
-}
-
-/// The count, and below it either the way to the quorum or the wait for a better vote.
-void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box,
-               const QRectF& room) {
-    const bool isLooking = server.state == ServerState::Looking;
-    const bool hasTwoLines = room.height() >= 2.2;
-    const QString count =
-        ViewText::tr("%n votes for %1", nullptr, box.count).arg(serverWord(box.choice, in.cluster.myIds));
-    const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
-    const QString wait = ViewText::tr("%1 ms wait").arg((left.us + 999) / 1000);
-    const QString state = box.isPast                ? ViewText::tr("decided in round %1").arg(box.round)
-                          : !isLooking              ? voteWords(server, in.cluster.myIds)
-                          : server.finalizing       ? wait
-                          : !in.cluster.knowsVoters ? QString()
-                                                    : ViewText::tr("needs %1").arg(server.needed);
-    canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
-    canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)),
-                    count + QLatin1Char('\n') + state);
-    const bool hasQuorum = !box.isPast && (!isLooking || server.finalizing);
-    const QColor color = canvas.color(hasQuorum ? Ink::LeadingText : Ink::TextSoft);
-    const QString brief = ViewText::tr("%n votes", nullptr, box.count);
-    if (!hasTwoLines) {
-        canvas.text(room,
-                    {state.isEmpty() ? brief : ViewText::tr("%1, %2").arg(brief, state),
-                     box.isPast ? ViewText::tr("round %1").arg(box.round) : brief},
-                    {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
-        return;
-    }
-    const double middle = room.height() / 2;
-    canvas.text(lineOf(room, middle - 1.15, 1.15), {count, brief},
-                box.isPast ? softType(canvas, TextSize::Body) : Type{TextSize::Body, FontRole::Strong});
-    const QRectF second = lineOf(room, middle + 0.05, 1.1);
-    canvas.text(second, {state, box.isPast ? ViewText::tr("round %1").arg(box.round) : QString(), {}},
-                {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
-    if (!server.finalizing || server.finalizeWait.us <= 0 || room.width() < 8.5) return;
-    QRectF bar(second.left() + 6.6, second.center().y() - 0.25, room.width() - 6.6, 0.5);
-    canvas.box(bar, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.2);
-    bar.setWidth(bar.width() *
-                 std::min(1.0, static_cast<double>(left.us) / static_cast<double>(server.finalizeWait.us)));
-    canvas.box(bar, {canvas.color(Ink::Leading), {}, {}}, Edge::Thin, 0.2);
-}
-
 void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotColumns& columns,
                    const QRectF& row, bool withCard) {
     const QRectF head(row.topLeft(), QSizeF(columns.head - 0.5, row.height()));
@@ -107,7 +42,8 @@ void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server
         return;
     }
     for (std::size_t i = 0; i < columns.voters.size(); ++i)
-        drawBallot(canvas, in, server, *box, columns.voters[i], columns.cellOf(row, i));
+        drawBallot(canvas, in, server, *box, columns.voters[i], columns.cellOf(row, i),
+                   isBallotOfStep(in, server.id, columns.voters[i]));
     drawTally(canvas, in, server, *box, row.adjusted(row.width() - columns.tally + 0.4, 0, 0, 0));
 }
 

@@ -5,7 +5,6 @@
 #include "engine/zookeeper/zab/rules.h"
 
 #include <climits>
-#include <map>
 
 namespace zab {
 namespace {
@@ -20,11 +19,6 @@ std::optional<Field> decidingField(RuleId rule) {
         case RuleId::WithoutVoteOrder: return Field::MyId;
         default: return std::nullopt;
     }
-}
-
-VoteView voteOfEvent(const Event& e) {
-    const fields::Vote vote{e};
-    return {vote.candidate(), vote.zxid(), vote.epoch(), vote.round()};
 }
 
 bool isVoteArrival(const Event& e) {
@@ -68,37 +62,6 @@ std::optional<VoteComparison> comparisonAt(const ViewInput& in, const Event& e, 
         comparison.own.zxid = comparison.receivedWins ? order.loserZxid() : order.winnerZxid();
     }
     return comparison;
-}
-
-std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
-    std::map<ServerId, HeardVote> votes;
-    std::optional<VoteView> elected;
-    BallotBox box;
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
-        const Event& e = in.trace.at(id);
-        if (e.actor != ActorId(server)) {
-            box.isPast = box.isPast || (e.kind == EventKind::RoundStarted && !elected);
-            continue;
-        }
-        if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
-        if (e.kind == EventKind::VoteRecorded)
-            votes.emplace(e.peer.server(), HeardVote{e.peer.server(), voteOfEvent(e), fields::Vote{e}.state()});
-        if (e.kind == EventKind::VoteChanged) votes.emplace(server, HeardVote{server, voteOfEvent(e)});
-        if (e.kind != EventKind::RoundStarted && e.kind != EventKind::RoundJumped) continue;
-        if (!elected) break;
-        if (e.kind == EventKind::RoundStarted) votes.emplace(server, HeardVote{server, VoteView{server, {}}});
-        else if (elected->leader == server) votes.emplace(server, HeardVote{server, *elected});
-        const ServerView* leader = in.server(elected->leader);
-        box.isPast = box.isPast || !leader || !isRunning(*leader);
-        box.round = elected->round;
-        box.choice = elected->leader;
-        for (const auto& [from, vote] : votes) {
-            box.votes.push_back(vote);
-            box.count += vote.vote.leader == box.choice ? 1 : 0;
-        }
-        return box;
-    }
-    return std::nullopt;
 }
 
 /// Logs show that a server changed its vote. The field that decided follows from the two votes.
@@ -185,23 +148,6 @@ std::optional<VoteComparison> shownComparison(const ViewInput& in) {
         if (const auto comparison = comparisonAt(in, e, *decides)) best = comparison, bestRank = rank;
     }
     return best;
-}
-
-std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& server) {
-    if (!isRunning(server) || server.observer) return std::nullopt;
-    if (!server.known.hasVote) return std::nullopt;
-    if (server.state != ServerState::Looking && !in.cluster.isReal()) return lastBallotBox(in, server.id);
-    BallotBox box{server.heard, server.vote.leader, server.tally, server.round};
-    for (const HeardVote& vote : server.settled)
-        if (std::ranges::count(box.votes, vote.from, &HeardVote::from) == 0) box.votes.push_back(vote);
-    const auto hasMovedOn = [&box](const ServerView& other) {
-        return other.known.hasVote && other.state == ServerState::Looking && other.round != box.round;
-    };
-    const ServerView* chosen = in.server(box.choice);
-    box.isPast = server.state != ServerState::Looking &&
-                 (!chosen || chosen->life != ServerLife::Up || std::ranges::any_of(in.cluster.servers, hasMovedOn) ||
-                  (server.serving && in.cluster.leader && in.cluster.leader != box.choice));
-    return box;
 }
 
 }  // namespace zab

@@ -2,7 +2,7 @@
 // What the Election view shows, gathered from the engine's state and the trace.
 #pragma once
 
-#include "ui/views/kit/view_input.h"
+#include "ui/views/kit/ballot_box.h"
 
 namespace zab {
 
@@ -40,17 +40,5 @@ bool isReplyWithLeader(const Event& vote);
 
 /// The leader, if it had its quorum before the newest server started to look for one, and still has it; else nullptr.
 const ServerView* leaderBeforeNewcomer(const ViewInput& in);
-
-struct BallotBox {
-    std::vector<HeardVote> votes;  ///< by sender
-    ServerId choice;
-    int count = 0;  ///< of the votes for its choice
-    Round round = 0;
-    bool isPast = false;  ///< its leader is gone, or another server has started to look for one since
-};
-
-/// Of a LOOKING server. A server that has decided throws its box away, so that one is read from the trace; none if the
-/// election was too long ago.
-std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& server);
 
 }  // namespace zab

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/world/command.h"
 #include "ui/scene/text_fit.h"
+#include "ui/theme/server_colors.h"
 
 #include <QLineF>
 
@@ -46,6 +47,16 @@ Tone Canvas::tinted(Ink ink) const {
 }
 
 Tone Canvas::solid(Ink ink, Ink text) const { return {color(ink), color(ink), color(text)}; }
+
+Tone Canvas::crashed() const {
+    const StoppedColors colors = crashedColors(isDark());
+    return {colors.fill, colors.edge, color(Ink::TextSoft), {}, true};
+}
+
+Tone Canvas::frozen() const {
+    const StoppedColors colors = frozenColors(isDark());
+    return {colors.fill, colors.edge, color(Ink::Text), colors.stripes};
+}
 
 // --- Things ----------------------------------------------------------------------------------------------------------
 
@@ -100,6 +111,9 @@ void Canvas::box(const QRectF& rect, const Tone& tone, Edge edge, double radius)
     shape.fill = tone.fill;
     shape.stroke = tone.edge;
     shape.color = tone.text;
+    shape.hatch = tone.stripes;
+    shape.hatchStep = 0.8 * m_em;
+    if (tone.isDashed) shape.dash = {2.5, 2};
 }
 
 void Canvas::circle(QPointF center, double radius, const Tone& tone, Edge edge) {
@@ -176,7 +190,7 @@ double Canvas::userText(const QRectF& box, const QString& text, const Type& type
     if (text.isEmpty()) return 0;
     constexpr qsizetype kEnd = 200;  // no view has room for more, and measuring a megabyte would take a frame
     const QString line = (text.size() > 2 * kEnd ? text.left(kEnd) + text.right(kEnd) : text).simplified();
-    const QString fitted = fitMiddle(type.font, pixelsOf(type.size), line, std::max(0.0, box.width()) * m_em);
+    const QString fitted = shortenedToFit(type.font, pixelsOf(type.size), line, std::max(0.0, box.width()) * m_em);
     Shape& label = write(box, fitted, type);
     label.elided = fitted != line;
     return label.rect.width() / m_em;

@@ -12,6 +12,8 @@ namespace zab {
 /// The colors of one kind of thing.
 struct Tone {
     QColor fill, edge, text;
+    QColor stripes = {};
+    bool isDashed = false;  ///< with any Edge
 };
 
 enum class TextSize : std::uint8_t {
@@ -55,6 +57,9 @@ public:
     Tone plain() const;          ///< on the surface, with a gray edge
     Tone tinted(Ink ink) const;  ///< a light fill and an edge in that color
     Tone solid(Ink ink, Ink text) const;
+    Tone crashed() const;  ///< gray and dashed
+    Tone frozen() const;   ///< striped like ice
+    bool isDark() const { return m_theme.isDark(); }
 
     /// Starts a thing; all that is drawn next belongs to it. Things with the same `key` in two scenes move from one to
     /// the other, and a thing with a new key fades in. A thing with a target can be clicked inside `bounds`.
@@ -79,7 +84,7 @@ public:
     /// Writes the first wording that fits the width of `box`, on one line in its vertical middle, and returns its
     /// width. End the list with {} if the text may be left out; otherwise the tests fail when none fits.
     double text(const QRectF& box, std::initializer_list<QString> wordings, const Type& type = {});
-    /// A path or a value, which can have any length, so its middle may be cut out.
+    /// A path or a value, which can have any length, so it may be shortened. See shortenedToFit().
     double userText(const QRectF& box, const QString& text, const Type& type = {});
     /// Up to as many lines as `box` has room for, from its top. Returns their height.
     double paragraph(const QRectF& box, const QString& text, const Type& type = {});

@@ -3,6 +3,7 @@
 
 #include "engine/runs/compare/difference.h"
 #include "ui/text/difference_words.h"
+#include "ui/theme/server_colors.h"
 #include "ui/views/kit/parts.h"
 
 namespace zab {
@@ -63,8 +64,11 @@ bool thingDiffers(const HitTarget& t, const Differences& d) {
 }
 
 /// Only edges, lines and light fills fade, so that every text keeps its contrast.
-void dimThing(ShapeGroup& thing, const QColor& surface) {
+/// What is crashed or frozen keeps its look.
+void dimThing(ShapeGroup& thing, const Theme& theme) {
+    const QColor surface = theme.color(Ink::Surface), crashed = crashedColors(theme.isDark()).fill;
     for (Shape& shape : thing.shapes) {
+        if (shape.fill == crashed || shape.hatch.isValid()) continue;
         const bool isSolid = shape.kind == ShapeKind::Rect && shape.fill == shape.stroke;
         if (isSolid || (shape.kind == ShapeKind::Rect && !shape.stroke.isValid())) continue;
         if (shape.stroke.isValid()) shape.stroke = mixed(shape.stroke, surface, 0.5);
@@ -77,7 +81,7 @@ void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& r
     if (std::ranges::none_of(scene.things, &ShapeGroup::isFocus)) return;
     for (ShapeGroup& thing : scene.things) {
         if (!thing.isFocus) {
-            if (thing.target.kind != HitKind::Property && !thing.command) dimThing(thing, theme.color(Ink::Surface));
+            if (thing.target.kind != HitKind::Property && !thing.command) dimThing(thing, theme);
             continue;
         }
         if (thing.shapes.empty() || thing.shapes.front().kind != ShapeKind::Rect || thing.bounds.isEmpty()) continue;

@@ -38,11 +38,11 @@ QRectF roomBelow(const QRectF& card, double top) {
     return {card.left() + kCardMargin, top, card.width() - 2 * kCardMargin, std::max(0.0, card.bottom() - 0.4 - top)};
 }
 
-/// For a card with no room for the word. A leader always has its crown, and a follower has no icon.
+/// For a card with no room for the word. A leader or a frozen server always has its icon, and a follower has none.
 const char* stateIconOf(const ServerView& server) {
     if (server.known.state == Certainty::Unknown || (server.life == ServerLife::Up && !server.known.hasRole))
         return nullptr;
-    if (server.life != ServerLife::Up) return server.life == ServerLife::Frozen ? "freeze" : "crash";
+    if (server.life != ServerLife::Up) return server.life == ServerLife::Frozen ? nullptr : "crash";
     if (server.state == ServerState::Looking) return "vote";
     return server.state == ServerState::Observing ? "inspect" : nullptr;
 }
@@ -75,11 +75,14 @@ Type softType(const Canvas& canvas, TextSize size, Qt::Alignment align) {
 Tone toneOf(const Canvas& canvas, const ServerView& server) {
     const bool hasNoRole = server.life == ServerLife::Up && !server.known.hasRole;
     if (server.known.state == Certainty::Unknown || hasNoRole) return canvas.plain();
+    if (server.life != ServerLife::Up) return server.life == ServerLife::Frozen ? canvas.frozen() : canvas.crashed();
     return canvas.tinted(Theme::serverInk(server.life, server.state));
 }
 
 Tone toneOf(const Canvas& canvas, const ClientView& client) {
-    if (!client.alive || client.expired || client.frozen || client.cut) return canvas.tinted(Ink::Down);
+    if (!client.alive) return canvas.crashed();
+    if (client.frozen) return canvas.frozen();
+    if (client.expired || client.cut) return canvas.tinted(Ink::Down);
     return {canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
 }
 
@@ -123,8 +126,10 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
     if (in.isFocus(server.id)) canvas.focus();
     const QRectF head = headOf(card, hasPower);
     QRectF rest = head.adjusted(drawId(canvas, head, server.known.hasId ? id : doubtedWord(id)) + 0.4, 0.1, 0, 0);
-    if (isRunning(server) && server.state == ServerState::Leading && rest.width() >= 1.2) {
-        canvas.icon({rest.left() + 0.6, head.center().y()}, 1.3, "crown", canvas.color(Ink::LeadingText));
+    const bool isFrozen = server.life == ServerLife::Frozen;
+    if ((isFrozen || (isRunning(server) && server.state == ServerState::Leading)) && rest.width() >= 1.2) {
+        canvas.icon({rest.left() + 0.6, head.center().y()}, 1.3, isFrozen ? "freeze" : "crown",
+                    isFrozen ? canvas.frozen().edge : canvas.color(Ink::LeadingText));
         rest.setLeft(rest.left() + 1.6);
     }
     const Type stateType{TextSize::Small, FontRole::Strong};

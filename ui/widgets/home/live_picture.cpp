@@ -3,6 +3,7 @@
 
 #include "ui/scene/stage_words.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/server_colors.h"
 #include "ui/widgets/controls/appearance.h"
 
 #include <QPainter>
@@ -84,11 +85,11 @@ void LivePicture::advance() {
     emit changed();
 }
 
-// On an ellipse, with the last server at the top.
+// On an ellipse, clockwise from the top, as in the Overview and the Election view.
 QRectF LivePicture::cardOf(ServerId server) const {
     const double high = std::min(height() / 5.2, width() / 7.4);
     QRectF card(0, 0, high * 2.45, high);
-    const double angle = 2 * std::numbers::pi * server.value / static_cast<double>(m_buttons.size());
+    const double angle = 2 * std::numbers::pi * (server.value - 1) / static_cast<double>(m_buttons.size());
     const double lowest = std::cos(std::numbers::pi / 5), widest = std::sin(2 * std::numbers::pi / 5);
     const double across = std::min(width() - card.width() - 4, 2.6 * card.width()) / 2 / widest,
                  down = (height() - high - 4) / (1 + lowest);
@@ -133,7 +134,8 @@ void LivePicture::paintEvent(QPaintEvent*) {
             static_cast<double>((view.now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us);
         const QRectF from = cardOf(packet.from.server());
         const ServerView& sender = view.servers.at(static_cast<std::size_t>(packet.from.value - 1));
-        painter.setBrush(theme.server(sender.life, sender.state));
+        painter.setBrush(packet.type == MessageType::Notification ? candidateColor(packet.voteLeader, theme.isDark())
+                                                                  : theme.server(sender.life, sender.state));
         painter.drawEllipse(QLineF(from.center(), cardOf(packet.to.server()).center()).pointAt(way), from.height() / 7,
                             from.height() / 7);
     }
@@ -147,6 +149,11 @@ void LivePicture::paintCard(QPainter& painter, const ServerView& server) const {
     QColor tint = theme.server(server.life, server.state);
     painter.setPen(QPen(tint, unit / 2.2));
     tint.setAlpha(40);
+    if (!isRunning(server)) {
+        const StoppedColors crashed = crashedColors(theme.isDark());
+        painter.setPen(QPen(crashed.edge, unit / 3, Qt::DashLine, Qt::FlatCap));
+        tint = crashed.fill;
+    }
     for (const QColor& fill : {theme.color(Ink::Surface), tint}) {
         painter.setBrush(fill);
         painter.drawRoundedRect(card, 2 * unit, 2 * unit);
@@ -158,7 +165,7 @@ void LivePicture::paintCard(QPainter& painter, const ServerView& server) const {
         painter.drawText(QRectF(card.left() + 2 * unit, card.top() + top * unit, card.width(), 1.25 * size * unit),
                          Qt::AlignVCenter, text);
     };
-    painter.setPen(theme.color(Ink::Text));
+    painter.setPen(theme.color(isRunning(server) ? Ink::Text : Ink::TextSoft));
     write(homeServerName(server.id), 0.9, 3.7);
     write(stateWord(server), 5.8, 2.4);
     if (server.life != ServerLife::Up || server.state != ServerState::Leading) return;
