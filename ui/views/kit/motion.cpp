@@ -41,8 +41,10 @@ ShapeGroup thingBetween(const ShapeGroup& before, const ShapeGroup& after, doubl
     for (std::size_t i = 0; i < thing.shapes.size(); ++i) {
         const Shape &a = before.shapes[i], &b = after.shapes[i];
         Shape& shape = thing.shapes[i];
-        if (shape.kind == ShapeKind::Rect || (shape.kind == ShapeKind::Label && a.text == b.text))
-            shape.rect = rectBetween(a.rect, b.rect, t);
+        // A label is clipped to its rectangle, so it must keep its size.
+        if (shape.kind == ShapeKind::Label && a.text == b.text)
+            shape.rect.moveCenter(rectBetween(a.rect, b.rect, t).center());
+        else if (shape.kind == ShapeKind::Rect) shape.rect = rectBetween(a.rect, b.rect, t);
         else shape.rect.translate((after.bounds.topLeft() - before.bounds.topLeft()) * (hasLanded ? t - 1 : t));
         for (qsizetype k = 0; k < shape.points.size(); ++k)
             shape.points[k] = a.points[k] + (b.points[k] - a.points[k]) * t;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/views/kit/session_time.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/views/tree/pending_writes.h"
 
 #include <optional>
@@ -18,23 +19,9 @@ std::string znodeInFocus(const ViewInput& in);
 std::vector<std::string> activePaths(const ViewInput& in, const ServerView& shown, const ClientView* opened,
                                      const std::vector<PendingWrite>& writes);
 
-/// The number at the end of a sequential znode's name.
-std::optional<std::int64_t> sequenceOf(std::string_view name);
-/// "lock #2" for "_c_<uuid>-lock-0000000002".
-QString znodeLabel(std::string_view path);
-/// A path with that label at its end. Other texts stay as they are.
-QString shortPathWord(const std::string& path);
-/// The beginning of a znode's data, in quotes.
-QString quotedData(std::string_view data, qsizetype letters);
-/// Either may be empty.
-QString joinedByDot(const QString& first, const QString& second);
-
 /// The running servers on which a znode is missing, extra, or has another version.
 std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const ServerView& shown,
                                             const std::string& path);
-
-/// nullptr for the session of a client that has started a new one since.
-const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session);
 
 /// Whose threads are shown. nullptr if no client is running.
 const ClientView* clientToOpen(const ViewInput& in);

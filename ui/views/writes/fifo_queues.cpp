@@ -8,61 +8,6 @@
 namespace zab {
 namespace {
 
-constexpr double kCellGap = 0.25;
-
-/// Cells line up at the end where they come out.
-struct QueueLane {
-    QRectF rect;
-    bool flowsRight = true;
-    QPointF sender, receiver;
-};
-
-void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QueueLane& lane,
-                   const QRectF& cell) {
-    beginMessage(canvas, in, packet, cell);
-    canvas.travels(lane.sender, lane.receiver);
-    if (isFocusedMessage(in, packet)) canvas.focus();
-    canvas.box(cell, toneOf(canvas, packet.type), Edge::Thin, lane.flowsRight ? 0.35 : cell.height() / 2);
-    const QRectF room = cell.adjusted(0.15, 0, -0.15, 0);
-    const QString whole = packetWord(packet, in.cluster.myIds), brief = packetShortWord(packet, in.cluster.myIds);
-    const QString name = whole.section(QLatin1Char(' '), 0, 0), zxid = whole.section(QLatin1Char(' '), 1);
-    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    if (cell.height() < 2.3 || zxid.isEmpty()) {
-        canvas.text(room, {whole, brief, name.left(1)}, type);
-        return;
-    }
-    const double half = cell.height() / 2;
-    const QString shorter = packet.type == MessageType::Proposal ? name.left(4) : name;
-    canvas.text(lineOf(room, 0.15, half - 0.1), {name, shorter, name.left(1)}, type);
-    Type number{TextSize::Large, FontRole::MonoStrong, Qt::AlignHCenter};
-    if (half < 1.7 || canvas.widthOf(zxid, number) > room.width()) number.size = TextSize::Body;
-    canvas.userText(lineOf(room, half - 0.1, half), zxid, number);
-}
-
-/// Cells get narrower before any is left out. The last cell then counts the rest.
-void drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<const PacketView*>& messages,
-                    const QueueLane& lane, const QString& key) {
-    if (messages.empty()) return;
-    const bool isHigh = lane.rect.height() >= 2.3;
-    const double widest = isHigh ? 6.2 : lane.flowsRight ? 8.2 : 6.2, narrowest = isHigh ? 3.3 : 4.0;
-    const double pitch = std::clamp(lane.rect.width() / static_cast<double>(messages.size()), narrowest, widest);
-    const auto room = static_cast<std::size_t>(lane.rect.width() / pitch + 0.01);
-    const std::size_t shown = messages.size() <= room ? messages.size() : std::max<std::size_t>(room, 1) - 1;
-    QRectF cell(lane.flowsRight ? lane.rect.right() - pitch + kCellGap : lane.rect.left(), lane.rect.top(),
-                pitch - kCellGap, lane.rect.height());
-    for (std::size_t i = 0; i < shown; ++i) {
-        drawQueueCell(canvas, in, *messages[i], lane, cell);
-        cell.translate(lane.flowsRight ? -pitch : pitch, 0);
-    }
-    if (shown == messages.size()) return;
-    const auto rest = static_cast<qulonglong>(messages.size() - shown);
-    canvas.begin(key, {}, cell);
-    canvas.describe(ViewText::tr("%1 more").arg(rest));
-    canvas.box(cell, canvas.plain(), Edge::Dashed, 0.35);
-    canvas.text(cell, {ViewText::tr("%1 more").arg(rest), QStringLiteral("+%1").arg(rest), QStringLiteral("…")},
-                {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
-}
-
 /// The parts of a connection from top to bottom. The title is left out where the row is low.
 struct QueueRow {
     QRectF title, pipe, back;

@@ -2,16 +2,12 @@
 // What the Writes view shows, gathered from the engine's state and the trace.
 #pragma once
 
-#include "ui/views/kit/view_input.h"
+#include "ui/views/kit/acks.h"
+#include "ui/views/kit/queue_cells.h"
 
 #include <map>
 
 namespace zab {
-
-struct AckCounter {
-    ProposalView proposal;
-    bool isCommitted = false;
-};
 
 struct SeatedClient {
     const ClientView* client = nullptr;
@@ -25,18 +21,6 @@ bool isLeading(const ServerView& server);
 /// Of two leaders, the one that the last request went to. While no server leads, the one that led last, because its
 /// messages may still be in flight. nullptr before the first leader.
 const ServerView* leaderOfWrites(const ViewInput& in);
-
-/// At most `most`, oldest first: at least the last commit, and after it the proposals that wait for ACKs. Commits from
-/// before a question are left out once their COMMITs have arrived, because their ACKs could give away the answer.
-std::vector<AckCounter> ackCounters(const ViewInput& in, const ServerView& leader, std::size_t most);
-
-/// The proposal that the step just taken is about at this server; zero if there is none.
-Zxid focusedZxid(const ViewInput& in, ServerId server);
-/// The step is about sending this message.
-bool isFocusedMessage(const ViewInput& in, const PacketView& packet);
-
-/// Sent and not yet received, the next to arrive first. Votes are not on this connection.
-std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to);
 
 /// A client without a connection stays where it had its last one, so that it does not hop with every attempt.
 ClientSeats clientSeats(const ViewInput& in);
