@@ -56,6 +56,8 @@ enum class HitKind {
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
     Answer,  ///< what a client was told
+    ElectionStage,  ///< goes to the stage whose number is `sequence`
+    StepBy,  ///< Next steps by exchange (`sequence` 0) or by vote (1)
     Power,   ///< the power button of a server or a client
     Scissors,   ///< cut or heal a link
     Toggle,  ///< folds or unfolds something: a click toggles its `path` in StageOptions::toggled

@@ -32,6 +32,7 @@ struct StageOptions {
     bool words = true;                     ///< names, states and tooltips too: needless where the picture is only painted
     bool hidePings = true;
     bool powerButtons = false;             ///< for a picture that can be clicked
+    bool stepByVote = false;               ///< Next stops at each vote
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
     std::vector<ClientId> opened;          ///< clients whose threads the Tree view shows, the newest last

@@ -138,6 +138,8 @@ void Playback::jump(const std::function<void(PlayedRun&)>& move) {
     m_simulated.follow(m_branches.shown());
 }
 
+void Playback::seekStage(ElectionStage) { pause(); }
+
 void Playback::playScript() {
     jump([this](PlayedRun& run) {
         if (!run.player.play()) continuesAfter(Unit::Failed);

@@ -27,6 +27,7 @@ public:
     Alignment alignment() const { return m_simulated.alignment(); }
     void setAlignment(Alignment alignment) { m_simulated.setAlignment(alignment); }
     void setPacing(const Pacing& pacing, bool readingPauses);
+    void setStepSize(StepSize size) { m_stepSize = size; }
     const RunSource& source() const { return *m_source; }
     Capabilities can() const { return m_source->capabilities(); }
     const SimulatedSource& simulated() const { return m_simulated; }
@@ -61,6 +62,7 @@ public:
     void seekCaption(int number);
     /// Pauses and lets `move` move the shown run. A compared run follows.
     void jump(const std::function<void(PlayedRun&)>& move);
+    void seekStage(ElectionStage stage);
     void playScript();
     void toViolation(std::optional<Property> wanted);
 
@@ -102,6 +104,7 @@ private:
     std::optional<std::string> m_goal;  ///< outlasts a pause
     Pacing m_pacing;                    ///< the user's; m_pacer has another one for a goal or on the way to an answer
     Pacer m_pacer;
+    StepSize m_stepSize = StepSize::Milestone;
     bool m_readingPauses = true;
 };
 

@@ -26,6 +26,8 @@ struct PlaybackRequests {
     Playback& playback;
     void operator()(const StepForwardBy& r) const { playback.stepForward(r.size); }
     void operator()(const StepBackBy& r) const { playback.stepBack(r.size); }
+    void operator()(const SetStepSize& r) const { playback.setStepSize(r.size); }
+    void operator()(const SeekToStage& r) const { playback.seekStage(r.stage); }
     void operator()(const GoOn& r) const { playback.next(r.size); }
     void operator()(const PlayScript&) const { playback.playScript(); }
     void operator()(const NextBeat& r) const { playback.nextCaption(r.asStep); }
@@ -57,7 +59,7 @@ LabHost::LabHost(BatchSlot& slot)
 LabHost::~LabHost() = default;
 
 bool LabHost::admits(const EngineRequest& request) {
-    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, ShowBranch, SwapShown, SetPacing, KeepJournal>(request)) return true;
+    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, ShowBranch, SwapShown, SetPacing, SetStepSize, KeepJournal>(request)) return true;
     if (isOneOf<FetchScript, FetchDocument>(request)) return !m_branches.empty();
     if (m_playback.hasFailed()) return false;
     if (m_playback.can().takesCommands) return !m_branches.empty();

@@ -9,6 +9,7 @@
 #include "engine/runs/playback/pacing.h"
 #include "engine/runtime/serve/gateway_options.h"
 #include "engine/script/language/script.h"
+#include "engine/simulator/lab/step_subject.h"
 #include "engine/teaching/questions/wording.h"
 
 #include <cstdint>
@@ -52,6 +53,8 @@ struct RunStatement {
 };
 struct StepForwardBy { StepSize size; };
 struct StepBackBy { StepSize size; };
+struct SetStepSize { StepSize size; };                        ///< what ClusterView::subject is a step of; each step sets it too
+struct SeekToStage { ElectionStage stage; };                  ///< of the present election, back or forward
 struct PlayScript {};                                         ///< all that is left of it, at once
 /// On to the next text of the lesson, at once. `asStep`: from a question only to the command behind it.
 struct NextBeat { bool asStep = false; };
@@ -88,7 +91,7 @@ struct KeepJournal { std::function<void(const std::string&)> write; };
 /// Real clients may connect to the shown run, which goes no faster than the clock on the wall then. Nothing closes it; Refused if a port is taken.
 struct SetGateway { std::optional<GatewayOptions> options; };
 
-using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
+using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
                                 OpenObserved, UpdateObserved>;

@@ -8,6 +8,7 @@
 #include "engine/core/base/my_ids.h"
 #include "engine/simulator/lab/cap_view.h"
 #include "engine/simulator/lab/recipe_view.h"
+#include "engine/simulator/lab/step_subject.h"
 #include "engine/simulator/verdicts/countdown.h"
 #include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/tree/data_tree.h"
@@ -265,6 +266,7 @@ struct ClusterView {
     std::map<std::string, std::int32_t> cutData;   ///< the real length of znode data of which only the beginning is kept
     std::uint64_t run = 0;              ///< changes at every reset or seek: older batches are stale
     std::int64_t step = 0;              ///< inputs carried out so far
+    StepSubject subject;                ///< empty for a real ensemble
     EventId events = 0;                 ///< number of events in the trace
     SimTime now;
     SimTime lastAction;                 ///< when a user or a script last did something

@@ -21,6 +21,8 @@
 
 namespace zab {
 
+class StepTracker;
+
 /// Does a step of that size end with one of the events from `first` on, before `end`? Commands end every step; pings and timers none.
 bool endsStep(StepSize size, const Trace& trace, EventId first, EventId end);
 
@@ -110,6 +112,7 @@ private:
         EventId events;
         Digest digest;
         Instant instant;
+        std::shared_ptr<StepTracker> steps = {};
     };
     using Checkpoints = std::vector<std::shared_ptr<const Checkpoint>>;
 
@@ -144,6 +147,7 @@ private:
     SharedLog<EventId, 12> m_stepEvents;       ///< trace size before each step, by step; also behind the present one
     std::int64_t m_step = 0;
     Instant m_lastStep;
+    std::shared_ptr<StepTracker> m_steps;      ///< cloned like m_commands
     std::int64_t m_logged = 0;
     std::size_t m_nextCommand = 0;             ///< commands before this one are carried out
     std::int64_t m_checkpointEvery = 512;      ///< a power of two

@@ -18,7 +18,7 @@ struct ViewInput {
 
     /// nullptr if there is none.
     const ServerView* server(ServerId id) const { return serverIn(cluster, id); }
-    bool isFocus(ActorId actor) const { return focus && focus->actor == actor; }
+    bool isFocus(ActorId actor) const { return focus && (focus->actor == actor || cluster.subject.has(actor)); }
     /// Views look back no further than this, so that a frame costs the same however long the run is.
     EventId oldestEvent() const { return std::max<EventId>(trace.firstKept(), trace.size() - 4096); }
 };

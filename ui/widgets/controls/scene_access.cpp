@@ -48,6 +48,8 @@ public:
             case HitKind::Variant:
             case HitKind::Button:
             case HitKind::Scissors:
+            case HitKind::ElectionStage:
+            case HitKind::StepBy:
             case HitKind::Toggle: return QAccessible::PushButton;
             case HitKind::Decision: return QAccessible::StaticText;
             case HitKind::Tally: return QAccessible::ProgressBar;

@@ -122,6 +122,8 @@ void StageController::showPaths() {
 Selection StageController::selectionOf(const HitTarget& t) {
     switch (t.kind) {
         case HitKind::None:
+        case HitKind::ElectionStage:
+        case HitKind::StepBy:
         case HitKind::Toggle:
         case HitKind::Button:
         case HitKind::Stage: return {};

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the last step was about. The caption, the heading, the highlight and Auto all read this one value.
+#pragma once
+
+#include "engine/core/base/types.h"
+#include "engine/simulator/lab/view_kind.h"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+namespace zab {
+
+/// The list is in step_topics.h.
+enum class StepTopic : std::uint8_t;
+
+enum class ElectionStage : std::uint8_t { Notice, VoteForSelf, Compare, Quorum, Wait, NewEpoch, Synchronize, Serve };
+constexpr int kElectionStages = static_cast<int>(ElectionStage::Serve) + 1;
+
+/// How far the election of the newest election step has come.
+struct ElectionProgress {
+    std::optional<ElectionStage> stage = {};  ///< none before the first server starts
+    ServerId candidate = {};                  ///< from Compare on
+    int attempt = 1;                          ///< more if these servers have had to start again
+    bool isStalled = false;                   ///< they have waited for a quorum without success
+    bool isJoin = false;                      ///< they have found a leader that was already elected
+
+    bool skips(ElectionStage other) const {
+        using enum ElectionStage;
+        return isJoin && (other == Compare || other == Wait || other == NewEpoch);
+    }
+    bool hasPassed(ElectionStage other) const { return stage && other < *stage && !skips(other); }
+    bool operator==(const ElectionProgress&) const = default;
+};
+
+struct StepSubject {
+    StepTopic topic{};
+    EventId event = kNoEvent;          ///< one of the events that the step sums up
+    std::vector<ActorId> actors = {};  ///< all who did that, by id
+    EventId first = 0;                 ///< the first event after the step before
+    std::int64_t end = 0;              ///< Lab::step() at its end
+    EventId verdict = kNoEvent;        ///< for Trace::verdictAt(); it may be later than `end`
+    ViewKind view = ViewKind::Overview;
+    ElectionProgress election = {};
+    bool isOfElection = false;  ///< this step is the stage that `election` names
+    bool isDetail = false;      ///< one vote, packet or event, because the user has chosen such small steps
+    bool isOver = false;        ///< the picture no longer shows the event, so nothing is highlighted
+
+    bool has(ActorId actor) const { return std::ranges::find(actors, actor) != actors.end(); }
+    bool operator==(const StepSubject&) const = default;
+};
+
+}  // namespace zab
