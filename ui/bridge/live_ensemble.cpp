@@ -51,7 +51,7 @@ void LiveEnsemble::advance(std::int64_t realUs) {
 
 void LiveEnsemble::togglePower(ServerId server) {
     const bool isUp = m_view.servers.at(static_cast<std::size_t>(server.value - 1)).life == ServerLife::Up;
-    const Command command = isUp ? Command{CrashServer{server, false}} : Command{StartServers{{server}}};
+    const Command command = isUp ? Command{powerOff(server)} : Command{StartServers{{server}}};
     if (!m_lab->execute(command).empty()) return;
     while (m_lab->stepInput(m_view.now)) {}
     m_lines += runToLine(m_view.now) + formatCommand(command, m_view.myIds) + "\n";

@@ -65,12 +65,19 @@ std::string recastLine(const Statement& statement, const Cast& cast, const MyIds
         return formatCommand(RefuseConnections{playersOf(c->servers, cast), c->refuses});
     if (const auto* c = std::get_if<Demand>(command))
         return formatCommand(Demand{playersOf(c->servers, cast), c->within});
-    if (const auto* c = std::get_if<ConnectClient>(command))
-        return formatCommand(ConnectClient{c->client, playerOf(c->server, cast), c->timeout, c->last});
+    if (const auto* c = std::get_if<ConnectClient>(command)) {
+        ConnectClient connect = *c;
+        connect.server = playerOf(c->server, cast);
+        return formatCommand(connect);
+    }
     if (const auto* c = std::get_if<Partition>(command)) {
         Partition partition;
-        for (const auto& side : c->sides)
-            if (auto players = playersOf(side, cast); !players.empty()) partition.sides.push_back(std::move(players));
+        for (std::size_t side = 0; side < c->sides.size(); ++side) {
+            std::vector<ServerId> players = playersOf(c->sides[side], cast);
+            if (players.empty() && c->clientsOn(side).empty()) continue;
+            partition.sides.push_back(std::move(players));
+            partition.clients.push_back(c->clientsOn(side));
+        }
         return formatCommand(partition);
     }
     std::string line;

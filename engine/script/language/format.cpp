@@ -51,7 +51,7 @@ std::string packetText(const char* verb, std::uint64_t sequence) { return std::s
 
 struct Formatter {
     std::string operator()(const StartServers& c) const { return "start " + list(c.servers); }
-    std::string operator()(const CrashServer& c) const { return "crash " + name(c.server) + (c.keepUnsynced ? " keep" : "") + (c.keep > 0 ? " keep " + std::to_string(c.keep) : "") + (c.torn ? " torn" : ""); }
+    std::string operator()(const CrashServer& c) const { return "crash " + name(c.server) + (c.keepUnsynced ? " keep" : "") + (c.keep > 0 ? " keep " + std::to_string(c.keep) : "") + (c.torn ? " torn" : "") + (c.dropsQueued ? " drop-queued" : ""); }
     std::string operator()(const SetLying& c) const { return "fsync " + (c.server ? name(c.server) : std::string("all")) + (c.lies ? " lies" : " honest"); }
     std::string operator()(const WipeDisk& c) const { return "wipe " + partText(c.server, c.part); }
     std::string operator()(const FillDisk& c) const { return (c.full ? "fill " : "free ") + partText(c.server, c.part); }
@@ -73,8 +73,12 @@ struct Formatter {
     std::string operator()(const CutLink& c) const { return "cut " + linkName(c.a, c.b) + (c.oneWay ? " one-way" : ""); }
     std::string operator()(const HealLink& c) const { return "heal " + linkName(c.a, c.b); }
     std::string operator()(const Partition& c) const {
-        std::string out = "partition ";
-        for (std::size_t i = 0; i < c.sides.size(); ++i) out += (i ? " | " : "") + list(c.sides[i]);
+        std::string out = "partition";
+        for (std::size_t i = 0; i < c.sides.size(); ++i) {
+            if (i > 0) out += " |";
+            if (!c.sides[i].empty()) out += " " + list(c.sides[i]);
+            for (const ClientId client : c.clientsOn(i)) out += " " + name(client);
+        }
         return out;
     }
     std::string operator()(const HealAll&) const { return "heal all"; }
@@ -91,7 +95,7 @@ struct Formatter {
     std::string operator()(const DuplicateInput& c) const { return "duplicate " + toString(c.input); }
     std::string operator()(const PassTime& c) const { return "pass " + timeText(c.time); }
     std::string operator()(const ConnectClient& c) const {
-        return clientsName(c.client, c.last) + " connect" + (c.server ? " " + name(c.server) : "") + (c.timeout.us ? " timeout " + timeText(c.timeout) : "") + (c.readOnly ? " read-only" : "") + (c.tracksList ? " tracks-config" : "");
+        return clientsName(c.client, c.last) + " connect" + (c.server ? " " + name(c.server) + (c.sameSide ? " same-side" : "") : "") + (c.timeout.us ? " timeout " + timeText(c.timeout) : "") + (c.readOnly ? " read-only" : "") + (c.tracksList ? " tracks-config" : "");
     }
     std::string operator()(const ClientCall& c) const {
         return name(c.client) + " " + script::requestText(c.request) + (c.manner.watcher.empty() ? "" : " " + quoted(c.manner.watcher)) + (c.manner.async ? " async" : "");

@@ -5,6 +5,8 @@
 #include "engine/script/language/request_lines.h"
 #include "engine/script/language/words.h"
 
+#include <algorithm>
+
 namespace zab::script {
 namespace {
 
@@ -17,15 +19,22 @@ std::uint64_t packet(LineReader& line) {
 
 Command parsePartition(LineReader& line) {
     Partition p;
-    std::vector<bool> taken(static_cast<std::size_t>(line.scenario().ensemble.serverCount()) + 1);
+    std::vector<ActorId> taken;
     do {
         const Token t = line.peek();
-        p.sides.push_back(line.servers());
-        for (const ServerId s : p.sides.back()) {
-            if (taken[static_cast<std::size_t>(s.value)]) line.fail(t, say::isOnTwoSides(s));
-            taken[static_cast<std::size_t>(s.value)] = true;
-        }
+        std::vector<ServerId>& servers = p.sides.emplace_back();
+        std::vector<ClientId>& clients = p.clients.emplace_back();
+        const auto take = [&](auto actor, auto& side) {
+            if (std::ranges::count(taken, ActorId(actor)) > 0) line.fail(t, say::isOnTwoSides(actor));
+            taken.emplace_back(actor);
+            side.push_back(actor);
+        };
+        do {
+            if (line.isClient()) take(line.client(), clients);
+            else for (const ServerId s : line.servers()) take(s, servers);
+        } while (line.isClient() || (!clients.empty() && line.isServer()));
     } while (line.acceptSign('|'));
+    if (std::ranges::none_of(taken, &ActorId::isClient)) p.clients.clear();
     if (p.sides.size() < 2) line.failExpected(say::theOtherSide);
     return p;
 }
@@ -113,10 +122,11 @@ Command parseCrash(LineReader& line) {
     CrashServer c;
     c.server = line.server();
     if (line.acceptWord("keep")) {
-        c.keepUnsynced = line.atEnd();
+        c.keepUnsynced = line.atEnd() || line.isWord("drop-queued");
         if (!c.keepUnsynced) c.keep = line.number(say::howManyRecords, 1, 1000000000);
     }
     c.torn = !c.keepUnsynced && line.acceptWord("torn");
+    c.dropsQueued = line.acceptWord("drop-queued");
     return c;
 }
 
@@ -176,6 +186,7 @@ Command parseClient(LineReader& line) {
     if (line.acceptWord("connect")) {
         ConnectClient c{client, {}, {}, last};
         if (line.isServer()) c.server = line.server();
+        c.sameSide = c.server && line.acceptWord("same-side");
         if (line.acceptWord("timeout")) c.timeout = line.time(say::sessionTimeout, msec(1));
         c.readOnly = line.acceptWord("read-only");
         c.tracksList = line.acceptWord("tracks-config");

@@ -78,7 +78,7 @@ CapView buildCap(const World& world, const ServiceObserver& observer) {
     CapView v;
     v.eureka = world.scenario().eureka.on;
     v.any = observer.sawAny();
-    const bool stands = std::any_of(world.clients().begin(), world.clients().end(), [](const auto& c) { return static_cast<bool>(c->at); });
+    const bool stands = std::any_of(world.clients().begin(), world.clients().end(), [](const auto& c) { return static_cast<bool>(c->atWhenHealed.value_or(c->at)); });
     if (!v.eureka && !v.any && !stands) return v;
     v.paths = observer.paths();
     for (const std::string& path : v.paths)

@@ -14,12 +14,21 @@ Phrase ClientCommands::operator()(const ConnectClient& c) {
     };
     return each(c, check, [&](const ConnectClient& one) {
         make(one.client);
+        if (one.sameSide && one.server) moveToSideOf(one.client, one.server);
         onClient(one.client, [&](Client& client) {
             if (one.readOnly) client.allowReadOnly();
             if (one.tracksList) client.trackList();
             client.connect(m_w.m_now, one.server, one.timeout, m_w.m_effects);
         });
     });
+}
+
+void ClientCommands::moveToSideOf(ClientId client, ServerId server) {
+    m_w.joinSide(client, {server}, m_trace, m_command);
+    m_w.leaveHealedSides(m_trace, m_command);
+    if ((host(client).cutUp | host(client).cutDown) == 0) return;
+    note(EventKind::ClientHealed, client, {});
+    m_w.healClient(client, ClientHost::allLines(m_w.config().serverCount()), m_trace);
 }
 
 Phrase ClientCommands::operator()(const ClientCall& c) {
@@ -121,6 +130,7 @@ Phrase ClientCommands::operator()(const StandAt& c) {
     if (c.client.value < 1 || isRealClient(c.client)) return say::clientsAreNumbered;
     begin();
     make(c.client);
+    m_w.editClient(c.client).atWhenHealed.reset();
     m_w.standAt(c.client, c.server, m_trace, m_command);
     return {};
 }

@@ -62,6 +62,7 @@ private:
         m_w.carry(c, m_trace);
         return {};
     }
+    void moveToSideOf(ClientId client, ServerId server);
     void make(ClientId c) { m_w.makeClients(c); }
     /// A client without a session may still provide and look up: not every registry asks for one.
     Phrase noProcess(ClientId c) const {

@@ -22,7 +22,10 @@ namespace zab {
 // Servers
 struct StartServers { std::vector<ServerId> servers; bool operator==(const StartServers&) const = default; };  ///< all at once
 /// Of what was not fsynced nothing is lost (keepUnsynced), or all but its first `keep` records; torn: half of the next one stays.
-struct CrashServer { ServerId server; bool keepUnsynced = false; std::int64_t keep = 0; bool torn = false; bool operator==(const CrashServer&) const = default; };
+/// dropsQueued: a leader also loses its FIFO queues, which is all that it has sent to its learners and that has not arrived.
+struct CrashServer { ServerId server; bool keepUnsynced = false; std::int64_t keep = 0; bool torn = false, dropsQueued = false; bool operator==(const CrashServer&) const = default; };
+/// What a server's power button does.
+inline CrashServer powerOff(ServerId server) { return {.server = server, .dropsQueued = true}; }
 struct FreezeServer { ServerId server; bool frozen = true; bool operator==(const FreezeServer&) const = default; };
 struct ForceTimeout { ServerId server; bool operator==(const ForceTimeout&) const = default; };
 /// The directories of a server's files, as zoo.cfg calls them: dataDir has the snapshots and the epoch files, dataLogDir the log.
@@ -47,7 +50,13 @@ struct ChangeZooCfg {
 // Links (b may be 0 = all others of a). One of the two may be a client: a line of its own network.
 struct CutLink { ActorId a, b; bool oneWay = false; bool operator==(const CutLink&) const = default; };
 struct HealLink { ActorId a, b; bool operator==(const HealLink&) const = default; };
-struct Partition { std::vector<std::vector<ServerId>> sides; bool operator==(const Partition&) const = default; };
+struct Partition {
+    std::vector<std::vector<ServerId>> sides;
+    /// Empty, or one list for each side. They stay there until it is healed. On a side without servers, they reach nobody.
+    std::vector<std::vector<ClientId>> clients = {};
+    std::vector<ClientId> clientsOn(std::size_t side) const { return side < clients.size() ? clients[side] : std::vector<ClientId>(); }
+    bool operator==(const Partition&) const = default;
+};
 struct HealAll { bool operator==(const HealAll&) const = default; };
 struct SetLink { ServerId a, b; SimTime latency; SimTime jitter; std::int64_t lossPpm = 0; std::int64_t duplicatePpm = 0; bool operator==(const SetLink&) const = default; };
 // Packets by their sequence number in the pending list, and any input by what it is
@@ -65,7 +74,8 @@ struct DuplicateInput { InputName input; bool operator==(const DuplicateInput&) 
 struct PassTime { SimTime time; bool operator==(const PassTime&) const = default; };
 struct DelayPacket { std::uint64_t sequence; SimTime by; bool operator==(const DelayPacket&) const = default; };
 // Clients. Where there is a `last`, it is for all from `client` to it (0: for this one alone).
-struct ConnectClient { ClientId client; ServerId server; SimTime timeout; ClientId last{}; bool readOnly = false, tracksList = false; bool operator==(const ConnectClient&) const = default; };  ///< server 0 = any; moves it if it is connected
+/// sameSide: the client first moves to that server's side of a partition.
+struct ConnectClient { ClientId client; ServerId server; SimTime timeout; ClientId last{}; bool readOnly = false, tracksList = false, sameSide = false; bool operator==(const ConnectClient&) const = default; };  ///< server 0 = any; moves it if it is connected
 struct ClientCall { ClientId client; Request request; CallManner manner = {}; bool operator==(const ClientCall&) const = default; };
 struct CloseClient { ClientId client; ClientId last{}; bool operator==(const CloseClient&) const = default; };       ///< closes the session
 struct CrashClient { ClientId client; ClientId last{}; bool operator==(const CrashClient&) const = default; };       ///< its process dies, and its connection with it; not its session

@@ -143,11 +143,14 @@ public:
                 if (c.b != ActorId() && alone && cutLines(client) == 0) note(EventKind::ClientHealed, client, {});   // that was the last one
             });
         }
-        return lines(c.a.server(), c.b.server(), [&](ServerId a, ServerId b) { heal(a, b); });
+        Phrase why = lines(c.a.server(), c.b.server(), [&](ServerId a, ServerId b) { heal(a, b); });
+        if (why.empty()) m_w.leaveHealedSides(m_trace, m_command);
+        return why;
     }
     Phrase operator()(const HealAll&) {
         begin();
         forAllPairs([&](ServerId a, ServerId b) { heal(a, b); });
+        m_w.leaveHealedSides(m_trace, m_command);
         for (int i = 1; i <= static_cast<int>(m_w.m_clients.size()); ++i) {
             const ClientId client{i};
             if (cutLines(client) == 0) continue;
@@ -159,8 +162,7 @@ public:
     Phrase operator()(const Partition& c) {
         std::vector<int> side(static_cast<std::size_t>(m_w.config().serverCount() + 1), 0);   // 0: not named
         int number = 0;
-        const bool emptySide = std::any_of(c.sides.begin(), c.sides.end(), [](const auto& servers) { return servers.empty(); });
-        if (c.sides.size() < 2 || emptySide) return say::partitionNeedsTwoSides;
+        if (auto why = badSides(c); !why.empty()) return why;
         for (const auto& servers : c.sides) {
             ++number;
             for (const ServerId s : servers) {
@@ -178,6 +180,7 @@ public:
             m_w.holdPackets(a, b, m_trace);
             m_w.holdPackets(b, a, m_trace);
         });
+        placeClients(c);
         return {};
     }
     Phrase operator()(const SetLink& c) {
@@ -304,6 +307,33 @@ private:
             if (i != a.value && (!b || b.value == i)) f(a, ServerId{i});
         return {};
     }
+    static Phrase badSides(const Partition& c) {
+        if (c.sides.size() < 2) return say::partitionNeedsTwoSides;
+        std::set<ClientId> named;
+        for (std::size_t side = 0; side < c.sides.size(); ++side) {
+            if (c.sides[side].empty() && c.clientsOn(side).empty()) return say::partitionNeedsTwoSides;
+            for (const ClientId client : c.clientsOn(side)) {
+                if (client.value < 1 || isRealClient(client)) return say::clientsAreNumbered;
+                if (!named.insert(client).second) return say::standsOnTwoSides(client);
+            }
+        }
+        return {};
+    }
+    void placeClients(const Partition& c) {
+        const std::uint32_t all = ClientHost::allLines(m_w.config().serverCount());
+        for (std::size_t side = 0; side < c.sides.size(); ++side) {
+            const std::vector<ServerId>& servers = c.sides[side];
+            for (const ClientId client : c.clientsOn(side)) {
+                m_w.makeClients(client);
+                if (servers.empty()) {
+                    note(EventKind::ClientCut, client, {});
+                    m_w.cutClient(client, all, all, m_trace);
+                } else if (std::ranges::all_of(servers, [this](ServerId s) { return m_w.hasCutLink(s); })) {
+                    m_w.joinSide(client, servers, m_trace, m_command);
+                }
+            }
+        }
+    }
     std::uint32_t cutLines(ClientId c) const {
         const ClientHost& h = *m_w.m_clients[static_cast<std::size_t>(c.value - 1)];
         return h.cutUp | h.cutDown;
@@ -403,6 +433,7 @@ void World::crash(const CrashServer& c, EventId cause, Trace& trace) {
     const EventId event = log(trace, e, cause);
     const bool vanishes = !c.keepUnsynced;   // the machine, not only the process
     endEureka(c.server, vanishes, trace, event);
+    if (c.dropsQueued) dropQueued(c.server, trace, event);
     processEnds(c.server, vanishes, trace, event);
     h.server.crash(lost, c.torn, power);
     h.life = Life::Down;

@@ -376,21 +376,22 @@ void World::finishFiles(ActorId actor, Trace& trace) {
     }
 }
 
+void World::loseWithSender(const PendingInput& in, Trace& trace, EventId cause) {
+    Event e = packetEvent(EventKind::PacketLost, in);
+    e.rule = RuleId::PacketSenderGone;
+    e.args = {static_cast<std::int64_t>(in.sequence)};
+    log(trace, e, cause);
+}
+
 // What a process had queued but not sent goes with it. What it has sent the kernel still brings, unless the machine vanishes.
 void World::dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, EventId cause) {
-    const auto lost = [&](const PendingInput& in) {
-        Event e = packetEvent(EventKind::PacketLost, in);
-        e.rule = RuleId::PacketSenderGone;
-        e.args = {static_cast<std::int64_t>(in.sequence)};
-        log(trace, e, cause);
-    };
     m_pending.take(
         [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.from == ActorId(server) && isHttp(in) == http && in.departs > m_now; },
-        [&](PendingInput&& in) { lost(in); });
+        [&](PendingInput&& in) { loseWithSender(in, trace, cause); });
     const auto drop = [&](std::vector<PendingInput>& held) {
         std::erase_if(held, [&](const PendingInput& in) {
             if (in.from != ActorId(server) || isHttp(in) != http || (!vanishes && !opensConnection(in))) return false;
-            lost(in);
+            loseWithSender(in, trace, cause);
             return true;
         });
     };
@@ -398,6 +399,16 @@ void World::dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, 
         if (!line->held.empty()) drop(line.edit().held);
     for (auto& client : m_clients)
         if (!client->held.empty()) drop(client.edit().held);
+}
+
+// The views draw a leader's packet in its FIFO queue until it arrives. The end of a connection is the kernel's, and stays.
+void World::dropQueued(ServerId server, Trace& trace, EventId cause) {
+    if (host(server).server.replica().state() != ServerState::Leading) return;
+    const auto isQueued = [server](const PendingInput& in) {
+        const bool isForLearner = in.from == ActorId(server) && in.to.isServer() && in.connection != 0 && !isHttp(in);
+        return in.kind == InputKind::Packet && isForLearner && !std::holds_alternative<Disconnect>(in.message);
+    };
+    m_pending.take(isQueued, [&](PendingInput&& in) { loseWithSender(in, trace, cause); });
 }
 
 bool World::hasConnection(const Host& h, const std::pair<ActorId, ConnectionId>& connection) {

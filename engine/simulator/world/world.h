@@ -94,6 +94,7 @@ struct ClientHost {
     std::vector<Command> told;              ///< while it was frozen: the next steps of its application
     Line::Channel httpUp, httpDown;
     ServerId at;                       ///< beside which it stands; 0 = nowhere
+    std::optional<ServerId> atWhenHealed;   ///< set while `at` is only its side of a partition
     std::uint32_t cutUp = 0, cutDown = 0;   ///< its own network, from it and to it: the lines that are cut, see lineOf()
     std::vector<PendingInput> held;    ///< they wait there
     /// A bit for each server, and the lowest for all other clients.
@@ -214,6 +215,10 @@ private:
     void tryAgain(ServerId a, ServerId b, Trace& trace);
     void breakConnection(const PendingInput& dropped, EventId cause, Trace& trace);
     void standAt(ClientId client, ServerId server, Trace& trace, EventId cause);
+    // Clients in a partition (sides.cpp)
+    bool hasCutLink(ServerId server) const;
+    void joinSide(ClientId client, const std::vector<ServerId>& side, Trace& trace, EventId cause);
+    void leaveHealedSides(Trace& trace, EventId cause);
     // Services (services.cpp)
     ServiceHost& editService(ClientId c);
     void startEureka(ServerId server, Trace& trace, EventId cause);
@@ -239,7 +244,9 @@ private:
     void startFsync(ServerId server, const StartFsync& f, EventId cause, Trace& trace);
     void startFile(ServerId server, EventId cause);
     void finishFiles(ActorId actor, Trace& trace);
+    void loseWithSender(const PendingInput& in, Trace& trace, EventId cause);
     void dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, EventId cause);
+    void dropQueued(ServerId server, Trace& trace, EventId cause);
     void crash(const CrashServer& c, EventId cause, Trace& trace);
     bool intercepts(PendingInput& in, Trace& trace);
     void processEnds(ServerId server, bool vanishes, Trace& trace, EventId cause);

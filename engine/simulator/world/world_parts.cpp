@@ -42,7 +42,7 @@ void ServerPart::addTo(StateDigest& d) const {
 }
 
 void ClientPart::addTo(StateDigest& d) const {
-    const auto& [client, wake, callback, recipe, up, down, frozen, arrived, told, httpUp, httpDown, at, cutUp, cutDown, held] = *host;
+    const auto& [client, wake, callback, recipe, up, down, frozen, arrived, told, httpUp, httpDown, at, atWhenHealed, cutUp, cutDown, held] = *host;
     ZAB_CHECK(!frozen && arrived.empty() && told.empty() && !at && !cutUp && !cutDown && held.empty());
     d.add(client);
     addOwn(d, own);

@@ -72,7 +72,7 @@ void drawFoldedPower(Canvas& canvas, const ServerView& server, const QRectF& pla
     const QString id = serverWord(server.id, ids);
     canvas.begin(keyOf("folded power", server.id.value), {HitKind::Power, server.id}, place);
     canvas.describe((isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id));
-    canvas.onClick(isOn ? Command(CrashServer{server.id}) : Command(StartServers{{server.id}}));
+    canvas.onClick(isOn ? Command(powerOff(server.id)) : Command(StartServers{{server.id}}));
     canvas.userText(lineOf(place, 0, 1.05), id, {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
     const QPointF center(place.center().x(), place.bottom() - kRadius);
     const Tone tone = isOn ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);

@@ -146,7 +146,7 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
     const bool isOn = isRunning(server);
     drawPower(canvas, {HitKind::Power, server.id}, powerCenterOf(card, head), isOn,
               (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id),
-              isOn ? Command(CrashServer{server.id}) : Command(StartServers{{server.id}}));
+              isOn ? Command(powerOff(server.id)) : Command(StartServers{{server.id}}));
 }
 
 double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) {

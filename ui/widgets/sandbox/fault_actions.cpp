@@ -36,13 +36,9 @@ void FaultActions::addServerFaults() {
     };
     add({"fault.crash", QT_TRANSLATE_NOOP("Shell", "Crash a server"),
          QT_TRANSLATE_NOOP("Shell", "Unsynced writes are lost"), "Ctrl+K"},
-        true, [](const ServerView& s) {
-            return CrashServer{s.id, false};
-        });
+        true, [](const ServerView& s) { return powerOff(s.id); });
     add({"fault.crashKeep", QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes")}, true,
-        [](const ServerView& s) {
-            return CrashServer{s.id, true};
-        });
+        [](const ServerView& s) { return CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true}; });
     add({"fault.restart", QT_TRANSLATE_NOOP("Shell", "Restart a server"),
          QT_TRANSLATE_NOOP("Shell", "Restarts the server from the data on its disk"), "Ctrl+R"},
         false, [](const ServerView& s) { return StartServers{{s.id}}; });

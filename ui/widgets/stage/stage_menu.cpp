@@ -98,8 +98,8 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
     emit q->menuBegun(menu, s.id);
     if (up) {
-        add(menu, "crash", StageView::tr("Crash %1").arg(id), CrashServer{s.id, false})->setStatusTip(StageView::tr("Unsynced writes are lost"));
-        add(menu, "crash-keep", StageView::tr("Crash %1, keep unsynced writes").arg(id), CrashServer{s.id, true})
+        add(menu, "crash", StageView::tr("Crash %1").arg(id), powerOff(s.id))->setStatusTip(StageView::tr("Unsynced writes are lost"));
+        add(menu, "crash-keep", StageView::tr("Crash %1, keep unsynced writes").arg(id), CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true})
             ->setStatusTip(StageView::tr("Unsynced writes survive the crash"));
         if (s.life == ServerLife::Frozen) add(menu, "thaw", StageView::tr("Thaw %1").arg(id), FreezeServer{s.id, false});
         else add(menu, "freeze", StageView::tr("Freeze %1").arg(id), FreezeServer{s.id, true});

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A client on one side of a partition stands beside a server of that side, until that server's links are healed.
+#include "engine/simulator/world/world.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace zab {
+
+bool World::hasCutLink(ServerId server) const {
+    return std::ranges::any_of(config().members, [&](const MemberConfig& other) {
+        return line(server, other.id).cut || line(other.id, server).cut;
+    });
+}
+
+void World::joinSide(ClientId client, const std::vector<ServerId>& side, Trace& trace, EventId cause) {
+    ClientHost& h = editClient(client);
+    // Partitions add up, so the client must not get past an earlier one.
+    const ServerId present = h.at ? h.at : h.client.server();
+    const ServerId nearest = *std::ranges::min_element(
+        side, {}, [&](ServerId server) { return std::pair(server != present, present && line(present, server).cut); });
+    if (nearest == h.at) return;
+    if (!h.atWhenHealed) h.atWhenHealed = h.at;
+    standAt(client, nearest, trace, cause);
+}
+
+void World::leaveHealedSides(Trace& trace, EventId cause) {
+    for (int i = 1; i <= std::ssize(m_clients); ++i) {
+        const ClientHost& h = *m_clients[static_cast<std::size_t>(i - 1)];
+        const std::optional<ServerId> home = h.atWhenHealed;
+        if (!home || hasCutLink(h.at)) continue;
+        editClient(ClientId{i}).atWhenHealed.reset();
+        standAt(ClientId{i}, *home, trace, cause);
+    }
+}
+
+}  // namespace zab
