@@ -61,6 +61,7 @@ enum class HitKind {
     Power,   ///< the power button of a server or a client
     Scissors,   ///< cut or heal a link
     Toggle,  ///< folds or unfolds something: a click toggles its `path` in StageOptions::toggled
+    ViewLink,   ///< opens the view that its `path` names
     Button,  ///< any other thing that acts when it is clicked
     // An opened client
     ClientThread, ClientCall, ClientEvent, ClientCallback, WatchStep,

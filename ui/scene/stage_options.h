@@ -33,6 +33,7 @@ struct StageOptions {
     bool hidePings = true;
     bool powerButtons = false;             ///< for a picture that can be clicked
     bool stepByVote = false;               ///< Next stops at each vote
+    bool hasChartWidget = false;           ///< a widget lies over the chart of the All view, which then only leaves room
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
     std::vector<ClientId> opened;          ///< clients whose threads the Tree view shows, the newest last

@@ -258,6 +258,10 @@ struct Sentence {
                    ? QString()
                    : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path));
     }
+    QString operator()(const SetTraffic& c) const {
+        return c.isOn ? CommandText::tr("Three clients keep writing: a configuration, a list of workers and a lock.")
+                      : CommandText::tr("We stop the traffic. Its clients close their sessions.");
+    }
     QString operator()(const ClientLoad& c) const {
         const QStringList words{actorText(c.client), QString::number(c.outstanding), QString::number(c.total)};
         if (c.outstanding == 0) return filled(CommandText::tr("%1 stops writing."), words);
@@ -387,6 +391,9 @@ struct UserAction {
                         : QString();
     }
     QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
+    QString operator()(const SetTraffic& c) const {
+        return c.isOn ? CommandText::tr("traffic started") : CommandText::tr("traffic stopped");
+    }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
     template <class Other>
     QString operator()(const Other&) const {

@@ -190,6 +190,11 @@ QString durationText(SimTime duration) {
     return QCoreApplication::translate("Narration", "%1 s").arg(QString::number(static_cast<double>(us) / 1e6, 'g', 7));
 }
 
+QString outageText(SimTime length) {
+    if (length < sec(1)) return QCoreApplication::translate("Narration", "%1 ms").arg((length.us + 500) / 1000);
+    return QCoreApplication::translate("Narration", "%1 s").arg(static_cast<double>(length.us) / 1e6, 0, 'f', 1);
+}
+
 QString timeText(SimTime time, RunClock zero) {
     if (zero) {
         const real::WallTime at = *zero + time.us / 1000;

@@ -42,6 +42,9 @@ constexpr ViewSpec kViewSpecs[] = {
      QT_TRANSLATE_NOOP("ViewText", "Logs do not show locks.")},
     {ViewKind::Cap, QT_TRANSLATE_NOOP("ViewText", "CAP"), "Alt+B", drawCap, isSimulatedSource,
      QT_TRANSLATE_NOOP("ViewText", "This view compares simulated registries, so it cannot show a real ensemble.")},
+    {ViewKind::All, QT_TRANSLATE_NOOP("ViewText", "All"), "Alt+Shift+V", drawWrites, isSimulatedSource,
+     QT_TRANSLATE_NOOP("ViewText",
+                       "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")},
 };
 static_assert(hasRowForEachKind(kViewSpecs));
 

@@ -102,6 +102,7 @@ struct Formatter {
     }
     std::string operator()(const CloseClient& c) const { return clientsName(c.client, c.last) + " close"; }
     std::string operator()(const CrashClient& c) const { return clientsName(c.client, c.last) + " crash"; }
+    std::string operator()(const SetTraffic& c) const { return c.isOn ? "traffic on" : "traffic off"; }
     std::string operator()(const ClientLoad& c) const {
         return name(c.client) + " load outstanding " + std::to_string(c.outstanding) + " bytes " + std::to_string(c.bytes) + " total " +
                std::to_string(c.total);

@@ -179,6 +179,12 @@ Command parseLoad(LineReader& line, ClientId client) {
     return load;
 }
 
+Command parseTraffic(LineReader& line) {
+    const std::string word = line.acceptOneOf({"on", "off"});
+    if (word.empty()) line.failExpected(say::oneOfWords("on", "off"));
+    return SetTraffic{word == "on"};
+}
+
 Command parseClient(LineReader& line) {
     ClientId last;
     const Token who = line.peek();
@@ -245,6 +251,7 @@ Statement::What parseStatement(LineReader& line) {
     if (line.acceptWord("restore")) return parseRestore(line);
     if (line.acceptWord("clock")) return parseClock(line);
     if (line.acceptWord("processor")) return parseProcessor(line);
+    if (line.acceptWord("traffic")) return parseTraffic(line);
     if (line.acceptWord("demand")) return parseDemand(line);
     if (line.acceptWord("cut")) return parseCut(line);
     if (line.acceptWord("heal")) return parseHeal(line);

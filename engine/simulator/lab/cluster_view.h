@@ -7,9 +7,11 @@
 #include "engine/core/base/find.h"
 #include "engine/core/base/my_ids.h"
 #include "engine/simulator/lab/cap_view.h"
+#include "engine/simulator/lab/commit_history.h"
 #include "engine/simulator/lab/recipe_view.h"
 #include "engine/simulator/lab/step_subject.h"
 #include "engine/simulator/verdicts/countdown.h"
+#include "engine/simulator/world/traffic.h"
 #include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/tree/data_tree.h"
 
@@ -287,6 +289,8 @@ struct ClusterView {
     std::vector<PendingView> pending;   ///< the next inputs in order (at most 200)
     std::vector<PropertyView> properties;
     PlotSample sample;
+    Traffic traffic;
+    CommitHistory commits;
 };
 
 /// These return nullptr if the view has no such server, client or recipe.

@@ -31,7 +31,7 @@ void Lab::checkpoint() {
         m_checkpointEvery *= 2;
     }
     m_checkpoints.push_back(
-        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_services, m_referee, m_trace.size(), m_trace.digestState(), m_lastStep}));
+        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_commits, m_services, m_referee, m_trace.size(), m_trace.digestState(), m_lastStep}));
 }
 
 void Lab::reseed(std::uint64_t seed) {
@@ -79,6 +79,7 @@ void Lab::check(EventId first) {
         const Event& e = m_trace.at(id);
         m_checker.observe(e);
         m_recipes.observe(e, m_trace);
+        m_commits.observe(e, m_world);
         if (id < ofStep && (e.kind >= EventKind::ClientStands || e.kind == EventKind::LinkCut || e.kind == EventKind::LinkHealed)) judge(e);
     }
     for (std::size_t i = before; i < m_checker.violations().size(); ++i) {
@@ -217,6 +218,7 @@ void Lab::restore(const Checkpoint& c) {
     m_world = c.world;
     m_checker = c.checker;
     m_recipes = c.recipes;
+    m_commits = c.commits;
     m_services = c.services;
     m_referee = c.referee;
     m_trace.moveTo(c.events, c.digest);
@@ -277,6 +279,8 @@ ClusterView Lab::view() const {
     v.recipes = buildRecipes(m_world, m_recipes, m_trace);
     v.cap = buildCap(m_world, m_services);
     v.lastAction = m_referee.lastAction();
+    v.traffic = m_world.traffic();
+    v.commits = commits();
     v.run = m_run;
     v.step = m_step;
     return v;

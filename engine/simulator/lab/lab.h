@@ -6,6 +6,7 @@
 #include "engine/simulator/check/safety.h"
 #include "engine/simulator/check/service_observer.h"
 #include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/lab/commit_observer.h"
 #include "engine/simulator/lab/recipe_observer.h"
 #include "engine/simulator/lab/step.h"
 #include "engine/simulator/trace/trace.h"
@@ -41,6 +42,7 @@ public:
     const Trace& trace() const { return m_trace; }
     const SafetyChecker& checker() const { return m_checker; }
     const RecipeObserver& recipes() const { return m_recipes; }
+    const CommitHistory& commits() const { return m_commits.history(); }
     const ServiceObserver& services() const { return m_services; }   ///< what became of every lookup
     /// An action is still playing out: its verdict will appear in the trace without another command.
     bool awaitsVerdict() const { return m_referee.isWaiting(); }
@@ -107,6 +109,7 @@ private:
         World world;
         SafetyChecker checker;
         RecipeObserver recipes;
+        CommitObserver commits;
         ServiceObserver services;
         Referee referee;
         EventId events;
@@ -140,6 +143,7 @@ private:
     Trace m_trace;
     SafetyChecker m_checker;
     RecipeObserver m_recipes;
+    CommitObserver m_commits;
     ServiceObserver m_services;
     Referee m_referee;
     std::shared_ptr<std::vector<LoggedCommand>> m_commands = std::make_shared<std::vector<LoggedCommand>>();   ///< cloned before it is changed, if a copy has it too

@@ -17,6 +17,7 @@ enum class ViewKind : std::uint8_t {
     Tree,
     Locks,
     Cap,
+    All,
     Count_,
 };
 

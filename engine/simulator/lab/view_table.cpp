@@ -32,6 +32,7 @@ constexpr ViewRow kViewRows[] = {
      [](const Command& c) { return isOneOf<ExpireSession>(c) || commandSetsWatch(c); }},
     {ViewKind::Locks, "locks", stopsLocksView, isOneOf<StartRecipe, LeaveRecipe, UseResource, ClaimLock>},
     {ViewKind::Cap, "cap"},
+    {ViewKind::All, "all", nullptr, isOneOf<SetTraffic>},
 };
 static_assert(hasRowForEachKind(kViewRows));
 

@@ -106,6 +106,30 @@ Phrase ClientCommands::operator()(const ClientLoad& c) {
     });
 }
 
+Phrase ClientCommands::operator()(const SetTraffic& c) {
+    Traffic& traffic = m_w.m_traffic;
+    if (c.isOn && !traffic.first) {
+        int used = std::min(static_cast<int>(m_w.m_clients.size()), kMostOwnClients);
+        while (used > 0 && host(ClientId{used}).client.state() == Client::State::Idle) --used;
+        if (used + Traffic::kClients > kMostOwnClients) return say::clientsAreNumbered;
+        traffic.first = ClientId{used + 1};
+    }
+    begin();
+    if (std::exchange(traffic.isOn, c.isOn) == c.isOn) return {};
+    // The delay alone must not make anything time out. A new session takes four hops, within the client's connect timeout.
+    const SimTime connectTimeout = usec(m_w.scenario().clientTimeout.us / m_w.config().serverCount());
+    traffic.delay = c.isOn ? std::min({msec(200), msec(connectTimeout.us / 6000), msec(m_w.config().tickTime.us / 10000)}) : SimTime();
+    for (int number = 0; number < Traffic::kClients; ++number) {
+        const ClientId client{traffic.first.value + number};
+        make(client);
+        TrafficJob& job = m_w.editClient(client).client.editTraffic();
+        if (c.isOn) job.start(number);
+        else job.setState(TrafficJob::State::Stopping);
+        if (!host(client).frozen) onClient(client, [](Client&) {});
+    }
+    return {};
+}
+
 Phrase ClientCommands::operator()(const SetCallbackTime& c) {
     if (auto why = noSession(c.client); !why.empty()) return why;
     begin();

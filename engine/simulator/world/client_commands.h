@@ -21,6 +21,7 @@ public:
     Phrase operator()(const LeaveRecipe& c);
     Phrase operator()(const UseResource& c);
     Phrase operator()(const ClientLoad& c);
+    Phrase operator()(const SetTraffic& c);
     Phrase operator()(const SetCallbackTime& c);
     Phrase operator()(const FreezeClient& c);
     Phrase operator()(const StandAt& c);

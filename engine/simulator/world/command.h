@@ -81,6 +81,7 @@ struct CloseClient { ClientId client; ClientId last{}; bool operator==(const Clo
 struct CrashClient { ClientId client; ClientId last{}; bool operator==(const CrashClient&) const = default; };       ///< its process dies, and its connection with it; not its session
 /// A client that keeps `outstanding` writes of `bytes` bytes to `path` on their way until `total` are done (0 = for ever).
 struct ClientLoad { ClientId client; int outstanding = 1; int bytes = 100; std::int64_t total = 0; bool operator==(const ClientLoad&) const = default; };
+struct SetTraffic { bool isOn = true; bool operator==(const SetTraffic&) const = default; };   ///< see traffic.h
 struct SetCallbackTime { ClientId client; SimTime takes; bool operator==(const SetCallbackTime&) const = default; };   ///< of every callback that begins from now on
 /// Its whole process stands still, as in a long pause of the garbage collector. What it is told meanwhile it does first when it goes on.
 struct FreezeClient { ClientId client; bool frozen = true; bool operator==(const FreezeClient&) const = default; };
@@ -135,7 +136,7 @@ using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTi
                                 SetLink, DropPacket, DuplicatePacket, DeliverNext, DelayPacket, DeliverInput, DropInput, DuplicateInput, PassTime, ConnectClient,
                                 ClientCall, CloseClient, CrashClient, ClientLoad, SetCallbackTime, FreezeClient, StartRecipe, LeaveRecipe, UseResource, StandAt,
                                 LookupService, Demand, Say, RealOpen, RealSend, RealHangUp, SetProcessorTime, ExpireSession, DisconnectSession, RefuseConnections,
-                                DelayClient, RequestFault, ClaimLock>;
+                                DelayClient, RequestFault, ClaimLock, SetTraffic>;
 
 /// Any of them. To copy, to compare and to destroy one is compiled once, in command.cpp: it is a third of what a test would have to compile.
 struct Command : AnyCommand {

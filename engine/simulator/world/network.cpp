@@ -60,6 +60,7 @@ void World::transmit(PendingInput&& in, Trace& trace) {
     in.leaves = std::max({ready, through, last.leaves});
     in.due = in.leaves + (line ? line->latency : everywhere.latency) + usec(m_random.below((line ? line->jitter : everywhere.jitter).us + 1));
     if (!m_faults.delays.empty()) in.due += m_faults.delayBetween(in.from, in.to);
+    if (m_traffic.isOn && in.from.isServer() && in.to.isServer()) in.due += usec(m_traffic.delay.us * 3 / 4 + m_random.below(m_traffic.delay.us / 2 + 1));
     // A stranger's vote is always answered (§2.3), and it may answer in turn, for ever: time has to pass meanwhile.
     if (in.due == m_now && std::holds_alternative<Notification>(in.message) && !configOf(in.to.server()).isVoter(in.from.server())) in.due += msec(1);
     if (isFifo(in)) in.due = std::max(in.due, last.due);

@@ -16,6 +16,7 @@
 #include "engine/simulator/world/input_name.h"
 #include "engine/simulator/world/pending_list.h"
 #include "engine/simulator/world/scenario.h"
+#include "engine/simulator/world/traffic.h"
 #include "engine/zookeeper/client/client.h"
 #include "engine/zookeeper/server/server.h"
 
@@ -164,6 +165,7 @@ public:
     const std::vector<Cow<ClientHost>>& clients() const { return m_clients; }
     const std::map<std::string, Resource>& resources() const { return *m_resources; }   ///< by the path of the lock
     const ClientFaults& clientFaults() const { return m_faults; }
+    const Traffic& traffic() const { return m_traffic; }
     /// The server that leads and serves; of several, the one with the newest epoch. 0 if there is none.
     ServerId leader() const;
     const PendingList& pending() const { return m_pending; }   ///< void timers included
@@ -290,6 +292,7 @@ private:
     };
     std::vector<Unheard> m_unheard;
     ClientFaults m_faults;
+    Traffic m_traffic;
     OfHost<void(const PendingInput&)> m_tap;
     // The step being carried out; empty between inputs.
     Effects m_effects;

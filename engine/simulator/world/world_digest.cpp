@@ -46,6 +46,7 @@ std::uint64_t World::digest() const {
         d.add(static_cast<std::uint64_t>(c->told.size()));
         if (c->cutUp | c->cutDown) d.add(std::uint64_t{c->cutUp} << 32 | c->cutDown);
         if (!c->client.recipes().empty()) d.add(c->client.recipes().digest());
+        if (c->client.traffic().state() != TrafficJob::State::Off) c->client.traffic().addTo(d);
     }
     for (const auto& [path, resource] : *m_resources) {
         d.add(std::string_view(path));

@@ -167,6 +167,7 @@ void Client::finish(SimTime now, const Call& c, Reply reply, Effects& out) {
     if ((q.op() == OpCode::RemoveWatches || q.op() == OpCode::CheckWatches) && !isReal()) unregister(now, c, reply, out);
     reply.error = reply.outcome(q.op());
     m_recipes.replied(c.body->xid, reply);
+    if (m_traffic.state() != TrafficJob::State::Off) m_traffic.replied(now, q, reply.error);
     ++m_done;
     m_answered = q.op();
     const auto failed = static_cast<std::size_t>(std::ranges::find_if(reply.parts, [](const Reply& part) { return part.error != ErrorCode::Ok; }) - reply.parts.begin());

@@ -10,6 +10,7 @@
 #include "engine/zookeeper/client/event_thread.h"
 #include "engine/zookeeper/client/host_provider.h"
 #include "engine/zookeeper/client/recipes/recipes.h"
+#include "engine/zookeeper/client/traffic_job.h"
 #include "engine/zookeeper/server/protocol.h"
 #include "engine/zookeeper/zab/effects.h"
 #include "engine/zookeeper/zab/variants.h"
@@ -72,6 +73,8 @@ public:
     void recipeTimer() { m_recipeTimer = kNever, m_recipes.timerFired(); }
     void runRecipes(SimTime now, Effects& out);
     const Recipes& recipes() const { return m_recipes; }
+    const TrafficJob& traffic() const { return m_traffic; }
+    TrafficJob& editTraffic() { return m_traffic; }   ///< the next runRecipes() acts on the change
 
     void addTo(StateDigest& d) const;   ///< all that can matter (state_digest.cpp); of a client without recipes
     ClientId id() const { return m_id; }
@@ -133,6 +136,8 @@ private:
     void repliedReal(SimTime now, const ClientReplyBody& r, Effects& out);
     void writeReal(SimTime now, Call c, Effects& out);
     void endReal(SimTime now, State state, Effects& out);
+    // client_traffic.cpp
+    SimTime runTraffic(SimTime now, Effects& out);   ///< returns when it has to run again
     // client_recipes.cpp
     void makeCalls(SimTime now, Effects& out);
     bool hearEvents(SimTime now);
@@ -199,6 +204,7 @@ private:
     SimTime m_retryDelay = kFirstRetry;   ///< KazooRetry: the next sleep after a vain round, without what is drawn
     SimTime m_suspended = kNever;  ///< since when its watchers know that it is disconnected; kNever: it is not, or LOST
     Load m_load;
+    TrafficJob m_traffic;          ///< outlives a crash: the program starts again with its process
     std::int64_t m_done = 0;
     Request m_lastCall;
     Reply m_lastReply, m_lastRead;

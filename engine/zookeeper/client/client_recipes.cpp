@@ -41,7 +41,9 @@ bool Client::endSessionByClock(SimTime now, Effects& out) {
 // After every input: answers and callbacks lead to calls, and calls that are refused at once to answers.
 void Client::runRecipes(SimTime now, Effects& out) {
     const bool expired = hearEvents(now);
-    if (m_recipes.empty() || m_state == State::Dead) return;
+    const bool hasJob = m_traffic.state() != TrafficJob::State::Off;
+    const SimTime jobAt = hasJob ? runTraffic(now, out) : kNever;
+    if ((m_recipes.empty() && !hasJob) || m_state == State::Dead) return;
     if ((expired || endSessionByClock(now, out)) && !m_stopped) {
         out.decided(RuleId::LibraryOpensSession, {m_session.value});
         connect(now, {}, m_wanted, out);
@@ -51,7 +53,7 @@ void Client::runRecipes(SimTime now, Effects& out) {
         m_recipes.work(now, m_id, m_session, out);
         makeCalls(now, out);
     }
-    const SimTime at = std::min(m_recipes.deadline(), m_recipes.curator() ? lostAt() : kNever);
+    const SimTime at = std::min({m_recipes.deadline(), m_recipes.curator() ? lostAt() : kNever, jobAt});
     if (at == m_recipeTimer) return;
     m_recipeTimer = at;
     out.timer(TimerKind::ClientRecipe, at);

@@ -27,6 +27,9 @@ struct RecipeOptions {
     bool operator==(const RecipeOptions&) const = default;
 };
 
+/// The lock on which the clients of `traffic on` take turns.
+inline constexpr const char* kTrafficLock = "/lock";
+
 /// One client's part in a recipe, as it knows it.
 struct RecipePart {
     RecipeKind kind = RecipeKind::Lock;

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How many writes were committed lately and how fast, and when none could be. Charts and captions both read it.
+#pragma once
+
+#include "engine/core/base/types.h"
+
+#include <vector>
+
+namespace zab {
+
+/// Begins when no running leader reaches a quorum of running followers, and ends when one does again. Under traffic,
+/// it ends with the first commit after that. The time before the first leader is no outage.
+struct Outage {
+    SimTime from{}, to = kNever;
+    ServerId before{}, after{};  ///< the leaders
+    EventId end = kNoEvent;
+
+    bool isOver() const { return to != kNever; }
+    SimTime length(SimTime now) const { return (isOver() ? to : now) - from; }
+    bool operator==(const Outage&) const = default;
+};
+
+struct CommitBucket {
+    static constexpr SimTime kLength = msec(100);
+
+    SimTime from{};
+    std::int64_t commits = 0;
+    SimTime latencies{};  ///< the sum, from proposal to commit
+    bool operator==(const CommitBucket&) const = default;
+};
+
+struct CommitHistory {
+    static constexpr SimTime kLength = sec(35);
+
+    std::vector<CommitBucket> buckets;  ///< those with commits, oldest first, for at least kLength
+    std::vector<Outage> outages;        ///< likewise, and always the newest one
+    bool operator==(const CommitHistory&) const = default;
+};
+
+}  // namespace zab

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps the CommitHistory of a run. It is part of each checkpoint, so it is right wherever the run is moved to.
+#pragma once
+
+#include "engine/core/base/event.h"
+#include "engine/core/base/fifo.h"
+#include "engine/simulator/lab/commit_history.h"
+
+namespace zab {
+
+class World;
+
+class CommitObserver {
+public:
+    /// `world`: at the end of the event's step.
+    void observe(const Event& e, const World& world) {
+        switch (e.kind) {
+            case EventKind::ProposalMade: return proposed(e);
+            case EventKind::Committed: return committed(e, world);
+            case EventKind::Command:
+            case EventKind::ConnectionClosed:
+            case EventKind::LeaderEstablished:
+            case EventKind::QuorumLost:
+            case EventKind::ServerExited:
+            case EventKind::ServerServing:
+            case EventKind::StateChanged: return checkQuorum(e, world);
+            default: return;
+        }
+    }
+    const CommitHistory& history() const { return m_history; }
+
+private:
+    struct Proposed {
+        Zxid zxid;
+        SimTime time;
+    };
+    void proposed(const Event& e);
+    void committed(const Event& e, const World& world);
+    void checkQuorum(const Event& e, const World& world);
+    bool isOut() const { return !m_history.outages.empty() && !m_history.outages.back().isOver(); }
+
+    CommitHistory m_history;
+    Fifo<Proposed> m_open;  ///< by zxid
+    ServerId m_leader;      ///< the one that can commit
+};
+
+}  // namespace zab
