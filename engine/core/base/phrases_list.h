@@ -332,6 +332,7 @@ ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is viol
 ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing else will change on its own. Crash or start a server, or have a client write something."))
 ZAB_PHRASE(noNewDifference, 0, QT_TRANSLATE_NOOP("Engine", "There are no new differences after this point."))
 ZAB_PHRASE(noCommonMoment, 0, QT_TRANSLATE_NOOP("Engine", "The two branches have no matching event after this point. Use “Step on a shared clock” instead."))
+ZAB_PHRASE(lessonIsOver, 0, QT_TRANSLATE_NOOP("Engine", "This is the end of the lesson. Try something yourself, or choose another lesson on the Home page."))
 ZAB_PHRASE(nothingIsPending, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more can happen: no servers are running and no packets are in flight."))
 
 // --- Questions (engine/script, engine/teaching/questions) -----------------------------------------------------------------------
