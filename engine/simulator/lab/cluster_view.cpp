@@ -32,7 +32,6 @@ void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
         v.vote = voteView(l->proposal);
         v.vote.round = r.round();
         v.finalizing = l->finalizing;
-        v.finalizeWait = config.finalizeWait;
         v.finalizeDeadline = l->finalizeDeadline;
         for (const HeardFrom& h : l->outOfElection) v.settled.push_back({h.from, voteView(h.vote), h.vote.state});
         Vote own = l->proposal;
@@ -135,6 +134,7 @@ ServerView serverView(const World& world, ServerId id) {
     v.round = r.round();
     v.vote = voteView(r.currentVote());
     v.needed = quorumSize(config);
+    v.finalizeWait = config.finalizeWait;
     v.voters = config.voterCount();
     for (const MemberConfig& m : config.members)
         if (m.votes() || (r.proposedConfig() && r.proposedConfig()->isVoter(m.id))) v.counts.push_back(m.id);

@@ -6,6 +6,8 @@
 
 namespace zab {
 
+inline constexpr double kBallotBoxesTop = 3.5, kLowestBallotRow = 1.45;
+
 /// `withCards`: there is no ring, so each row starts with the server's card.
 void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bool withCards);
 

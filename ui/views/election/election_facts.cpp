@@ -3,8 +3,10 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "engine/zookeeper/zab/variants.h"
+#include "ui/text/property_words.h"
 
-#include <climits>
+#include <map>
 
 namespace zab {
 namespace {
@@ -19,6 +21,11 @@ std::optional<Field> decidingField(RuleId rule) {
         case RuleId::WithoutVoteOrder: return Field::MyId;
         default: return std::nullopt;
     }
+}
+
+bool isOfObserver(const ViewInput& in, const Event& e) {
+    const ServerView* server = in.server(e.actor.server());
+    return server && server->observer;
 }
 
 bool isVoteArrival(const Event& e) {
@@ -51,7 +58,7 @@ std::optional<VoteView> ownVoteBefore(const ViewInput& in, const Event& comparis
 std::optional<VoteComparison> comparisonAt(const ViewInput& in, const Event& e, Field decides) {
     const Event* arrival = arrivalBefore(in, e);
     const std::optional<VoteView> own = arrival ? ownVoteBefore(in, e, arrival->id) : std::nullopt;
-    if (!arrival || !own || !own->leader) return std::nullopt;  // an observer has no vote of its own
+    if (!arrival || !own || !own->leader || isOfObserver(in, e)) return std::nullopt;
     const VoteView received = voteOfEvent(*arrival);
     const fields::VoteOrder order{e};
     VoteComparison comparison{e.id, e.actor.server(), arrival->peer.server(), *own, received, decides};
@@ -72,7 +79,7 @@ std::optional<VoteComparison> observedComparison(const ViewInput& in) {
         const bool beginsElection =
             e.kind == EventKind::StateChanged && fields::State{e}.state() == ServerState::Looking;
         if (beginsElection && (!changed || e.actor == changed->actor)) break;
-        if (e.kind != EventKind::VoteChanged) continue;
+        if (e.kind != EventKind::VoteChanged || isOfObserver(in, e)) continue;
         if (!changed && fields::Vote{e}.previous()) changed = &e;
         if (!changed || changed == &e || e.actor != changed->actor) continue;
         const VoteView own = voteOfEvent(e), received = voteOfEvent(*changed);
@@ -87,67 +94,126 @@ std::optional<VoteComparison> observedComparison(const ViewInput& in) {
     return std::nullopt;
 }
 
-/// Higher is better: a comparison that the present candidate won, that changed a vote, that this server made.
-int explanationRank(const ViewInput& in, const Event& comparison, const ServerView* subject) {
-    const ServerView* server = subject ? subject : in.server(comparison.actor.server());
-    const bool isForCandidate = server && server->vote.leader == fields::VoteOrder{comparison}.winner();
-    const EventId next = comparison.id + 1;
-    const bool changesVote = in.trace.has(next) && in.trace.at(next).kind == EventKind::VoteChanged;
-    return (isForCandidate ? 4 : 0) + (changesVote ? 2 : 0) +
-           (subject && comparison.actor == ActorId(subject->id) ? 1 : 0);
+/// A server that has decided may have taken over its leader's history since.
+std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server) {
+    if (server.state == ServerState::Looking)
+        return VoteView{server.id, server.lastProcessed, server.currentEpoch, server.round};
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
+        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins && e.actor == ActorId(server.id))
+            return voteOfEvent(e);
+    return std::nullopt;
 }
+
+bool canVoteNow(const ServerView* server) { return server && server->life == ServerLife::Up && server->votes(); }
 
 }  // namespace
 
 const Event* handledVote(const ViewInput& in) {
     if (in.cluster.isReal())
         return in.focus && isVoteArrival(*in.focus) && in.focus->peer.isServer() ? in.focus : nullptr;
-    if (in.focus) return arrivalBefore(in, *in.focus);
-    EventId last = in.trace.size() - 1;
-    if (in.trace.has(last) && in.trace.at(last).kind == EventKind::Say) --last;  // it tells of the step before it
-    const bool isNow = in.trace.has(last) && in.trace.at(last).time == in.cluster.now;
-    return isNow && !isLessonText(in.trace.at(last).kind) ? arrivalBefore(in, in.trace.at(last)) : nullptr;
+    return in.focus ? arrivalBefore(in, *in.focus) : nullptr;
 }
 
 bool isReplyWithLeader(const Event& vote) { return fields::Vote{vote}.state() != ServerState::Looking; }
 
-const ServerView* leaderBeforeNewcomer(const ViewInput& in) {
-    const ServerView* leader = in.server(in.cluster.leader);
-    if (!leader || leader->life != ServerLife::Up) return nullptr;
-    const auto loyal = std::ranges::count_if(in.cluster.servers, [leader](const ServerView& s) {
-        return isRunning(s) && s.votes() && s.state != ServerState::Looking && s.leader == leader->id;
-    });
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent() && loyal >= leader->needed; --id) {
+std::optional<VoteComparison> shownComparison(const ViewInput& in) {
+    if (in.cluster.isReal()) return observedComparison(in);
+    if (const EventId id = in.options.selected.event; !in.options.evidence.empty() && in.trace.has(id))
+        if (const std::optional<Field> decides = decidingField(in.trace.at(id).rule))
+            return comparisonAt(in, in.trace.at(id), *decides);
+    std::optional<VoteComparison> comparison;
+    const auto isComparison = [&](const Event& e) {
+        if (const std::optional<Field> decides = decidingField(e.rule)) comparison = comparisonAt(in, e, *decides);
+        return comparison.has_value();
+    };
+    const Event* handled = handledVote(in);
+    return handled && anyEffectOf(in, *handled, isComparison) ? comparison : std::nullopt;
+}
+
+std::vector<const Event*> decisiveVotes(const ViewInput& in) {
+    std::vector<const Event*> arrivals;
+    const Event* handled = handledVote(in);
+    if (!handled || isOfObserver(in, *handled)) return arrivals;
+    if (in.cluster.isReal() || in.cluster.subject.isDetail) return {handled};
+    for (EventId id = in.trace.size() - 1; id >= std::max(in.oldestEvent(), in.cluster.subject.first); --id) {
         const Event& e = in.trace.at(id);
-        if (e.kind == EventKind::RoundStarted) return leader;
-        if (e.kind == EventKind::LeaderEstablished) break;
+        if (e.kind != in.focus->kind || e.rule != in.focus->rule || !in.isFocus(e.actor) || isOfObserver(in, e))
+            continue;
+        if (std::ranges::count(arrivals, e.actor, &Event::actor) > 0) continue;
+        if (const Event* arrival = arrivalBefore(in, e)) arrivals.push_back(arrival);
+    }
+    return arrivals;
+}
+
+const ServerView* featuredVoter(const ViewInput& in) {
+    const StepSubject& step = in.cluster.subject;
+    const ServerView* actor = in.trace.has(step.event) ? in.server(in.trace.at(step.event).actor.server()) : nullptr;
+    if (canVoteNow(actor) && (step.isOfElection || !actor->serving)) return actor;
+    const ServerView* leader = in.server(in.cluster.leader);
+    if (step.election.stage == ElectionStage::Serve && canVoteNow(leader)) return nullptr;
+    const ServerView* featured = nullptr;
+    const auto backs = [&step](const ServerView& s) { return s.vote.leader == step.election.candidate; };
+    for (const ServerView& server : in.cluster.servers)
+        if (canVoteNow(&server) && !server.serving && (!featured || (backs(server) && !backs(*featured))))
+            featured = &server;
+    return featured;
+}
+
+ServerIds votersInReach(const ViewInput& in, const ServerView& voter) {
+    ServerIds group{voter.id};
+    for (std::size_t i = 0; i < group.size(); ++i)
+        for (const LinkView& link : in.cluster.links) {
+            if (link.a != group[i] && link.b != group[i]) continue;
+            const ServerId other = link.a == group[i] ? link.b : link.a;
+            const bool isHeard = !(other == link.a ? link.cutAB : link.cutBA);
+            if (isHeard && canVoteNow(in.server(other)) && std::ranges::count(group, other) == 0)
+                group.push_back(other);
+        }
+    return group;
+}
+
+const ServerView* leaderToJoin(const ViewInput& in, const ServerView& voter) {
+    const ServerIds group = votersInReach(in, voter);
+    for (const ServerId id : group) {
+        const ServerView* leader = in.server(id);
+        const auto follows = [&](ServerId other) {
+            return in.server(other)->state != ServerState::Looking && in.server(other)->leader == id;
+        };
+        if (leader->state == ServerState::Leading && !voter.finalizing &&
+            std::ranges::count_if(group, follows) >= leader->needed)
+            return leader;
     }
     return nullptr;
 }
 
-std::optional<VoteComparison> shownComparison(const ViewInput& in) {
-    if (in.cluster.isReal()) return observedComparison(in);
-    const Event* handled = handledVote(in);
-    const Event* step = handled ? handled : in.focus;
-    const ServerView* subject = step ? in.server(step->actor.server()) : nullptr;
-    std::optional<VoteComparison> best;
-    int bestRank = -1;
-    bool hasPassedStart = false;
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
-        const Event& e = in.trace.at(id);
-        hasPassedStart = hasPassedStart || e.kind == EventKind::RoundStarted;
-        if (e.kind == EventKind::ServerCrashed || e.kind == EventKind::QuorumLost ||
-            (e.kind == EventKind::LeaderEstablished && hasPassedStart))
-            break;
-        const std::optional<Field> decides = decidingField(e.rule);
-        if (!decides) continue;
-        const bool isOfThisStep = handled && id > handled->id && e.actor == handled->actor;
-        const bool isEvidence = !in.options.evidence.empty() && in.options.selected.event == id;
-        const int rank = isOfThisStep || isEvidence ? INT_MAX : explanationRank(in, e, subject);
-        if (rank <= bestRank) continue;
-        if (const auto comparison = comparisonAt(in, e, *decides)) best = comparison, bestRank = rank;
+CandidateRanking rankCandidates(const ViewInput& in, const ServerView& voter, const ServerIds& group) {
+    std::map<ServerId, VoteView> candidates;
+    bool hasChanged = false;
+    for (const ServerId id : group) {
+        const ServerView& server = *in.server(id);
+        const bool bothLook = server.state == ServerState::Looking && voter.state == ServerState::Looking;
+        if (!bothLook && (server.vote.leader != voter.vote.leader || server.round != voter.round)) continue;
+        if (const auto own = voteForItself(in, server); own && server.weight > 0) candidates.try_emplace(id, *own);
+        if (server.vote.leader == id || !server.vote.leader) continue;
+        candidates.try_emplace(server.vote.leader, server.vote);
+        hasChanged = true;
     }
-    return best;
+    CandidateRanking ranking;
+    for (const auto& [id, vote] : candidates) ranking.votes.push_back(vote);
+    if (!hasChanged || ranking.votes.size() < 2) return ranking;
+    const bool isByIdOnly = std::ranges::any_of(in.options.variants, [](const StageVariant& variant) {
+        return variantByName(variant.name).seal == Seal::VoteOrder;
+    });
+    const auto history = [isByIdOnly](const VoteView& vote) {
+        return isByIdOnly ? std::pair<Epoch, Zxid>() : std::pair(vote.peerEpoch, vote.zxid);
+    };
+    std::ranges::sort(ranking.votes, std::greater(),
+                      [&](const VoteView& vote) { return std::pair(history(vote), vote.leader); });
+    const auto best = history(ranking.votes[0]), second = history(ranking.votes[1]);
+    ranking.decides = best.first != second.first ? Field::Epoch : best != second ? Field::Zxid : Field::MyId;
+    // A server that joins a finished election compares nothing.
+    if (voter.state != ServerState::Looking && ranking.votes[0].leader != voter.vote.leader) ranking.decides.reset();
+    return ranking;
 }
 
 }  // namespace zab

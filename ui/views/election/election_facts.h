@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/views/kit/ballot_box.h"
+#include "ui/views/kit/leadership.h"
 
 namespace zab {
 
@@ -20,17 +21,18 @@ struct VoteComparison {
     bool receivedWins = false;
 };
 
-/// The comparison of the step just taken, or the one that decided a question. Otherwise the one of this election that
-/// best explains the vote of the server that the step is about.
+/// The comparison of the step just taken, or the one that decided a question. In logs, the newest of this election.
 std::optional<VoteComparison> shownComparison(const ViewInput& in);
 
 /// The arrival of the vote that the step just taken has handled; nullptr if there is none.
 const Event* handledVote(const ViewInput& in);
 
-/// Among the events that the receiver of this vote has had since.
+/// Among the events that this vote has caused at its receiver.
 template <class Predicate>
 bool anyEffectOf(const ViewInput& in, const Event& arrival, Predicate matches) {
-    for (EventId id = arrival.id + 1; id < in.trace.size(); ++id)
+    for (EventId id = arrival.id + 1; id < in.trace.size() && in.trace.at(id).time == arrival.time &&
+                                      in.trace.at(id).kind != EventKind::PacketDelivered;
+         ++id)
         if (in.trace.at(id).actor == arrival.actor && matches(in.trace.at(id))) return true;
     return false;
 }
@@ -38,7 +40,21 @@ bool anyEffectOf(const ViewInput& in, const Event& arrival, Predicate matches) {
 /// Of a PacketSent or PacketDelivered of a vote: its sender is not LOOKING, and names its leader.
 bool isReplyWithLeader(const Event& vote);
 
-/// The leader, if it had its quorum before the newest server started to look for one, and still has it; else nullptr.
-const ServerView* leaderBeforeNewcomer(const ViewInput& in);
+/// The arrivals that made the servers of this step change their votes, reach a quorum, or join a leader.
+std::vector<const Event*> decisiveVotes(const ViewInput& in);
+
+/// The running voter whose election the step is about; nullptr if there is no election. Never an observer.
+const ServerView* featuredVoter(const ViewInput& in);
+/// The running voters whose votes can reach it, directly or through others, and itself.
+ServerIds votersInReach(const ViewInput& in, const ServerView& voter);
+/// A leader that a quorum in its reach still follows; nullptr if there is none.
+const ServerView* leaderToJoin(const ViewInput& in, const ServerView& voter);
+
+struct CandidateRanking {
+    std::vector<VoteView> votes;                   ///< the best first; by id while nothing is decided
+    std::optional<VoteComparison::Field> decides;  ///< between the first two; none until a vote has changed
+};
+/// The servers of `group` that are in the voter's election, and all for whom they vote.
+CandidateRanking rankCandidates(const ViewInput& in, const ServerView& voter, const ServerIds& group);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Election view: who votes for whom, how a server compares two votes, and what each ballot box holds.
+// The Election view: how far the election is, who votes for whom and why, and what each ballot box holds.
 #pragma once
 
 #include "ui/views/kit/parts.h"

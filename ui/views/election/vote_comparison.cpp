@@ -2,112 +2,112 @@
 #include "ui/views/election/vote_comparison.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
+#include "ui/views/kit/session_time.h"
 
 namespace zab {
 namespace {
 
-void drawComparedField(Canvas& canvas, const VoteComparison& comparison, VoteComparison::Field field,
-                       const QRectF& column, const MyIds& ids) {
-    using Field = VoteComparison::Field;
-    constexpr std::array kTitles{"1. epoch", "2. zxid", "3. myid"};
-    const auto index = static_cast<std::size_t>(field);
-    const double line = column.height() / 4;
-    const bool decides = comparison.decides == field;
-    canvas.begin(keyOf("field", static_cast<std::int64_t>(index)));
-    if (decides) canvas.box(column, canvas.tinted(Ink::Looking));
-    canvas.text(
-        lineOf(column, 0.1, line), {QString::fromLatin1(kTitles.at(index))},
-        {TextSize::Body, FontRole::Strong, Qt::AlignHCenter, canvas.color(decides ? Ink::Text : Ink::TextSoft)});
-    const auto valueOf = [field, &ids](const VoteView& vote) {
-        if (field == Field::Epoch) return QString::number(vote.peerEpoch);
-        return field == Field::Zxid ? zxidWord(vote.zxid) : QString::number(ids.of(vote.leader));
-    };
-    const QString own = valueOf(comparison.own), received = valueOf(comparison.received);
-    for (const bool isReceived : {false, true}) {
-        const bool wins = decides && isReceived == comparison.receivedWins;
-        Type type{TextSize::Huge, wins ? FontRole::MonoStrong : FontRole::Mono, Qt::AlignHCenter,
-                  canvas.color(field > comparison.decides ? Ink::TextSoft : Ink::Text)};
-        if (canvas.widthOf(isReceived ? received : own, type) > column.width() - 0.4) type.size = TextSize::Small;
-        canvas.userText(lineOf(column, line * (isReceived ? 2 : 1), line, 0.2), isReceived ? received : own, type);
-    }
-    const QString verdict = decides                      ? ViewText::tr("decides")
-                            : field > comparison.decides ? ViewText::tr("not needed")
-                            : own == received            ? ViewText::tr("equal")
-                                                         : ViewText::tr("ignored");
-    Type type = softType(canvas, TextSize::Small, Qt::AlignHCenter);
-    if (decides) type = {TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    canvas.text(lineOf(column, 3 * line - 0.1, line), {verdict, {}}, type);
+ElectionPanel::Row rowOfVote(const VoteView& vote, const QString& label, const MyIds& ids) {
+    return {vote.leader,
+            {QString::number(vote.peerEpoch), zxidWord(vote.zxid), QString::number(ids.of(vote.leader))},
+            label};
 }
 
-void drawComparisonTable(Canvas& canvas, const VoteComparison& comparison, bool isNow, const QRectF& area,
-                         const MyIds& ids) {
-    const QString title = (isNow ? ViewText::tr("How %1 decides") : ViewText::tr("How %1 decided"))
-                              .arg(serverWord(comparison.server, ids));
+/// The field decides between the first two rows. An earlier one may already have put others out of the race.
+void markDecidingField(ElectionPanel& panel, VoteComparison::Field field) {
+    const auto decides = static_cast<std::size_t>(field);
+    panel.heads = {QStringLiteral("1. epoch"), QStringLiteral("2. zxid"), QStringLiteral("3. myid")};
+    panel.marked = decides;
+    for (std::size_t i = 0; i < ElectionPanel::kColumns; ++i) {
+        const auto isLikeFirst = [&](const ElectionPanel::Row& row) {
+            return row.cells.at(i) == panel.rows[0].cells.at(i);
+        };
+        panel.feet.at(i) = i == decides                                   ? ViewText::tr("decides")
+                           : i > decides                                  ? ViewText::tr("not needed")
+                           : std::ranges::all_of(panel.rows, isLikeFirst) ? ViewText::tr("equal")
+                           : isLikeFirst(panel.rows[1])                   ? ViewText::tr("tied at the top")
+                                                                          : ViewText::tr("ignored");
+    }
+}
+
+/// Why a candidate that still has votes takes no part; empty if it does.
+QString absenceOfCandidate(const ViewInput& in, ServerId candidate, const ServerIds& group) {
+    const ServerView* server = in.server(candidate);
+    if (!server || std::ranges::count(group, candidate) > 0) return {};
+    return server->life == ServerLife::Up ? ViewText::tr("cut off") : stateWord(*server);
+}
+
+QString rankingTitle(const ViewInput& in, const ServerView& voter, const ServerIds& group) {
+    const ServerId choice = voter.vote.leader;
+    const QString name = serverWord(choice, in.cluster.myIds);
+    if (!absenceOfCandidate(in, choice, group).isEmpty()) return ViewText::tr("candidate %1 is unreachable").arg(name);
+    if (voter.state != ServerState::Looking) return ViewText::tr("%1 is elected").arg(name);
+    const std::optional<ElectionStage> stage = in.cluster.subject.election.stage;
+    if (voter.finalizing && stage != ElectionStage::Compare) return ViewText::tr("%1 has a quorum").arg(name);
+    if (stage == ElectionStage::Notice) return ViewText::tr("looking for a leader");
+    if (stage == ElectionStage::VoteForSelf) return ViewText::tr("each starts with its own vote");
+    return ViewText::tr("who is the best candidate?");
+}
+
+ElectionPanel panelOfComparison(const VoteComparison& comparison, bool isNow, const MyIds& ids) {
     const ServerId winner = (comparison.receivedWins ? comparison.received : comparison.own).leader;
-    const QString outcome = ViewText::tr("%1 is the better candidate").arg(serverWord(winner, ids));
-    drawHeading(canvas, lineOf(area, 0, kHeadingHeight), title, outcome);
-    const QRectF table = area.adjusted(0, kHeadingHeight + 0.1, 0, -0.4);
-    const double names = std::clamp(table.width() * 0.33, 9.0, 13.0), line = table.height() / 4;
-    const double pitch = std::min(9.0, (table.width() - names) / 3);
-    const QRectF words(table.left(), table.top() + line, names - 0.3, line);
-    canvas.begin(keyOf("comparison"), {.kind = HitKind::Decision, .event = comparison.event},
-                 table.adjusted(-0.3, 0.1, 0, -0.1));
-    canvas.describe(title, outcome);
-    canvas.userText(words, ViewText::tr("its vote: %1").arg(serverWord(comparison.own.leader, ids)),
-                    {TextSize::Body, comparison.receivedWins ? FontRole::Body : FontRole::Strong});
-    canvas.userText(words.translated(0, line),
-                    ViewText::tr("received: %1").arg(serverWord(comparison.received.leader, ids)),
-                    {TextSize::Body, comparison.receivedWins ? FontRole::Strong : FontRole::Body});
-    QRectF column(table.left() + names, table.top(), pitch - 0.3, table.height());
-    for (const auto field : {VoteComparison::Field::Epoch, VoteComparison::Field::Zxid, VoteComparison::Field::MyId}) {
-        drawComparedField(canvas, comparison, field, column, ids);
-        column.translate(pitch, 0);
-    }
-}
-
-void drawWhyNoComparison(Canvas& canvas, const QRectF& area, const QString& title, const QString& reason) {
-    drawHeading(canvas, lineOf(area, 0, kHeadingHeight), title);
-    canvas.paragraph(area.adjusted(0, kHeadingHeight + 0.4, 0, -0.4), reason, softType(canvas, TextSize::Body));
+    ElectionPanel panel{.title = (isNow ? ViewText::tr("how %1 decides") : ViewText::tr("how %1 decided"))
+                                     .arg(serverWord(comparison.server, ids)),
+                        .remark = ViewText::tr("%1 is the better candidate").arg(serverWord(winner, ids)),
+                        .round = std::max(comparison.own.round, comparison.received.round),
+                        .rows = {rowOfVote(comparison.own, ViewText::tr("its vote"), ids),
+                                 rowOfVote(comparison.received, ViewText::tr("received"), ids)},
+                        .hasVotes = true,
+                        .decision = comparison.event};
+    panel.rows[comparison.receivedWins ? 1 : 0].isBest = true;
+    markDecidingField(panel, comparison.decides);
+    return panel;
 }
 
 }  // namespace
 
-void drawVoteComparison(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    if (in.cluster.source == ViewSource::Live)
-        return drawWhyNoComparison(
-            canvas, area, ViewText::tr("Votes are not visible"),
-            ViewText::tr("A running server does not report its votes. Open its log to see them."));
-    if (const ServerView* leader = leaderBeforeNewcomer(in))
-        return drawWhyNoComparison(canvas, area,
-                                   ViewText::tr("%1 has already won").arg(serverWord(leader->id, in.cluster.myIds)),
-                                   ViewText::tr("A server that is not LOOKING does not vote again. It tells the "
-                                                "new server which leader to follow."));
+ElectionPanel rankingPanel(const ViewInput& in, const ServerView& voter) {
+    ElectionPanel panel{.round = voter.round, .hasVotes = true};
+    if (isQuestionOpen(in)) return panel;
+    const ServerIds group = votersInReach(in, voter);
+    panel.title = rankingTitle(in, voter, group);
+    if (const SideQuorum quorum = quorumOfSide(in, group); !quorum.isEnough && !voter.finalizing) {
+        panel.title = ViewText::tr("no quorum");
+        panel.remark = ViewText::tr("voters in reach: %1 of %2").arg(quorum.up).arg(quorum.voters);
+    }
+    const CandidateRanking ranking = rankCandidates(in, voter, group);
+    for (const VoteView& vote : ranking.votes)
+        panel.rows.push_back(rowOfVote(vote, absenceOfCandidate(in, vote.leader, group), in.cluster.myIds));
+    panel.heads = {QStringLiteral("epoch"), QStringLiteral("zxid"), QStringLiteral("myid")};
+    if (!ranking.decides) return panel;
+    markDecidingField(panel, *ranking.decides);
+    panel.rows.front().isBest = true;
+    return panel;
+}
+
+std::optional<ElectionPanel> pairwisePanel(const ViewInput& in) {
+    const MyIds& ids = in.cluster.myIds;
     const Event* handled = handledVote(in);
     const ServerView* receiver = handled ? in.server(handled->actor.server()) : nullptr;
-    const auto ledTo = [&](RuleId rule) {
-        return receiver && anyEffectOf(in, *handled, [rule](const Event& e) { return e.rule == rule; });
-    };
-    if (ledTo(RuleId::NotificationLookingAnswered))
-        return drawWhyNoComparison(canvas, area,
-                                   ViewText::tr("%1 is not LOOKING").arg(serverWord(receiver->id, in.cluster.myIds)),
-                                   ViewText::tr("It just replies that %1 was elected; no votes are compared.")
-                                       .arg(serverWord(receiver->vote.leader, in.cluster.myIds)));
-    if (ledTo(RuleId::RoundOlderIgnored))
-        return drawWhyNoComparison(canvas, area,
-                                   ViewText::tr("A vote from round %1").arg(fields::Vote{*handled}.round()),
-                                   ViewText::tr("%1 is in round %2, so it neither compares nor counts this vote.")
-                                       .arg(serverWord(receiver->id, in.cluster.myIds))
-                                       .arg(receiver->round));
     if (const std::optional<VoteComparison> comparison = shownComparison(in))
-        return drawComparisonTable(canvas, *comparison, handled && handled->id < comparison->event, area,
-                                   in.cluster.myIds);
-    // The order of the fields stays hidden until the run shows it, because lessons ask about it.
-    drawWhyNoComparison(
-        canvas, area, ViewText::tr("How votes are compared"),
-        ViewText::tr("When a server receives a vote that differs from its own, this shows which wins and why."));
+        return panelOfComparison(*comparison, handled && handled->id < comparison->event, ids);
+    if (!receiver) return std::nullopt;
+    const auto ledTo = [&](RuleId rule) {
+        return anyEffectOf(in, *handled, [rule](const Event& e) { return e.rule == rule; });
+    };
+    const QString name = serverWord(receiver->id, ids);
+    if (ledTo(RuleId::NotificationLookingAnswered))
+        return ElectionPanel{.title = ViewText::tr("%1 is not LOOKING").arg(name),
+                             .note = ViewText::tr("It just replies that %1 was elected; no votes are compared.")
+                                         .arg(serverWord(receiver->vote.leader, ids))};
+    if (ledTo(RuleId::RoundOlderIgnored))
+        return ElectionPanel{.title = ViewText::tr("A vote from round %1").arg(fields::Vote{*handled}.round()),
+                             .note = ViewText::tr("%1 is in round %2, so it neither compares nor counts this vote.")
+                                         .arg(name)
+                                         .arg(receiver->round)};
+    return std::nullopt;
 }
 
 }  // namespace zab

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How a server has compared two votes, field by field, or why it compares none.
+// Votes compared field by field: those of all candidates, or the two that one server has compared.
 #pragma once
 
-#include "ui/views/kit/parts.h"
+#include "ui/views/election/election_panel.h"
 
 namespace zab {
 
-void drawVoteComparison(Canvas& canvas, const ViewInput& in, const QRectF& area);
+/// The candidates that `voter` can hear of. They are ranked once the run has compared them.
+ElectionPanel rankingPanel(const ViewInput& in, const ServerView& voter);
+/// How a server has compared two votes, or why it did not compare the one that it has just received.
+std::optional<ElectionPanel> pairwisePanel(const ViewInput& in);
 
 }  // namespace zab

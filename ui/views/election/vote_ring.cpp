@@ -3,49 +3,81 @@
 
 #include "ui/scene/stage_words.h"
 #include "ui/views/election/votes_in_flight.h"
+#include "ui/views/kit/candidates.h"
+#include "ui/views/kit/countdown.h"
+#include "ui/views/kit/leadership.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/session_time.h"
 
 namespace zab {
 namespace {
 
-QSizeF ringCardSize(const ViewInput& in, QSizeF area) {
-    const bool isFew = in.cluster.servers.size() <= 5;
-    const double width = std::min(12.8, area.width() / (isFew ? 2.9 : 3.3));
-    const bool hasStateLine = width < 11.4;  // a narrow card puts its state below its id
-    if (isFew && hasStateLine && area.height() >= 20) return {width, 6.15};
-    return {width, isFew && area.height() >= 22 ? 5.6 : 5.0};
+/// The heading names one round, so the cards name theirs only if there are several.
+bool electionRoundsDiffer(const ViewInput& in, const ServerView& server) {
+    return std::ranges::any_of(in.cluster.servers, [&server](const ServerView& other) {
+        return isRunning(other) && other.votes() && other.state == ServerState::Looking && other.known.hasVote &&
+               other.round != server.round;
+    });
 }
 
-/// Its round, or the epoch that it has chosen as leader and not yet begun.
-QString ringCardRemark(const ServerView& server) {
-    if (!isRunning(server) || !server.known.hasVote) return {};
-    const bool hasChosen = server.state == ServerState::Leading && std::ssize(server.epochReported) >= server.needed;
-    if (hasChosen && server.epochCandidate > server.currentEpoch)
-        return ViewText::tr("new epoch %1").arg(server.epochCandidate);
-    return ViewText::tr("round %1").arg(server.round);
+void drawChoiceOnCard(Canvas& canvas, const ViewInput& in, const ServerView& server, QRectF line) {
+    const MyIds& ids = in.cluster.myIds;
+    const bool isLooking = server.state == ServerState::Looking;
+    const ServerId choice = isLooking ? server.vote.leader : server.leader;
+    if (!choice || server.observer || !server.known.hasRole || server.state == ServerState::Leading) {
+        canvas.text(line, {voteWords(server, ids), {}});
+        return;
+    }
+    const double used = canvas.text(line.adjusted(0, 0, -candidateWidth(canvas, choice, ids) - 0.3, 0),
+                                    {isLooking ? ViewText::tr("votes for") : ViewText::tr("follows"),
+                                     isLooking ? ViewText::tr("vote") : QString(),
+                                     {}});
+    if (used > 0) line.setLeft(line.left() + used + 0.3);
+    line.setLeft(line.left() + drawCandidate(canvas, line, choice, ids) + 0.3);
+    if (isLooking && electionRoundsDiffer(in, server))
+        canvas.text(line, {ViewText::tr("round %1").arg(server.round), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+void drawHistoryOnCard(Canvas& canvas, const ServerView& server, const QRectF& line) {
+    if (!server.known.hasZxid || !server.known.hasEpoch) return;
+    const bool isLooking = isRunning(server) && server.state == ServerState::Looking;
+    const QString zxid = zxidWord(isLooking ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot));
+    canvas.text(
+        line,
+        {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxid), ViewText::tr("zxid %1").arg(zxid), {}});
+}
+
+void drawWaitForBetterVote(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& line) {
+    const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
+    const QString words = line.height() < 1 ? QString() : ViewText::tr("waits %1 ms").arg((left.us + 999) / 1000);
+    drawCountdown(canvas, line, {words, {}}, static_cast<double>(left.us) / static_cast<double>(server.finalizeWait.us),
+                  Ink::Leading);
 }
 
 void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card) {
     drawServerCard(canvas, in, server, card, [&](const QRectF& room) {
-        const bool isLooking = isRunning(server) && server.state == ServerState::Looking;
-        const Zxid zxid = isLooking ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot);
-        const QString history = ViewText::tr("zxid %1").arg(zxidWord(zxid));
-        const double half = room.height() / 2;
-        if (half >= 1 && server.known.hasZxid && server.known.hasEpoch)
-            canvas.text(lineOf(room, 0, half),
-                        {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxidWord(zxid)), history, {}});
-        const QRectF last = half >= 1 ? lineOf(room, half, half) : room;
-        const double used =
-            canvas.text(last, {voteWords(server, in.cluster.myIds), {}}, {TextSize::Body, FontRole::Strong});
-        canvas.text(last.adjusted(used + 0.4, 0.1, 0, 0), {ringCardRemark(server), {}},
-                    softType(canvas, TextSize::Small, Qt::AlignRight));
+        const bool hasTwoLines = room.height() >= 2.4, hasLine = room.height() >= 1.2;
+        const QRectF first = hasTwoLines ? lineOf(room, -0.1, 1.3) : lineOf(card, card.height() - 0.25, 0.5, 0.6);
+        const QRectF last = hasTwoLines ? room.adjusted(0, 1.25, 0, 0.05) : room;
+        if (!isRunning(server)) {
+            if (hasLine) drawHistoryOnCard(canvas, server, hasTwoLines ? first : last);
+            if (hasTwoLines && !in.cluster.isReal()) canvas.text(last, {ViewText::tr("on disk"), {}});
+            return;
+        }
+        if (shownCountdown(in, server.id)) return drawCountdownOn(canvas, in, server.id, card, room);
+        const bool waits = server.finalizing && server.finalizeWait.us > 0 && server.life == ServerLife::Up;
+        if (waits && !server.observer && !isQuestionOpen(in)) drawWaitForBetterVote(canvas, in, server, first);
+        else if (hasTwoLines) drawHistoryOnCard(canvas, server, first);
+        if (hasLine) drawChoiceOnCard(canvas, in, server, last);
     });
 }
 
-Ring voteRingIn(const ViewInput& in, const QRectF& area) {
-    std::vector<ServerId> ids;
-    ids.reserve(in.cluster.servers.size());
-    for (const ServerView& server : in.cluster.servers) ids.push_back(server.id);
-    return {ids, area, ringCardSize(in, area.size())};
+bool areRingCardsApart(const Ring& ring, double gap) {
+    for (const auto& [a, card] : ring.cards())
+        for (const auto& [b, other] : ring.cards())
+            if (a < b && card.adjusted(-gap, -gap, gap, gap).intersects(other)) return false;
+    return true;
 }
 
 }  // namespace
@@ -54,32 +86,41 @@ QString voteWords(const ServerView& server, const MyIds& ids) {
     if (!isRunning(server) || !server.known.hasRole) return {};
     if (server.state == ServerState::Looking && !server.known.hasVote && !server.observer)
         return ViewText::tr("vote unknown");
-    if (server.state == ServerState::Leading) return ViewText::tr("elected");
+    if (server.state == ServerState::Leading)
+        return server.life == ServerLife::Frozen ? ViewText::tr("was elected") : ViewText::tr("elected");
     if (server.state != ServerState::Looking) return ViewText::tr("follows %1").arg(serverWord(server.leader, ids));
     if (server.observer || !server.vote.leader) return ViewText::tr("has no vote");
     return ViewText::tr("votes for %1").arg(serverWord(server.vote.leader, ids));
 }
 
-bool hasRoomForRing(const ViewInput& in, QSizeF area) {
-    const std::size_t count = in.cluster.servers.size();
-    if (count > 7 || area.width() < (count <= 5 ? 29 : 34) || area.height() < (count <= 5 ? 18 : 25)) return false;
-    const Ring ring = voteRingIn(in, {{}, area});
-    for (const ServerView& a : in.cluster.servers)
-        for (const ServerView& b : in.cluster.servers)
-            if (a.id < b.id && ring.cardOf(a.id).intersects(ring.cardOf(b.id))) return false;
-    return true;
+std::optional<Ring> voteRingIn(const ViewInput& in, const QRectF& area) {
+    constexpr std::array kCards{QSizeF(12.6, 5.8), QSizeF(11.8, 5.5), QSizeF(9.4, 6.7), QSizeF(7.6, 6.7),
+                                QSizeF(7.6, 5.5),  QSizeF(6.4, 2.2),  QSizeF(5.2, 2.1)};
+    ServerIds ids;
+    for (const ServerView& server : in.cluster.servers) ids.push_back(server.id);
+    for (const QSizeF card : kCards)
+        if (Ring ring(ids, area, card);
+            area.width() > card.width() && areRingCardsApart(ring, ids.size() <= 5 ? 1 : 0.3))
+            return ring;
+    return std::nullopt;
 }
 
-void drawVoteRing(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    const Ring ring = voteRingIn(in, area);
+void drawVoteRing(Canvas& canvas, const ViewInput& in, const Ring& ring) {
     for (const LinkView& link : in.cluster.links) {
         const QLineF way = ring.wayBetween(link.a, link.b);
         const ServerView *a = in.server(link.a), *b = in.server(link.b);
         if (way.isNull() || !a || !b) continue;
         const bool isCut = link.cutAB || link.cutBA;
+        const bool isIdle = !link.connected && (a->observer || b->observer || in.cluster.servers.size() > 9);
+        if (!isCut && (isIdle || !isRunning(*a) || !isRunning(*b))) continue;
         beginLink(canvas, link, {way.p1(), way.p2()}, in.cluster.myIds);
-        canvas.line({way.p1(), way.p2()}, canvas.color(isCut ? Ink::Down : Ink::Line),
-                    isCut || !isRunning(*a) || !isRunning(*b) ? Edge::Dashed : Edge::Thin);
+        canvas.line({way.p1(), way.p2()},
+                    canvas.color(isCut            ? Ink::Down
+                                 : link.connected ? Ink::TextSoft
+                                                  : Ink::LineStrong),
+                    isCut            ? Edge::Dashed
+                    : link.connected ? Edge::Normal
+                                     : Edge::Thin);
     }
     for (const LinkView& link : in.cluster.links)
         if (const QLineF way = ring.wayBetween(link.a, link.b); way.length() > 2)

@@ -3,11 +3,13 @@
 #pragma once
 
 #include "ui/views/kit/parts.h"
+#include "ui/views/kit/ring.h"
 
 namespace zab {
 
-bool hasRoomForRing(const ViewInput& in, QSizeF area);
-void drawVoteRing(Canvas& canvas, const ViewInput& in, const QRectF& area);
+/// With the largest cards that fit; none if even the smallest do not.
+std::optional<Ring> voteRingIn(const ViewInput& in, const QRectF& area);
+void drawVoteRing(Canvas& canvas, const ViewInput& in, const Ring& ring);
 
 /// "votes for S2", "follows S2", "elected".
 QString voteWords(const ServerView& server, const MyIds& ids);

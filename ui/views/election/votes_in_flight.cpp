@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/votes_in_flight.h"
 
-#include "engine/simulator/trace/event_fields.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
+#include "ui/views/kit/candidates.h"
 
 namespace zab {
 namespace {
 
-constexpr std::size_t kMostLabeledVotes = 12;
-constexpr double kVotePillHeight = 1.5, kVoteTipLength = 0.95;
+constexpr double kVotePillHeight = 1.5;
+constexpr Type kVotePillType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
 
 /// Finds places on the links where a vote covers nothing.
 class VotePlaces {
@@ -43,74 +43,91 @@ QRectF rectAroundOrigin(double width, double height) { return {-width / 2, -heig
 
 QPointF directionOfVote(const QLineF& way) { return (way.p2() - way.p1()) / std::max(way.length(), 1e-6); }
 
-QString votePillWords(ServerId candidate, bool namesLeader, bool isShort, const MyIds& ids) {
-    if (namesLeader) return ViewText::tr("%1 leads").arg(serverWord(candidate, ids));
-    return (isShort ? ViewText::tr("for %1") : ViewText::tr("vote for %1")).arg(serverWord(candidate, ids));
+QRectF votePillFor(const Canvas& canvas, const QString& words) {
+    return rectAroundOrigin(canvas.widthOf(words, kVotePillType) + 1.1, kVotePillHeight);
 }
 
-Tone votePillTone(const Canvas& canvas, bool namesLeader) {
-    return namesLeader ? canvas.solid(Ink::Following, Ink::OnFollowing) : canvas.solid(Ink::Vote, Ink::OnVote);
+QLineF wayOfArrival(const Ring& ring, const Event& arrival) {
+    return ring.wayBetween(arrival.peer.server(), arrival.actor.server());
 }
 
-/// The one vote that the step is about gets an arrow all the way.
-void drawHandledVote(Canvas& canvas, const Event& arrival, const Ring& ring, VotePlaces& places, const MyIds& ids) {
-    const QLineF way = ring.wayBetween(arrival.peer.server(), arrival.actor.server());
-    if (way.isNull()) return;
-    const bool namesLeader = isReplyWithLeader(arrival);
-    const QString words = votePillWords(fields::Vote{arrival}.candidate(), namesLeader, false, ids);
-    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    QRectF pill = rectAroundOrigin(canvas.widthOf(words, type) + 1.2, 1.6).translated(way.center());
-    const QLineF inward(way.center(), ring.center());
-    for (int i = 0; i < 24 && inward.length() > 1 && !places.isFree(pill); ++i)
-        pill.translate(directionOfVote(inward) * 0.4);
+/// On its arrow, or nearer to the middle of the ring if it `mayLeaveArrow`. False if there is no room.
+bool labelDecisiveVote(Canvas& canvas, const Event& arrival, const Ring& ring, bool mayLeaveArrow, VotePlaces& places,
+                       const MyIds& ids) {
+    const QLineF way = wayOfArrival(ring, arrival), inward(way.center(), ring.center());
+    const VoteView vote = voteOfEvent(arrival);
+    const QString name = serverWord(vote.leader, ids);
+    const QString words = isReplyWithLeader(arrival) ? ViewText::tr("%1 leads").arg(name)
+                                                     : name + QStringLiteral(" · ") + zxidWord(vote.zxid);
+    QRectF pill = votePillFor(canvas, words);
+    if (const auto along = places.take(way, 0.5, 1, pill)) pill.translate(way.pointAt(*along));
+    else if (const auto aside = mayLeaveArrow ? places.take(inward, 0, 1, pill) : std::nullopt)
+        pill.translate(inward.pointAt(*aside));
+    else return false;
     canvas.begin(keyOf("handled", arrival.id), {.kind = HitKind::Decision, .event = arrival.id}, pill);
     canvas.describe(words, ViewText::tr("from %1 to %2")
                                .arg(serverWord(arrival.peer.server(), ids), serverWord(arrival.actor.server(), ids)));
-    const Tone tone = votePillTone(canvas, namesLeader);
-    canvas.arrow(way.p1(), way.p2(), tone.fill, Edge::Bold);
-    const bool hasPill = places.isFree(pill);
-    places.reserve(rectAroundOrigin(1.6, 1.6).translated(way.p2()));
-    if (!hasPill) return;
-    places.reserve(pill);
-    canvas.box(pill, tone, Edge::Thin, 0.8);
-    canvas.text(pill, {words}, type);
+    canvas.box(pill, candidateTone(canvas, vote.leader), Edge::Thin, kVotePillHeight / 2);
+    canvas.text(pill, {words}, kVotePillType);
+    return true;
 }
 
-/// A pill with an arrow in front, or only the arrow where the words do not fit. Returns how far it has come.
+/// The votes that the step is about get arrows all the way, and labels. False if there are none.
+bool drawDecisiveVotes(Canvas& canvas, const ViewInput& in, const Ring& ring, VotePlaces& places) {
+    std::vector<const Event*> arrivals = decisiveVotes(in);
+    std::erase_if(arrivals,
+                  [&ring](const Event* e) { return wayOfArrival(ring, *e).isNull() || !voteOfEvent(*e).leader; });
+    std::ranges::stable_sort(arrivals, {}, [&ring](const Event* e) { return -wayOfArrival(ring, *e).length(); });
+    for (const Event* arrival : arrivals) {
+        const QLineF way = wayOfArrival(ring, *arrival);
+        canvas.begin(keyOf("decisive", arrival->id));
+        canvas.arrow(way.p1(), way.p2() - directionOfVote(way) * 0.3,
+                     candidateTone(canvas, voteOfEvent(*arrival).leader).fill, Edge::Bold);
+        places.reserve(rectAroundOrigin(2.4, 2.4).translated(way.p2()));
+    }
+    bool hasLabel = false;
+    for (const Event* arrival : arrivals)
+        hasLabel = labelDecisiveVote(canvas, *arrival, ring, !hasLabel, places, in.cluster.myIds) || hasLabel;
+    return !arrivals.empty();
+}
+
+/// The messages of discovery and synchronization, each of which moves its receiver on.
+bool isOfRecovery(const PacketView& packet) { return Theme::packetInk(packet.type) == Ink::Sync; }
+
+/// A small arrow in its candidate's color, or a named pill for a message of the recovery. Returns how far it has come.
 double drawFlyingVote(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QLineF& way, double limit,
-                      std::size_t votes, VotePlaces& places) {
-    const bool namesLeader = in.trace.has(packet.event) && isReplyWithLeader(in.trace.at(packet.event));
-    const Tone strong = votePillTone(canvas, namesLeader);
-    const QColor color = packet.stale ? canvas.color(Ink::LineStrong) : strong.fill;
+                      bool isFaint, VotePlaces& places) {
     const QPointF along = directionOfVote(way);
-    const double share = std::min(limit, 0.2 + 0.6 * shareOfWay(packet, in.cluster.now));
-    if (votes <= kMostLabeledVotes) {
-        const QString words = votePillWords(packet.voteLeader, namesLeader, votes > 3, in.cluster.myIds);
-        const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-        const QRectF pill = rectAroundOrigin(canvas.widthOf(words, type) + 1, kVotePillHeight);
-        const QPointF edge = along * std::min(pill.right() / std::max(std::abs(along.x()), 1e-6),
-                                              pill.bottom() / std::max(std::abs(along.y()), 1e-6));
-        const QPointF tip = edge + along * kVoteTipLength;
-        if (const auto at = places.take(way, share, limit, pill.united(rectAroundOrigin(0.3, 0.3).translated(tip)))) {
-            const QPointF center = way.pointAt(*at);
-            beginMessage(canvas, in, packet, pill.translated(center));
+    const double share = std::min(limit, 0.25 + 0.5 * shareOfWay(packet, in.cluster.now));
+    Tone tone = toneOf(canvas, packet.type);
+    if (isOfRecovery(packet)) {
+        const QString words = QString::fromUtf8(messageName(packet.type));
+        const QRectF pill = votePillFor(canvas, words);
+        if (const auto at = places.take(way, std::min(limit, std::max(share, 0.55)), limit, pill)) {
+            const QRectF place = pill.translated(way.pointAt(*at));
+            beginMessage(canvas, in, packet, place);
             canvas.travels(way.p1(), way.p2());
-            canvas.arrow(center, center + tip, color);
-            canvas.box(pill.translated(center),
-                       packet.stale ? canvas.plain() : canvas.tinted(namesLeader ? Ink::Following : Ink::Vote),
-                       Edge::Normal, kVotePillHeight / 2);
-            canvas.text(pill.translated(center), {words}, type);
+            canvas.box(place, tone, Edge::Thin, kVotePillHeight / 2);
+            canvas.text(place, {words}, kVotePillType);
             return *at;
         }
+    } else {
+        tone = packet.stale || in.server(packet.from.server())->observer ? canvas.plain()
+                                                                         : candidateTone(canvas, packet.voteLeader);
     }
     // Votes keep to their right, so that the two directions of a link do not meet.
-    const QLineF lane = way.translated(QPointF(-along.y(), along.x()) * 0.35);
-    const QRectF spot = rectAroundOrigin(0.9, 0.9);
-    const double at = places.take(lane, share, limit, spot).value_or(share);
-    beginMessage(canvas, in, packet, spot.translated(lane.pointAt(at)));
+    const QLineF lane = way.translated(QPointF(-along.y(), along.x()) * 0.45);
+    const QRectF spot = rectAroundOrigin(1, 1);
+    const std::optional<double> free = places.take(lane, share, limit, spot);
+    if (!free) return limit;
+    const QPointF center = lane.pointAt(*free), across(-along.y() * 0.4, along.x() * 0.4);
+    const double size = isFaint ? 0.6 : 1;
+    beginMessage(canvas, in, packet, spot.translated(center));
     canvas.travels(way.p1(), way.p2());
-    canvas.arrow(lane.pointAt(at) - along * 0.7, lane.pointAt(at) + along * 0.6, color);
-    return at;
+    canvas.polygon({center - along * 0.3 * size, center + (across - along * 0.55) * size, center + along * 0.6 * size,
+                    center - (across + along * 0.55) * size},
+                   tone.edge);
+    return *free;
 }
 
 }  // namespace
@@ -120,17 +137,14 @@ void drawVotesInFlight(Canvas& canvas, const ViewInput& in, const Ring& ring) {
     for (const LinkView& link : in.cluster.links)
         if (link.cutAB || link.cutBA)
             places.reserve(rectAroundOrigin(2, 2).translated(ring.wayBetween(link.a, link.b).center()));
-    if (const Event* arrival = handledVote(in)) drawHandledVote(canvas, *arrival, ring, places, in.cluster.myIds);
-
-    std::vector<const PacketView*> votes;
-    for (const PacketView& packet : in.cluster.packets)
-        if (packet.type == MessageType::Notification && !packet.held) votes.push_back(&packet);
-    std::map<std::pair<ActorId, ActorId>, double> ahead;  // no vote overtakes another on its link
-    for (const PacketView* vote : votes) {
-        const QLineF way = ring.wayBetween(vote->from.server(), vote->to.server());
-        if (way.isNull()) continue;
-        double& limit = ahead.try_emplace({vote->from, vote->to}, 1).first->second;
-        limit = drawFlyingVote(canvas, in, *vote, way, limit, votes.size(), places);
+    const bool hasDecisive = drawDecisiveVotes(canvas, in, ring, places);
+    std::map<std::pair<ActorId, ActorId>, double> ahead;  // no message overtakes another on its link
+    for (const PacketView& packet : in.cluster.packets) {
+        if (packet.held || (packet.type != MessageType::Notification && !isOfRecovery(packet))) continue;
+        const QLineF way = ring.wayBetween(packet.from.server(), packet.to.server());
+        if (way.isNull() || !isRunning(*in.server(packet.to.server()))) continue;
+        double& limit = ahead.try_emplace({packet.from, packet.to}, 1).first->second;
+        limit = drawFlyingVote(canvas, in, packet, way, limit, hasDecisive, places);
     }
 }
 

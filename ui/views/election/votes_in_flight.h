@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The votes between the servers of the ring, and the one that has just arrived.
+// The messages between the servers of the ring, and the votes that have just changed something.
 #pragma once
 
 #include "ui/views/kit/parts.h"

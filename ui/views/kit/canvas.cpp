@@ -132,9 +132,13 @@ void Canvas::arrow(QPointF from, QPointF to, const QColor& color, Edge edge) {
     const QPointF along = (to - from) / length, across(-along.y() * head * 0.45, along.x() * head * 0.45);
     const QPointF neck = to - along * head;
     line({from, neck}, color, edge);
-    line({to, neck + across, neck - across}, {}, Edge::Thin);
+    polygon({to, neck + across, neck - across}, color);
+}
+
+void Canvas::polygon(const QPolygonF& corners, const QColor& fill) {
+    line(corners, {}, Edge::Thin);
     m_scene.things.back().shapes.back().closed = true;
-    m_scene.things.back().shapes.back().fill = color;
+    m_scene.things.back().shapes.back().fill = fill;
 }
 
 void Canvas::icon(QPointF center, double side, const char* name, const QColor& color) {

@@ -78,6 +78,7 @@ public:
     void box(const QRectF& rect, const Tone& tone, Edge edge = Edge::Normal, double radius = 0.55);
     void circle(QPointF center, double radius, const Tone& tone, Edge edge = Edge::Normal);
     void line(const QPolygonF& points, const QColor& color, Edge edge = Edge::Normal);
+    void polygon(const QPolygonF& corners, const QColor& fill);
     void arrow(QPointF from, QPointF to, const QColor& color, Edge edge = Edge::Normal);
     void icon(QPointF center, double side, const char* name, const QColor& color);
 

@@ -4,29 +4,63 @@
 #include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
+#include "ui/text/recipe_words.h"
+#include "ui/views/kit/countdown.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/znode_facts.h"
 
 namespace zab::overview {
 namespace {
 
 constexpr std::size_t kMostClientCards = 8, kMostClientsAtServer = 3;
-constexpr std::array kClientCards{QSizeF(14.6, 5.5), QSizeF(10.8, 5.5)};
+constexpr std::array kClientCards{QSizeF(14.6, 5.8), QSizeF(10.8, 5.8)};
 constexpr QSizeF kClientChip{6.2, 2.1};
 
 struct LastCall {
     QString call, outcome;
-    bool hasFailed = false;
+    bool hasFailed = false, isOpen = false;
 };
 
 QString callWords(std::string_view op, const std::string& path) {
-    return QString::fromStdString(std::string(op) + ' ' + path).trimmed();
+    return (QString::fromUtf8(op) + QLatin1Char(' ') + shortPathWord(path)).trimmed();
 }
 
-LastCall lastCallOf(const ClientView& client) {
+LastCall standingInRecipe(const RecipeView& recipe, const RecipePartView& part) {
+    const QString path = QString::fromStdString(recipe.path);
+    const bool isLock = isChain(recipe.kind) && recipe.kind != RecipeKind::Election;
+    if (isLock && part.state == RecipeState::Holding) {
+        const bool isGone = !isRealClient(part.client) && !findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
+        if (isGone || isOutdated(recipe, part)) return {path, RecipeText::tr("stale holder"), true};
+        return {znodeLabel(part.znode), ViewText::tr("holds %1").arg(path)};
+    }
+    if (isLock && part.state == RecipeState::Waiting)
+        return {znodeLabel(part.znode), ViewText::tr("waits for %1").arg(path)};
+    return {path, recipePartWord(recipe, part)};
+}
+
+/// The calls that a recipe makes say less than where they have brought the client.
+std::optional<LastCall> recipeWordsOf(const ViewInput& in, const ClientView& client) {
+    const auto isOwnCall = [](const ClientCallView& call) { return call.xid > 0; };
+    const auto open = std::ranges::find_if(client.pending, isOwnCall);
+    const std::string& path = open != client.pending.end() ? open->path : client.answer.path;
+    for (const RecipeView& recipe : in.cluster.recipes) {
+        const RecipePartView* part = findBy(recipe.parts, client.id, &RecipePartView::client);
+        if (!part || part->state == RecipeState::Done) continue;
+        const bool isBusyElsewhere =
+            !path.empty() && !path.starts_with(recipe.path) && (open != client.pending.end() || in.isFocus(client.id));
+        if (!isBusyElsewhere) return standingInRecipe(recipe, *part);
+    }
+    return std::nullopt;
+}
+
+/// Empty for an idle client: it waits for nothing, and at most an older write of it has succeeded.
+LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
     if (!client.alive) return {};
+    if (const std::optional<LastCall> standing = recipeWordsOf(in, client)) return *standing;
     if (client.loading) return {ViewText::tr("keeps writing"), ViewText::tr("replies: %1").arg(client.done)};
     for (const auto* calls : {&client.pending, &client.outgoing})
         for (const ClientCallView& call : *calls)
-            if (call.xid > 0) return {callWords(call.op, call.path), ViewText::tr("no reply yet")};
+            if (call.xid > 0) return {callWords(call.op, call.path), ViewText::tr("no reply yet"), false, true};
     const AnswerView& answer = client.answer.op != OpCode::None ? client.answer : client.read;
     if (answer.op == OpCode::None) return {};
     const QString call = callWords(opName(answer.op), answer.path);
@@ -34,6 +68,8 @@ LastCall lastCallOf(const ClientView& client) {
     if (answer.error == ErrorCode::Ok && answer.op == OpCode::GetData)
         return {call, ViewText::tr("read “%1”").arg(value)};
     if (answer.error == ErrorCode::Ok && isGetChildren(answer.op)) return {call, QStringLiteral("[%1]").arg(value)};
+    const bool isFeatured = in.isFocus(client.id) || in.options.selected.client == client.id;
+    if (answer.error == ErrorCode::Ok && client.lastZxid < in.cluster.committed && !isFeatured) return {};
     return {call, QString::fromStdString(std::string(errorName(answer.error))), answer.error != ErrorCode::Ok};
 }
 
@@ -50,7 +86,8 @@ QString troubleOf(const ViewInput& in, const ClientView& client) {
     if (client.frozen) return StageText::tr("FROZEN");
     if (client.expired) return ViewText::tr("expired");
     if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
-    if (client.connected) return {};
+    const LinkView* link = linkBetween(in.cluster, client.at, client.server);
+    if (client.connected) return link && link->cutAB && link->cutBA ? ViewText::tr("cut off") : QString();
     if (!client.server) return ViewText::tr("no server");
     return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
         .arg(serverWord(client.server, in.cluster.myIds));
@@ -62,10 +99,16 @@ void drawSeenZxid(Canvas& canvas, const ClientView& client, const QRectF& line, 
                 {TextSize::Small, FontRole::Body, align});
 }
 
-void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last, const QRectF& inside) {
+void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last, const QRectF& inside,
+                  bool hasOneLine) {
     canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, inside);
     canvas.describe(ViewText::tr("%1's last request").arg(clientWord(client.id)),
                     last.call + QLatin1Char('\n') + last.outcome);
+    if (hasOneLine) {
+        canvas.userText(lineOf(inside, -0.25, 1.2), last.isOpen ? last.call : last.outcome,
+                        {TextSize::Small, FontRole::Strong});
+        return;
+    }
     const double half = inside.height() / 2;
     canvas.userText(lineOf(inside, -0.1, half), last.call, {TextSize::Small});
     Type type{TextSize::Body, FontRole::Strong};
@@ -79,38 +122,58 @@ void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last
         drawSeenZxid(canvas, client, lineOf(inside, half, half).adjusted(used + 0.6, 0, 0, 0), Qt::AlignRight);
 }
 
+/// As small as its words allow. It sits where the wire meets its place, so that it grows without moving the wire.
+QRectF clientCardIn(const QRectF& place, QSizeF size, QPointF wireEnd) {
+    QRectF card = centeredAt(wireEnd, size.boundedTo(place.size()));
+    card.moveLeft(std::max(place.left(), std::min(card.left(), place.right() - card.width())));
+    card.moveTop(std::max(place.top(), std::min(card.top(), place.bottom() - card.height())));
+    return card;
+}
+
+double idleClientWidth(const Canvas& canvas, const ClientView& client, const QString& state) {
+    const bool hasZxid = state.isEmpty() && client.lastZxid != Zxid();
+    const QString words = hasZxid ? ViewText::tr("zxid %1").arg(zxidWord(client.lastZxid)) : state;
+    return std::max(kClientChip.width(), canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong}) +
+                                             canvas.widthOf(words, {TextSize::Small, FontRole::Strong}) + 3.8);
+}
+
 /// Returns the wire to its server.
 QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client, ServerId home, const QRectF& place,
                   const QRectF& server) {
-    const LastCall last = place.height() > kClientChip.height() + 1 ? lastCallOf(client) : LastCall();
-    // Without a call the card is only its first line, but the place stays reserved.
-    const QRectF card =
-        last.call.isEmpty() ? centeredAt(place.center(), {place.width(), std::min(place.height(), 2.5)}) : place;
-    const QLineF wire = wireBetween(card, server);
+    const bool isFull = place.height() > kClientChip.height() + 1;
+    const LastCall last = isFull ? lastCallOf(in, client) : LastCall();
+    const Countdown* countdown = shownCountdown(in, client.id);
     const QString trouble = troubleOf(in, client);
+    const QString state = trouble.isEmpty() && last.isOpen && countdown ? ViewText::tr("waiting") : trouble;
+    QSizeF size = place.size();
+    if (last.outcome.isEmpty())
+        size = countdown ? QSizeF(place.width(), 4.8) : QSizeF(idleClientWidth(canvas, client, state), 2.3);
+    const QLineF wire = wireBetween(place, server);
+    const QRectF card = clientCardIn(place, size, wire.p1());
     if (client.alive && client.server == home) {
         canvas.begin(keyOf("wire", client.id.value, home.value));
         canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient),
                     trouble.isEmpty() ? Edge::Normal : Edge::Dashed);
     }
     QRectF below;
-    drawClientCard(canvas, in, client, card, trouble, [&](const QRectF& inside) {
+    drawClientCard(canvas, in, client, card, state, [&](const QRectF& inside) {
         below = inside;
-        if (!trouble.isEmpty()) return;
+        if (!state.isEmpty()) return;
         const double id = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong});
         const QRectF head(QPointF(inside.left() + id + 0.5, card.top() + 0.2),
                           QPointF(card.right() - 2.3, inside.top()));
-        if (client.lastZxid == Zxid()) canvas.text(head, {StageText::tr("connected"), {}}, {TextSize::Small});
-        else drawSeenZxid(canvas, client, head, Qt::AlignLeft);
+        if (client.lastZxid != Zxid()) drawSeenZxid(canvas, client, head, Qt::AlignLeft);
     });
-    if (!last.call.isEmpty()) drawLastCall(canvas, client, last, below);
+    if (!last.outcome.isEmpty()) drawLastCall(canvas, client, last, below, countdown != nullptr);
+    drawCountdownOn(canvas, in, client.id, card,
+                    isFull ? lineOf(below, below.height() - kCountdownHeight, kCountdownHeight) : QRectF());
     return wire;
 }
 
 /// Something this small may cover a link, if it would be left out otherwise.
 std::optional<QRectF> placeForChip(ServerId home, QSizeF size, const Ways& ways, const FreeRoom& room) {
-    const std::optional<QRectF> clear = room.placeBeside(home, std::array{size}, &ways);
-    return clear ? clear : room.placeBeside(home, std::array{size}, nullptr);
+    const std::optional<QRectF> clear = room.placeBeside(home, std::array{size}, ways);
+    return clear ? clear : room.placeBeside(home, std::array{size}, ways, true);
 }
 
 /// False if there is no room.
@@ -141,7 +204,7 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
             const bool isLarge = areFew || in.options.selected.client == client->id;
             const bool isShown = isLarge || (all.size() <= kMostClientsAtServer && floor.cards.size() <= 7);
             std::optional<QRectF> place;
-            if (isLarge) place = room.placeBeside(home, kClientCards, &ways);
+            if (isLarge) place = room.placeBeside(home, kClientCards, ways);
             if (!place && isShown) place = placeForChip(home, kClientChip, ways, room);
             if (!place) {
                 ++counted[home];

@@ -1,33 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_facts.h"
 
-#include "engine/zookeeper/zab/quorum.h"
 #include "ui/views/kit/parts.h"
 
 namespace zab::overview {
 namespace {
-
-bool isQuorumFor(const ViewInput& in, const ServerView& server, ServerSet voters) {
-    if (server.group == 0) return voters.count() >= server.needed;
-    EnsembleConfig config;
-    for (const ServerView& member : in.cluster.servers) {
-        const bool isListed = std::ranges::count(voterListOf(server), member.id) > 0;
-        config.members.push_back({member.id, member.observer, member.weight, member.group, isListed});
-    }
-    return isMajority(config, voters);
-}
-
-SideQuorum quorumSeenBy(const ViewInput& in, const ServerView& server, const ServerIds& side) {
-    ServerSet up, reached;
-    for (const ServerId id : voterListOf(server)) {
-        if (std::ranges::count(side, id) == 0 || in.server(id)->life != ServerLife::Up) continue;
-        up.add(id);
-        const LinkView* link = linkBetween(in.cluster, server.id, id);
-        if (!link || !(link->cutAB || link->cutBA)) reached.add(id);
-    }
-    return {up.count(), static_cast<int>(voterListOf(server).size()),
-            up.has(server.id) && isQuorumFor(in, server, reached), isQuorumFor(in, server, up)};
-}
 
 /// A client that tries one dead server after the other is not drawn at each of them.
 bool isAtItsServer(const ViewInput& in, const ClientView& client) {
@@ -68,37 +45,11 @@ std::vector<ServerIds> networkSides(const ClusterView& cluster) {
     return sides;
 }
 
-SideQuorum quorumOfSide(const ViewInput& in, const ServerIds& side) {
-    // The lists can differ. That of a server with a quorum counts first, then that of a leader.
-    SideQuorum best;
-    int bestRank = -1;
-    for (const ServerId id : side) {
-        const ServerView& server = *in.server(id);
-        const SideQuorum seen = quorumSeenBy(in, server, side);
-        const int activity = !isRunning(server) ? 0 : server.state == ServerState::Leading ? 2 : 1;
-        const int rank = (seen.exists ? 3 : 0) + activity;
-        if (rank > bestRank) best = seen, bestRank = rank;
-    }
-    return best;
-}
-
-const ServerIds& voterListOf(const ServerView& server) {
-    // During a reconfig, `counts` also has the voters that are only proposed.
-    return isRunning(server) && std::ssize(server.counts) == server.voters ? server.counts : server.zooCfgVoters;
-}
-
 bool voterListsDiffer(const ClusterView& cluster) {
     const auto first = std::ranges::find_if(cluster.servers, &ServerView::member);
     return std::any_of(first, cluster.servers.end(), [first](const ServerView& server) {
         return server.member && voterListOf(server) != voterListOf(*first);
     });
-}
-
-Zxid newestWriteOf(const ServerView& server) {
-    if (!isRunning(server)) return std::max(server.diskLast, server.diskSnapshot);
-    // A counter of 0 marks a new epoch and is no write, but it is all that a server knows of a snapshot of that name.
-    const bool namesData = server.lastProcessed.counter() > 0 || server.sync == SyncMode::Snap;
-    return namesData ? std::max(server.lastLogged, server.lastProcessed) : server.lastLogged;
 }
 
 std::map<ServerId, std::vector<const ClientView*>> clientsByServer(const ViewInput& in,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_layout.h"
 
+#include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/parts.h"
 #include "ui/views/kit/ring.h"
 
@@ -48,7 +49,7 @@ QRectF shrunkTo(const QRectF& room, double width, double height) {
 
 QRectF roomForCards(const SidePlace& side, QSizeF card) {
     QRectF room = side.room;
-    if (card.height() >= kFullCardHeight) room.setBottom(side.frame.bottom() - kBadgeRoom - 0.1);
+    if (card.height() >= kFullCardHeight) room.setBottom(side.frame.bottom() - kBadgeRoom - 0.5);
     return room;
 }
 
@@ -87,11 +88,39 @@ Cards cardsInRows(const ServerIds& side, const QRectF& room, const CardFormat& f
     return cards;
 }
 
+/// The side's cards as they were before the partition, pushed into `room` and no further. `spread` from 0 to 1 pulls
+/// them apart to its edges.
+Cards cardsAsBefore(const ServerIds& side, const Cards& before, const QRectF& room, QSizeF card, double spread) {
+    QPolygonF centers;
+    for (const ServerId server : side) centers << before.at(server).center();
+    const QRectF span = centers.boundingRect(), inner = centeredAt(room.center(), room.size() - card);
+    const auto pushed = [spread](double at, double first, double length, double least, double most) {
+        const double wanted = length < 1 ? 0 : std::min(most - least, std::lerp(length, most - least, spread));
+        return std::max(least, std::min(first, most - wanted)) + (at - first) * wanted / std::max(1.0, length);
+    };
+    Cards cards;
+    for (const ServerId server : side) {
+        const QPointF at = before.at(server).center();
+        cards[server] = centeredAt({pushed(at.x(), span.left(), span.width(), inner.left(), inner.right()),
+                                    pushed(at.y(), span.top(), span.height(), inner.top(), inner.bottom())},
+                                   card);
+    }
+    return cards;
+}
+
 /// False if the cards do not fit. They are placed all the same.
-bool placeCardsOfSide(Cards& all, const SidePlace& side, const CardFormat& format, const QRectF& area) {
+bool placeCardsOfSide(Cards& all, const SidePlace& side, const CardFormat& format, const QRectF& area,
+                      const Cards& before) {
     const std::size_t count = side.servers.size();
     const bool isOnlySide = side.frame == area;
     QRectF room = roomForCards(side, format.size);
+    if (!isOnlySide && before.size() <= kMostInRing)
+        for (const double spread : {0.0, 0.5, 1.0}) {
+            Cards kept = cardsAsBefore(side.servers, before, room, format.size, spread);
+            if (!areApart(kept, room, format.channel())) continue;
+            all.merge(kept);
+            return true;
+        }
     // A single column moves toward the partition, which leaves its clients room on the outside.
     if (const double spare = room.width() - format.size.width(); count <= 2 && !isOnlySide && spare > 8) {
         const double forClients = std::min(spare, 19.8);
@@ -151,11 +180,7 @@ std::vector<SidePlace> framesOf(const std::vector<ServerIds>& sides, const QRect
 }
 
 /// Each side goes where most of its servers were before the partition.
-void sortLeftToRight(std::vector<ServerIds>& sides, const ViewInput& in, const QRectF& area, QSizeF whole) {
-    if (sides.size() == 1) return;
-    ServerIds all;
-    for (const ServerView& server : in.cluster.servers) all.push_back(server.id);
-    const Cards before = planFloor(in, {all}, area, whole).cards;
+void sortLeftToRight(std::vector<ServerIds>& sides, const Cards& before) {
     std::ranges::stable_sort(sides, {}, [&before](const ServerIds& side) {
         double sum = 0;
         for (const ServerId server : side) sum += before.at(server).center().x();
@@ -187,14 +212,15 @@ void moveCard(Floor& floor, ServerId server, QPointF wanted) {
         }
 }
 
-Floor largestFloor(const ViewInput& in, const std::vector<ServerIds>& sides, const QRectF& area) {
+Floor largestFloor(const ViewInput& in, const std::vector<ServerIds>& sides, const QRectF& area, const Cards& before) {
     const std::array bandCounts = area.height() > area.width() ? std::array{2U, 1U, 3U} : std::array{1U, 2U, 3U};
     Floor floor;
     for (const CardFormat& format : cardFormats(in, area.width()))
         for (const std::size_t bands : bandCounts) {
             floor = {framesOf(sides, area, bands, format), {}, format.valueRows};
             bool fits = true;
-            for (const SidePlace& side : floor.sides) fits = placeCardsOfSide(floor.cards, side, format, area) && fits;
+            for (const SidePlace& side : floor.sides)
+                fits = placeCardsOfSide(floor.cards, side, format, area, before) && fits;
             if (fits) return floor;
             if (sides.size() == 1) break;
         }
@@ -209,14 +235,29 @@ const SidePlace& Floor::sideOf(ServerId server) const {
 }
 
 Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF& area, QSizeF whole) {
-    sortLeftToRight(sides, in, area, whole);
-    Floor floor = largestFloor(in, sides, area);
+    Cards before;
+    if (sides.size() > 1) {
+        ServerIds all;
+        for (const ServerView& server : in.cluster.servers) all.push_back(server.id);
+        before = planFloor(in, {all}, area, whole).cards;
+        sortLeftToRight(sides, before);
+    }
+    Floor floor = largestFloor(in, sides, area, before);
     // Twice, because a server may have been dragged to the place that a later one leaves.
     for (int pass = 0; pass < 2; ++pass)
         for (const auto& [id, share] : in.options.moved)
             if (floor.cards.contains(ServerId{id}))
                 moveCard(floor, ServerId{id}, {share.x() * whole.width(), share.y() * whole.height()});
     return floor;
+}
+
+void makeRoomForCountdowns(const ViewInput& in, Floor& floor) {
+    for (auto& [server, card] : floor.cards) {
+        if (card.height() < kFullCardHeight || !shownCountdown(in, server)) continue;
+        const QRectF below = lineOf(card, card.height() + 0.1, kBadgeRoom + 0.4);
+        if (std::ranges::none_of(floor.cards, [&below](const auto& other) { return other.second.intersects(below); }))
+            card.setHeight(card.height() + kBadgeRoom);
+    }
 }
 
 }  // namespace zab::overview

@@ -28,6 +28,9 @@ struct Floor {
 /// With the largest cards that fit. `whole` is the size that StageOptions::moved refers to.
 Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF& area, QSizeF whole);
 
+/// Lengthens the cards that have a countdown, where there is room. Their tops and power buttons stay in place.
+void makeRoomForCountdowns(const ViewInput& in, Floor& floor);
+
 inline QRectF grown(const QRectF& rect, double by) { return rect.adjusted(-by, -by, by, by); }
 inline QRectF centeredAt(QPointF center, QSizeF size) {
     return {center - QPointF(size.width(), size.height()) / 2, size};

@@ -2,6 +2,8 @@
 #include "ui/views/overview/overview_network.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/candidates.h"
+#include "ui/views/kit/ping_pulse.h"
 
 #include <cmath>
 #include <set>
@@ -96,7 +98,8 @@ bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
     lane.front = *share;
     const QLineF ahead = wayAhead(way, *share);
     const QRectF pill = centeredAt(ahead.p1(), size);
-    const Tone tone = toneOf(canvas, packet.type);
+    const Tone tone = packet.type == MessageType::Notification ? candidateTone(canvas, packet.voteLeader)
+                                                               : toneOf(canvas, packet.type);
     beginMessage(canvas, in, packet, words.isEmpty() ? grown(pill, 0.15) : pill);
     canvas.travels(way.first(), way.last());
     canvas.box(pill, packet.held || packet.stale ? Tone{canvas.plain().fill, tone.edge, canvas.plain().text} : tone,
@@ -143,6 +146,23 @@ UndrawnMessages drawMessages(Canvas& canvas, const ViewInput& in, const Ways& wa
     return undrawn;
 }
 
+void drawPingPulses(Canvas& canvas, const ViewInput& in, const Ways& ways, const FreeRoom& room) {
+    bool isNamed = false;
+    for (const PingPulse& pulse : pingPulsesOf(in)) {
+        const QPolygonF way = ways.between(pulse.a, pulse.b);
+        if (way.isEmpty()) continue;
+        const QPointF center = wayAhead(way, 0.5).p1();
+        if (!room.isFree(centeredAt(center, {0.8, 0.8}))) continue;
+        drawPingPulse(canvas, pulse, center);
+        for (const QPointF offset : {QPointF(2.1, 0), QPointF(0, -1.1), QPointF(-1.8, -1), QPointF(1.8, -1)}) {
+            const QRectF label = centeredAt(center + offset, {2.6, 1.2});
+            if (isNamed || !room.isFree(label) || ways.cross(grown(label, 0.3), {}, true)) continue;
+            isNamed =
+                canvas.text(label, {ViewText::tr("ping"), {}}, softType(canvas, TextSize::Small, Qt::AlignHCenter)) > 0;
+        }
+    }
+}
+
 }  // namespace
 
 void drawLinks(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways) {
@@ -173,6 +193,7 @@ UndrawnMessages drawTraffic(Canvas& canvas, const ViewInput& in, const Ways& way
     if (pointedAt && !hasCut(*pointedAt))
         if (const QPolygonF way = ways.between(pointedAt->a, pointedAt->b); !way.isEmpty())
             placeScissors(canvas, in, *pointedAt, way, room);
+    drawPingPulses(canvas, in, ways, room);
     return undrawn;
 }
 

@@ -2,6 +2,10 @@
 #include "ui/views/overview/overview_servers.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/text/verdict_words.h"
+#include "ui/views/kit/countdown.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/znode_facts.h"
 
 #include <cmath>
 
@@ -53,7 +57,7 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
     if (isAsked) add(ViewText::tr("%n connections", nullptr, server.sessions), Ink::LineStrong);
     if (!isRunning(server)) add(refusalWord(server.refusal), Ink::Down);
     if (server.life == ServerLife::Frozen && !in.cluster.isReal())
-        add(ViewText::tr("frozen while %1").arg(QLatin1String(stateName(server.state).data())), Ink::Down,
+        add(ViewText::tr("frozen while %1").arg(QLatin1String(stateName(server.state).data())), Ink::LineStrong,
             StageText::tr("frozen"));
     if (server.dataDirFull || server.dataLogDirFull) add(StageText::tr("disk full"), Ink::Down);
     if (!server.member) add(ViewText::tr("not in the list"), Ink::LineStrong);
@@ -158,17 +162,15 @@ void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     if (canvas.hasWords())
         canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)),
                         (QStringList{text} + remarks).join(QLatin1Char('\n')));
-    // A tree that serves nobody may hold what was never committed.
-    const bool isInDoubt = znode && !server.serving && std::ranges::any_of(server.log, [&](const LogCell& entry) {
-                               return isUnsettled(server, entry, path);
-                           });
+    const bool isInDoubt = znode && isUncommitted(server, path);
     Tone tone = canvas.plain();
     tone.edge = canvas.color(znode ? Ink::LineStrong : Ink::Line);
     canvas.box(row, tone, isInDoubt ? Edge::Dashed : Edge::Thin, 0.35);
     const QRectF line = row.adjusted(0.4, 0, -0.4, 0);
     const double used =
         canvas.userText(line, text, znode ? Type{TextSize::Body, FontRole::Strong} : softType(canvas, TextSize::Body));
-    canvas.text(line.adjusted(used + 0.6, 0, 0, 0), {remarks.value(0), {}},
+    canvas.text(line.adjusted(used + 0.6, 0, 0, 0),
+                {isInDoubt ? ViewText::tr("not committed") : remarks.value(0), remarks.value(0), {}},
                 softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 
@@ -176,6 +178,8 @@ void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& s
                         const std::vector<Badge>& badges) {
     QStringList lines{serverSentence(in, server)};
     for (const Badge& badge : badges) lines << badge.text;
+    if (const Countdown* countdown = shownCountdown(in, server.id))
+        lines << countdownText(*countdown, in.cluster.now, in.cluster.myIds);
     if (in.options.reasons.contains(server.id.value)) lines << in.options.reasons.at(server.id.value);
     canvas.describe(ViewText::tr("Server %1").arg(serverWord(server.id, in.cluster.myIds)),
                     lines.join(QLatin1Char('\n')));
@@ -187,16 +191,20 @@ void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRo
     const bool listsDiffer = voterListsDiffer(in.cluster);
     for (const ServerView& server : in.cluster.servers) {
         const QRectF card = floor.cards.at(server.id);
-        QRectF row;
+        QRectF row, countdown;
         drawServerCard(canvas, in, server, card, [&](const QRectF& inside) {
             const std::vector<Badge> badges = badgesOf(in, server, listsDiffer);
             if (canvas.hasWords()) describeConditions(canvas, in, server, badges);
             if (inside.height() >= kZxidLine) drawLastZxid(canvas, server, lineOf(inside, -0.1, kZxidLine));
+            const double top = kZxidLine + kValuePitch * static_cast<double>(floor.valueRows);
+            if (inside.height() - top > kCountdownHeight - 0.2)
+                countdown = lineOf(inside, top - 0.05, kCountdownHeight);
             drawBadges(canvas, badges, card, room);
             row = lineOf(inside, kZxidLine + 0.1, kValuePitch - 0.2, -0.2);
         });
         for (std::size_t i = 0; i < floor.valueRows; ++i, row.translate(0, kValuePitch))
             drawValue(canvas, in, server, in.options.paths[i], row);
+        drawCountdownOn(canvas, in, server.id, card, countdown);
     }
 }
 
@@ -209,7 +217,7 @@ void drawRefusals(Canvas& canvas, const ViewInput& in, const Floor& floor, const
         if (!server || isRunning(*server)) continue;
         const double lines = std::ceil(canvas.widthOf(reason, type) / (0.75 * (kNoteWidth - 2 * kNotePad)));
         const std::optional<QRectF> note =
-            room.placeBeside(server->id, std::array{QSizeF(kNoteWidth, lines * pitch + 2 * kNotePad)}, &ways);
+            room.placeBeside(server->id, std::array{QSizeF(kNoteWidth, lines * pitch + 2 * kNotePad)}, ways);
         if (!note) continue;
         const QLineF wire = wireBetween(*note, floor.cards.at(server->id));
         canvas.begin(keyOf("refusal", id), {.kind = HitKind::Decision, .event = server->lastDecision}, *note);

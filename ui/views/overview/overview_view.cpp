@@ -10,57 +10,8 @@
 namespace zab::overview {
 namespace {
 
-int unknownServers(const ClusterView& cluster) {
-    return static_cast<int>(std::ranges::count_if(
-        cluster.servers, [](const ServerView& server) { return server.known.state == Certainty::Unknown; }));
-}
-
-std::vector<const ServerView*> leadersIn(const ClusterView& cluster) {
-    std::vector<const ServerView*> leaders;
-    for (const ServerView& server : cluster.servers)
-        if (isRunning(server) && server.state == ServerState::Leading) leaders.push_back(&server);
-    return leaders;
-}
-
-/// A real leader that has been replaced, and is frozen or stepping down; nullptr if there is none.
-const ServerView* staleLeader(const ClusterView& cluster) {
-    const std::vector<const ServerView*> leaders = leadersIn(cluster);
-    if (!cluster.isReal() || !cluster.leader || leaders.size() != 2) return nullptr;
-    const ServerView* other = leaders.at(leaders.front()->id == cluster.leader ? 1 : 0);
-    return other->resigning || (other->known.state == Certainty::Inferred && other->serving) ? other : nullptr;
-}
-
-QString markedIf(bool isInferred, const QString& words) {
-    return isInferred ? ViewText::tr("%1 (inferred)").arg(words) : words;
-}
-
-bool isInferred(const ServerView* server) { return server->known.state == Certainty::Inferred; }
-
-QString leadersTitle(const ClusterView& cluster) {
-    std::vector<const ServerView*> leaders = leadersIn(cluster);
-    std::erase(leaders, staleLeader(cluster));
-    if (leaders.empty())
-        return unknownServers(cluster) > 0 || !cluster.knowsVoters ? ViewText::tr("No known leader")
-                                                                   : ViewText::tr("No leader");
-    if (leaders.size() > 1)
-        return markedIf(std::ranges::any_of(leaders, isInferred), ViewText::tr("%1 leaders").arg(leaders.size()));
-    const ServerView& leader = *leaders.front();
-    const bool isStandalone = leader.serving && leader.voters == 1 && leader.currentEpoch == 0;
-    const QString title = leader.life == ServerLife::Frozen ? ViewText::tr("Leader %1 is frozen")
-                          : leader.resigning                ? StageText::tr("%1 is stepping down")
-                          : isStandalone                    ? ViewText::tr("%1 is standalone")
-                          : leader.serving                  ? ViewText::tr("%1 leads")
-                                                            : ViewText::tr("%1 is elected");
-    const bool goesByHost = !leader.known.hasId && !leader.known.host.empty();
-    return markedIf(isInferred(&leader), title.arg(goesByHost ? QString::fromStdString(leader.known.host)
-                                                              : serverWord(leader.id, cluster.myIds)));
-}
-
 QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
-    if (const ServerView* stale = staleLeader(in.cluster))
-        return (stale->resigning ? StageText::tr("%1 is stepping down")
-                                 : ViewText::tr("%1 may still think that it leads"))
-            .arg(serverWord(stale->id, in.cluster.myIds));
+    if (QString replaced = replacedLeaderWords(in.cluster); !replaced.isEmpty()) return replaced;
     if (!in.cluster.knowsVoters) return ViewText::tr("the list of voters is unknown");
     if (const int unknown = unknownServers(in.cluster); unknown > 0)
         return ViewText::tr("the state of %n servers is unknown", nullptr, unknown);
@@ -71,8 +22,8 @@ QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
     const QString words = quorum.exists     ? ViewText::tr("%1 of %2 voters up: a quorum")
                           : quorum.isEnough ? ViewText::tr("%1 of %2 voters up, but cut links leave no quorum")
                                             : ViewText::tr("%1 of %2 voters up: no quorum");
-    const bool isGuess = std::ranges::any_of(in.cluster.servers, [](auto& one) { return isInferred(&one); });
-    return markedIf(in.cluster.source == ViewSource::Logs && isGuess, words.arg(quorum.up).arg(quorum.voters));
+    const bool isGuess = std::ranges::any_of(in.cluster.servers, [](auto& one) { return hasInferredState(&one); });
+    return markedIfInferred(in.cluster.source == ViewSource::Logs && isGuess, words.arg(quorum.up).arg(quorum.voters));
 }
 
 /// Like the next one, this returns the rest of the title's line.
@@ -87,20 +38,20 @@ QRectF drawHeadline(Canvas& canvas, const ViewInput& in, const SidePlace& side) 
 
 QRectF drawSide(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
     const SideQuorum quorum = quorumOfSide(in, side.servers);
-    const QColor wash = canvas.color(quorum.exists ? Ink::Leading : Ink::Down);
+    const QColor wash = canvas.color(quorum.exists ? Ink::Leading : Ink::Looking);
     const auto counted = [&quorum](const QString& words) { return words.arg(quorum.up).arg(quorum.voters); };
     const QString verdict = quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum");
     const QString words =
-        counted(quorum.exists ? ViewText::tr("%1 of %2 voters: a quorum") : ViewText::tr("%1 of %2 voters: no quorum"));
+        counted(quorum.exists ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum"));
     canvas.begin(keyOf("side", side.servers.front().value), {}, side.frame);
     canvas.describe(words);
-    canvas.box(side.frame,
-               {mixed(canvas.color(Ink::Surface), wash, 0.05), canvas.color(Ink::Line), canvas.color(Ink::Text)},
-               Edge::Thin, 0.9);
+    canvas.box(side.frame, {mixed(canvas.color(Ink::Surface), wash, 0.06), wash, canvas.color(Ink::Text)}, Edge::Thin,
+               0.9);
     canvas.icon({side.title.left() + 0.7, side.title.center().y()}, 1.2, quorum.exists ? "check" : "close",
                 canvas.color(quorum.exists ? Ink::LeadingText : Ink::DownText));
     const QRectF rest = side.title.adjusted(1.7, 0, 0, 0);
-    return rest.adjusted(canvas.text(rest, {words, verdict, {}}, {TextSize::Body, FontRole::Strong}) + 1, 0, 0, 0);
+    const Type type{rest.width() > 16 && rest.height() > 2 ? TextSize::Large : TextSize::Body, FontRole::Strong};
+    return rest.adjusted(canvas.text(rest, {words, verdict, {}}, type) + 1, 0, 0, 0);
 }
 
 /// The links between two sides are all cut, and this one line stands for them.
@@ -149,8 +100,9 @@ void drawOmissions(Canvas& canvas, const QRectF& line, UndrawnMessages messages,
 namespace zab {
 
 void drawOverview(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    const std::vector<overview::ServerIds> sides = overview::networkSides(in.cluster);
-    const overview::Floor floor = overview::planFloor(in, sides, area, canvas.size());
+    const std::vector<ServerIds> sides = overview::networkSides(in.cluster);
+    overview::Floor floor = overview::planFloor(in, sides, area, canvas.size());
+    overview::makeRoomForCountdowns(in, floor);
     QRectF spareLine;
     for (std::size_t i = 0; i < floor.sides.size(); ++i) {
         const overview::SidePlace& side = floor.sides[i];

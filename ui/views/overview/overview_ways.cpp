@@ -83,7 +83,7 @@ void addSpotsAround(std::vector<Spot>& spots, const QRectF& card, QSizeF size, c
     for (const double turn : {1.0, -1.0})
         for (const double slide : {0.0, 0.5, -0.5, 1.0, -1.0, 1.6, -1.6})
             for (const double gap : {kBestWire, 3.0, 1.2}) {
-                const double cost = (turn < 0 ? 1.5 : 0) + std::abs(slide);
+                const double cost = (turn < 0 ? 4 : 0) + std::abs(slide);
                 add(cost, turn * (touching.width() + gap), slide * (size.height() + 0.9));
                 add(cost + 1.6, slide * touching.width() * 0.6, turn * (touching.height() + gap));
             }
@@ -111,8 +111,15 @@ QPolygonF Ways::between(ActorId from, ActorId to) const {
     return way;
 }
 
-bool Ways::cross(const QRectF& rect) const {
-    return std::ranges::any_of(m_ways, [&rect](const auto& way) { return runsThrough(way.second, rect); });
+bool Ways::cross(const QRectF& place, const QLineF& wire, bool countsLinks) const {
+    const QLineF inner(wire.pointAt(0.02), wire.pointAt(0.98));  // two ways may end at the same point of a card
+    for (const auto& [ends, way] : m_ways) {
+        if (!countsLinks && ends.first.isServer() && ends.second.isServer()) continue;
+        if (runsThrough(way, place)) return true;
+        for (qsizetype i = 1; i < way.size(); ++i)
+            if (inner.intersects({way[i - 1], way[i]}, nullptr) == QLineF::BoundedIntersection) return true;
+    }
+    return false;
 }
 
 QLineF wayAhead(const QPolygonF& way, double share) {
@@ -167,7 +174,8 @@ std::optional<double> FreeRoom::shareOn(const QPolygonF& way, double wanted, QSi
     return std::nullopt;
 }
 
-std::optional<QRectF> FreeRoom::placeBeside(ServerId server, std::span<const QSizeF> sizes, const Ways* ways) const {
+std::optional<QRectF> FreeRoom::placeBeside(ServerId server, std::span<const QSizeF> sizes, const Ways& ways,
+                                            bool mayCoverLinks) const {
     const SidePlace& side = m_floor.sideOf(server);
     const QRectF card = m_floor.cards.at(server);
     const QPointF middle(side.servers.size() <= 2 ? m_bounds.center().x() : side.room.center().x(),
@@ -182,8 +190,8 @@ std::optional<QRectF> FreeRoom::placeBeside(ServerId server, std::span<const QSi
     std::ranges::stable_sort(spots, {}, &Spot::cost);
     for (const Spot& spot : spots) {
         const QRectF around = grown(spot.place, 0.4) & side.room;
-        if (isFree(around) && isFree(wireBetween(spot.place, card)) && !(ways && ways->cross(around)))
-            return spot.place;
+        const QLineF wire = wireBetween(spot.place, card);
+        if (isFree(around) && isFree(wire) && !ways.cross(around, wire, !mayCoverLinks)) return spot.place;
     }
     return std::nullopt;
 }

@@ -17,7 +17,8 @@ public:
     void add(ActorId from, ActorId to, const QPolygonF& way);
     /// Empty if there is none.
     QPolygonF between(ActorId from, ActorId to) const;
-    bool cross(const QRectF& rect) const;
+    /// Whether a way runs through the place or across its wire. The wires of clients always count.
+    bool cross(const QRectF& place, const QLineF& wire, bool countsLinks) const;
 
 private:
     std::map<std::pair<ActorId, ActorId>, QPolygonF> m_ways;  ///< from the smaller id to the larger
@@ -38,9 +39,10 @@ public:
     bool isFree(const QLineF& line) const;
     /// The share of the way, as near to `wanted` as can be and below `limit`, at which something of that size is free.
     std::optional<double> shareOn(const QPolygonF& way, double wanted, QSizeF size, double limit = 1) const;
-    /// A place next to a server that a wire can reach, and that none of `ways` crosses if they are given. The first
+    /// A place next to a server that a wire can reach, and that none of `ways` crosses. The first
     /// size is preferred.
-    std::optional<QRectF> placeBeside(ServerId server, std::span<const QSizeF> sizes, const Ways* ways) const;
+    std::optional<QRectF> placeBeside(ServerId server, std::span<const QSizeF> sizes, const Ways& ways,
+                                      bool mayCoverLinks = false) const;
 
 private:
     const Floor& m_floor;

@@ -4,6 +4,7 @@
 #include "ui/paint/stage_painter.h"
 #include "ui/scene/shape_builder.h"
 #include "ui/scene/stage_words.h"
+#include "ui/theme/server_colors.h"
 #include "ui/timeline/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
 
@@ -35,6 +36,19 @@ QPixmap picture(const QSize& size, double ratio, Draw draw) {
     draw(groups);
     StagePainter().paint(painter, groups);
     return out;
+}
+
+/// A sign in colors that are no Ink.
+QPixmap serverSign(const Theme& theme, double ratio, const QString& word, const StoppedColors& colors, Ink ink, bool isDashed = false) {
+    return picture({kSignWidth, kSignHeight}, ratio, [&](std::vector<ShapeGroup>& groups) {
+        const ShapeBuilder draw(theme, 1);
+        ShapeGroup& sign = groups.emplace_back();
+        const QRectF r(1, 2, kSignWidth - 2, kSignHeight - 4);
+        Shape& box = draw.rect(sign, r, r.height() / 2, colors.fill, colors.edge, 1.4);
+        box.hatch = colors.stripes;
+        if (isDashed) box.dash = {2.5, 2};
+        draw.label(sign, r, word, {FontRole::MonoStrong, theme.color(ink), colors.fill, Qt::AlignCenter});
+    });
 }
 
 }  // namespace
@@ -115,7 +129,10 @@ void LegendDialog::addStates() {
     addRow(pill(QStringLiteral("FOLLOWING"), Ink::Following, Ink::OnFollowing), tr("follows the leader, votes, and sends ACKs"));
     addRow(pill(QStringLiteral("LEADING"), Ink::Leading, Ink::OnLeading), tr("is the leader, or has just been elected; shown with a crown"));
     addRow(pill(QStringLiteral("OBSERVING"), Ink::Observing, Ink::OnObserving), tr("receives committed writes but does not vote"));
-    addRow(pill(StageText::tr("DOWN"), Ink::Down, Ink::OnDown), tr("is not running; its disk contents are shown below it"));
+    addRow(serverSign(m_theme, devicePixelRatioF(), StageText::tr("DOWN"), crashedColors(m_theme.isDark()), Ink::TextSoft, true),
+           tr("is not running; its disk contents are shown below it"));
+    addRow(serverSign(m_theme, devicePixelRatioF(), StageText::tr("FROZEN"), frozenColors(m_theme.isDark()), Ink::Text),
+           tr("does nothing until it thaws; its connections stay open"));
     addRow(pill(QStringLiteral("DISCOVERY"), Ink::Sync, Ink::OnSync), tr("ELECTION, DISCOVERY, SYNCHRONIZATION: recovery; BROADCAST: normal operation"));
 }
 
@@ -146,7 +163,8 @@ void LegendDialog::addProperties() {
 
 void LegendDialog::addPackets() {
     addHeading(tr("Packets (the arrow shows the direction)"));
-    addRow(pill(tr("vote S3"), Ink::Vote, Ink::OnVote), tr("an election vote"));
+    addRow(serverSign(m_theme, devicePixelRatioF(), tr("vote S3"), {candidateColor(ServerId{3}, m_theme.isDark()), {}, {}}, Ink::Surface),
+           tr("an election vote; in the views, each candidate has a color"));
     addRow(pill(tr("vote S3"), Ink::Stale, Ink::OnStale), tr("a vote from a round older than the receiver's"));
     addRow(pill(QStringLiteral("LEADERINFO"), Ink::Sync, Ink::OnSync), tr("discovery and synchronization"));
     addRow(pill(QStringLiteral("PROPOSAL 1.7"), Ink::Proposal, Ink::OnProposal), tr("a transaction to be logged"));

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/election/election_controls.h"
+
+#include "ui/scene/stage_words.h"
+
+namespace zab {
+namespace {
+
+constexpr double kStripGap = 0.4, kStripIcon = 1.3;
+
+QString electionStageName(const ViewInput& in, const ElectionProgress& progress, ElectionStage stage) {
+    switch (stage) {
+        case ElectionStage::Notice: return ViewText::tr("Notice");
+        case ElectionStage::VoteForSelf:
+            return progress.attempt > 1 ? ViewText::tr("Vote again") : ViewText::tr("Vote for self");
+        case ElectionStage::Compare: return ViewText::tr("Compare");
+        case ElectionStage::Quorum:
+            return progress.isStalled && !progress.hasPassed(stage) ? ViewText::tr("No quorum")
+                                                                    : ViewText::tr("Quorum");
+        case ElectionStage::Wait:
+            return ViewText::tr("Wait %1").arg(durationWord(in.cluster.servers.front().finalizeWait));
+        case ElectionStage::NewEpoch: return ViewText::tr("New epoch");
+        case ElectionStage::Synchronize: return ViewText::tr("Synchronize");
+        case ElectionStage::Serve: return ViewText::tr("Serve");
+    }
+    return {};
+}
+
+/// Once the winner of a finished election is gone, the strip waits for the next one.
+ElectionProgress progressOnStrip(const ViewInput& in) {
+    const ElectionProgress& progress = in.cluster.subject.election;
+    const auto isAtWork = [&progress](const ServerView& s) {
+        return s.life == ServerLife::Up &&
+               (progress.stage != ElectionStage::Serve || (s.serving && s.state == ServerState::Leading));
+    };
+    return std::ranges::any_of(in.cluster.servers, isAtWork) ? progress : ElectionProgress();
+}
+
+void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& progress, ElectionStage stage,
+                   const QRectF& pill, TextSize size) {
+    const bool isCurrent = progress.stage == stage, isPassed = progress.hasPassed(stage);
+    const bool isSkipped = !isCurrent && progress.skips(stage);
+    const bool isStuck = progress.isStalled && stage == std::max(ElectionStage::Quorum, progress.stage.value_or(stage));
+    const QString name = electionStageName(in, progress, stage);
+    const HitTarget target{.kind = HitKind::ElectionStage, .sequence = static_cast<std::uint64_t>(stage)};
+    canvas.begin(keyOf("election stage", static_cast<int>(stage)), in.options.powerButtons ? target : HitTarget(),
+                 pill);
+    canvas.describe(name, isCurrent   ? ViewText::tr("The election is at this step.")
+                          : isSkipped ? ViewText::tr("A server that joins an existing leader skips this step.")
+                                      : ViewText::tr("Click to go to this step."));
+    Tone tone{canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
+    if (isPassed) tone = {canvas.color(Ink::Track), canvas.color(Ink::Track), canvas.color(Ink::Text)};
+    if (isCurrent) tone = canvas.solid(Ink::Text, Ink::Surface);
+    if (isStuck) tone = isCurrent ? canvas.solid(Ink::Down, Ink::OnDown) : canvas.tinted(Ink::Down);
+    canvas.box(pill, tone, isSkipped ? Edge::Dashed : Edge::Thin, pill.height() / 2);
+    const Type type{size, isCurrent ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter};
+    QRectF room = pill.adjusted(0.3, 0, -0.3, 0);
+    const double spare = room.width() - canvas.widthOf(name, type);
+    if (isPassed && spare < 0) return canvas.icon(pill.center(), 1, "check", tone.text);
+    if (isPassed && spare > kStripIcon) {
+        canvas.icon({room.left() + spare / 2 - 0.15, room.center().y()}, 1, "check", tone.text);
+        room.setLeft(room.left() + kStripIcon);
+    }
+    canvas.text(room, {name, QString::number(static_cast<int>(stage) + 1)}, type);
+}
+
+}  // namespace
+
+// In a narrow view, the stages furthest from the current one shrink to a number or a check mark.
+void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    constexpr double kRoomy = 8.2, kFolded = 2;
+    const ElectionProgress progress = progressOnStrip(in);
+    double spare = line.width() + kStripGap - kElectionStages * (kFolded + kStripGap);
+    const bool isRoomy = spare >= kElectionStages * (kRoomy - kFolded);
+    const TextSize size = isRoomy ? TextSize::Body : TextSize::Small;
+    std::array<double, kElectionStages> extras{};
+    const int current = static_cast<int>(progress.stage.value_or(ElectionStage::Notice));
+    for (int i = 0; !isRoomy && i < 2 * kElectionStages; ++i) {
+        const int index = current + (i % 2 == 1 ? (i + 1) / 2 : -i / 2);
+        if (index < 0 || index >= kElectionStages) continue;
+        const QString name = electionStageName(in, progress, static_cast<ElectionStage>(index));
+        const double extra = canvas.widthOf(name, {size, FontRole::Strong}) + 0.9 - kFolded;
+        if (extra > spare) break;
+        extras.at(index) = extra;
+        spare -= extra;
+    }
+    QRectF pill = line;
+    for (int index = 0; index < kElectionStages; ++index) {
+        pill.setWidth(kFolded + extras.at(index) + spare / kElectionStages);
+        drawStagePill(canvas, in, progress, static_cast<ElectionStage>(index), pill, size);
+        pill.moveLeft(pill.right() + kStripGap);
+    }
+}
+
+void drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    const QString exchange = ViewText::tr("exchange"), vote = ViewText::tr("vote");
+    const double pad = line.width() > 20 ? 1.8 : 0.9;
+    if (!in.options.powerButtons || in.cluster.isReal() ||
+        canvas.widthOf(exchange + vote, type) + 2 * pad + 0.3 > line.width())
+        return;
+    QRectF rest = line;
+    for (const bool isByVote : {true, false}) {
+        const QString& word = isByVote ? vote : exchange;
+        const bool isChosen = isByVote == in.options.stepByVote;
+        const QRectF button = rest.adjusted(rest.width() - canvas.widthOf(word, type) - pad, 0.15, 0, -0.15);
+        canvas.begin(keyOf("step by", isByVote ? 1 : 0), {.kind = HitKind::StepBy, .sequence = isByVote ? 1U : 0U},
+                     button);
+        canvas.describe(isByVote ? ViewText::tr("Step by vote") : ViewText::tr("Step by exchange"),
+                        isChosen ? ViewText::tr("selected") : QString());
+        canvas.box(button, isChosen ? canvas.solid(Ink::Text, Ink::Surface) : canvas.plain(), Edge::Thin, 0.45);
+        canvas.text(button, {word}, type);
+        rest.setRight(button.left() - 0.3);
+    }
+    canvas.begin({});
+    canvas.text(rest.adjusted(0, 0, -0.2, 0), {ViewText::tr("Step by"), {}},
+                softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+}  // namespace zab

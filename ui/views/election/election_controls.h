@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The strip of an election's stages, and the switch for the size of its steps.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
+/// At the right end of `line`, if it fits. Only a simulated run in the window has it.
+void drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line);
+
+}  // namespace zab

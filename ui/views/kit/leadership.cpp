@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/leadership.h"
+
+#include "engine/zookeeper/zab/quorum.h"
+#include "ui/scene/stage_words.h"
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+namespace {
+
+bool isQuorumFor(const ViewInput& in, const ServerView& server, ServerSet voters) {
+    if (server.group == 0) return voters.count() >= server.needed;
+    EnsembleConfig config;
+    for (const ServerView& member : in.cluster.servers) {
+        const bool isListed = std::ranges::count(voterListOf(server), member.id) > 0;
+        config.members.push_back({member.id, member.observer, member.weight, member.group, isListed});
+    }
+    return isMajority(config, voters);
+}
+
+SideQuorum quorumSeenBy(const ViewInput& in, const ServerView& server, const ServerIds& side) {
+    ServerSet up, reached;
+    for (const ServerId id : voterListOf(server)) {
+        if (std::ranges::count(side, id) == 0 || in.server(id)->life != ServerLife::Up) continue;
+        up.add(id);
+        const LinkView* link = linkBetween(in.cluster, server.id, id);
+        if (!link || !(link->cutAB || link->cutBA)) reached.add(id);
+    }
+    return {up.count(), static_cast<int>(voterListOf(server).size()),
+            up.has(server.id) && isQuorumFor(in, server, reached), isQuorumFor(in, server, up)};
+}
+
+std::vector<const ServerView*> leadersIn(const ClusterView& cluster) {
+    std::vector<const ServerView*> leaders;
+    for (const ServerView& server : cluster.servers)
+        if (isRunning(server) && server.state == ServerState::Leading) leaders.push_back(&server);
+    return leaders;
+}
+
+/// A leader that has been replaced, and is frozen or stepping down; nullptr if there is none.
+const ServerView* staleLeader(const ClusterView& cluster) {
+    const std::vector<const ServerView*> leaders = leadersIn(cluster);
+    if (leaders.size() != 2) return nullptr;
+    for (const auto& [old, other] : {std::pair(leaders[0], leaders[1]), std::pair(leaders[1], leaders[0])})
+        if (old->life == ServerLife::Frozen && other->life == ServerLife::Up &&
+            old->currentEpoch <= other->currentEpoch && !cluster.isReal())
+            return old;
+    if (!cluster.isReal() || !cluster.leader) return nullptr;
+    const ServerView* other = leaders.at(leaders.front()->id == cluster.leader ? 1 : 0);
+    return other->resigning || (hasInferredState(other) && other->serving) ? other : nullptr;
+}
+
+}  // namespace
+
+SideQuorum quorumOfSide(const ViewInput& in, const ServerIds& side) {
+    // The lists can differ. That of a server with a quorum counts first, then that of a leader.
+    SideQuorum best;
+    int bestRank = -1;
+    for (const ServerId id : side) {
+        const ServerView& server = *in.server(id);
+        const SideQuorum seen = quorumSeenBy(in, server, side);
+        const int activity = !isRunning(server) ? 0 : server.state == ServerState::Leading ? 2 : 1;
+        const int rank = (seen.exists ? 3 : 0) + activity;
+        if (rank > bestRank) best = seen, bestRank = rank;
+    }
+    return best;
+}
+
+const ServerIds& voterListOf(const ServerView& server) {
+    // During a reconfig, `counts` also has the voters that are only proposed.
+    return isRunning(server) && std::ssize(server.counts) == server.voters ? server.counts : server.zooCfgVoters;
+}
+
+Zxid newestWriteOf(const ServerView& server) {
+    if (!isRunning(server)) return std::max(server.diskLast, server.diskSnapshot);
+    // A counter of 0 marks a new epoch and is no write, but it is all that a server knows of a snapshot of that name.
+    const bool namesData = server.lastProcessed.counter() > 0 || server.sync == SyncMode::Snap;
+    return namesData ? std::max(server.lastLogged, server.lastProcessed) : server.lastLogged;
+}
+
+int unknownServers(const ClusterView& cluster) {
+    return static_cast<int>(std::ranges::count_if(
+        cluster.servers, [](const ServerView& server) { return server.known.state == Certainty::Unknown; }));
+}
+
+QString markedIfInferred(bool isInferred, const QString& words) {
+    return isInferred ? ViewText::tr("%1 (inferred)").arg(words) : words;
+}
+
+bool hasInferredState(const ServerView* server) { return server->known.state == Certainty::Inferred; }
+
+QString leadersTitle(const ClusterView& cluster) {
+    std::vector<const ServerView*> leaders = leadersIn(cluster);
+    std::erase(leaders, staleLeader(cluster));
+    if (leaders.empty())
+        return unknownServers(cluster) > 0 || !cluster.knowsVoters ? ViewText::tr("No known leader")
+                                                                   : ViewText::tr("No leader");
+    if (leaders.size() > 1)
+        return markedIfInferred(std::ranges::any_of(leaders, hasInferredState),
+                                ViewText::tr("%1 leaders").arg(leaders.size()));
+    const ServerView& leader = *leaders.front();
+    const bool isStandalone = leader.serving && leader.voters == 1 && leader.currentEpoch == 0;
+    const QString title = leader.life == ServerLife::Frozen ? ViewText::tr("Leader %1 is frozen")
+                          : leader.resigning                ? StageText::tr("%1 is stepping down")
+                          : isStandalone                    ? ViewText::tr("%1 is standalone")
+                          : leader.serving                  ? ViewText::tr("%1 leads")
+                                                            : ViewText::tr("%1 is elected");
+    const bool goesByHost = !leader.known.hasId && !leader.known.host.empty();
+    return markedIfInferred(hasInferredState(&leader), title.arg(goesByHost ? QString::fromStdString(leader.known.host)
+                                                                            : serverWord(leader.id, cluster.myIds)));
+}
+
+QString replacedLeaderWords(const ClusterView& cluster) {
+    const ServerView* stale = staleLeader(cluster);
+    if (!stale) return {};
+    const QString words = !cluster.isReal()  ? ViewText::tr("the old leader, %1, is frozen")
+                          : stale->resigning ? StageText::tr("%1 is stepping down")
+                                             : ViewText::tr("%1 may still think that it leads");
+    return words.arg(serverWord(stale->id, cluster.myIds));
+}
+
+}  // namespace zab

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/owner_countdown.h"
+
+#include "ui/text/verdict_words.h"
+#include "ui/views/kit/countdown.h"
+#include "ui/views/kit/session_time.h"
+
+namespace zab {
+
+const Countdown* shownCountdown(const ViewInput& in, ActorId owner) {
+    return isQuestionOpen(in) ? nullptr : countdownIn(in.cluster, owner);
+}
+
+void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const QRectF& card, const QRectF& room) {
+    const Countdown* countdown = shownCountdown(in, owner);
+    if (!countdown) return;
+    const SimTime left = std::max(SimTime(), countdown->deadline - in.cluster.now);
+    const double share =
+        static_cast<double>(left.us) / static_cast<double>((countdown->deadline - countdown->start).us);
+    const QString words = countdownText(*countdown, in.cluster.now, in.cluster.myIds);
+    const QString time = countdownWord(left < sec(1) ? left : sec((left.us + 999'999) / 1'000'000));
+    canvas.begin(keyOf("countdown", owner.server().value, owner.client().value), {}, card);
+    canvas.describe(words);
+    if (room.height() >= 1 && room.width() >= 2) return drawCountdown(canvas, room, {words, time, {}}, share);
+    drawCountdown(canvas, lineOf(card, card.height() - 0.25, 0.45, 0.5), {QString()}, share);
+}
+
+}  // namespace zab
