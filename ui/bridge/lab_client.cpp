@@ -4,6 +4,8 @@
 
 #include <utility>
 
+#include <QCoreApplication>
+
 namespace zab {
 
 LabClient::LabClient(EngineThread& engine, QObject* parent) : QObject(parent), m_engine(engine) {}
@@ -32,7 +34,44 @@ void LabClient::cancel() {
     emit asked();
 }
 
-void LabClient::post(EngineRequest request) { m_engine.post(std::move(request)); }
+void LabClient::post(EngineRequest request) {
+    if (auto* command = std::get_if<Execute>(&request)) command->action = currentAction();
+    if (auto* statement = std::get_if<RunStatement>(&request)) statement->action = currentAction();
+    m_engine.post(std::move(request));
+}
+
+std::uint64_t LabClient::currentAction() {
+    if (m_action == 0) resumeAction(++m_actionsBegun);
+    return m_action;
+}
+
+void LabClient::resumeAction(std::uint64_t action) {
+    m_action = action;
+    QCoreApplication::instance()->installEventFilter(this);
+    QMetaObject::invokeMethod(this, &LabClient::endAction, Qt::QueuedConnection);
+}
+
+void LabClient::endAction() {
+    m_action = 0;
+    QCoreApplication::instance()->removeEventFilter(this);
+}
+
+// A busy window gets several clicks in one turn of its event loop.
+bool LabClient::eventFilter(QObject*, QEvent* event) {
+    const QEvent::Type type = event->type();
+    if (type == QEvent::MouseButtonPress || type == QEvent::KeyPress || type == QEvent::Shortcut) endAction();
+    return false;
+}
+
+void LabClient::undo() {
+    ask(UndoAction{++m_run});
+    emit runOpened(m_run);
+}
+
+void LabClient::redo() {
+    ask(UndoAction{++m_run, true});
+    emit runOpened(m_run);
+}
 
 void LabClient::setScript(Script script) {
     m_script = std::move(script);

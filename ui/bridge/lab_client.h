@@ -40,6 +40,12 @@ public:
     /// The same for one that moves no run: asked() does not come.
     void post(EngineRequest request);
     void startOver();
+    void undo();
+    void redo();
+    /// All commands that one click or key gives before the event loop continues are one action for Undo. A click that
+    /// gives more of them later keeps this number, and resumes with it.
+    std::uint64_t currentAction();
+    void resumeAction(std::uint64_t action);
     /// All that is left of the script, at once.
     void playScript();
     void execute(const Command& command);
@@ -73,12 +79,17 @@ signals:
     /// A request is on its way; TraceFeed::waits() until all are answered.
     void asked();
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
+    void endAction();
     void setScript(Script script);
 
     EngineThread& m_engine;
     Script m_script;
     std::uint64_t m_run = 0;
+    std::uint64_t m_action = 0, m_actionsBegun = 0;   ///< 0 between two actions
 };
 
 }  // namespace zab

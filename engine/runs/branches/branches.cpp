@@ -2,6 +2,7 @@
 #include "engine/runs/branches/branches.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/runs/document/run_place.h"
 #include "engine/teaching/questions/trial.h"
 #include "engine/zookeeper/tree/paths.h"
 
@@ -13,14 +14,14 @@ namespace {
 
 constexpr int kLesson = BranchInfo::kLesson, kNone = BranchInfo::kNone;
 
+}  // namespace
+
 /// A sequential znode gets another name.
-void notePath(BranchInfo& info, const Command* command) {
+void Branches::notePath(BranchInfo& info, const Command* command) {
     if (const auto* call = std::get_if<ClientCall>(command);
         call && isValidPath(call->request.path()) && !isSequential(call->request.mode()))
         info.path = call->request.path();
 }
-
-}  // namespace
 
 std::unique_ptr<PlayedRun> Branches::runOf(Script script) {
     auto run = std::make_unique<PlayedRun>(std::move(script));
@@ -56,6 +57,7 @@ void Branches::setShown(int id) {
 void Branches::open(Script script, std::string text) {
     endComparison();
     m_shownId = kLesson;
+    m_undone.clear();
     for (const BranchInfo& b : infos())
         if (!b.kept && (isOfFile(b) || (run(b.id).player.frontier() > kShortRun && !m_all.at(b.id).isSaved)))
             prune(b.id);
@@ -88,11 +90,26 @@ void Branches::startOver() {
         }
         return setShown(kLesson);
     }
+    if (start() != RunPlace()) {
+        if (!m_both && !actions()->empty()) {
+            const RunPlace ready = start();
+            auto fresh = std::make_unique<PlayedRun>(shown());
+            goTo(*fresh, ready);
+            fresh->player.leave();
+            setShown(add(std::move(fresh), kNone).id);
+            return markStart();
+        }
+        goTo(shown(), start());
+        if (m_both) m_both->seek(shown().lab.instant());
+        return;
+    }
     shown().player.seek(0);
     if (!m_both) return;
     run(m_besideId).player.seek(0);
     m_both->follow();
 }
+
+void Branches::markStart() { m_all.at(m_shownId).start = placeOf(shown()); }
 
 void Branches::show(int id, bool dropShown) {
     if (!m_all.contains(id)) return;
@@ -144,6 +161,14 @@ BranchInfo& Branches::addCopy(int of) {
     info.leftTime = run(of).lab.world().now();
     info.text = run(of).player.saysDone();
     info.path = m_all.at(of).info.path;
+    Branch& copy = m_all.at(info.id);
+    const Branch& original = m_all.at(of);
+    copy.start = std::min(original.start, placeOf(*copy.run));
+    copy.hasActionsInScript = original.hasActionsInScript;
+    std::vector<TakenAction> inherited = *original.actions;
+    for (TakenAction& action : inherited) action.startsBranch = false;
+    copy.actions = std::make_shared<const std::vector<TakenAction>>(std::move(inherited));
+    keepPastActions(copy);
     run(of).player.dropGoal();
     return info;
 }
@@ -239,7 +264,10 @@ bool Branches::seekTrial() {
 void Branches::fork() {
     const int parent = m_shownId;
     setShown(addCopy(parent).id);
-    if (shown().player.tells()) shown().player.leave();
+    // Reopened or not, the actions that lay ahead do not come again.
+    const Branch& from = m_all.at(parent);
+    const bool isUsersRun = from.hasActionsInScript || (!from.info.deeds.empty() && shown().player.atEnd());
+    if (shown().player.tells() || isUsersRun) shown().player.leave();
     if (!m_both) return;
     m_besideId = std::min(m_besideId, parent);
     if (parent == kLesson || !m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));
@@ -251,21 +279,16 @@ void Branches::leaveLesson() {
     if (m_both) pairUp();
 }
 
-Phrase Branches::execute(const Command& command) {
+Phrase Branches::execute(const Command& command, bool continues) {
+    if (!continues && !command.isOfRealClient()) beginAction();
     if (const BranchInfo& info = m_all.at(m_shownId).info; m_shownId == kLesson || info.wasLesson || isOfFile(info) ||
                                                            shown().player.tells() || shown().player.isReplaying()) {
         if (Phrase why = Lab(shown().lab).execute(command); !why.empty())
             return why;  // what is refused changes nothing
         fork();
     }
-    const std::int64_t step = shown().lab.step();
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
-    BranchInfo& info = m_all.at(m_shownId).info;
-    notePath(info, &command);
-    const auto* sent = std::get_if<RealSend>(&command);  // a ping is nobody's action
-    if (!sent || sent->xid != kPingXid || info.deeds.empty())
-        info.deeds.push_back({step, shown().lab.commands().back().line, std::make_shared<const Command>(command)});
-    if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
+    noteCommand();
     if (m_both) pairUp();
     return {};
 }

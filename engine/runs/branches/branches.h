@@ -33,15 +33,20 @@ public:
     void open(Script script, std::string text = {});
     /// An ensemble of one's own; all else stays.
     void openBeside(Script script);
-    /// To the beginning of what is shown. What a person has done is not lost by that.
+    /// To start() of what is shown. A sandbox begins again in a branch without the user's actions, and the old one
+    /// stays.
     void startOver();
+    /// Where the shown ensemble was handed to the user, set up and running; the very beginning for any other run.
+    RunPlace start() const { return m_all.at(m_shownId).start; }
+    void markStart();
     /// See ShowBranch, KeepBranch and PruneBranch. An id that is not there changes nothing.
     void show(int id, bool dropShown);
     void keep(int id, std::string name, std::string note);
     void prune(int id);
     /// A command of a person; empty = done. Done in the past, or in a script that tells something, it begins a new
     /// future, and the old one stays.
-    Phrase execute(const Command& command);
+    /// `continues`: it belongs to the action that was begun last.
+    Phrase execute(const Command& command, bool continues = false);
     /// The same for time that a person is about to let pass in a script that tells something.
     void leaveLesson();
     /// A branch of the shown one that plays this script, up to its first text.
@@ -65,6 +70,17 @@ public:
     bool seekTrial();
     /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
+
+    // Undo and Redo (branches_undo.cpp).
+    /// Undo will return to this moment, even if time passes before the action's first command.
+    void beginAction();
+    /// Of the shown branch, also those that lie ahead. Never null.
+    const TakenActions& actions() const { return m_all.at(m_shownId).actions; }
+    /// Removes the last action and shows the moment before it. If the action started the branch, that is in the parent.
+    void undo();
+    /// Restores the run as it was at the last undo().
+    void redo();
+    std::optional<TakenAction> redoable() const;
 
     // What is kept in a file (branches_document.cpp).
     /// Instead of all that there is. No run is played yet: playSaved() brings each to where it was, or as far as
@@ -114,7 +130,21 @@ private:
         /// Its run as it was written last, and how far that had come.
         std::string written{};
         std::tuple<std::size_t, RunPlace, bool> writtenAt{};
+        RunPlace start{};
+        TakenActions actions = std::make_shared<const std::vector<TakenAction>>();
+        bool hasActionsInScript =
+            false;  ///< it was read from a file, which does not tell them from the script's own lines
     };
+    struct Undone {
+        Branch branch;                    ///< as it was
+        int shownId = BranchInfo::kNone;  ///< after the undo
+    };
+    void noteCommand();
+    static void notePath(BranchInfo& info, const Command* command);
+    static void loadActions(Branch& branch, const SavedFuture& saved);
+    void cutOff(Branch& branch);
+    bool returnToParent(const Branch& branch);
+    static void keepPastActions(Branch& branch);
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
     BranchInfo& addCopy(int of);
     void fork();
@@ -144,6 +174,8 @@ private:
     std::int64_t m_lessonPairedAt = 0;          ///< the step to which the start of the comparison has moved it
     bool m_asksWhileComparing = false;
     int m_nextId = BranchInfo::kLesson + 1;
+    std::optional<std::pair<int, RunPlace>> m_begun;  ///< the branch and place of an action without a command so far
+    std::vector<Undone> m_undone;
     std::vector<int> m_loaded;  ///< the ids of the branches of the document that was loaded last
 };
 

@@ -26,6 +26,17 @@ std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>
     return inOrder;
 }
 
+/// A saved run closes with a line that says how far it was played. Left pending, that line would stop the next Play.
+void passClosingLine(PlayedRun& run) {
+    const RunPlace here = placeOf(run);
+    PlayedRun ahead(run);
+    while (!ahead.player.atEnd()) {
+        const Unit unit = ahead.player.next(here.time);
+        if (placeOf(ahead) != here || unit == Unit::Waiting || unit == Unit::Idle || unit == Unit::Failed) return;
+    }
+    run.player.play();
+}
+
 }  // namespace
 
 void Branches::keepAsEarlier(Branch lesson) {
@@ -95,6 +106,8 @@ std::vector<Notice> Branches::playSaved(const Document& document, const std::fun
             marks = std::move(found);
         }
         if (future.unscripted && m_loaded[i] != BranchInfo::kLesson) its.player.leave();
+        if (!its.player.tells() && (!future.info.deeds.empty() || future.start != RunPlace())) passClosingLine(its);
+        loadActions(m_all.at(m_loaded[i]), future);
         if (i == 0 && future.resumes && document.beside != BranchInfo::kNone && goTo(its, *future.resumes, givesUp))
             m_lessonAsLeft = std::make_unique<PlayedRun>(its);
         if (!goTo(its, future.cursor, givesUp)) return said;
@@ -135,7 +148,10 @@ Document Branches::document() {
                                     isInFile ? static_cast<int>(same - ofFile.begin()) + 2 : 0,
                                     player.isLeft(),
                                     placeOf(*branch.run),
-                                    {player.frontier(), player.frontierTime()}});
+                                    {player.frontier(), player.frontierTime()},
+                                    {},
+                                    branch.start,
+                                    *branch.actions});
     }
     if (m_lessonAsLeft) document.futures.front().resumes = placeOf(*m_lessonAsLeft);
     document.shown = places.at(m_shownId);

@@ -39,6 +39,7 @@ struct BranchInfo {
         std::int64_t step = 0;  ///< the number of steps before it
         std::string line;
         std::shared_ptr<const Command> command{};  ///< what the line says; null if a stored line cannot be parsed
+        SimTime time{};                            ///< known only in a TakenAction
         bool operator==(const UserAction& other) const { return step == other.step && line == other.line; }
     };
     int id = kLesson;
@@ -65,5 +66,15 @@ struct BranchInfo {
     bool hasWork() const { return kept || !deeds.empty() || !bookmarks.empty() || !votes.empty(); }
     bool operator==(const BranchInfo&) const = default;
 };
+
+/// One click or key of the user, with all the commands that it gave. Undo removes it as a whole.
+struct TakenAction {
+    RunPlace before;
+    bool startsBranch = false;
+    BranchInfo::UserAction last{};  ///< the command that names it
+    bool operator==(const TakenAction&) const = default;
+};
+/// Oldest first. Shared, so that a frame costs the same however many there are.
+using TakenActions = std::shared_ptr<const std::vector<TakenAction>>;
 
 }  // namespace zab

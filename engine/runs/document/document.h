@@ -14,7 +14,9 @@ struct SavedFuture {
     int fileBranch = 0;       ///< instead of lines: which branch of the lesson's file it is, from 2
     bool unscripted = false;  ///< a person has left its lesson: its texts are past, and say nothing any more
     RunPlace cursor{}, played{};
-    std::optional<RunPlace> resumes{};  ///< of a lesson that a comparison has taken along: where it was left
+    std::optional<RunPlace> resumes{};   ///< of a lesson that a comparison has taken along: where it was left
+    RunPlace start{};                    ///< see Branches::start()
+    std::vector<TakenAction> actions{};  ///< of their last commands, a file has only the steps
 };
 
 struct Document {

@@ -44,6 +44,10 @@ std::string headOfBranch(const SavedFuture& future) {
             (info.leftAt == kNoEvent ? "" : " event " + std::to_string(info.leftAt)));
     for (const BranchInfo::UserAction& deed : info.deeds)
         add("deed " + std::to_string(deed.step) + " " + script::quoted(deed.line));
+    for (const TakenAction& action : future.actions)
+        add("action " + placeWords(action.before) + " to " + std::to_string(action.last.step) +
+            (action.startsBranch ? " branches" : ""));
+    if (future.start != RunPlace()) add("ready " + placeWords(future.start));
     if (!info.path.empty()) add("follows " + script::quoted(info.path));
     add("played " + placeWords(future.played));
     add("cursor " + placeWords(future.cursor));

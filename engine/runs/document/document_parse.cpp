@@ -97,6 +97,14 @@ void takeAction(LineReader& line, BranchInfo& info) {
     if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
 }
 
+TakenAction takeUndoPoint(LineReader& line) {
+    TakenAction action{takePlace(line)};
+    line.expectWord("to");
+    action.last.step = line.number(say::inputsBefore, action.before.step, kMostSavedSteps);
+    action.startsBranch = line.acceptWord("branches");
+    return action;
+}
+
 void takeBookmark(LineReader& line, BranchInfo& info) {
     const RunPlace at = takePlace(line);
     std::string note = line.atText() ? line.string(say::aSentence) : std::string();
@@ -127,6 +135,8 @@ bool takeHeadLine(LineReader& line, SavedFuture& future) {
     else if (line.acceptWord("varied")) info.variation = takeVariation(line);
     else if (line.acceptWord("left")) takeOrigin(line, info);
     else if (line.acceptWord("deed")) takeAction(line, info);
+    else if (line.acceptWord("action")) future.actions.push_back(takeUndoPoint(line));
+    else if (line.acceptWord("ready")) future.start = takePlace(line);
     else if (line.acceptWord("follows")) info.path = line.validPath();
     else if (line.acceptWord("played")) future.played = takePlace(line);
     else if (line.acceptWord("cursor")) future.cursor = takePlace(line);

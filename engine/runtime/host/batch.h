@@ -52,6 +52,9 @@ struct Progress {
     std::optional<Caption> caption;     ///< the standing condition, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown; an observed run is none (kNone), and has only a name and an end
     std::vector<BranchInfo> branches;   ///< all, the lesson first
+    RunPlace start;             ///< this and the next two: see Branches
+    TakenActions actions;       ///< null for an observed run, and for the branch beside the shown one
+    std::optional<TakenAction> redoable;
     std::optional<SideBySide> comparison;
     std::optional<GatewayState> gateway;   ///< while it is open
     bool operator==(const Progress&) const = default;

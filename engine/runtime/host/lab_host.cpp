@@ -59,7 +59,7 @@ LabHost::LabHost(BatchSlot& slot)
 LabHost::~LabHost() = default;
 
 bool LabHost::admits(const EngineRequest& request) {
-    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, ShowBranch, SwapShown, SetPacing, SetStepSize, KeepJournal>(request)) return true;
+    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, KeepJournal>(request)) return true;
     if (isOneOf<FetchScript, FetchDocument>(request)) return !m_branches.empty();
     if (m_playback.hasFailed()) return false;
     if (m_playback.can().takesCommands) return !m_branches.empty();
@@ -82,7 +82,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_loads = false;
     if (m_playback.isPlaying() && !m_timer->isActive()) m_timer->start();
     serveClients();
-    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) m_journal.writeNow();   // the next request may take long
+    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) m_journal.writeNow();   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();
@@ -174,8 +174,9 @@ void LabHost::attach() {
 }
 
 void LabHost::carryOutRequest(const Execute& r) {
+    enterAction(r.action);
     Phrase problem = m_gateway ? m_gateway->refusal(r.command) : Phrase();
-    if (problem.empty()) problem = m_branches.execute(r.command);
+    if (problem.empty()) problem = m_branches.execute(r.command, true);
     attach();
     m_playback.endReadingPause();
     if (problem.empty()) notice(Notice::Kind::Done, formatCommand(r.command, m_branches.shown().lab.scenario().ensemble.myIds));
@@ -183,7 +184,8 @@ void LabHost::carryOutRequest(const Execute& r) {
 }
 
 void LabHost::carryOutRequest(const RunStatement& r) {
-    if (const auto* command = std::get_if<Command>(&r.statement.what)) return carryOutRequest(Execute{*command});
+    if (const auto* command = std::get_if<Command>(&r.statement.what)) return carryOutRequest(Execute{*command, r.action});
+    enterAction(r.action);
     if (!std::holds_alternative<Expect>(r.statement.what)) {   // time that passes otherwise changes the story, too
         m_branches.leaveLesson();
         attach();
@@ -270,6 +272,7 @@ Progress LabHost::progressOf(int branch) {
     if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();
     p.asking = m_branches.askingOf(branch);
     p.branches = m_branches.infos();
+    if (branch == m_branches.shownId()) p.start = m_branches.start(), p.actions = m_branches.actions(), p.redoable = m_branches.redoable();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
     p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
     const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();

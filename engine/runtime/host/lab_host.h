@@ -55,6 +55,9 @@ private:
     void carryOutRequest(const SamplePlots& r);
     void carryOutRequest(const SetGateway& r);
     // Two futures (lab_host_branches.cpp)
+    void carryOutRequest(const MarkStart& r);
+    void carryOutRequest(const UndoAction& r);
+    void enterAction(std::uint64_t action);
     void carryOutRequest(const KeepBranch& r);
     void carryOutRequest(const PruneBranch& r);
     void carryOutRequest(const Compare& r);
@@ -124,6 +127,7 @@ private:
         std::array<WriteStopLog, 2> stopLogs{};   ///< of the shown branch, and of this one
     } m_beside;
     std::uint64_t m_run = 0;
+    std::uint64_t m_action = 0;       ///< see Execute
     std::vector<Notice> m_notices;
     std::vector<PlotSample> m_samples;
     std::vector<std::function<void()>> m_answers;

@@ -3,9 +3,29 @@
 #include "engine/core/base/phrases.h"
 #include "engine/runs/compare/difference.h"
 #include "engine/runs/compare/varied.h"
+#include "engine/runtime/host/branch_gateway.h"
 #include "engine/runtime/host/lab_host.h"
 
 namespace zab {
+
+void LabHost::carryOutRequest(const MarkStart&) { m_branches.markStart(); }
+
+void LabHost::enterAction(std::uint64_t action) {
+    if (std::exchange(m_action, action) != action || action == 0) m_branches.beginAction();
+}
+
+void LabHost::carryOutRequest(const UndoAction& r) {
+    m_run = r.run;
+    m_whole = true;
+    if (m_branches.empty() || m_observed || m_playback.hasFailed()) return;
+    // The ports stay open. The gateway finds by itself that its clients' past has changed.
+    std::unique_ptr<BranchGateway> gateway = std::move(m_gateway);
+    if (r.redoes) m_branches.redo();
+    else m_branches.undo();
+    m_action = 0;
+    begin(r.run);
+    m_gateway = std::move(gateway);
+}
 
 void LabHost::carryOutRequest(const KeepBranch& r) { m_branches.keep(r.id, r.name, r.note); }
 

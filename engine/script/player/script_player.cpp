@@ -220,14 +220,23 @@ Phrase ScriptPlayer::execute(const Command& command) {
     const std::int64_t here = m_lab->step();
     Phrase problem = m_lab->execute(command, formatCommand(command, m_lab->scenario().ensemble.myIds));
     if (!problem.empty()) return problem;  // what was undone can still be repeated
+    resumeAfter(here);
+    return problem;
+}
+
+void ScriptPlayer::forgetFuture() {
+    m_lab->forgetFuture();
+    resumeAfter(m_lab->step());
+}
+
+void ScriptPlayer::resumeAfter(std::int64_t step) {
     m_saved.leave();
     bool runs = m_goal.has_value();
-    for (; !m_marks.empty() && (m_marks.back().step > here || m_marks.back().time > m_lab->world().now()); m_marks.pop_back()) runs = true;
+    for (; !m_marks.empty() && (m_marks.back().step > step || m_marks.back().time > m_lab->world().now()); m_marks.pop_back()) runs = true;
     m_goal.reset();
     if (runs && !m_left) setOut();
     m_frontier = -1;
     moveFrontier();
-    return problem;
 }
 
 void ScriptPlayer::setGoal(const RunUntil& until) {

@@ -89,6 +89,8 @@ public:
     /// A command of a person; empty = done, else why not. Done, it drops what was undone: the run that the script was on goes on, and the statements behind
     /// it come again.
     Phrase execute(const Command& command);
+    /// Drops what lies ahead in the same way, without a command.
+    void forgetFuture();
     /// A run-until of a person: becomes the goal that play runs to before anything else.
     void setGoal(const RunUntil& until);
     bool hasGoal() const { return m_goalOfPerson.has_value(); }
@@ -134,6 +136,7 @@ private:
     Unit fire(SimTime limit);
     Unit runStatement();
     void setOut();
+    void resumeAfter(std::int64_t step);
     Unit goOn(std::optional<script::Until>& goal, SimTime limit);
     Unit fail(const Phrase& why, bool expectation);
     void moveFrontier();

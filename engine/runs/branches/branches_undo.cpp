@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The user's actions in a branch, and taking them back. Undo replays from a checkpoint: a copy of the run for each
+// action would keep alive all the events that a long run lets go.
+#include "engine/runs/branches/branches.h"
+#include "engine/runs/document/run_place.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+BranchInfo::UserAction asUserAction(const LoggedCommand& logged) {
+    return {logged.step, logged.line, std::make_shared<const Command>(logged.command), logged.time};
+}
+
+void addToName(BranchInfo& info, const LoggedCommand& logged) {
+    const auto* sent = std::get_if<RealSend>(&logged.command);  // a ping is nobody's action
+    if (!sent || sent->xid != kPingXid || info.deeds.empty()) info.deeds.push_back(asUserAction(logged));
+    if (info.deeds.size() > BranchInfo::kMostActions) info.deeds.erase(info.deeds.begin() + 1);
+}
+
+std::span<const LoggedCommand> commandsFromStep(const Lab& lab, std::int64_t step) {
+    return {std::ranges::lower_bound(lab.commands(), step, {}, &LoggedCommand::step), lab.commands().end()};
+}
+
+/// Older files do not group commands, so each one is an action.
+std::vector<TakenAction> actionsOfOlderFile(const Lab& lab, const BranchInfo& info) {
+    std::vector<TakenAction> actions;
+    if (info.deeds.empty()) return actions;
+    for (const LoggedCommand& logged : commandsFromStep(lab, info.deeds.front().step))
+        if (logged.step <= info.deeds.back().step && !logged.command.isOfRealClient())
+            actions.push_back(
+                {{logged.step, logged.time}, actions.empty() && info.leftAt != kNoEvent, asUserAction(logged)});
+    return actions;
+}
+
+}  // namespace
+
+void Branches::beginAction() { m_begun.emplace(m_shownId, placeOf(shown())); }
+
+void Branches::noteCommand() {
+    Branch& branch = m_all.at(m_shownId);
+    const LoggedCommand& logged = shown().lab.commands().back();
+    notePath(branch.info, &logged.command);
+    addToName(branch.info, logged);
+    m_undone.clear();
+    if (logged.command.isOfRealClient()) return;
+    std::vector<TakenAction> all = *branch.actions;
+    const RunPlace given{logged.step, logged.time};
+    if (m_begun) {
+        // The time that the action let pass may have replayed earlier ones.
+        const bool isInOrder = m_begun->second <= given && (all.empty() || all.back().last.step < m_begun->second.step);
+        all.push_back({isInOrder ? m_begun->second : given, m_begun->first != m_shownId});
+    } else if (all.empty()) {
+        all.push_back({given});
+    }
+    m_begun.reset();
+    all.back().last = asUserAction(logged);
+    branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(all));
+}
+
+// Of an action that is under way, the commands so far are left.
+void Branches::keepPastActions(Branch& branch) {
+    const Lab& lab = branch.run->lab;
+    const std::size_t given = lab.commands().size() - commandsFromStep(lab, lab.step()).size();
+    std::vector<TakenAction> past;
+    for (const TakenAction& action : *branch.actions) {
+        if (given == 0 || action.before.step > lab.commands()[given - 1].step) break;
+        past.push_back(action);
+        if (action.last.step >= lab.step()) past.back().last = asUserAction(lab.commands()[given - 1]);
+    }
+    branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(past));
+}
+
+// A file may have been edited or cut off, so only the actions whose commands are there count.
+void Branches::loadActions(Branch& branch, const SavedFuture& saved) {
+    const Lab& lab = branch.run->lab;
+    std::vector<TakenAction> found;
+    for (const TakenAction& action : saved.actions) {
+        const std::span<const LoggedCommand> rest = commandsFromStep(lab, action.last.step);
+        if (rest.empty() || rest.front().step != action.last.step || rest.front().time < action.before.time) continue;
+        if (found.empty() ||
+            (found.back().last.step < action.before.step && found.back().before.time <= action.before.time))
+            found.push_back({action.before, action.startsBranch, asUserAction(rest.front())});
+    }
+    branch.start = std::min(saved.start, placeOf(*branch.run));
+    if (saved.actions.empty()) {
+        found = actionsOfOlderFile(lab, branch.info);
+        if (!found.empty() && branch.info.leftAt == kNoEvent && branch.info.parent == BranchInfo::kNone)
+            branch.start = found.front().before;
+    }
+    branch.hasActionsInScript = !found.empty();
+    branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(found));
+}
+
+/// The branch ends where its run is now.
+void Branches::cutOff(Branch& branch) {
+    auto& [lab, player] = *branch.run;
+    if (branch.hasActionsInScript) player.leave();
+    else player.forgetFuture();
+    keepPastActions(branch);
+    branch.written.clear();
+    BranchInfo& info = branch.info;
+    const RunPlace end = placeOf(*branch.run);
+    branch.start = std::min(branch.start, end);
+    std::erase_if(info.bookmarks, [end](const Bookmark& mark) { return mark.at > end; });
+    const std::int64_t firstOwn = info.deeds.empty() ? end.step : info.deeds.front().step;
+    info.deeds.clear();
+    info.path.clear();
+    for (const LoggedCommand& logged : commandsFromStep(lab, firstOwn)) addToName(info, logged);
+    for (const TakenAction& action : *branch.actions) notePath(info, action.last.command.get());
+    for (auto& each : m_all) {
+        BranchInfo& other = each.second.info;
+        if (other.id != info.id && other.parent != info.id) continue;
+        if (other.leftAt != kNoEvent) other.leftAt = std::min(other.leftAt, lab.trace().size());
+        other.leftTime = std::min(other.leftTime, end.time);
+    }
+}
+
+/// False if the parent no longer has the moment at which that branch is.
+bool Branches::returnToParent(const Branch& branch) {
+    const auto parent = m_all.find(branch.info.parent);
+    if (parent == m_all.end() || parent->second.lesson != branch.lesson) return false;
+    auto there = std::make_unique<PlayedRun>(*parent->second.run);
+    goTo(*there, placeOf(*branch.run));
+    if (there->lab.trace().digest() != branch.run->lab.trace().digest()) return false;
+    parent->second.run = std::move(there);
+    show(parent->first, false);
+    return true;
+}
+
+void Branches::undo() {
+    if (actions()->empty() || shown().player.tells()) return;
+    const int id = m_shownId, beside = m_besideId;
+    endComparison();
+    Branch& branch = m_all.at(id);
+    const TakenAction action = branch.actions->back();
+    shown().player.dropGoal();
+    Branch asItWas{.info = branch.info,
+                   .run = std::make_unique<PlayedRun>(shown()),
+                   .lesson = branch.lesson,
+                   .isSaved = branch.isSaved,
+                   .start = branch.start,
+                   .actions = branch.actions,
+                   .hasActionsInScript = branch.hasActionsInScript};
+    goTo(shown(), action.before);
+    if (!action.startsBranch || !returnToParent(branch)) cutOff(branch);
+    else if (branch.info.kept) branch.run = std::make_unique<PlayedRun>(*asItWas.run);
+    else prune(id);
+    if (const RunPlace cursor = placeOf(*asItWas.run); cursor < action.before) goTo(shown(), cursor);  // it lay ahead
+    if (m_undone.size() == kMost) m_undone.erase(m_undone.begin());
+    m_undone.push_back({std::move(asItWas), m_shownId});
+    if (beside != BranchInfo::kNone) compare(beside);
+}
+
+std::optional<TakenAction> Branches::redoable() const {
+    if (m_undone.empty() || m_undone.back().shownId != m_shownId) return std::nullopt;
+    return m_undone.back().branch.actions->back();
+}
+
+void Branches::redo() {
+    if (!redoable()) return;
+    Branch branch = std::move(m_undone.back().branch);
+    m_undone.pop_back();
+    BranchInfo& info = branch.info;
+    const int id = info.id, beside = id == m_shownId ? m_besideId : std::min(m_besideId, m_shownId);
+    endComparison();
+    std::vector<Bookmark> marks;
+    if (const auto since = m_all.find(id); since != m_all.end()) {  // what the user has added since then stays
+        const BranchInfo& now = since->second.info;
+        info.name = now.name, info.note = now.note, info.kept = now.kept, info.parent = now.parent;
+        marks = now.bookmarks;
+    }
+    const RunPlace shared = branch.actions->back().before;
+    m_all[id] = std::move(branch);
+    setShown(id);
+    for (Bookmark& mark : marks)
+        if (mark.at <= shared) setBookmark(std::move(mark));
+    if (beside != BranchInfo::kNone) compare(beside);
+}
+
+}  // namespace zab
