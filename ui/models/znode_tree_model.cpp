@@ -208,17 +208,26 @@ QVariant ZnodeTreeModel::data(const QModelIndex& index, int role) const {
             .arg(QString::fromStdString(path), QString::fromStdString(z->data.substr(0, 200)))
             .arg(z->version)
             .arg(operandText(z->czxid.value, OperandType::Zxid), operandText(z->mzxid.value, OperandType::Zxid));
-    if (item->look.mark == Deleted) return tr("deleted");
+    if (item->look.mark == Deleted) return index.column() == Detail ? tr("deleted") : QString();
+    if (index.column() == Value) return valueOf(z->data);
     if (z->ephemeralOwner == kContainerOwner) return tr("container");
     if (z->ttlMs() > 0) return tr("TTL %1").arg(durationText(msec(z->ttlMs())));
     if (z->ephemeralOwner) return tr("ephemeral, owner %1").arg(operandText(z->ephemeralOwner.value, OperandType::Session));
-    if (z->data.empty()) return z->version ? tr("v%1").arg(z->version) : QString();
-    return tr("v%1 · %2 B").arg(z->version).arg(z->data.size());
+    return z->data.empty() && z->version == 0 ? QString() : tr("version %1").arg(z->version);
+}
+
+QString ZnodeTreeModel::valueOf(std::string_view data) {
+    constexpr qsizetype kLongestShown = 48;
+    const QString text = QString::fromUtf8(data.data(), std::min<qsizetype>(std::ssize(data), 4 * kLongestShown));
+    const QString shown = text.left(kLongestShown).simplified();
+    const auto isBinary = [](QChar c) { return c == QChar::ReplacementCharacter || c.category() == QChar::Other_Control; };
+    if (std::ranges::any_of(shown, isBinary)) return tr("binary data, %1 B").arg(data.size());
+    return text.isEmpty() ? text : '"' + shown + (text.size() > kLongestShown ? QChar(0x2026) : QChar('"'));
 }
 
 QVariant ZnodeTreeModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == Name ? tr("Znode") : tr("Details");
+    return section == Name ? tr("Znode") : section == Value ? tr("Value") : tr("Details");
 }
 
 }  // namespace zab

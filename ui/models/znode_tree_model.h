@@ -18,7 +18,7 @@ class ZnodeTreeModel : public QAbstractItemModel {
     Q_OBJECT
 
 public:
-    enum Column { Name, Detail, ColumnCount };
+    enum Column { Name, Value, Detail, ColumnCount };
     enum Role { PathRole = Qt::UserRole + 1, MarkRole };
     /// How a znode differs from the tree before the last update.
     enum Mark { Same, Created, Changed, Deleted };
@@ -45,6 +45,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
+    static QString valueOf(std::string_view data);
     struct Item;
     /// What is said of a znode; where it differs from the last time, views are told.
     struct Look {

@@ -51,7 +51,7 @@ QStringList lines(const QAbstractItemModel& model) {
 void treeLines(const QAbstractItemModel& model, const QModelIndex& at, int depth, QStringList& out) {
     static const char* const marks[] = {"", " +", " *", " -"};
     QString line = QString(depth * 2, QLatin1Char(' ')) + at.data().toString();
-    const QString detail = at.siblingAtColumn(1).data().toString();
+    const QString detail = (at.siblingAtColumn(ZnodeTreeModel::Value).data().toString() + ' ' + at.siblingAtColumn(ZnodeTreeModel::Detail).data().toString()).trimmed();
     if (!detail.isEmpty()) line += QStringLiteral(" (%1)").arg(detail);
     out << line + QString::fromLatin1(marks[at.data(ZnodeTreeModel::MarkRole).toInt()]);
     for (int r = 0; r < model.rowCount(at); ++r) treeLines(model, model.index(r, 0, at), depth + 1, out);
@@ -175,7 +175,7 @@ void TestModels::znodeTree() {
     ZnodeTreeModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setTree(tree);
-    QCOMPARE(treeLines(model), (QStringList{QStringLiteral("/"), QStringLiteral("  app (v0 · 5 B)"), QStringLiteral("    lock (ephemeral, owner 0x100)")}));
+    QCOMPARE(treeLines(model), (QStringList{QStringLiteral("/"), QStringLiteral("  app (\"hello\" version 0)"), QStringLiteral("    lock (ephemeral, owner 0x100)")}));
     QCOMPARE(model.indexOf("/app/lock").data(ZnodeTreeModel::PathRole).toString(), QStringLiteral("/app/lock"));
     QVERIFY(!model.indexOf("/none").isValid());
 }
@@ -194,7 +194,7 @@ void TestModels::znodeTreeSaysWhatChanged() {
     applyAt(tree, Zxid::make(1, 4), {}, 0, change("/d", "22", 1));
     applyAt(tree, Zxid::make(1, 5), {}, 0, removal("/b"));
     model.setTree(tree);
-    QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  b (deleted) -"), QStringLiteral("  c (v0 · 1 B) +"), QStringLiteral("  d (v1 · 2 B) *")}));
+    QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  b (deleted) -"), QStringLiteral("  c (\"3\" version 0) +"), QStringLiteral("  d (\"22\" version 1) *")}));
     QVERIFY(d.isValid());
     QCOMPARE(d.data(ZnodeTreeModel::PathRole).toString(), QStringLiteral("/d"));   // kept: its expansion and selection stay
     QCOMPARE(inserted.size(), 1);
@@ -205,7 +205,7 @@ void TestModels::znodeTreeSaysWhatChanged() {
     QCOMPARE(changed.size(), 0);   // nothing differs: nothing is said
     applyAt(tree, Zxid::make(1, 6), {}, 0, create("/e", ""));
     model.setTree(tree);
-    QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  c (v0 · 1 B)"), QStringLiteral("  d (v1 · 2 B)"), QStringLiteral("  e +")}));
+    QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  c (\"3\" version 0)"), QStringLiteral("  d (\"22\" version 1)"), QStringLiteral("  e +")}));
     QCOMPARE(removed.size(), 1);
 }
 
@@ -222,16 +222,16 @@ void TestModels::deletedZnodesAreSeenOnceMore() {
     applyAt(less, Zxid::make(1, 4), {}, 0, removal("/a/x"));
     applyAt(less, Zxid::make(1, 5), {}, 0, removal("/a"));
     model.setTree(less);
-    const QStringList both{QStringLiteral("  a (deleted) -"), QStringLiteral("    x (deleted) -"), QStringLiteral("  m (v0 · 1 B)")};
+    const QStringList both{QStringLiteral("  a (deleted) -"), QStringLiteral("    x (deleted) -"), QStringLiteral("  m (\"3\" version 0)")};
     QCOMPARE(treeLines(model).mid(1), both);
     model.setTree(less);
     QCOMPARE(treeLines(model).mid(1), both);
     DataTree again = less;
     applyAt(again, Zxid::make(1, 6), {}, 0, create("/a", "4"));
     model.setTree(again);
-    QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  a (v0 · 1 B) +"), QStringLiteral("  m (v0 · 1 B)")}));
+    QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  a (\"4\" version 0) +"), QStringLiteral("  m (\"3\" version 0)")}));
     model.replaceTree(less);   // another server's tree: not a word of what this one has not
-    QCOMPARE(treeLines(model).mid(1), QStringList{QStringLiteral("  m (v0 · 1 B)")});
+    QCOMPARE(treeLines(model).mid(1), QStringList{QStringLiteral("  m (\"3\" version 0)")});
     QVERIFY(!model.indexOf("/a").isValid());
 }
 

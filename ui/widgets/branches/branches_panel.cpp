@@ -2,6 +2,7 @@
 #include "ui/widgets/branches/branches_panel.h"
 
 #include "ui/bridge/lab_client.h"
+#include "ui/bridge/moment_text.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/branch_words.h"
 #include "ui/widgets/branches/branch_actions.h"
@@ -20,6 +21,13 @@ namespace {
 
 constexpr int kBranchId = Qt::UserRole, kBranchDetail = Qt::UserRole + 1, kBranchOnStage = Qt::UserRole + 2,
               kBranchDepth = Qt::UserRole + 3;
+
+bool isUnopenedTour(const std::vector<BranchInfo>& branches) {
+    const BranchInfo& lesson = branches.front();
+    return lesson.end == SimTime() && !lesson.hasWork() &&
+           std::ranges::count(branches, lesson.id, &BranchInfo::parent) == 0 &&
+           lesson.script->title == shippedScripts().front().script->title;
+}
 
 /// A small card with the name, and below it where the future begins; a line leads to it from its parent.
 class BranchDelegate : public QStyledItemDelegate {
@@ -111,6 +119,10 @@ int BranchesPanel::current() const {
 void BranchesPanel::follow() {
     const Progress& progress = m_bench.feed.progress();
     std::vector<BranchInfo> branches = progress.branches;
+    // A document always has a lesson, even if the user went straight to the sandbox.
+    if (!branches.empty() && progress.branch.id != BranchInfo::kLesson && !progress.comparison &&
+        isUnopenedTour(branches))
+        branches.erase(branches.begin());
     for (BranchInfo& branch : branches) branch.end = {};  // it changes with every frame
     std::ranges::stable_sort(branches, {}, &BranchInfo::leftTime);
     const int beside = progress.comparison ? progress.comparison->beside : BranchInfo::kNone;
@@ -129,7 +141,7 @@ void BranchesPanel::showRows() {
     m_tree->setAccessibleName(tr("Branches"));
     m_hint->setText(m_branches.size() > 1
                         ? tr("Click a branch to compare it. Right-click to open, rename, or delete it.")
-                        : tr("To start a branch, crash a server during a lesson."));
+                        : tr("To start a branch, go back and do something else, or crash a server during a lesson."));
 }
 
 void BranchesPanel::addBranchesOf(int parent, QTreeWidgetItem& row) {

@@ -5,7 +5,6 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -34,8 +33,11 @@ SearchDialog::SearchDialog(Shell& shell)
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Search"));
     build();
-    setRoomFont(*this, m_bench.appearance.theme(), window, QStringLiteral("QTreeView::item { padding: 2px 8px; }"));
-    resize(window.size() * (m_bench.appearance.projector() ? 0.88 : 0.7));
+    const int em = std::max(17, shell.mode.layout().textPixels);
+    setStyleSheet(
+        QStringLiteral("* { font-size: %1px; } QTreeView::item { padding: 5px 8px; } QLineEdit { padding: 9px; }")
+            .arg(em));
+    resize(std::min(54 * em, window.width() * 9 / 10), height());
     addActors();
     m_firstLesson = m_entries.size();
     addScripts(tr("Lesson"), m_documents.lessons());
@@ -44,6 +46,7 @@ SearchDialog::SearchDialog(Shell& shell)
     addScripts(tr("Demo"), m_documents.museum());
     addCommands();
     search();
+    move(window.mapToGlobal(QPoint((window.width() - width()) / 2, window.height() / 10)));
 }
 
 void SearchDialog::build() {
@@ -60,6 +63,7 @@ void SearchDialog::build() {
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
+    m_state->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_state->setObjectName(QStringLiteral("soft"));
     auto* column = new QVBoxLayout(this);
     for (QWidget* part : std::initializer_list<QWidget*>{m_input, m_list, m_state}) column->addWidget(part);
@@ -208,6 +212,7 @@ void SearchDialog::searchRun() {
     }
     for (int row = 0; row < m_list->topLevelItemCount() && !m_list->currentItem(); ++row)
         if (m_takes[row]) m_list->setCurrentItem(m_list->topLevelItem(row), 1);
+    fitToResults();
     if (m_run && !m_run->isDone()) return m_state->setText(tr("Searching older events…"));
     m_slices.stop();
     if (m_takes.empty()) m_state->setText(tr("No results. Try fewer or different words."));
@@ -215,6 +220,16 @@ void SearchDialog::searchRun() {
         m_state->setText(tr("Only %1 znodes and the latest %1 events are listed. Add a word to narrow the search.")
                              .arg(RunSearch::kMost));
     else m_state->setText(tr("Press ↑ or ↓ to select, Enter to open, Esc to close."));
+}
+
+// The field stays where it is, and the list below it is as long as its results.
+void SearchDialog::fitToResults() {
+    m_list->ensurePolished();
+    const int row = std::max(1, m_list->sizeHintForRow(0));
+    const int rows = std::min(m_list->topLevelItemCount(), m_shell.window.height() * 3 / 5 / row);
+    m_list->setFixedHeight(rows * row + 2);
+    layout()->activate();
+    resize(width(), sizeHint().height());
 }
 
 void SearchDialog::list(const Entry& entry, bool byName) {

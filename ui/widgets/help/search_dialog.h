@@ -51,6 +51,7 @@ private:
     void listQuestions();
     std::vector<const Entry*> rankedLessons();
     void searchRun();
+    void fitToResults();
     void list(const Entry& entry, bool byName);
     void goTo(const Selection& what);
     void take(const QTreeWidgetItem* row);

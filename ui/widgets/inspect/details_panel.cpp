@@ -49,13 +49,16 @@ QString linkHtml(const QString& target, const QString& text, const char* style =
 }
 
 QString eventListHtml(const QString& title, const std::vector<Inspection::Link>& events) {
-    QString html;
+    QString html, when;
     for (const Inspection::Link& e : events) {
-        const QString link = linkHtml(QStringLiteral("event:%1").arg(e.event), e.what);
-        html += paragraphHtml(QStringLiteral("<span class='soft'>%1</span> <b>%2</b> %3")
-                                  .arg(e.when.toHtmlEscaped(), e.who.toHtmlEscaped(), link));
+        const QString link = linkHtml(QStringLiteral("event:%1").arg(e.event), e.what, "plain");
+        if (std::exchange(when, e.when) != e.when)
+            html += QStringLiteral("<tr><td colspan='2' class='soft'>%1</td></tr>").arg(when.toHtmlEscaped());
+        html += QStringLiteral("<tr><td><b>%1</b></td><td width='100%'>%2</td></tr>").arg(e.who.toHtmlEscaped(), link);
     }
-    return html.isEmpty() ? html : paragraphHtml(title.toHtmlEscaped(), "soft") + html;
+    if (html.isEmpty()) return html;
+    return paragraphHtml(title.toHtmlEscaped(), "heading") +
+           QStringLiteral("<table cellspacing='0'>%1</table>").arg(html);
 }
 
 }  // namespace

@@ -72,15 +72,12 @@ void PropertyPanel::build() {
     m_table->setShowGrid(false);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setWordWrap(false);
+    m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->viewport()->installEventFilter(this);
     m_table->setMinimumHeight(60);
     m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    const auto fitRows = [this] { m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 4); };
-    fitRows();
-    connect(&m_bench.appearance, &Appearance::themeChanged, this, fitRows);
+    m_table->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->horizontalHeader()->setStretchLastSection(true);
@@ -177,15 +174,16 @@ void PropertyPanel::fitColumns() {
     take(PropertyModel::Name, widest(propertyName) + 24);
     take(PropertyModel::State, std::max(width(PropertyModel::tr("violated")), width(PropertyModel::tr("holds"))));
     take(PropertyModel::Since, left - since > 300 ? since : 0);
-    // The sentence gets most of what is left, and ends in dots rather than behind a scroll bar; where it would be a few words, the group gives way.
+    // The sentence gets most of what is left, and wraps; where it would be a few words, the group gives way.
     const int group = width(propertyGroupWord(PropertyGroup::Ensemble)), sentence = widest(propertySentence), source = widest(propertySource);
     take(PropertyModel::Group, left - group > 480 ? group : 0);
     take(PropertyModel::Meaning, std::max(120, std::max(left * 2 / 3, std::min(sentence, left - source))));
     take(PropertyModel::Source, std::max(60, left));  // the last column stretches, but does not shrink by itself
+    m_table->resizeRowsToContents();
 }
 
 bool PropertyPanel::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == m_table->viewport() && event->type() == QEvent::Resize) fitColumns();
+    if (watched == m_table->viewport() && (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)) fitColumns();
     return Card::eventFilter(watched, event);
 }
 

@@ -64,6 +64,10 @@ public:
         QStyledItemDelegate::paint(painter, o, index);
     }
 
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        return QStyledItemDelegate::sizeHint(option, index) + QSize(option.fontMetrics.height(), 2);
+    }
+
 private:
     /// Itself, or the write that it holds.
     bool isPointedAt(const QModelIndex& index) const {
@@ -101,6 +105,7 @@ void TreePanel::build() {
     m_tree->header()->setStretchLastSection(false);
     m_tree->header()->setSectionResizeMode(ZnodeTreeModel::Name, QHeaderView::ResizeToContents);
     m_tree->header()->setSectionResizeMode(ZnodeTreeModel::Detail, QHeaderView::Stretch);
+    m_tree->header()->setSectionResizeMode(ZnodeTreeModel::Value, QHeaderView::ResizeToContents);
     m_tree->header()->setMinimumSectionSize(0);
     m_tree->setMinimumHeight(60);
     new PointerWatch(*m_tree->viewport(), m_bench.lens, [this](QPoint point) { return znodeOfRow(m_bench.lens, m_tree->indexAt(point)); });

@@ -58,16 +58,19 @@ EnsembleForm::EnsembleForm(EnsemblePlan& plan, const Theme& theme)
     m_grid->setContentsMargins({});
     m_grid->setSpacing(5);
     for (int column = 0; column < kFormColumns; ++column) m_grid->setColumnStretch(column, 1);
-    addHeading(0, 0, kFormColumns, tr("New ensemble"),
-               QKeySequence(Qt::CTRL | Qt::Key_N).toString(QKeySequence::NativeText));
+    auto* title = new QLabel(tr("New ensemble"));
+    title->setObjectName(QStringLiteral("title"));
+    m_grid->addWidget(title, 0, 0, 1, kFormColumns);
     addServers();
     const int row = m_grid->rowCount();
-    addHeading(row, 0, kFormHalf, tr("Observers"), QStringLiteral("O"));
-    addHeading(row, kFormHalf, kFormHalf, tr("Clients"), QStringLiteral("C"));
-    addCounter(row + 1, 0, QStringLiteral("observers"), &EnsemblePlan::observers);
-    addCounter(row + 1, kFormHalf, QStringLiteral("clients"), &EnsemblePlan::clients);
+    m_grid->setRowStretch(row, 1);
+    addHeading(row + 1, 0, kFormHalf, tr("Observers"));
+    addCounter(row + 1, kFormHalf, QStringLiteral("observers"), &EnsemblePlan::observers);
+    addHeading(row + 2, 0, kFormHalf, tr("Clients"));
+    addCounter(row + 2, kFormHalf, QStringLiteral("clients"), &EnsemblePlan::clients);
     addDisks();
     addBeginning();
+    addFooter();
     for (QPushButton* button : findChildren<QPushButton*>()) button->setFocusPolicy(Qt::TabFocus);
 }
 
@@ -96,24 +99,23 @@ QPushButton* EnsembleForm::choice(QPushButton* button, const QString& name, cons
     return button;
 }
 
-void EnsembleForm::addHeading(int row, int column, int span, const QString& words, const QString& keys) {
-    auto *heading = new QLabel(words), *hint = new QLabel(keys);
+void EnsembleForm::addHeading(int row, int column, int span, const QString& words) {
+    auto* heading = new QLabel(words);
     heading->setObjectName(QStringLiteral("heading"));
-    hint->setObjectName(QStringLiteral("soft"));
-    hint->setContentsMargins(0, 0, 6, 0);
-    m_grid->addWidget(heading, row, column, 1, span, Qt::AlignLeft | Qt::AlignBottom);
-    m_grid->addWidget(hint, row, column, 1, span, Qt::AlignRight | Qt::AlignBottom);
-    m_grid->setRowStretch(row, row > 0 ? 1 : 0);
+    const bool isAbove = span == kFormColumns;
+    m_grid->addWidget(heading, row, column, 1, span, Qt::AlignLeft | (isAbove ? Qt::AlignBottom : Qt::AlignVCenter));
+    m_grid->setRowStretch(row, isAbove ? 3 : 0);
 }
 
 void EnsembleForm::addServers() {
-    addHeading(m_grid->rowCount(), 0, kFormColumns, tr("Servers"), tr("keys 1 to 9"));
+    addHeading(m_grid->rowCount(), 0, kFormColumns, tr("Servers"));
     const int row = m_grid->rowCount();
     for (int n = 1; n <= kDigitKeys; ++n) {
         const auto take = [n](EnsemblePlan& p) { p.voters = n; };
         QPushButton* button = choice(new QPushButton(QString::number(n)), QStringLiteral("servers%1").arg(n), take,
                                      [this, n] { return m_plan.voters == n; });
         button->setAccessibleName(tr("Servers: %1").arg(n));
+        button->setToolTip(tr("Or press %1").arg(n));
         m_grid->addWidget(button, row + (n - 1) / kFormHalf, (n - 1) % kFormHalf * 2, 1, 2);
     }
     const auto grow = [](EnsemblePlan& p) { p.voters = std::max(p.voters % kMaxServers, kDigitKeys) + 1; };
@@ -154,7 +156,7 @@ void EnsembleForm::addCounter(int row, int column, const QString& name, int Ense
 }
 
 void EnsembleForm::addDisks() {
-    addHeading(m_grid->rowCount(), 0, kFormColumns, tr("Disk contents"), tr("D: next option"));
+    addHeading(m_grid->rowCount(), 0, kFormColumns, tr("Disk contents"));
     const int row = m_grid->rowCount();
     const QString texts[] = {tr("Empty\nfirst start"), tr("Identical\nfive writes each"),
                              tr("One is behind\nS%1: −2 writes"), tr("One is ahead\nS%1: +1 write")};
@@ -167,29 +169,36 @@ void EnsembleForm::addDisks() {
         };
         QPushButton* button = choice(new DisksButton(m_plan, disks, m_theme), QStringLiteral("disks%1").arg(i), take,
                                      [this, disks] { return m_plan.disks == disks; });
-        if (hasOdd) button->setToolTip(tr("Click again for the next server (Shift+D)"));
+        button->setToolTip(hasOdd ? tr("Click again for the next server (Shift+D)") : tr("Or press %1").arg('D'));
         follow([this, button, hasOdd, text = texts[i]] { button->setText(hasOdd ? text.arg(m_plan.odd) : text); });
         m_grid->addWidget(button, row + i / 2, i % 2 * kFormHalf, 1, kFormHalf);
     }
 }
 
 void EnsembleForm::addBeginning() {
-    const auto addRow = [this](QWidget* part) { m_grid->addWidget(part, m_grid->rowCount(), 0, 1, kFormColumns); };
-    addHeading(m_grid->rowCount(), 0, kFormColumns, tr("Initial state"), tr("P: toggle"));
+    addHeading(m_grid->rowCount(), 0, kFormColumns, tr("Initial state"));
+    const int row = m_grid->rowCount();
     for (const bool running : {true, false}) {
-        auto* button = new QPushButton(running ? tr("Running, ready for writes") : tr("Paused, all servers down"));
+        auto* button = new QPushButton(running ? tr("Running") : tr("All servers down"));
+        button->setToolTip(tr("Or press %1").arg('P'));
         const auto take = [running](EnsemblePlan& p) { p.running = running; };
-        addRow(choice(button, QLatin1String(running ? "running" : "paused"), take,
-                      [this, running] { return m_plan.running == running; }));
+        choice(button, QLatin1String(running ? "running" : "paused"), take,
+               [this, running] { return m_plan.running == running; });
+        m_grid->addWidget(button, row, running ? 0 : kFormHalf, 1, kFormHalf);
     }
-    m_grid->setRowStretch(m_grid->rowCount(), 1);
+    m_grid->setRowStretch(row + 1, 1);
+}
+
+void EnsembleForm::addFooter() {
     auto *use = new QPushButton(tr("Create (Enter)")), *back = new QPushButton(tr("Cancel (Esc)"));
     use->setObjectName(QStringLiteral("use"));
     back->setObjectName(QStringLiteral("back"));
     connect(use, &QPushButton::clicked, this, &EnsembleForm::accepted);
     connect(back, &QPushButton::clicked, this, &EnsembleForm::rejected);
-    addRow(use);
-    addRow(back);
+    auto* line = new QHBoxLayout(m_footer = new QWidget(this));
+    line->setContentsMargins({});
+    line->addWidget(back, 1);
+    line->addWidget(use, 1);
 }
 
 QPushButton* EnsembleForm::buttonFor(const QKeyEvent& key) const {
@@ -203,11 +212,12 @@ QPushButton* EnsembleForm::buttonFor(const QKeyEvent& key) const {
             return named(QStringLiteral("disks%1").arg((static_cast<int>(m_plan.disks) + (shift ? 0 : 1)) %
                                                        EnsemblePlan::kKindsOfDisks));
         case Qt::Key_P: return named(QLatin1String(m_plan.running ? "paused" : "running"));
-        case Qt::Key_Escape: return named(QStringLiteral("back"));
+        case Qt::Key_Escape: return m_footer->findChild<QPushButton*>(QStringLiteral("back"));
         case Qt::Key_Enter:
         case Qt::Key_Return:
-            return isAncestorOf(window()->focusWidget()) ? qobject_cast<QPushButton*>(window()->focusWidget())
-                                                         : named(QStringLiteral("use"));
+            return isAncestorOf(window()->focusWidget()) || m_footer->isAncestorOf(window()->focusWidget())
+                       ? qobject_cast<QPushButton*>(window()->focusWidget())
+                       : m_footer->findChild<QPushButton*>(QStringLiteral("use"));
         default: return named(QStringLiteral("servers%1").arg(key.key() - Qt::Key_0));
     }
 }

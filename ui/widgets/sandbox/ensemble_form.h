@@ -25,6 +25,9 @@ public:
     /// The button that this key stands for; nullptr if there is none.
     QPushButton* buttonFor(const QKeyEvent& key) const;
 
+    /// Create and Cancel. The panel puts them where they never scroll out of view.
+    QWidget* footer() const { return m_footer; }
+
 signals:
     void edited();
     void accepted();
@@ -36,7 +39,8 @@ private:
     void addCounter(int row, int column, const QString& name, int EnsemblePlan::*number);
     void addDisks();
     void addBeginning();
-    void addHeading(int row, int column, int span, const QString& words, const QString& keys);
+    void addFooter();
+    void addHeading(int row, int column, int span, const QString& words);
     QPushButton* choice(QPushButton* button, const QString& name, const Edit& edit,
                         const std::function<bool()>& isChosen = {});
     /// Calls it now, and after each edit.
@@ -45,6 +49,7 @@ private:
     EnsemblePlan& m_plan;
     const Theme& m_theme;
     QGridLayout* m_grid;
+    QWidget* m_footer = nullptr;
 };
 
 }  // namespace zab

@@ -4,7 +4,6 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/sandbox/ensemble_form.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
@@ -21,9 +20,9 @@ QString ensembleSheet(const Theme& theme) {
     return QStringLiteral(
                "QScrollArea, QScrollArea > QWidget, zab--EnsembleForm { background: transparent; }"
                "QLabel#heading { font-weight: 600; } QLabel#quorum { color: %6; }"
-               "QPushButton { border: 2px solid %7; padding: 4px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
-               "QPushButton[picture=\"true\"] { text-align: bottom; } QPushButton[picture=\"true\"]:checked { background: %5; color: %3; }"
-               "QPushButton#use { background: %3; color: %4; font-weight: 600; padding: 8px 0; }")
+               "QPushButton { border: 1px solid %7; padding: 5px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
+               "QPushButton[picture=\"true\"] { text-align: bottom; } QPushButton[picture=\"true\"]:checked { background: %5; color: %3; border-width: 2px; }"
+               "QPushButton#use { background: %3; color: %4; font-weight: 600; } QPushButton#use, QPushButton#back { padding: 8px 0; }")
         .arg(ink(Ink::Accent), ink(Ink::OnAccent), ink(Ink::Text), ink(Ink::Surface), ink(Ink::Raised),
              ink(Ink::LeadingText), ink(Ink::Border));
 }
@@ -44,7 +43,29 @@ EnsemblePanel::EnsemblePanel(Shell& shell)
     });
     connect(&shell.mode, &WindowMode::changed, this, [this] {
         if (!m_building && !m_shell.isShown("ensemble")) finish();
+        if (m_isOpen) applyTheme();
     });
+    const Text tip = QT_TRANSLATE_NOOP("Shell", "Sets up a new ensemble of this size, with one more");
+    shell.actions.add({.id = "sandbox.addObserver",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Add an observer (new ensemble)…"),
+                       .tip = tip},
+                      [this] { beginWithOneMore(&EnsemblePlan::observers); });
+    shell.actions.add(
+        {.id = "sandbox.addServer", .label = QT_TRANSLATE_NOOP("Shell", "Add a server (new ensemble)…"), .tip = tip},
+        [this] { beginWithOneMore(&EnsemblePlan::voters); });
+}
+
+void EnsemblePanel::beginWithOneMore(int EnsemblePlan::*number) {
+    EnsemblePlan plan = m_isOpen ? m_plan : EnsemblePlan();
+    if (!m_isOpen && !m_shell.mode.layout().home) {
+        const auto& members = m_bench.client.scenario().ensemble.members;
+        plan.observers = static_cast<int>(std::ranges::count(members, true, &MemberConfig::observer));
+        plan.voters = static_cast<int>(members.size()) - plan.observers;
+    }
+    ++(plan.*number);
+    begin();
+    m_plan = plan.bounded();
+    emit m_form->edited();
 }
 
 void EnsemblePanel::begin() {
@@ -66,8 +87,10 @@ void EnsemblePanel::finish() {
 }
 
 void EnsemblePanel::makeForm() {
+    if (m_form) delete m_form->footer();
     m_form = new EnsembleForm(m_plan, m_bench.appearance.theme());
     m_scroll->setWidget(m_form);
+    column()->addWidget(m_form->footer());
     setAccessibleName(tr("New ensemble"));
     applyTheme();
     connect(m_form, &EnsembleForm::edited, this, &EnsemblePanel::buildWhenFree);
@@ -93,12 +116,19 @@ void EnsemblePanel::build() {
     if (!m_built) m_before = m_bench.feed.progress().branch;
     m_shell.documents.openBeside(m_plan.script(), m_built.has_value());
     m_bench.client.nextBeat();
+    m_bench.client.post(MarkStart{});
     m_built = m_plan;
     focus->setFocus();
 }
 
 void EnsemblePanel::applyTheme() {
-    setRoomFont(*this, m_bench.appearance.theme(), m_window, ensembleSheet(m_bench.appearance.theme()));
+    // The whole form fits, even where the text of the other drawers is larger.
+    const WindowLayout& layout = m_shell.mode.layout();
+    const int pixels = layout.fullScreen ? std::max(14, m_window.height() / 48) : layout.textPixels;
+    const QString sheet =
+        ensembleSheet(m_bench.appearance.theme()) +
+        QStringLiteral("* { font-size: %1px; } QLabel#title { font-size: %2px; }").arg(pixels).arg(pixels * 4 / 3);
+    if (sheet != styleSheet()) setStyleSheet(sheet);
 }
 
 /// Its keys count wherever the focus is in the window, except in a text field.
