@@ -50,7 +50,6 @@ void prepare(MainWindow& window, const PictureOptions& options) {
     window.part<TwinStages>().stage().setAnimated(false);
     showWindow(window, options);
     if (options.projector) {
-        window.shell().mode.set(&WindowState::hasPointerMoved, false);
         window.showNormal();   // the size asked for, not the one of a screen that is not there
         window.resize(options.size);
     }

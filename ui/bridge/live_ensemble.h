@@ -5,6 +5,7 @@
 #include "engine/script/language/script.h"
 #include "engine/simulator/lab/cluster_view.h"
 
+#include <QtGlobal>
 #include <memory>
 
 namespace zab {
@@ -15,6 +16,7 @@ class Lab;
 class LiveEnsemble {
 public:
     static constexpr const char* kFile = "sandbox.lab";
+    static constexpr const char* kTitle = QT_TRANSLATE_NOOP("Lesson", "Sandbox");
 
     LiveEnsemble();
     ~LiveEnsemble();

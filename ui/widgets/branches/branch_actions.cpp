@@ -33,22 +33,28 @@ void BranchActions::addWays() {
         return m_shell.progress().branch.parent != BranchInfo::kNone && !m_shell.progress().comparison;
     };
     const auto hasBranches = [this] { return m_shell.progress().branches.size() > 1; };
-    actions.add(
-        {.id = "branch.back",
-         .label = [this] { return wayBack() == BranchInfo::kLesson ? tr("Back to lesson") : tr("Back to your run"); },
-         .tip = QT_TRANSLATE_NOOP("Shell", "Returns to exactly where you left off. This branch is kept."),
-         .keys = "L",
-         .menu = {"branches", 1},
-         .button = {.bar = ButtonPlace::Bar::Top,
-                    .rank = 1,
-                    .isShown =
-                        [this, hasLeftAnother] {
-                            return hasLeftAnother() && (wayBack() != BranchInfo::kLesson ||
-                                                        m_shell.progress().branch.parent == BranchInfo::kLesson);
-                        },
-                    .floats = true},
-         .isEnabled = hasOne},
-        [this] { showAlone(wayBack()); });
+    actions.add({.id = "branch.back",
+                 .label =
+                     [this] {
+                         if (wayBack() != BranchInfo::kLesson) return tr("Back to your run");
+                         const BranchInfo* opened = find(BranchInfo::kLesson);
+                         const bool isLesson = !opened || std::ranges::any_of(opened->script->statements, textOf);
+                         return isLesson ? tr("Back to lesson") : tr("Back to the original");
+                     },
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Returns to exactly where you left off. This branch is kept."),
+                 .keys = "L",
+                 .menu = {"branches", 1},
+                 .button = {.bar = ButtonPlace::Bar::Top,
+                            .rank = 1,
+                            .isShown =
+                                [this, hasLeftAnother] {
+                                    return hasLeftAnother() &&
+                                           (wayBack() != BranchInfo::kLesson ||
+                                            m_shell.progress().branch.parent == BranchInfo::kLesson);
+                                },
+                            .leadsAway = true},
+                 .isEnabled = hasOne},
+                [this] { showAlone(wayBack()); });
     const auto isInLesson = [this] {
         return !m_shell.isOpening() && m_shell.progress().branch.id == BranchInfo::kLesson;
     };
@@ -109,7 +115,8 @@ void BranchActions::addComparing() {
                             .isShown =
                                 [this, compares] {
                                     return compares() || m_shell.progress().branch.parent != BranchInfo::kNone;
-                                }},
+                                },
+                            .leadsAway = true},
                  .isEnabled = canCompare},
                 [this] { toggleComparison(); });
     actions.add({.id = "branch.nextAsB",

@@ -10,6 +10,7 @@ namespace zab {
 FrameButton::FrameButton() {
     setToolButtonStyle(Qt::ToolButtonTextOnly);
     setFocusPolicy(Qt::TabFocus);
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setPopupMode(QToolButton::InstantPopup);
 }
 
@@ -43,6 +44,10 @@ QSize FrameButton::sizeHint() const {
     if (m_closes) return {height, height};
     const int text = fontMetrics().size(Qt::TextShowMnemonic, this->text()).width();
     return {std::max(text + 2 * em, qRound(m_ems * em)), height};
+}
+
+QSize FrameButton::minimumSizeHint() const {
+    return m_closes || m_ems > 0 ? sizeHint() : sizeHint() - QSize(fontInfo().pixelSize(), 0);
 }
 
 void FrameButton::changeEvent(QEvent* event) {

@@ -21,7 +21,8 @@ public:
     FrameButton* withWidth(double ems);
 
     QSize sizeHint() const override;
-    QSize minimumSizeHint() const override { return sizeHint(); }
+    /// With less padding, for a crowded bar.
+    QSize minimumSizeHint() const override;
 
 protected:
     void changeEvent(QEvent* event) override;

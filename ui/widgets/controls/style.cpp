@@ -37,7 +37,7 @@ QLabel#twinName { font-weight: 600; }
 QFrame#card QLabel#twinWords { background: {raised}; border-bottom-left-radius: 7px; border-bottom-right-radius: 7px; padding: 0 10px; }
 QFrame#card QLabel#twinWords[asks="true"] { color: {accent}; }
 QFrame#card QLabel { background: transparent; }
-QFrame#surface, QFrame#floatingBar { background: {surface}; border: 1px solid {border}; border-radius: 12px; }
+QFrame#surface { background: {surface}; border: 1px solid {border}; border-radius: 12px; }
 QFrame#surface QFrame#card { border: 0; }
 QFrame#message { background: {highlight}; border: 1px solid {lineStrong}; border-radius: 10px; }
 QFrame#message[problem="true"] { background: {surface}; border: 2px solid {down}; }
@@ -53,7 +53,7 @@ zab--FrameButton::menu-indicator { image: none; }
 zab--FrameButton#close, QFrame#card zab--FrameButton#close { background: transparent; border: 0; color: {soft}; }
 zab--FrameButton#close:hover, QFrame#card zab--FrameButton#close:hover { background: {track}; }
 QTabBar#viewSwitcher { background: {surface}; border: 1px solid {border}; border-radius: 9px; font-weight: 600; }
-QTabBar#viewSwitcher::tab { color: {text}; border: 0; border-radius: 7px; margin: 3px; padding: 5px 16px; }
+QTabBar#viewSwitcher::tab { color: {text}; border: 0; border-radius: 7px; margin: 3px; padding: 0; }
 QTabBar#viewSwitcher::tab:hover { background: {track}; }
 QTabBar#viewSwitcher::tab:selected { background: {text}; color: {surface}; }
 QTabBar { background: transparent; }

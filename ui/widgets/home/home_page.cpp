@@ -232,15 +232,16 @@ void HomePage::showLessons() {
 // The ensemble on Home moves into a new sandbox if the user has done something to it, or if there is no sandbox yet.
 void HomePage::openSandbox() {
     const std::vector<BranchInfo>& branches = m_shell.progress().branches;
-    // A question that was asked in the sandbox is a branch of the same file, but one with captions.
+    // A question that was asked in the sandbox is a branch with the same title, but one with captions.
     const auto found = std::find_if(branches.rbegin(), branches.rend(), [](const BranchInfo& b) {
-        return b.script->file == LiveEnsemble::kFile && !b.tells;
+        return b.script->title == LiveEnsemble::kTitle && !b.tells;
     });
     const std::optional<BranchInfo> earlier = found == branches.rend() ? std::nullopt : std::optional(*found);
     if (!std::exchange(m_isTouched, false) && earlier) return m_shell.documents.show(*earlier);
     if (branches.empty()) m_shell.documents.openReadyLesson();  // a document always has a lesson
     m_shell.documents.openBeside(m_picture->takeEnsemble());
     m_shell.bench.client.playScript();
+    m_shell.bench.client.post(MarkStart{});
     if (!earlier) return;
     const UserMessage::Offer back{tr("Back to previous sandbox"),
                                   [this, branch = *earlier] { m_shell.documents.show(branch); }};

@@ -62,6 +62,7 @@ IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel) : QObject(&she
     connect(&shell.mode, &WindowMode::changed, this, &IncidentViewer::makeRoom);
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
         if (m_opened) m_panel.setSummary(real::summarize(m_opened->loaded), m_opened->observations.omitted);
+        if (m_isShown) m_shell.documents.renameReal(tr("Incident: %1").arg(m_name));
     });
 }
 
@@ -177,8 +178,10 @@ void IncidentViewer::recreate() {
             m_shell.documents.open(std::get<Script>(std::move(parsed)), text);
             m_shell.show("overview");
             m_shell.bench.client.ask(SeekToCaption{recreation.captionOfFault});
-            m_shell.messages.post(
-                {"recreation", recreation.verdict, UserMessage::Level::Hint, UserMessage::Until::NextRequest});
+            m_shell.messages.post({.owner = "recreation",
+                                   .text = recreation.verdict,
+                                   .until = UserMessage::Until::NextRequest,
+                                   .takesRoom = true});
         };
     });
 }

@@ -35,7 +35,7 @@ void installIncidents(Shell& shell) {
         [viewer] { viewer->recreate(); });
     shell.actions.add({.id = "incident.back",
                        .label = QT_TRANSLATE_NOOP("Shell", "Back to the incident"),
-                       .button = {ButtonPlace::Bar::Top, 5, {}, isAway},
+                       .button = {ButtonPlace::Bar::Top, 5, {}, isAway, true},
                        .isEnabled = isAway},
                       [viewer] { viewer->show(); });
 }

@@ -23,12 +23,23 @@ QHBoxLayout* captionRow(QWidget* holder) {
     return row;
 }
 
+/// At most seven characters, so that the slider keeps its length.
+QString elapsedText(SimTime time) {
+    const std::int64_t ms = time.us / 1000, seconds = ms / 1000;
+    if (ms < 10 && time.us % 1000 >= 100) return QStringLiteral("+%1.%2 ms").arg(ms).arg(time.us / 100 % 10);
+    if (ms < 1000) return QStringLiteral("+%1 ms").arg(ms);
+    if (seconds < 100) return QStringLiteral("+%1.%2 s").arg(seconds).arg(ms / 100 % 10);
+    if (seconds < 1000) return QStringLiteral("+%1 s").arg(seconds);
+    return seconds < 6000 ? QStringLiteral("+%1 min").arg(seconds / 60) : QStringLiteral("+%1 h").arg(seconds / 3600);
+}
+
 }  // namespace
 
 CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     : m_shell(shell),
       m_run(run),
       m_caption(new QLabel),
+      m_clock(new QLabel),
       m_row(new QWidget),
       m_buttons(new QWidget),
       m_position(new QWidget) {
@@ -50,6 +61,10 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     m_speed->setObjectName(QStringLiteral("speed"));
     m_speed->setMenu(&shell.actions.menu("speed"));
     position->addWidget(new Scrubber(shell), 1);
+    m_clock->setObjectName(QStringLiteral("clock"));
+    m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    position->addWidget(m_clock);
+    position->addWidget(&shell.frame.presentingControls());
     position->addWidget(m_drawer = new FrameButton(shell.actions.action("drawer")));
     captionRow(m_row)->addWidget(m_buttons);
     m_row->layout()->addWidget(m_position);
@@ -57,7 +72,6 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     position->setAlignment(Qt::AlignVCenter);
 
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 6, 16, 8);
     column->setSpacing(2);
     column->addWidget(m_caption);
     column->addWidget(m_row);
@@ -82,26 +96,59 @@ QString CaptionBar::currentCaption() const {
 
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
-    for (QWidget* part : std::initializer_list<QWidget*>{m_buttons, m_speed, m_drawer})
-        part->setVisible(layout.playButtons);
+    const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents) !=
+                           std::tie(layout.textPixels, layout.controlTextPixels, layout.fullScreen);
+    if (isResized) arrange();
     if (m_options && !layout.options) m_options->hide();
-    m_position->setVisible(!layout.options);
+    m_position->setVisible(!layout.options || m_presents);
     if (m_options && layout.options) m_options->show();
     m_speed->setText(m_run.speedText());
     m_speed->setToolTip(tr("Speed and step size"));
     m_speed->setAccessibleDescription(m_speed->toolTip());
 
-    const bool isResized = std::exchange(m_textPixels, layout.textPixels) != layout.textPixels;
-    if (isResized) {
-        setTextPixels(*m_row, m_textPixels);
-        m_caption->setFixedHeight(m_textPixels * 16 / 5);
-        m_row->setFixedHeight(m_textPixels * 16 / 5);
-        findChild<Scrubber*>()->setFixedHeight(m_textPixels * 12 / 5);
-    }
+    showClock();
+    // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
+    const bool keepsRoom = m_presents && m_options && !layout.options && m_shell.mode.state().followsLesson;
+    const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
+    m_caption->setFixedHeight(m_textPixels * (m_presents ? 13 : 16) / 5 + kept);
     const QString text = currentCaption();
     const bool isNew = std::exchange(m_text, text) != text;
     if (isNew || isResized) fitCaption();
     if (isNew) emit captionChanged(text);
+}
+
+void CaptionBar::arrange() {
+    const WindowLayout& wanted = m_shell.mode.layout();
+    m_textPixels = wanted.textPixels, m_controlPixels = wanted.controlTextPixels, m_presents = wanted.fullScreen;
+    auto* column = static_cast<QBoxLayout*>(layout());
+    column->setContentsMargins(m_presents ? QMargins(12, 1, 12, 4) : QMargins(16, 6, 16, 8));
+    setTextPixels(*m_row, m_controlPixels);
+    m_row->setFixedHeight(m_controlPixels * (m_presents ? 12 : 16) / 5);
+    m_drawer->setVisible(!m_presents);
+    auto* scrubber = findChild<Scrubber*>();
+    scrubber->setFixedHeight(m_controlPixels * 12 / 5);
+    scrubber->setMinimumWidth(m_controlPixels * 6);
+    QFont digits = m_shell.bench.appearance.theme().font(FontRole::Mono);
+    digits.setPixelSize(m_presents ? std::min(m_textPixels, 2 * m_controlPixels) : m_textPixels * 8 / 7);
+    m_clock->setStyleSheet(QStringLiteral("QLabel#clock { font-family: '%1'; font-size: %2px; }")
+                               .arg(digits.family())
+                               .arg(digits.pixelSize()));
+    m_clock->setFixedWidth(QFontMetrics(digits).horizontalAdvance(QStringLiteral("+000 ms")) + 4);
+    if (!m_options) return;
+    if (m_presents) column->insertWidget(1, m_options);
+    else m_row->layout()->addWidget(m_options);
+    setTextPixels(*m_options, m_textPixels);
+    m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
+}
+
+void CaptionBar::showClock() {
+    const ClusterView& view = *m_shell.bench.feed.view();
+    const SimTime start = m_shell.progress().start.time;
+    const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
+    m_clock->setVisible(!view.isReal());
+    m_clock->setText(elapsedText(view.now - since));
+    if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
+        m_clock->setToolTip(tip);
 }
 
 // The largest text that fits. What does not fit at the frame's own size is cut, and is in the tooltip.

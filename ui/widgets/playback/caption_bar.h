@@ -22,7 +22,7 @@ public:
     QString caption() const { return m_text; }
     /// The outcome of the user's request, in place of what the run tells. Empty: none.
     void setOutcome(const QString& outcome);
-    /// `options` take the place of the scrubber while a question is open.
+    /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
 
 signals:
@@ -34,16 +34,19 @@ protected:
 private:
     QString currentCaption() const;
     void refresh();
+    void arrange();
+    void showClock();
     void fitCaption();
 
     Shell& m_shell;
     const RunActions& m_run;
     QString m_text, m_outcome;
-    QLabel* m_caption;
+    QLabel *m_caption, *m_clock;
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
     FrameButton *m_speed, *m_drawer;
-    int m_textPixels = 0, m_captionPixels = 0;
+    int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
+    bool m_presents = false;
 };
 
 }  // namespace zab

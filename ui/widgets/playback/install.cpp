@@ -5,6 +5,7 @@
 #include "ui/widgets/playback/bookmark_actions.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/playback/undo_actions.h"
 #include "ui/widgets/shell/features.h"
 
 #include <QTimer>
@@ -82,6 +83,7 @@ void installPlayback(Shell& shell) {
     auto* bar = new CaptionBar(shell, *new RunActions(shell));
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);
+    addUndoActions(shell);
     shell.addForSimulator([&shell] { new BookmarkActions(shell); });
     addBusyMessage(shell);
 }

@@ -45,7 +45,7 @@ void RunActions::addSteps() {
     actions.add({.id = "run.back",
                  .label = QT_TRANSLATE_NOOP("Shell", "Back"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"),
-                 .keys = "Left; PgUp; Ctrl+Z",
+                 .keys = "Left; PgUp",
                  .menu = {"simulate", 3},
                  .repeats = true},
                 [this] { step(false); });
@@ -56,7 +56,7 @@ void RunActions::addSteps() {
                 [&client] { client.startOver(); });
     actions.add({.id = "run.step",
                  .label = QT_TRANSLATE_NOOP("Shell", "Step forward, even at a question"),
-                 .keys = "Right; Ctrl+Shift+Z; Ctrl+Y",
+                 .keys = "Right",
                  .repeats = true},
                 [this] { step(true); });
     actions.add({.id = "run.toViolation",

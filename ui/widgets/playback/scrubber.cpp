@@ -3,6 +3,7 @@
 
 #include "engine/core/base/event_traits.h"
 #include "ui/narration/narrator.h"
+#include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -89,13 +90,28 @@ void Scrubber::listMoments() {
     std::ranges::reverse(stops);
     for (const Stop& old : m_stops)
         if (old.event != kNoEvent && old.time > std::max(now, stops.back().time) && old.time <= end)
-            stops.push_back(old);
+            stops.push_back({old.time, old.ink, old.event});
     if (stops.back().time < end || stops.size() == 1) stops.push_back({end});
     m_stops = std::move(stops);
+    listActionsAhead();
+}
+
+void Scrubber::listActionsAhead() {
+    const Progress& progress = m_shell.progress();
+    if (!progress.actions) return;
+    const auto isPast = [step = m_shell.bench.feed.view()->step](const TakenAction& a) { return a.last.step < step; };
+    auto action = std::ranges::partition_point(*progress.actions, isPast);
+    for (std::size_t listed = 0; action != progress.actions->end() && listed < kMaxMoments; ++action, ++listed) {
+        auto stop = std::ranges::lower_bound(m_stops, action->last.time, {}, &Stop::time);
+        if (stop == m_stops.end() || stop->time != action->last.time) stop = m_stops.insert(stop, {action->last.time});
+        if (stop->ahead.isEmpty()) stop->ahead = actionWords(action->last.command, action->last.line, progress.myIds);
+    }
 }
 
 int Scrubber::valueAt(SimTime time) const {
     const auto after = std::ranges::upper_bound(m_stops, time, {}, &Stop::time);
+    if (!(after - 1)->ahead.isEmpty())  // it is due at this very time, but has not happened yet
+        return std::max(0, static_cast<int>(after - 1 - m_stops.begin()) * kPerStop - kPerStop / 5);
     if (after == m_stops.end()) return maximum();
     const SimTime from = (after - 1)->time;
     return static_cast<int>((after - 1 - m_stops.begin()) * kPerStop +
@@ -150,9 +166,35 @@ bool Scrubber::event(QEvent* event) {
                       : tr("Now: %1").arg(timeText(m_shell.bench.feed.view()->now, m_shell.bench.feed.trace()));
     if (value % kPerStop == 0 && trace.has(stop.event))
         tip += QLatin1Char('\n') + Narrator(trace).sentence(trace.at(stop.event), Voice::Headline);
+    if (value % kPerStop == 0 && !stop.ahead.isEmpty()) tip += QLatin1Char('\n') + tr("Ahead: %1").arg(stop.ahead);
     if (isByCaptions()) tip = tr("Step %1 of %2").arg(index).arg(m_stops.size() - 1);
     QToolTip::showText(help->globalPos(), tip, this);
     return true;
+}
+
+// Each is a diamond. The next one is also named, beside it or else before the handle.
+void Scrubber::paintActionsAhead(QPainter& painter) const {
+    const Theme& theme = m_shell.bench.appearance.theme();
+    const double y = height() / 2.0, radius = height() / 4.0;
+    painter.setPen(QPen(theme.color(Ink::Text), 1.5));
+    painter.setBrush(theme.color(Ink::Highlight));
+    int next = -1;
+    for (int i = static_cast<int>(m_stops.size()) - 1; i >= 0; --i) {
+        if (m_stops[static_cast<std::size_t>(i)].ahead.isEmpty()) continue;
+        next = i;
+        const double x = xOf(i * kPerStop);
+        painter.drawPolygon(QPolygonF({{x - radius, y}, {x, y - radius}, {x + radius, y}, {x, y + radius}}));
+    }
+    if (next < 0) return;
+    const double left = xOf(value()) - 2 * radius, right = xOf(next * kPerStop) + 1.5 * radius;
+    const double room = std::min(std::max(left, width() - right), width() / 2.0) - 2 * radius - 2;
+    const QString whole = tr("Ahead: %1").arg(m_stops[static_cast<std::size_t>(next)].ahead);
+    if (room < 3 * height()) return;
+    const QString text = fontMetrics().elidedText(whole, Qt::ElideRight, static_cast<int>(room));
+    const double wide = fontMetrics().horizontalAdvance(text) + 2 * radius;
+    const QRectF label(right + wide < width() ? right : left - wide, y - 1.4 * radius, wide, 2.8 * radius);
+    painter.drawRoundedRect(label, radius, radius);
+    painter.drawText(label, Qt::AlignCenter, text);
 }
 
 void Scrubber::paintEvent(QPaintEvent*) {
@@ -172,6 +214,7 @@ void Scrubber::paintEvent(QPaintEvent*) {
         painter.setBrush(theme.color(stop.ink));
         painter.drawEllipse(QPointF(xOf(i * kPerStop), y), 6 * unit, 6 * unit);
     }
+    paintActionsAhead(painter);
     painter.setPen(QPen(theme.color(Ink::Text), 2 * unit));
     painter.setBrush(theme.color(Ink::Surface));
     painter.drawEllipse(QPointF(xOf(value()), y), 9 * unit, 9 * unit);

@@ -34,12 +34,15 @@ private:
         SimTime time;
         Ink ink = Ink::TextSoft;
         EventId event = kNoEvent;
+        QString ahead = {};  ///< names an action of the user that playing on will repeat
         bool operator==(const Stop&) const = default;
     };
     bool isByCaptions() const;
     void followRun();
     void listCaptions();
     void listMoments();
+    void listActionsAhead();
+    void paintActionsAhead(QPainter& painter) const;
     int valueAt(SimTime time) const;
     double xOf(int value) const;
     int valueAtX(double x) const;

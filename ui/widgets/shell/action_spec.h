@@ -24,11 +24,13 @@ struct ButtonPlace {
         Top,
         Strip,
     };
+    /// From this rank on, a button of the strip is at its right end.
+    static constexpr int kFarEnd = 90;
     Bar bar = Bar::None;
     int rank = 0;
     Text label = {};  ///< default: the action's
     Predicate isShown = {};
-    bool floats = false;  ///< also on the floating bar while presenting
+    bool leadsAway = false;  ///< to another run: it is beside the title, and also in the controls while presenting
 };
 
 struct ActionSpec {

@@ -59,6 +59,7 @@ public:
     bool openText(const QString& text);
     /// A real ensemble is shown now. The document stays as it is.
     void noteReal(const QString& title) { emit opened(m_name = title); }
+    void renameReal(const QString& title) { m_name = title; }
     bool openReadyLesson();
     /// Plays the opened script to the violation that it expects; another property may be violated before.
     void goToViolation() const;

@@ -7,6 +7,7 @@
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/widgets/shell/message_overlay.h"
+#include "ui/widgets/shell/view_switcher.h"
 #include "ui/widgets/shell/window_mode.h"
 
 #include <QBoxLayout>
@@ -14,14 +15,13 @@
 #include <QMenuBar>
 #include <QSplitter>
 #include <QStackedWidget>
-#include <QTimer>
 
 #include <algorithm>
 
 namespace zab {
 namespace {
 
-constexpr int kFrameGap = 8;
+constexpr int kFrameGap = 8, kLeastTitleWidth = 70;
 
 /// F6 stops at each part.
 template <class Widget>
@@ -80,18 +80,12 @@ Frame::Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Acti
     m_column->addWidget(m_across, 1);
     m_column->addWidget(m_presenterSlot);
     frameRow(m_presenterSlot);
-    m_down->addWidget(m_viewCard = makeViewCard());
+    m_down->addWidget(makeViewCard());
     m_down->addWidget(m_bottomDrawer = makeBottomDrawer());
     m_across->addWidget(m_down);
     m_across->addWidget(m_sidePanels);
     for (QSplitter* splitter : {m_across, m_down}) splitter->setStretchFactor(0, 1);
-    m_floatingBar = makeFloatingBar();
-    m_views->installEventFilter(this);
-}
-
-bool Frame::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Resize) QTimer::singleShot(0, this, &Frame::placeFloatingBar);
-    return false;
+    m_presentingControls = makePresentingControls();
 }
 
 PanelTabs* Frame::makeTabs(PanelSpec::Area area) {
@@ -101,39 +95,35 @@ PanelTabs* Frame::makeTabs(PanelSpec::Area area) {
     return tabs;
 }
 
-// Both sides are equally wide if there is room, which centers the view switcher.
+// Buttons that come and go take their room from the title, so the view switcher keeps its place.
 QWidget* Frame::makeTopBar() {
     auto* bar = framePart<QWidget>("topBar");
     bar->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    auto *left = new QWidget, *right = new QWidget;
     m_title = new ElidedLabel;
     m_title->setObjectName(QStringLiteral("title"));
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    QHBoxLayout* start = frameRow(left);
-    start->addWidget(new FrameButton(m_actions.action("home")));
-    start->addSpacing(kFrameGap / 2);
-    start->addWidget(m_title, 1);
-    m_topButtons = frameRow(right);
-    m_topButtons->addStretch();
-    QHBoxLayout* row = frameRow(bar);
-    row->addWidget(left, 1);
-    row->addWidget(makeTabs(PanelSpec::Area::View));
-    row->addWidget(right, 1);
+    m_title->setMinimumWidth(kLeastTitleWidth);
+    m_topButtons = frameRow(bar);
+    m_topButtons->addWidget(new FrameButton(m_actions.action("home")));
+    m_topButtons->addSpacing(kFrameGap / 2);
+    m_topButtons->addWidget(m_title, 1);
+    m_topButtons->addLayout(m_waysOut = frameRow(nullptr));
+    m_topButtons->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
     return bar;
 }
 
-QWidget* Frame::makeFloatingBar() {
-    auto* bar = framePart<QFrame>("floatingBar");
-    bar->setParent(this);
-    QHBoxLayout* row = frameRow(bar, QMargins(4, 4, 4, 4));
-    row->setSpacing(4);
-    row->setSizeConstraint(QLayout::SetFixedSize);
-    row->addWidget(new FrameButton(m_actions.action("run.back")));
-    row->addWidget((new FrameButton(m_actions.action("run.play")))->withWidth(5));
-    row->addWidget((new FrameButton(m_actions.action("run.next")))->asPrimary()->withWidth(7));
-    row->addWidget(makeTabs(PanelSpec::Area::View));
+QWidget* Frame::makePresentingControls() {
+    auto* bar = new QWidget(this);
+    bar->setObjectName(QStringLiteral("presentingControls"));
+    QHBoxLayout* row = frameRow(bar);
+    row->setSpacing(kFrameGap / 2);
+    row->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
+    row->addWidget(new FrameButton(m_actions.action("view.auto")));
+    auto* split = new FrameButton(*m_actions.menu("view.split").menuAction());
+    split->setObjectName(QStringLiteral("view.split"));
+    split->setPopupMode(QToolButton::InstantPopup);
+    row->addWidget(split);
     row->addWidget(new FrameButton(m_actions.action("present")));
-    setTextPixels(*bar, WindowLayout().textPixels);  // it is for the lecturer, not for the class
     return bar;
 }
 
@@ -200,15 +190,18 @@ void Frame::addButtons() {
     for (const ActionSpec& spec : m_actions.specs())
         if (spec.button.bar != ButtonPlace::Bar::None) m_buttons.push_back({&spec, nullptr});
     std::ranges::stable_sort(m_buttons, {}, [](const Button& button) { return button.spec->button.rank; });
-    for (Button& button : m_buttons) {
-        button.widget = new FrameButton(m_actions.action(button.spec->id));
-        (button.spec->button.bar == ButtonPlace::Bar::Top ? m_topButtons : m_stripButtons)->addWidget(button.widget);
-    }
     m_stripButtons->addStretch();
+    int beforeStretch = 0;
+    for (Button& button : m_buttons) {
+        const ButtonPlace& place = button.spec->button;
+        button.widget = new FrameButton(m_actions.action(button.spec->id));
+        if (place.bar == ButtonPlace::Bar::Top) (place.leadsAway ? m_waysOut : m_topButtons)->addWidget(button.widget);
+        else m_stripButtons->insertWidget(place.rank < ButtonPlace::kFarEnd ? beforeStretch++ : -1, button.widget);
+    }
     for (const ActionSpec& spec : m_actions.specs()) {
-        if (!spec.button.floats) continue;
+        if (!spec.button.leadsAway) continue;
         m_buttons.push_back({&spec, new FrameButton(m_actions.action(spec.id))});
-        static_cast<QBoxLayout*>(m_floatingBar->layout())->insertWidget(0, m_buttons.back().widget);
+        static_cast<QBoxLayout*>(m_presentingControls->layout())->insertWidget(0, m_buttons.back().widget);
     }
 }
 
@@ -226,7 +219,6 @@ void Frame::refresh() {
         const ButtonPlace& place = spec->button;
         widget->setVisible(!m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
     }
-    placeFloatingBar();
 }
 
 void Frame::apply(const WindowLayout& layout) {
@@ -236,7 +228,7 @@ void Frame::apply(const WindowLayout& layout) {
     m_runPage->setVisible(!layout.home);
     m_window.menuBar()->setVisible(layout.menuBar);
     m_topBar->setVisible(layout.topBar);
-    m_floatingBar->setVisible(layout.floatingBar);
+    m_presentingControls->setVisible(layout.fullScreen);
     m_strip->setVisible(layout.actionStrip);
     m_presenterSlot->setVisible(layout.presenterStrip);
     setTextPixels(*m_topBar, layout.textPixels);
@@ -269,17 +261,6 @@ void Frame::applyPresenting(bool presents) {
     }
     m_appearance.setProjector(presents);
     if (!presents && m_window.isFullScreen()) m_window.setWindowState(m_statesBeforePresenting);
-}
-
-void Frame::placeFloatingBar() {
-    if (m_floatingBar->isHidden()) return;
-    m_floatingBar->adjustSize();
-    // Beside the action strip, so that it stays in place when the strip comes and goes. Below it if there is no room.
-    const QPoint corner = m_viewCard->mapTo(this, m_viewCard->rect().topRight());
-    const bool fits = m_strip->isHidden() || m_strip->sizeHint().width() + m_floatingBar->width() <= m_strip->width();
-    const int below = fits ? 0 : m_strip->height();
-    m_floatingBar->move(std::max(0, corner.x() - m_floatingBar->width() - 4), corner.y() + 4 + below);
-    m_floatingBar->raise();
 }
 
 }  // namespace zab

@@ -40,14 +40,13 @@ public:
 
     /// Holds the view and nothing else.
     QWidget& viewArea() const;
+    /// What is left of the top bar while presenting. The caption bar gives it a place.
+    QWidget& presentingControls() const { return *m_presentingControls; }
     MessageOverlay& overlay() const { return *m_overlay; }
     /// Gives the keys back to the run.
     void focusView();
     /// Follows the layout, the available panels and the buttons' conditions.
     void refresh();
-
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     struct Button {
@@ -55,7 +54,7 @@ private:
         QWidget* widget;
     };
     QWidget* makeTopBar();
-    QWidget* makeFloatingBar();
+    QWidget* makePresentingControls();
     QWidget* makeViewCard();
     QWidget* makeBottomDrawer();
     PanelTabs* makeTabs(PanelSpec::Area area);
@@ -63,7 +62,6 @@ private:
     void apply(const WindowLayout& layout);
     void applyPresenting(bool presents);
     void applyPanels(const WindowLayout& before);
-    void placeFloatingBar();
 
     QMainWindow& m_window;
     Appearance& m_appearance;
@@ -77,9 +75,9 @@ private:
 
     QStackedWidget *m_views, *m_sidePanels, *m_bottomPanels;
     QLabel* m_title = nullptr;
-    QBoxLayout *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
+    QBoxLayout *m_waysOut = nullptr, *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
     QWidget *m_runPage, *m_strip, *m_presenterSlot;
-    QWidget *m_topBar = nullptr, *m_floatingBar = nullptr, *m_viewCard = nullptr, *m_bottomDrawer = nullptr;
+    QWidget *m_topBar = nullptr, *m_presentingControls = nullptr, *m_bottomDrawer = nullptr;
     QWidget* m_home = nullptr;
     QSplitter *m_across, *m_down;
     MessageOverlay* m_overlay;

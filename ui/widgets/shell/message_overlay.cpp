@@ -84,6 +84,7 @@ MessageOverlay::MessageOverlay(Messages& messages, QWidget& parent)
 
 void MessageOverlay::setAnchor(QWidget& anchor, int textPixels) {
     if (m_anchor) m_anchor->removeEventFilter(this);
+    if (m_anchor && m_anchor != &anchor) m_anchor->setContentsMargins({});
     m_anchor = &anchor;
     anchor.installEventFilter(this);
     m_textPixels = textPixels;
@@ -130,15 +131,19 @@ void MessageOverlay::placeBoxes() {
     if (!m_anchor) return;
     const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - kMessageMargins;
     QRect room = area;
+    int taken = 0;
     for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
         Box& box = *m_boxes.at(message->owner);
         const QSize size = box.sizeWithin(area.size());
-        box.setGeometry(QStyle::alignedRect(Qt::LeftToRight, m_corner, size, room));
+        const Qt::Alignment corner = message->takesRoom ? Qt::AlignTop | Qt::AlignHCenter : m_corner;
+        box.setGeometry(QStyle::alignedRect(Qt::LeftToRight, corner, size, room));
         box.setVisible(size.height() <= room.height());
         box.raise();
         const int used = size.height() + kMessageMargins.top();
-        room -= m_corner & Qt::AlignTop ? QMargins(0, used, 0, 0) : QMargins(0, 0, 0, used);
+        room -= corner & Qt::AlignTop ? QMargins(0, used, 0, 0) : QMargins(0, 0, 0, used);
+        if (message->takesRoom) taken = room.top() - area.top();
     }
+    m_anchor->setContentsMargins(0, taken, 0, 0);
 }
 
 bool MessageOverlay::eventFilter(QObject*, QEvent* event) {

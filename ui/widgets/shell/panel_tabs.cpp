@@ -34,6 +34,26 @@ void PanelTabs::refresh(const std::string& current) {
     }
     const QString name = m_area == PanelSpec::Area::View ? tr("Views") : tr("Panels");
     if (name != accessibleName()) setAccessibleName(name);
+    emit relisted();
+}
+
+int PanelTabs::widthOfTabs(bool padded) const {
+    ensurePolished();
+    int sum = 0;
+    for (int i = 0; i < count(); ++i) sum += (padded ? tabSizeHint(i) : minimumTabSizeHint(i)).width();
+    return sum;
+}
+
+// The tabs of the views give up their padding before anything is cut.
+QSize PanelTabs::minimumTabSizeHint(int index) const {
+    if (m_area != PanelSpec::Area::View) return QTabBar::minimumTabSizeHint(index);
+    const int em = fontInfo().pixelSize();
+    return {fontMetrics().horizontalAdvance(tabText(index)) + em + 2, em * 12 / 5};
+}
+
+QSize PanelTabs::tabSizeHint(int index) const {
+    if (m_area != PanelSpec::Area::View) return QTabBar::tabSizeHint(index);
+    return minimumTabSizeHint(index) + QSize(fontInfo().pixelSize() * 3 / 2, 0);
 }
 
 }  // namespace zab

@@ -34,9 +34,15 @@ public:
 
     /// Lists the available panels of its area.
     void refresh(const std::string& current);
+    int widthOfTabs(bool padded) const;
 
 signals:
+    void relisted();
     void chosen(const std::string& id);
+
+protected:
+    QSize tabSizeHint(int index) const override;
+    QSize minimumTabSizeHint(int index) const override;
 
 private:
     const Panels& m_panels;

@@ -24,8 +24,8 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.menuBar = !state.presents;
     if (layout.home) return layout;
 
-    layout.topBar = layout.playButtons = !state.presents;
-    layout.floatingBar = state.presents && state.hasPointerMoved;
+    layout.topBar = !state.presents;
+    layout.controlTextPixels = state.presents ? std::max(13, state.size.height() / 72) : layout.textPixels;
     layout.actionStrip = !state.followsLesson;
     layout.options = state.hasQuestion;
     layout.presenterStrip = state.presenter == WindowState::Presenter::Strip;
@@ -35,8 +35,7 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.bottomDrawer = state.bottomDrawer;
     layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
     const int viewWidth = state.size.width() - (state.sideDrawer.empty() ? 0 : layout.sideWidth);
-    layout.stripTextPixels =
-        std::clamp(viewWidth / 45, 12, state.presents ? WindowLayout().textPixels : layout.textPixels);
+    layout.stripTextPixels = std::clamp(viewWidth / 52, 12, layout.controlTextPixels);
     layout.bottomHeight = state.size.height() * 36 / 100;
     // A real ensemble's timeline has no packets between its lanes, and no lanes for clients.
     if (state.realServers > 0)

@@ -19,7 +19,6 @@ struct WindowState {
 
     bool isHome = false;
     bool presents = false;
-    bool hasPointerMoved = false;  ///< in the last few seconds
     Presenter presenter = Presenter::Off;
     bool wantsToStudy = false;  ///< the user's setting; see studies()
     bool followsLesson = false;
@@ -38,11 +37,12 @@ struct WindowState {
 
 struct WindowLayout {
     bool home = false, fullScreen = false;
-    bool menuBar = false, topBar = false, floatingBar = false;
-    bool actionStrip = false, playButtons = false, options = false, presenterStrip = false;
+    bool menuBar = false, topBar = false;
+    bool actionStrip = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;
-    int textPixels = 14;       ///< of the frame's buttons; its other sizes are multiples of this
-    int stripTextPixels = 14;  ///< smaller while presenting, and beside a drawer
+    int textPixels = 14;         ///< of the frame's buttons; its other sizes are multiples of this
+    int stripTextPixels = 14;    ///< smaller while presenting, and beside a drawer
+    int controlTextPixels = 14;  ///< smaller while presenting, because the controls are not for the class
     int sideWidth = 0, bottomHeight = 0;
 
     bool operator==(const WindowLayout&) const = default;

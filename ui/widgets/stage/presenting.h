@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Presenting: its switch, the blank screen, and the watch on the mouse that brings up the controls.
+// Presenting: its switch, and the blank screen.
 #pragma once
 
-#include <QPoint>
-#include <QTimer>
+#include <QObject>
 
 namespace zab {
 
@@ -14,17 +13,10 @@ class Presenting : public QObject {
 public:
     explicit Presenting(Shell& shell);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     void addBlankScreen();
-    void showControls();
 
     Shell& m_shell;
-    QTimer m_idle;
-    QPoint m_pointer;
-    bool m_watches = false;
 };
 
 }  // namespace zab

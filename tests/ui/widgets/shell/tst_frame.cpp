@@ -68,7 +68,7 @@ private slots:
         for (const QWidget* widget : m_window->findChildren<QWidget*>())
             if (widget->isVisible() && countsAsControl(*widget) && !viewArea().isAncestorOf(widget))
                 controls << widget->metaObject()->className() + (':' + widget->objectName());
-        QVERIFY2(controls.size() > 10 && controls.size() <= 25, qPrintable(controls.join(' ')));
+        QVERIFY2(controls.size() > 10 && controls.size() <= 27, qPrintable(controls.join(' ')));
     }
 
     void theViewKeepsItsSizeThroughALesson_data() {
@@ -159,8 +159,7 @@ private slots:
     void theMouseLeadsBackToTheLessonWhilePresenting() {
         goTo("branch");
         present();
-        const auto* bar = m_window->findChild<QWidget*>("floatingBar");
-        shell().mode.set(&WindowState::hasPointerMoved, true);
+        const auto* bar = m_window->findChild<QWidget*>("presentingControls");
         QVERIFY(!placeOf(*bar).intersects(placeOf(*button("fault.partition"))));
         click("branch.back", bar);
         QCOMPARE(progress().branch.id, BranchInfo::kLesson);
@@ -179,22 +178,72 @@ private slots:
 
     void theMouseLeadsOutOfPresenting() {
         goTo("presenting");
-        const auto* bar = m_window->findChild<QWidget*>("floatingBar");
-        QTest::mouseMove(m_window->windowHandle(), QPoint(300, 300));
-        QTRY_VERIFY(!bar->isVisible());  // it shows for a moment at the start
-        QVERIFY(!button("present") && !button("run.next"));
-        const QRect before = placeOf(viewArea());
-        QTest::mouseMove(m_window->windowHandle(), QPoint(400, 300));
-        QTRY_VERIFY(bar->isVisible());
-        QVERIFY(m_window->rect().contains(placeOf(*bar)));
-        QCOMPARE(placeOf(viewArea()), before);
-        for (const char* id : {"run.back", "run.play", "run.next", "present"}) QVERIFY2(button(id, bar), id);
+        const auto* bar = m_window->findChild<QWidget*>("presentingControls");
         const QAbstractButton& exit = *button("present", bar);
         QCOMPARE(exit.text(), "Exit");
         QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, placeOf(exit).center());
         rest();
         QVERIFY(!shell().mode.state().presents && !m_look.projector());
         QVERIFY(m_window->menuBar()->isVisible() && !bar->isVisible());
+    }
+
+    void whilePresentingTheControlsCoverNothing_data() { addSizes(); }
+    void whilePresentingTheControlsCoverNothing() {
+        QFETCH(QSize, size);
+        goTo("branch");
+        present(size);
+        const QRect next = placeOf(*button("run.next"));
+        shell().show("details");
+        rest();
+        QCOMPARE(placeOf(*button("run.next")), next);
+        for (const char* id : {"run.back", "run.play", "speed", "view.auto", "view.split", "undo", "write", "present"})
+            QVERIFY2(button(id) && !placeOf(*button(id)).intersects(placeOf(viewArea())), id);
+        QCOMPARE(crampedControls(), QString());
+        QVERIFY(part<CaptionBar>().height() <= size.height() / 8);
+    }
+
+    void theTopBarFits_data() { addSizes(); }
+    void theTopBarFits() {
+        QFETCH(QSize, size);
+        m_window->resize(size);
+        goTo("sandbox");
+        QVERIFY(!button("viewList"));
+        QVERIFY(shell().documents.open(QStringLiteral(ZAB_SOURCE_DIR "/tests/incidents/cold-start")));
+        QTRY_VERIFY_WITH_TIMEOUT(shell().showsReal(), tests::kHangMs);
+        const auto* title = m_window->findChild<QWidget*>("topBar")->findChild<QLabel*>("title");
+        QCOMPARE(title->text(), "Incident: cold-start");
+        m_look.setLanguage("zh_CN");
+        rest();
+        QVERIFY(title->text().endsWith("cold-start") && !title->text().contains("Incident"));
+        trigger("real.leave");
+        goTo("branch");
+        for (const char* language : {"zh_CN", "en"}) {
+            m_look.setLanguage(language);
+            rest();
+            QVERIFY(button("incident.back"));
+            QCOMPARE(crampedControls(), QString());
+        }
+        QCOMPARE(button("viewList") != nullptr, size.width() < kDesignSize.width());
+    }
+
+    void aLongMessageMovesTheViewDown() {
+        goTo("sandbox");
+        const QRect before = placeOf(stage());
+        shell().messages.post({.owner = "long", .text = QString("word ").repeated(80), .takesRoom = true});
+        rest();
+        QVERIFY(isSeen(message("long")));
+        QVERIFY(!placeOf(*m_window->findChild<QWidget*>("message")).intersects(placeOf(stage())));
+        shell().messages.close("long");
+        rest();
+        QCOMPARE(placeOf(stage()), before);
+    }
+
+    void aRunWithoutCaptionsIsNotCalledALesson() {
+        shell().documents.open(std::get<Script>(parseScript("servers 3\nstart all\nrun 1s\n", "zoo.cfg")));
+        m_window->client().playScript();
+        rest();
+        clickPower(1);
+        QCOMPARE(button("branch.back")->text(), "Back to the original");
     }
 
     void theScrubberSeeksInALesson() {
@@ -259,6 +308,24 @@ private:
         QTest::addColumn<QString>("place");
         for (const char* place : places) QTest::newRow(place) << place;
     }
+    static void addSizes() {
+        QTest::addColumn<QSize>("size");
+        for (const QSize size : {QSize(1024, 768), kDesignSize, QSize(1920, 1080)})
+            QTest::addRow("%d", size.width()) << size;
+    }
+    /// Those that are too narrow for their text, cut off, or on top of another one.
+    QString crampedControls() const {
+        QStringList cramped;
+        QRegion taken;
+        for (const QWidget* widget : m_window->findChildren<QWidget*>()) {
+            if (!widget->isVisible() || !countsAsControl(*widget) || viewArea().isAncestorOf(widget)) continue;
+            if (widget->width() < widget->minimumSizeHint().width() || widget->visibleRegion() != widget->rect() ||
+                taken.intersects(placeOf(*widget)))
+                cramped << widget->metaObject()->className() + (':' + widget->objectName());
+            taken += placeOf(*widget);
+        }
+        return cramped.join(' ');
+    }
     void goTo(const QString& place) {
         playAtFullSpeed();
         trigger(place == "sandbox" ? "sandbox.open" : "lesson.0");
@@ -276,10 +343,10 @@ private:
         }
     }
     /// The offscreen platform's full screen has another size than the one that the design is for.
-    void present() {
+    void present(QSize size = kDesignSize) {
         trigger("present");
         m_window->showNormal();
-        m_window->resize(kDesignSize);
+        m_window->resize(size);
         rest();
         QTRY_COMPARE(part<CaptionBar>().height(), part<CaptionBar>().sizeHint().height());  // the layout has followed
         QVERIFY(shell().mode.state().presents);

@@ -12,9 +12,13 @@ using Presenter = WindowState::Presenter;
 
 QString shownParts(const WindowLayout& layout) {
     const std::pair<bool, const char*> parts[] = {
-        {layout.home, "home"},           {layout.fullScreen, "fullScreen"}, {layout.menuBar, "menus"},
-        {layout.topBar, "top"},          {layout.floatingBar, "floating"},  {layout.actionStrip, "actions"},
-        {layout.playButtons, "buttons"}, {layout.options, "options"},       {layout.presenterStrip, "presenter"},
+        {layout.home, "home"},
+        {layout.fullScreen, "fullScreen"},
+        {layout.menuBar, "menus"},
+        {layout.topBar, "top"},
+        {layout.actionStrip, "actions"},
+        {layout.options, "options"},
+        {layout.presenterStrip, "presenter"},
     };
     QStringList shown;
     for (const auto& [isShown, name] : parts)
@@ -37,9 +41,9 @@ private slots:
         const auto row = [](const char* name, const WindowState& state, const char* parts) {
             QTest::newRow(name) << state << parts;
         };
-        row("sandbox", {}, "menus top actions buttons view=overview");
-        row("lesson", {.followsLesson = true}, "menus top buttons view=overview");
-        row("question", {.followsLesson = true, .hasQuestion = true}, "menus top buttons options view=overview");
+        row("sandbox", {}, "menus top actions view=overview");
+        row("lesson", {.followsLesson = true}, "menus top view=overview");
+        row("question", {.followsLesson = true, .hasQuestion = true}, "menus top options view=overview");
         row("home", {.isHome = true}, "home menus");
         row("home covers the run",
             {.isHome = true, .presenter = Presenter::Strip, .hasQuestion = true, .sideDrawer = "details"},
@@ -49,18 +53,15 @@ private slots:
         row("presenting a question", {.presents = true, .followsLesson = true, .hasQuestion = true},
             "fullScreen options view=overview");
         row("home is never presented", {.isHome = true, .presents = true}, "fullScreen actions view=overview");
-        row("the mouse moves while presenting", {.presents = true, .hasPointerMoved = true, .followsLesson = true},
-            "fullScreen floating view=overview");
-        row("the mouse moves at the desk", {.hasPointerMoved = true}, "menus top actions buttons view=overview");
         row("presenter on one screen", {.presents = true, .presenter = Presenter::Strip, .followsLesson = true},
             "fullScreen presenter view=overview");
         row("presenter on two screens", {.presents = true, .presenter = Presenter::OwnScreen, .followsLesson = true},
             "fullScreen view=overview");
-        row("the run needs a view", {.followsLesson = true, .neededView = "locks"}, "menus top buttons view=locks");
+        row("the run needs a view", {.followsLesson = true, .neededView = "locks"}, "menus top view=locks");
         row("the user's view wins", {.followsLesson = true, .chosenView = "tree", .neededView = "locks"},
-            "menus top buttons view=tree");
+            "menus top view=tree");
         row("drawers", {.followsLesson = true, .sideDrawer = "details", .bottomDrawer = "event"},
-            "menus top buttons view=overview side=details bottom=event");
+            "menus top view=overview side=details bottom=event");
         row("drawers while presenting",
             {.presents = true, .followsLesson = true, .sideDrawer = "details", .bottomDrawer = "event"},
             "fullScreen view=overview side=details bottom=event");

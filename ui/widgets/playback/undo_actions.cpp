@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/playback/undo_actions.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/text/command_words.h"
+#include "ui/widgets/shell/shell.h"
+
+namespace zab {
+namespace {
+
+std::optional<TakenAction> undoableIn(const Progress& progress) {
+    if (!progress.actions || progress.actions->empty() || progress.branch.tells) return std::nullopt;
+    return progress.actions->back();
+}
+
+QString nameOfTaken(const TakenAction& action, const Shell& shell) {
+    constexpr qsizetype kLongestShown = 60;
+    const QString words = actionWords(action.last.command, action.last.line, shell.progress().myIds);
+    return words.size() > kLongestShown ? words.left(kLongestShown) + QChar(0x2026) : words;
+}
+
+// Home is one key, and easily pressed by mistake.
+void offerRunBeforeStartOver(Shell& shell) {
+    const Progress& before = shell.progress();
+    if (!undoableIn(before) || before.start == RunPlace() || before.comparison) return;
+    const UserMessage::Offer back{QCoreApplication::translate("Shell", "Back to your run"),
+                                  [&shell, branch = before.branch] { shell.documents.show(branch); }};
+    shell.messages.post({"sandbox",
+                         QCoreApplication::translate("Shell", "You have started over."),
+                         UserMessage::Level::Hint,
+                         UserMessage::Until::NextRequest,
+                         {back}});
+}
+
+}  // namespace
+
+void addUndoActions(Shell& shell) {
+    QObject::connect(&shell.bench.client, &LabClient::startedOver, &shell,
+                     [&shell] { offerRunBeforeStartOver(shell); });
+    // In a run that is only watched there is nothing to take back, so the keys step.
+    const auto isWatched = [&shell] { return shell.mode.state().followsLesson || shell.showsReal(); };
+    const auto isInRun = [&shell] { return !shell.mode.layout().home; };
+    const auto canRedo = [&shell] { return shell.progress().redoable.has_value(); };
+    const Text undo = QT_TRANSLATE_NOOP("Shell", "Undo"), redo = QT_TRANSLATE_NOOP("Shell", "Redo");
+    const auto undoLabel = [&shell, undo] {
+        const std::optional<TakenAction> action = undoableIn(shell.progress());
+        return action ? QCoreApplication::translate("Shell", "Undo: %1").arg(nameOfTaken(*action, shell)) : undo();
+    };
+    const auto redoLabel = [&shell, redo] {
+        const std::optional<TakenAction>& action = shell.progress().redoable;
+        return action ? QCoreApplication::translate("Shell", "Redo: %1").arg(nameOfTaken(*action, shell)) : redo();
+    };
+    shell.actions.add(
+        {.id = "undo",
+         .label = undoLabel,
+         .keys = "Ctrl+Z",
+         .menu = {"simulate", -12},
+         .button = {ButtonPlace::Bar::Strip, ButtonPlace::kFarEnd + 1, undo, [&shell] { return !shell.showsReal(); }},
+         .isEnabled = [=, &shell] { return isInRun() && (undoableIn(shell.progress()) || isWatched()); }},
+        [=, &shell] {
+            if (isWatched()) shell.actions.action("run.back").trigger();
+            else shell.bench.client.undo();
+        });
+    shell.actions.add({.id = "redo",
+                       .label = redoLabel,
+                       .keys = "Ctrl+Shift+Z; Ctrl+Y",
+                       .menu = {"simulate", -11},
+                       .button = {ButtonPlace::Bar::Strip, ButtonPlace::kFarEnd, redo, canRedo},
+                       .isEnabled = [=] { return isInRun() && (canRedo() || isWatched()); }},
+                      [=, &shell] {
+                          if (canRedo()) shell.bench.client.redo();
+                          else shell.actions.action("run.step").trigger();
+                      });
+}
+
+}  // namespace zab
