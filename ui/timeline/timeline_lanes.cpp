@@ -17,7 +17,7 @@ namespace {
 constexpr double kTrafficColumn = 8;  // pixels
 
 bool travels(std::size_t kind) {
-    return kind != static_cast<std::size_t>(Traffic::Disk) && kind != static_cast<std::size_t>(Traffic::Timers);
+    return kind != static_cast<std::size_t>(TrafficKind::Disk) && kind != static_cast<std::size_t>(TrafficKind::Timers);
 }
 
 bool isTrouble(const LaneBand& band) {
@@ -82,10 +82,10 @@ void addLossCross(ShapeGroup& g, const ShapeBuilder& b, QPointF at, double width
         b.line(g, {at - arm, at + arm}, b.ink(Ink::Down), width);
 }
 
-void addLaneTick(ShapeGroup& g, const ShapeBuilder& b, QPointF at, Traffic kind) {
+void addLaneTick(ShapeGroup& g, const ShapeBuilder& b, QPointF at, TrafficKind kind) {
     const double half = 3.5 * b.theme().textScale();
     g.bounds = {at.x() - half, at.y() - half, 2 * half, 2 * half};
-    b.rect(g, g.bounds, kind == Traffic::Disk ? 1 : half, b.ink(trafficInk(kind)), b.ink(Ink::Surface));
+    b.rect(g, g.bounds, kind == TrafficKind::Disk ? 1 : half, b.ink(trafficInk(kind)), b.ink(Ink::Surface));
 }
 
 void addLaneMark(ShapeGroup& g, const ShapeBuilder& b, const QRectF& box, const QString& icon) {
@@ -318,7 +318,7 @@ void TimelinePen::drawSurface(const std::vector<Column>& columns) {
             return m_frame.lanes.left() + static_cast<double>(column - columns.begin()) * kTrafficColumn;
         };
         const QRectF area = surfaceOf(reach, x(first), x(end));
-        m_b.rect(group(), area, 0, faint(trafficInk(static_cast<Traffic>(most)), 64));
+        m_b.rect(group(), area, 0, faint(trafficInk(static_cast<TrafficKind>(most)), 64));
         if (area.height() > 0)
             note(area, area.width() > 10.0 * m_frame.letters ? packetsText(packets) : QString::number(packets));
         first = std::find_if(end, columns.end(), dense);
@@ -327,12 +327,12 @@ void TimelinePen::drawSurface(const std::vector<Column>& columns) {
 
 /// Fsyncs below their band, timers above it. Too many to tell apart are a line along it.
 void TimelinePen::drawTicks(const std::vector<Column>& columns) {
-    for (const Traffic traffic : {Traffic::Disk, Traffic::Timers}) {
+    for (const TrafficKind traffic : {TrafficKind::Disk, TrafficKind::Timers}) {
         const auto kind = static_cast<std::size_t>(traffic);
         const std::vector<Stroke>& all = m_line.strokes(kind).all();
         const std::size_t first = columns.front().first[kind], end = columns.back().end[kind];
         const auto y = [&](int lane) {
-            return std::round(m_frame.yOf(lane) + (traffic == Traffic::Disk ? m_frame.band : -m_frame.band) / 2);
+            return std::round(m_frame.yOf(lane) + (traffic == TrafficKind::Disk ? m_frame.band : -m_frame.band) / 2);
         };
         if (end - first <= columns.size()) {
             for (std::size_t i = first; i < end; ++i) {
@@ -389,7 +389,7 @@ void TimelinePen::drawStroke(const Stroke& stroke, bool head, bool lit) {
             m_b.ellipse(g, {way.p1() - QPointF(7, 7), QSizeF(14, 14)}, color, m_b.ink(Ink::Text), 2);
     }
     if (lit) m_b.line(g, g.path, m_b.ink(Ink::Surface), 6);
-    const double width = m_b.theme().projector() ? 2 : (head && trafficOf(sent) == Traffic::Votes ? 1.4 : 1);
+    const double width = m_b.theme().projector() ? 2 : (head && trafficOf(sent) == TrafficKind::Votes ? 1.4 : 1);
     m_b.line(g, g.path, color, lit ? 3 : width, end ? QVector<qreal>() : QVector<qreal>{3, 2});
     const QPointF tip = way.p2();
     if (!end || !m_frame.lanes.contains(tip)) return;

@@ -15,7 +15,7 @@ namespace zab {
 // Signs that the legend shows too. A tick and a mark set the bounds of their group.
 Shape& addArrowHead(ShapeGroup& g, const ShapeBuilder& b, const QLineF& way, double length, const QColor& color);
 void addLossCross(ShapeGroup& g, const ShapeBuilder& b, QPointF at, double width);
-void addLaneTick(ShapeGroup& g, const ShapeBuilder& b, QPointF at, Traffic kind);
+void addLaneTick(ShapeGroup& g, const ShapeBuilder& b, QPointF at, TrafficKind kind);
 void addLaneMark(ShapeGroup& g, const ShapeBuilder& b, const QRectF& box, const QString& icon);
 
 class TimelinePen {

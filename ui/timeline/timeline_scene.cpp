@@ -322,7 +322,8 @@ void TimelinePen::drawOverview() {
     m_b.rect(bars, strip, 0, m_b.ink(Ink::Raised));
     for (std::size_t i = 0; i < columns.size(); ++i) {
         if (columns[i].events == 0) continue;
-        const Ink ink = columns[i].packets == 0 ? Ink::LineStrong : trafficInk(static_cast<Traffic>(columns[i].most));
+        const Ink ink =
+            columns[i].packets == 0 ? Ink::LineStrong : trafficInk(static_cast<TrafficKind>(columns[i].most));
         const double height = std::round(
             strip.height() * std::min(0.9, 0.25 + std::log2(static_cast<double>(columns[i].packets) + 1) / 7));
         m_b.rect(bars, {strip.left() + static_cast<double>(i) * kBar, strip.bottom() - height, kBar - 2, height}, 0,
@@ -401,7 +402,7 @@ const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point) {
     return found;
 }
 
-Ink trafficInk(Traffic kind) {
+Ink trafficInk(TrafficKind kind) {
     // Votes run over LOOKING, which has their amber: they take that of its letters.
     constexpr Ink kInks[kTrafficKinds] = {Ink::LookingText, Ink::Sync,     Ink::Proposal,   Ink::Ack,
                                           Ink::Commit,      Ink::OnClient, Ink::LineStrong, Ink::Text,

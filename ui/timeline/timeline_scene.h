@@ -18,8 +18,8 @@ struct TimelineOptions {
     double from = 0, span = 30'000;  ///< places of that measure at the left edge, and from there to the right one
     TrafficSet shown = TrafficSet()
                            .set()
-                           .reset(static_cast<std::size_t>(Traffic::Pings))
-                           .reset(static_cast<std::size_t>(Traffic::Timers));
+                           .reset(static_cast<std::size_t>(TrafficKind::Pings))
+                           .reset(static_cast<std::size_t>(TrafficKind::Timers));
     int firstLane = 0;
     RunSpot cursor;
     bool asks = false;                                 ///< at a question: nothing after the cursor is shown
@@ -73,7 +73,7 @@ StageScene timelineScene(const Timeline& line, const TimelineOptions& options, c
 /// A mark or a flag before the nearest line before a band; nullptr if there is none.
 const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point);
 
-Ink trafficInk(Traffic kind);
+Ink trafficInk(TrafficKind kind);
 /// "1,204 events · 1 h 12 min"; the time alone where one end has left memory.
 QString stretchText(const Timeline& line, RunSpot a, RunSpot b);
 

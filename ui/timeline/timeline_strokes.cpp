@@ -7,19 +7,19 @@
 
 namespace zab {
 
-Traffic trafficOf(const Event& e) {
-    if (e.kind == EventKind::TimerFired) return Traffic::Timers;
-    if (e.kind == EventKind::FsyncDone) return Traffic::Disk;
-    if (e.message == MessageType::Ping || e.message == MessageType::ClientPing) return Traffic::Pings;
-    if (e.actor.isClient() || e.peer.isClient()) return Traffic::Clients;
+TrafficKind trafficOf(const Event& e) {
+    if (e.kind == EventKind::TimerFired) return TrafficKind::Timers;
+    if (e.kind == EventKind::FsyncDone) return TrafficKind::Disk;
+    if (e.message == MessageType::Ping || e.message == MessageType::ClientPing) return TrafficKind::Pings;
+    if (e.actor.isClient() || e.peer.isClient()) return TrafficKind::Clients;
     switch (Theme::packetInk(e.message)) {
-        case Ink::Vote: return Traffic::Votes;
-        case Ink::Sync: return Traffic::Sync;
-        case Ink::Proposal: return Traffic::Proposals;
-        case Ink::Ack: return Traffic::Acks;
-        case Ink::Commit: return Traffic::Commits;
-        case Ink::Ping: return Traffic::Connections;
-        default: return Traffic::Clients;
+        case Ink::Vote: return TrafficKind::Votes;
+        case Ink::Sync: return TrafficKind::Sync;
+        case Ink::Proposal: return TrafficKind::Proposals;
+        case Ink::Ack: return TrafficKind::Acks;
+        case Ink::Commit: return TrafficKind::Commits;
+        case Ink::Ping: return TrafficKind::Connections;
+        default: return TrafficKind::Clients;
     }
 }
 

@@ -13,11 +13,22 @@
 namespace zab {
 
 /// What a chip of the timeline shows or hides.
-enum class Traffic : std::uint8_t { Votes, Sync, Proposals, Acks, Commits, Clients, Connections, Disk, Pings, Timers };
+enum class TrafficKind : std::uint8_t {
+    Votes,
+    Sync,
+    Proposals,
+    Acks,
+    Commits,
+    Clients,
+    Connections,
+    Disk,
+    Pings,
+    Timers
+};
 constexpr std::size_t kTrafficKinds = 10;
 using TrafficSet = std::bitset<kTrafficKinds>;
 /// Of an event about a packet, a timer or an fsync.
-Traffic trafficOf(const Event& e);
+TrafficKind trafficOf(const Event& e);
 
 /// The order of lanes: servers by their numbers, then clients by theirs.
 constexpr int kClientRanks = 1000;

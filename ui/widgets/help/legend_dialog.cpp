@@ -190,7 +190,7 @@ void LegendDialog::addFutures() {
 void LegendDialog::addTimelineLines() {
     addHeading(tr("Lines in the timeline"));
     const ShapeBuilder b(m_theme, 1);
-    const QColor& color = b.ink(trafficInk(Traffic::Proposals));
+    const QColor& color = b.ink(trafficInk(TrafficKind::Proposals));
     const QPointF from(40, 4), to(90, 18);
     addDrawn(tr("a packet, from sender to receiver; dashed if still in flight"), [&](ShapeGroup& g) {
         b.line(g, {from, to}, color, 1);
@@ -206,8 +206,8 @@ void LegendDialog::addTimelineLines() {
     });
     addDrawn(tr("square below a lane: an fsync completes; dot above a lane: a timer fires"), [&](ShapeGroup& g) {
         b.rect(g, {26, 6, 80, 12}, 0, b.ink(Ink::Track));
-        addLaneTick(g, b, {52, 18}, Traffic::Disk);
-        addLaneTick(g, b, {80, 6}, Traffic::Timers);
+        addLaneTick(g, b, {52, 18}, TrafficKind::Disk);
+        addLaneTick(g, b, {80, 6}, TrafficKind::Timers);
     });
     addRow(pill(QStringLiteral("197 ms"), Ink::Raised, Ink::Text), tr("gap across all lanes: idle time that was skipped"));
 }

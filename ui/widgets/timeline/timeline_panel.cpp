@@ -90,7 +90,7 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
         add(m_measures, {}, measure == m_view->options().measure);
     chips->addSpacing(kChipGroupGap);
     for (std::size_t kind = 0; kind < kTrafficKinds; ++kind)
-        add(m_kinds, trafficInk(static_cast<Traffic>(kind)), m_view->options().shown[kind]);
+        add(m_kinds, trafficInk(static_cast<TrafficKind>(kind)), m_view->options().shown[kind]);
     m_summary->setObjectName(QStringLiteral("soft"));
     m_summary->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -118,7 +118,7 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
         showState();
     });
     connect(m_kinds, &QButtonGroup::idToggled, this,
-            [this](int id, bool on) { m_view->setShown(static_cast<Traffic>(id), on); });
+            [this](int id, bool on) { m_view->setShown(static_cast<TrafficKind>(id), on); });
     connect(m_lanes, &QScrollBar::valueChanged, m_view, &TimelineView::setFirstLane);
     connect(m_view, &TimelineView::changed, this, &TimelinePanel::showState,
             Qt::QueuedConnection);  // it may come while the view paints

@@ -38,7 +38,7 @@ private:
     QAbstractButton *m_more,
         *m_all;  ///< open that menu: at the end of the row; beside the lanes, where there is no row
     TimelineView* m_view;
-    QButtonGroup *m_measures, *m_kinds;  ///< by AxisMeasure, by Traffic
+    QButtonGroup *m_measures, *m_kinds;  ///< by AxisMeasure, by TrafficKind
     ElidedLabel* m_summary;
     QScrollBar* m_lanes;
     bool m_showsReal = false;

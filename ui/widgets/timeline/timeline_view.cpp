@@ -215,7 +215,7 @@ void TimelineView::setMeasure(AxisMeasure measure) {
     lookAt(placeOf(a) - span / 2, span);
 }
 
-void TimelineView::setShown(Traffic kind, bool shown) {
+void TimelineView::setShown(TrafficKind kind, bool shown) {
     m_options.shown[static_cast<std::size_t>(kind)] = shown;
     refresh();
 }

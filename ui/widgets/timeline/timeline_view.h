@@ -30,7 +30,7 @@ public:
 
     /// The same stretch of the run stays in the picture.
     void setMeasure(AxisMeasure measure);
-    void setShown(Traffic kind, bool shown);
+    void setShown(TrafficKind kind, bool shown);
     void setFirstLane(int lane);
     /// Closer by that factor; what is at `x` stays there.
     void zoom(double factor, double x);

@@ -186,7 +186,7 @@ private slots:
             QVERIFY(menu);
             QCOMPARE(chips + std::ranges::count_if(menu->actions(), &QAction::isCheckable), 13);
             menu->actions().back()->trigger();
-            QCOMPARE(m_view->options().shown.test(static_cast<std::size_t>(Traffic::Timers)), height == 116);
+            QCOMPARE(m_view->options().shown.test(static_cast<std::size_t>(TrafficKind::Timers)), height == 116);
             menu->close();
         }
     }
