@@ -16,7 +16,7 @@ class TestWritesView : public ViewFixture {
             const auto packet = std::ranges::find(cluster.packets, cell->target.sequence, &PacketView::sequence);
             return packet->from != from || packet->to != to;
         });
-        const double receiver = scene.find({HitKind::Server, to.server()})->bounds.center().x();
+        const double receiver = to == ActorId(cluster.leader) ? 0 : scene.size.width();
         std::ranges::sort(cells, {},
                           [receiver](const ShapeGroup* cell) { return std::abs(cell->middle().x() - receiver); });
         std::vector<std::uint64_t> sequences;
@@ -79,7 +79,7 @@ private slots:
         const StageScene scene = sceneAfter(script + "run until commit\nrun 1 events\n");
         QVERIFY(shows(scene, HitKind::Proposal, Zxid::make(1, 2)));
         QVERIFY(shows(scene, HitKind::LogCell, Zxid::make(1, 2)));
-        QVERIFY2(textOf(scene).contains("Logs show only 1.2–1.5") && textOf(scene).contains("+4"),
+        QVERIFY2(textOf(scene).contains("Logs show only 1.2–1.4") && textOf(scene).contains("+5"),
                  qPrintable(textOf(scene)));
     }
 
@@ -151,7 +151,8 @@ private slots:
             const StageScene scene = sceneOf(ViewKind::Writes, moment);
             for (const ShapeGroup* value : thingsOf(scene, HitKind::Value)) {
                 const Znode* znode = moment.cluster.servers.at(value->target.server.value - 1).tree.find("/a");
-                QVERIFY2(value->state == (znode ? holdingWord("/a", znode->data) : "no /a"), whereIs(moment));
+                QVERIFY2(value->state.section('\n', 0, 0) == (znode ? holdingWord("/a", znode->data) : "no /a"),
+                         whereIs(moment));
                 values += znode ? 1 : 0;
             }
         }
@@ -170,7 +171,9 @@ private slots:
                 for (const auto& [from, to] : {std::pair(leader, follower), std::pair(follower, leader)}) {
                     std::vector<std::uint64_t> sent = queueOfEngine(moment.cluster, from, to);
                     const std::vector<std::uint64_t> drawn = drawnQueue(scene, moment.cluster, from, to);
-                    if (drawn.size() >= 4) sent.resize(drawn.size());  // a last cell counts the rest
+                    const QString key = keyOf(from == leader ? "more out" : "more back", follower.value);
+                    if (const ShapeGroup* rest = thingWithKey(scene, key))
+                        sent.resize(sent.size() - rest->name.section(' ', 0, 0).toUInt());
                     QVERIFY2(drawn == sent, whereIs(moment));
                     cells += drawn.size();
                 }
@@ -203,3 +206,4 @@ private slots:
 
 QTEST_MAIN(TestWritesView)
 #include "tst_writes_view.moc"
+#include "ui/views/kit/parts.h"

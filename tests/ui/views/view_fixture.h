@@ -29,6 +29,10 @@ protected:
             if (thing.target.kind == kind) things.push_back(&thing);
         return things;
     }
+    /// nullptr if there is none.
+    static const ShapeGroup* thingWithKey(const StageScene& scene, const QString& key) {
+        return findBy(scene.things, key, &ShapeGroup::key);
+    }
     /// What is written on it, with spaces between the labels.
     static QString textOf(const ShapeGroup& thing) {
         QStringList labels;

@@ -94,12 +94,17 @@ void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
             isCounted ? ViewText::tr("counted")
             : isLate  ? ViewText::tr("arrived after the commit")
                       : ViewText::tr("not counted"));
-    const QColor &surface = canvas.color(Ink::Surface), &green = canvas.color(Ink::Ack);
     if (!isCounted && !isLate)
-        return canvas.circle(center, radius, {surface, canvas.color(Ink::TextSoft), {}}, Edge::Dashed);
+        return canvas.circle(center, radius, {canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), {}},
+                             Edge::Dashed);
     if (focusedZxid(in, leader.id) == proposal.zxid && in.focus->peer == ActorId(voter)) canvas.focus();
-    canvas.circle(center, radius, {isCounted ? green : surface, green, {}});
-    canvas.icon(center, radius * 1.3, "check", isCounted ? surface : canvas.color(Ink::LeadingText));
+    drawAckCheck(canvas, center, radius, isLate);
+}
+
+void drawAckCheck(Canvas& canvas, QPointF center, double radius, bool isLate) {
+    const QColor &surface = canvas.color(Ink::Surface), &green = canvas.color(Ink::Ack);
+    canvas.circle(center, radius, {isLate ? surface : green, green, {}});
+    canvas.icon(center, radius * 1.3, "check", isLate ? canvas.color(Ink::LeadingText) : surface);
 }
 
 }  // namespace zab

@@ -22,5 +22,7 @@ Zxid focusedZxid(const ViewInput& in, ServerId server);
 /// A filled check for an ACK that was counted, a hollow one for a late ACK, and a dashed circle for none.
 void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
                  ServerId voter, QPointF center, double radius);
+/// The check alone, as part of the current thing.
+void drawAckCheck(Canvas& canvas, QPointF center, double radius, bool isLate);
 
 }  // namespace zab

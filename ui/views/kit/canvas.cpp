@@ -151,7 +151,7 @@ void Canvas::icon(QPointF center, double side, const char* name, const QColor& c
 // --- Text ------------------------------------------------------------------------------------------------------------
 
 int Canvas::pixelsOf(TextSize size) const {
-    constexpr std::array kFactors{0.875, 1.0, 1.25, 1.5};
+    constexpr std::array kFactors{0.875, 1.0, 1.25, 1.5, 2.0};
     return std::max(m_smallest, qRound(m_em * kFactors.at(static_cast<std::size_t>(size))));
 }
 

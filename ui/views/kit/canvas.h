@@ -21,6 +21,7 @@ enum class TextSize : std::uint8_t {
     Body,
     Large,
     Huge,
+    Giant,
 };
 
 struct Type {

@@ -4,6 +4,7 @@
 #include "engine/simulator/world/command.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/owner_countdown.h"
 
 #include <cmath>
 
@@ -157,6 +158,7 @@ double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) 
     const double left = card.left();
     for (const ServerView& server : in.cluster.servers) {
         drawServerCard(canvas, in, server, card);
+        drawCountdownOn(canvas, in, server.id, card, lineOf(card, card.height() + 0.15, roomBelowStrip(canvas), 0.3));
         card.translate(pitch, 0);
     }
     return left;

@@ -42,6 +42,8 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
 /// Small cards of all servers, from the right end of `line`, for views that are not about servers. Returns the x of
 /// their left end.
 double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
+/// For the countdowns of these servers. A low view has none to spare.
+inline double roomBelowStrip(const Canvas& canvas) { return canvas.size().height() >= 26 ? 1.1 : 0; }
 /// The same for a client: id, `state` after it, and a power button if the card is at least 6 em wide.
 void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
                     const QString& state, const CardContent& drawContent = {});

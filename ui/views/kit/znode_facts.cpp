@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/znode_facts.h"
 
+#include "ui/views/kit/parts.h"
+
 #include <QRegularExpression>
 
 #include <charconv>
@@ -58,6 +60,10 @@ bool isUncommitted(const ServerView& server, const std::string& path) {
         if (znode) return entry.zxid == znode->mzxid;
         return entry.op == OpCode::Delete && entry.path == path && entry.zxid <= server.lastProcessed;
     });
+}
+
+QString uncommittedWords(const ServerView& server) {
+    return server.serving ? ViewText::tr("not committed") : ViewText::tr("not committed, not served");
 }
 
 }  // namespace zab

@@ -23,5 +23,7 @@ const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session);
 /// What the server's tree has at `path` comes from a write that no leader has committed. ZooKeeper applies its whole
 /// log when a role ends, and serves no client until a leader has decided about those writes.
 bool isUncommitted(const ServerView& server, const std::string& path);
+/// The warning for such a value. Only a server with a disabled rule serves it.
+QString uncommittedWords(const ServerView& server);
 
 }  // namespace zab

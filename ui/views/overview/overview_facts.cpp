@@ -28,23 +28,6 @@ std::map<ClientId, ServerId> lastServersOfClients(const ViewInput& in) {
 
 }  // namespace
 
-std::vector<ServerIds> networkSides(const ClusterView& cluster) {
-    std::map<ServerId, ServerId> firstOfSide;
-    for (const ServerView& server : cluster.servers) firstOfSide[server.id] = server.id;
-    for (const LinkView& link : cluster.links) {
-        const ServerId a = firstOfSide[link.a], b = firstOfSide[link.b];
-        if (a == b || (link.cutAB && link.cutBA)) continue;
-        for (auto& [server, first] : firstOfSide)
-            if (first == std::max(a, b)) first = std::min(a, b);
-    }
-    std::map<ServerId, ServerIds> members;
-    for (const auto& [server, first] : firstOfSide) members[first].push_back(server);
-    std::vector<ServerIds> sides;
-    sides.reserve(members.size());
-    for (auto& [first, side] : members) sides.push_back(std::move(side));
-    return sides;
-}
-
 bool voterListsDiffer(const ClusterView& cluster) {
     const auto first = std::ranges::find_if(cluster.servers, &ServerView::member);
     return std::any_of(first, cluster.servers.end(), [first](const ServerView& server) {

@@ -4,11 +4,9 @@
 #pragma once
 
 #include "ui/views/kit/leadership.h"
+#include "ui/views/kit/network_sides.h"
 
 namespace zab::overview {
-
-/// Groups of servers between which every link is cut both ways. One group if there is no partition.
-std::vector<ServerIds> networkSides(const ClusterView& cluster);
 
 bool voterListsDiffer(const ClusterView& cluster);
 

@@ -100,7 +100,7 @@ void drawOmissions(Canvas& canvas, const QRectF& line, UndrawnMessages messages,
 namespace zab {
 
 void drawOverview(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    const std::vector<ServerIds> sides = overview::networkSides(in.cluster);
+    const std::vector<ServerIds> sides = networkSides(in.cluster);
     overview::Floor floor = overview::planFloor(in, sides, area, canvas.size());
     overview::makeRoomForCountdowns(in, floor);
     QRectF spareLine;

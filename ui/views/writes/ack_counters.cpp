@@ -2,12 +2,13 @@
 #include "ui/views/writes/ack_counters.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/views/writes/writes_facts.h"
 
 namespace zab {
 namespace {
 
-constexpr double kCounterHeight = 5.4, kCounterGap = 0.4;
+constexpr double kCounterHeight = 6.4, kCounterGap = 0.35;
 
 /// During a reconfig, both server lists need their quorum.
 QString ackCountWords(const ProposalView& proposal) {
@@ -21,33 +22,18 @@ QString ackCountWords(const ProposalView& proposal) {
 }
 
 /// One lamp for each voter. The leader's own ACK counts too.
-void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ProposalView& proposal,
-                  const QRectF& line) {
-    const double pitch = std::min(2.7, line.width() / std::max<double>(1, std::ssize(leader.counts)));
-    const double radius = std::min(line.height(), pitch - 0.15) / 2;
-    const Tone missing{canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), canvas.color(Ink::TextSoft)};
-    QPointF center(line.left() + radius, line.center().y());
+void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
+                  const QRectF& room) {
+    const double pitch = std::min(2.8, room.width() / std::max<double>(1, std::ssize(leader.counts)));
+    QRectF place(room.topLeft(), QSizeF(pitch, room.height()));
     for (const ServerId voter : leader.counts) {
-        const bool hasAcked = std::ranges::count(proposal.acks, voter) > 0;
-        const QRectF bounds(center - QPointF(radius, radius), QSizeF(2, 2) * radius);
-        canvas.begin(keyOf("ack", proposal.zxid.value, voter.value),
-                     {.kind = HitKind::AckLamp,
-                      .server = leader.id,
-                      .other = voter,
-                      .zxid = proposal.zxid,
-                      .event = proposal.reason},
-                     bounds);
-        if (canvas.hasWords())
-            canvas.describe(
-                ViewText::tr("ACK for %1 from %2").arg(zxidWord(proposal.zxid), serverWord(voter, in.cluster.myIds)),
-                hasAcked ? ViewText::tr("counted") : ViewText::tr("not counted"));
-        if (hasAcked && focusedZxid(in, leader.id) == proposal.zxid && in.focus->peer == ActorId(voter)) canvas.focus();
-        canvas.circle(center, radius, hasAcked ? canvas.solid(Ink::Ack, Ink::OnAck) : missing,
-                      hasAcked ? Edge::Thin : Edge::Dashed);
-        canvas.text(bounds.adjusted(0.1, 0, -0.1, 0),
-                    {serverWord(voter, in.cluster.myIds), shortIdWord(voter, in.cluster.myIds), {}},
-                    {TextSize::Small, hasAcked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
-        center.rx() += pitch;
+        drawAckLamp(canvas, in, leader, counter, voter, {place.center().x(), place.top() + 0.95},
+                    std::min(0.92, pitch * 0.42));
+        if (pitch >= 1.25)
+            canvas.text(lineOf(place, 2.05, 1),
+                        {serverWord(voter, in.cluster.myIds), shortIdWord(voter, in.cluster.myIds), {}},
+                        {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
+        place.translate(pitch, 0);
     }
 }
 
@@ -56,7 +42,7 @@ void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     const ProposalView& proposal = counter.proposal;
     const QString zxid = zxidWord(proposal.zxid), count = ackCountWords(proposal);
     const QString state = counter.isCommitted ? ViewText::tr("committed") : ViewText::tr("waiting");
-    canvas.begin(keyOf("proposal", proposal.zxid.value),
+    canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  box);
     canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count + QLatin1Char('\n') + state);
@@ -65,18 +51,24 @@ void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     if (isFocus) tone.edge = canvas.color(Ink::Leading);
     canvas.box(box, tone, isFocus ? Edge::Bold : Edge::Thin, 0.45);
 
-    const QRectF top = lineOf(box, 0.2, 1.5, 0.6), bottom = lineOf(box, 3.85, 1.4, 0.6);
+    const QRectF top = lineOf(box, 0.2, 1.5, 0.45), bottom = lineOf(box, 4.9, 1.35, 0.45);
     const double used = canvas.userText(top, zxid, {TextSize::Large, FontRole::MonoStrong});
     const auto entry = std::ranges::find(leader.log, proposal.zxid, &LogCell::zxid);
-    if (entry != leader.log.end() && top.width() - used > 4)
-        canvas.userText(top.adjusted(used + 0.7, 0, 0, 0), writeWord(*entry), {TextSize::Body, FontRole::Mono});
-    const Type verdict{TextSize::Body, FontRole::Strong, Qt::AlignRight,
+    if (entry != leader.log.end()) {
+        LogCell brief = *entry;
+        brief.path = shortPathWord(brief.path).toStdString();
+        const QString write = writeWord(brief),
+                      op = brief.path.empty() ? QString() : write.section(QLatin1Char(' '), 0, 0);
+        canvas.text(top.adjusted(used + 0.6, 0, 0, 0), {write, op, {}}, {TextSize::Small, FontRole::Mono});
+    }
+    const TextSize size = box.width() >= 16.5 ? TextSize::Body : TextSize::Small;
+    const Type verdict{size, FontRole::Strong, Qt::AlignRight,
                        canvas.color(counter.isCommitted ? Ink::LeadingText : Ink::LookingText)};
     const double taken = canvas.text(bottom, {state}, verdict);
     const QString full = ViewText::tr("%1, %2 needed").arg(count).arg(proposal.needed);
     canvas.text(bottom.adjusted(0, 0, -taken - 0.4, 0), {proposal.lists.empty() ? full : count, count, {}},
-                {TextSize::Body, FontRole::Strong});
-    drawAckLamps(canvas, in, leader, proposal, lineOf(box, 1.75, 2.05, 0.6));
+                {size, FontRole::Strong});
+    drawAckLamps(canvas, in, leader, counter, lineOf(box, 1.8, 3.05, 0.2));
 }
 
 /// The view lists only the oldest proposals, but the leader's log ends with the newest.
@@ -89,22 +81,23 @@ int hiddenWrites(const ServerView& leader, int listed) {
 }  // namespace
 
 void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& leader, const QRectF& area) {
-    constexpr double kTitle = 1.8;
+    constexpr double kTitle = 1.5;
+    if (area.height() < kTitle) return;
     const auto room = static_cast<std::size_t>(
         std::max(0.0, (area.height() - kTitle + kCounterGap) / (kCounterHeight + kCounterGap)));
     const std::vector<AckCounter> counters = ackCounters(in, leader, room);
     const auto hidden = static_cast<int>(std::ssize(leader.outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
-    canvas.begin(keyOf("acks"));
+    canvas.begin(keyOf("acks", leader.id.value));
     if (counters.empty() && hidden == 0) {
         if (area.height() >= 4)
-            canvas.paragraph(area.adjusted(0, 0.5, 0, 0),
+            canvas.paragraph(area.adjusted(0.2, 0, 0, 0),
                              in.cluster.clients.empty() ? ViewText::tr("Click Write to watch the ACKs come in.")
                                                         : ViewText::tr("No write is waiting for ACKs."),
                              softType(canvas));
         return;
     }
-    const QRectF title = lineOf(area, 0, kTitle - 0.3);
+    const QRectF title = lineOf(area, 0, kTitle - 0.3, 0.2);
     const double used = canvas.text(title, {ViewText::tr("ACKs")}, {TextSize::Body, FontRole::Strong});
     const QString remark = hidden > 0 ? ViewText::tr("%n more writes", nullptr, hiddenWrites(leader, hidden))
                                       : ViewText::tr("a commit needs %1 of %2").arg(leader.needed).arg(leader.voters);
@@ -114,6 +107,18 @@ void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& lead
         drawCounter(canvas, in, leader, counter, box);
         box.translate(0, kCounterHeight + kCounterGap);
     }
+}
+
+double drawAckLegend(Canvas& canvas, const QRectF& line) {
+    QRectF rest = line;
+    for (const bool isLate : {false, true}) {
+        drawAckCheck(canvas, {rest.left() + 0.55, rest.center().y()}, 0.52, isLate);
+        rest.setLeft(rest.left() + 1.5);
+        rest.setLeft(rest.left() + 1 +
+                     canvas.text(rest, {isLate ? ViewText::tr("ACK after the commit") : QStringLiteral("ACK")},
+                                 softType(canvas)));
+    }
+    return rest.left();
 }
 
 }  // namespace zab

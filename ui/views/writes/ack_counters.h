@@ -7,5 +7,7 @@
 namespace zab {
 
 void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& leader, const QRectF& area);
+/// Explains the two checks from the left end of `line`, and returns the x at which it ends.
+double drawAckLegend(Canvas& canvas, const QRectF& line);
 
 }  // namespace zab

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// The FIFO queue, and below it what comes back. `area` reaches from the leader's card to the learner's.
+/// The FIFO queue, and below it what comes back. `area` reaches from the leader's panel to the learner's card.
 void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
                 const QRectF& area);
 

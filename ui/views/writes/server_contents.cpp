@@ -3,6 +3,8 @@
 
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/views/writes/writes_facts.h"
 
 namespace zab {
@@ -10,8 +12,11 @@ namespace {
 
 /// Room for the signs of hidden entries, before and after the cells of a log.
 constexpr double kEarlierEntriesWidth = 1.1, kLaterEntriesWidth = 1.5;
-constexpr double kChipOverhang = 0.36;  ///< into the margin of the card
-constexpr double kServerChipHeight = 1.55, kContentsLabelHeight = 1.35;
+constexpr double kServerChipHeight = 1.55, kLowestServerChip = 1.15;
+/// Of a card's first line: what its id and state take, and what its power button takes.
+constexpr double kCardNameWidth = 9.6, kCardPowerWidth = 2.6;
+
+bool hasLogInHead(QSizeF card) { return card.height() < kStackedCardHeight && card.width() >= 19; }
 
 bool isInLogWindow(const LogCell& entry, const LogWindow& window) {
     return !entry.voided && std::ranges::count(window.zxids, entry.zxid) > 0;
@@ -58,18 +63,17 @@ public:
     QRectF take(double width) {
         width = std::min(width, m_room.width());
         const bool wraps = m_next.x() + width > m_room.right() + 0.01;
-        const QPointF corner = wraps ? QPointF(m_room.left(), m_next.y() + kServerChipHeight + 0.25) : m_next;
-        if (corner.y() + kServerChipHeight > m_room.bottom() + kChipOverhang) return {};
+        const QPointF corner = wraps ? QPointF(m_room.left(), m_next.y() + kServerChipHeight + 0.2) : m_next;
+        const double height = std::min(kServerChipHeight, m_room.bottom() - corner.y());
+        if (height < kLowestServerChip) return {};
         m_next = corner + QPointF(width + 0.3, 0);
-        m_height = corner.y() + kServerChipHeight - m_room.top();
-        return {corner, QSizeF(width, kServerChipHeight)};
+        return {corner, QSizeF(width, height)};
     }
-    double height() const { return m_height; }
+    double width() const { return m_room.width(); }
 
 private:
     QRectF m_room;
     QPointF m_next;
-    double m_height = 0;
 };
 
 void drawSlowDiskChip(Canvas& canvas, const ServerView& server, ChipFlow& flow) {
@@ -80,29 +84,39 @@ void drawSlowDiskChip(Canvas& canvas, const ServerView& server, ChipFlow& flow) 
     if (chip.isEmpty()) return;
     canvas.begin(keyOf("slow disk", server.id.value), {}, chip);
     canvas.box(chip, canvas.tinted(Ink::Down), Edge::Thin, 0.35);
-    canvas.userText(chip, words, type);
+    canvas.text(chip, {words, ViewText::tr("slow disk")}, type);
 }
 
-void drawHeldValues(Canvas& canvas, const ViewInput& in, const ServerView& server, ChipFlow& flow) {
-    if (!isRunning(server)) return;
-    for (const std::string& path : in.options.paths) {
-        const Znode* znode = server.tree.find(path);
-        const QString name = QString::fromStdString(path);
-        const QString words = znode ? holdingWord(path, znode->data) : StageText::tr("no %1", "a znode").arg(name);
-        // A tree that serves nobody may hold what was never committed.
-        const bool isServed = znode && server.serving;
-        const Type type{TextSize::Body, isServed ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter};
-        const QRectF chip = flow.take(canvas.widthOf(words, type) + 0.9);
-        if (chip.isEmpty()) return;
-        canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
-                     chip);
-        canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)), words);
-        if (znode && in.isFocus(server.id) && in.focus->rule == RuleId::ReadLocal && in.options.paths.size() == 1)
-            canvas.focus();
-        const Tone served{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
-        canvas.box(chip, isServed ? served : canvas.plain(), znode ? Edge::Thin : Edge::Dashed, 0.35);
-        canvas.userText(chip.adjusted(0.2, 0, -0.2, 0), words, type);
-    }
+/// The warning stays even where the value has no room.
+QString uncommittedValueWords(const Canvas& canvas, const ServerView& server, const QString& value, double width) {
+    for (const QString& warning : {uncommittedWords(server), ViewText::tr("not committed")})
+        if (QString words = joinedByDot(value, warning); canvas.widthOf(words, {TextSize::Small}) + 0.4 <= width)
+            return words;
+    return ViewText::tr("not committed");
+}
+
+void drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& server, const std::string& path,
+                   ChipFlow& flow) {
+    const Znode* znode = server.tree.find(path);
+    const QString name = QString::fromStdString(path);
+    const QString value = znode ? holdingWord(path, znode->data) : StageText::tr("no %1", "a znode").arg(name);
+    const bool isOpen = isUncommitted(server, path), isServed = znode && server.serving && !isOpen;
+    const QString words = isOpen ? uncommittedValueWords(canvas, server, value, flow.width()) : value;
+    const Type type{isOpen ? TextSize::Small : TextSize::Body, isServed ? FontRole::Strong : FontRole::Body,
+                    Qt::AlignHCenter};
+    const QRectF chip = flow.take(canvas.widthOf(words, type) + 0.9);
+    if (chip.isEmpty()) return;
+    canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
+                 chip);
+    canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)),
+                    isOpen ? value + QLatin1Char('\n') + uncommittedWords(server) : value);
+    if (znode && in.isFocus(server.id) && in.focus->rule == RuleId::ReadLocal && in.options.paths.size() == 1)
+        canvas.focus();
+    Tone tone = canvas.plain();
+    if (isServed) tone = {canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+    if (isOpen) tone.edge = tone.text = canvas.color(Ink::DownText);
+    canvas.box(chip, tone, znode && !isOpen ? Edge::Thin : Edge::Dashed, 0.35);
+    canvas.userText(chip.adjusted(0.1, 0, -0.1, 0), words, type);
 }
 
 }  // namespace
@@ -113,7 +127,8 @@ QString shortDurationWords(SimTime time) {
                          : QStringLiteral("%1 s").arg(micros / 1e6, 0, 'g', 4);
 }
 
-LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerView* leader, double width) {
+LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerView* leader, QSizeF card) {
+    const double width = card.width() - (hasLogInHead(card) ? kCardNameWidth + kCardPowerWidth : 1.2);
     constexpr std::size_t kMostColumns = 6;
     LogWindow window{{}, 2.9};
     for (const Zxid zxid : logColumns(in.cluster, leader, kMostColumns))
@@ -131,31 +146,33 @@ bool hidesLogEntries(const ClusterView& cluster, const LogWindow& window) {
     });
 }
 
-double drawServerContents(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
-                          const QRectF& room) {
-    if (room.height() < 1.4) return 0;
-    const bool isTall = room.height() >= 8.6;
-    QRectF rest = room;
-    const auto label = [&](const char* key, const QString& words) {
-        if (!isTall) return;
-        canvas.begin(keyOf(key, server.id.value));
-        canvas.text(lineOf(rest, 0, kContentsLabelHeight - 0.1), {words, {}}, softType(canvas));
-        rest.setTop(rest.top() + kContentsLabelHeight);
-    };
-    // Where only one line fits, the znode that the lesson follows matters more than the log.
-    const bool hasChips = !in.options.paths.empty() || server.slowDisk.us > 0;
-    if (in.options.paths.empty() || room.height() >= 2.85) {
-        const double log =
-            std::clamp(room.height() - (hasChips ? kServerChipHeight + 0.25 : 0), 1.4, isTall ? 2.5 : 2.1);
-        label("log label", ViewText::tr("log"));
+void drawServerWithContents(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
+                            const QRectF& card) {
+    QRectF rest;
+    drawServerCard(canvas, in, server, card, [&](const QRectF& room) { rest = room.adjusted(-0.2, 0, 0.2, 0); });
+    rest.setBottom(card.bottom() - 0.15);
+    const bool hasValues = !in.options.paths.empty() && isRunning(server);
+    if (hasLogInHead(card.size())) {
+        const double head = std::min(rest.top(), card.bottom()) - card.top();
+        const double name =
+            canvas.widthOf(serverWord(server.id, in.cluster.myIds), {TextSize::Large, FontRole::Strong}) +
+            canvas.widthOf(stateWord(server), {TextSize::Small, FontRole::Strong});
+        if (name + 1.1 <= kCardNameWidth + 0.3)
+            drawWritesLog(canvas, in, server, window,
+                          lineOf(card, head / 2 - 0.8, 1.7).adjusted(kCardNameWidth, 0, -kCardPowerWidth, 0));
+    } else if (rest.height() >= (hasValues ? 3 : 1.3)) {  // the znode that a lesson follows matters more than the log
+        const double log = std::clamp(rest.height() - 2 * kServerChipHeight - 0.6, std::min(1.5, rest.height()), 2.4);
         drawWritesLog(canvas, in, server, window, lineOf(rest, 0, log));
-        rest.setTop(rest.top() + log + (isTall ? 0.4 : 0.25));
+        rest.setTop(rest.top() + log + 0.2);
     }
-    if (!in.options.paths.empty() && isRunning(server)) label("tree label", ViewText::tr("tree"));
     ChipFlow flow(rest);
-    drawHeldValues(canvas, in, server, flow);
+    if (hasValues)
+        for (const std::string& path : in.options.paths) drawHeldValue(canvas, in, server, path, flow);
     drawSlowDiskChip(canvas, server, flow);
-    return rest.top() - room.top() + flow.height();
+    QRectF room;
+    for (const double width : {15.0, 11.0, 5.0})
+        if (room.isEmpty()) room = flow.take(width);
+    drawCountdownOn(canvas, in, server.id, card, room);
 }
 
 }  // namespace zab

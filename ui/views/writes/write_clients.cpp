@@ -2,6 +2,10 @@
 #include "ui/views/writes/write_clients.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/znode_facts.h"
+
+#include <span>
 
 namespace zab {
 namespace {
@@ -14,36 +18,77 @@ QString clientAnswerWords(const ClientView& client) {
     return QString::fromStdString(client.lastReply);
 }
 
-/// The operation alone says more than a call with its middle cut out.
-QString fittingCall(const Canvas& canvas, const ClientView& client, double width) {
-    const QString call = QString::fromStdString(client.lastCall);
-    const bool isReadable = width >= 9 || canvas.widthOf(call, {TextSize::Small, FontRole::Mono}) <= width;
-    return isReadable ? call : call.section(QLatin1Char(' '), 0, 0);
+constexpr double kIdleWriterHeight = 2.1, kWriterLine = 1.2, kWriterGap = 0.2, kWriterChipHeight = 1.4;
+
+/// The lines below its name: its call, the reply, and a countdown.
+int writerLinesOf(const ViewInput& in, const ClientView& client) {
+    return (client.alive && !client.lastCall.empty() ? 2 : 0) + (shownCountdown(in, client.id) ? 1 : 0);
 }
 
-QString moreClientsWords(std::size_t others) {
-    return others > 0 ? ViewText::tr("and %n more clients", nullptr, static_cast<int>(others)) : QString();
+double writerHeightOf(int lines) {
+    return lines == 0 ? kIdleWriterHeight : lines == 1 ? 3.5 : 2.6 + lines * kWriterLine;
 }
 
-void drawClientCall(Canvas& canvas, const ClientView& client, std::size_t others, const QRectF& room) {
-    constexpr double kPitch = 1.2;
-    int line = 0;
-    const auto write = [&](const QString& text, const Type& type) {
-        if (!text.isEmpty() && (line + 1) * kPitch <= room.height() + 0.25 && room.width() > 5)
-            canvas.userText(lineOf(room, kPitch * line++ - 0.1, kPitch), text, type);
-    };
-    if (room.height() >= 2 * kPitch - 0.25)
-        write(fittingCall(canvas, client, room.width()), {TextSize::Small, FontRole::Mono});
-    write(clientAnswerWords(client), {TextSize::Body, FontRole::Strong});
-    write(moreClientsWords(others), softType(canvas));
+QString writerStateOf(const ClientView& client) {
+    if (!client.alive) return ViewText::tr("crashed");
+    if (client.frozen) return ViewText::tr("frozen");
+    if (client.expired) return ViewText::tr("expired");
+    if (client.cut) return ViewText::tr("cut off");
+    return client.connected ? QString() : ViewText::tr("connecting");
+}
+
+void drawWriterReply(Canvas& canvas, const ClientView& client, const QRectF& line) {
+    const QString answer = clientAnswerWords(client);
+    if (canvas.text(line, {answer, {}}, {TextSize::Body, FontRole::Strong}) > 0) return;
+    if (canvas.text(line, {answer, {}}, {TextSize::Small, FontRole::Strong}) > 0) return;
+    canvas.userText(line, answer, {TextSize::Small});
+}
+
+/// In a low card, the call gives way first, and the reply last.
+void drawWriter(Canvas& canvas, const ViewInput& in, const ClientView& client, std::size_t hidden, const QRectF& card) {
+    const bool hasCall = client.alive && !client.lastCall.empty(),
+               countsDown = shownCountdown(in, client.id) != nullptr;
+    QString state = writerStateOf(client);
+    if (state.isEmpty() && hidden > 0) state = ViewText::tr("+%1 more").arg(hidden);
+    if (state.isEmpty() && hasCall && card.height() < 3.4) state = clientAnswerWords(client);
+    QRectF forCountdown;
+    drawClientCard(canvas, in, client, card, state, [&](const QRectF& room) {
+        int lines = static_cast<int>((card.bottom() - room.top()) / kWriterLine);
+        QRectF line(card.left() + 0.45, room.top() - 0.15, card.width() - 0.7, kWriterLine);
+        if (countsDown && lines > (hasCall ? 1 : 0)) forCountdown = line.translated(0, --lines * kWriterLine);
+        if (!hasCall || lines == 0) return;
+        if (lines > 1) {
+            const QString call = QString::fromStdString(client.lastCall), op = call.section(QLatin1Char(' '), 0, 0);
+            const QString path = shortPathWord(call.section(QLatin1Char(' '), 1).toStdString());
+            canvas.text(line, {(op + QLatin1Char(' ') + path).trimmed(), op, {}}, {TextSize::Small, FontRole::Mono});
+            line.translate(0, kWriterLine);
+        }
+        drawWriterReply(canvas, client, line);
+    });
+    drawCountdownOn(canvas, in, client.id, card, forCountdown);
+}
+
+/// The clients that have no room for a card of their own.
+void drawWriterChips(Canvas& canvas, const ViewInput& in, std::span<const SeatedClient> clients, QRectF line) {
+    for (; !clients.empty(); clients = clients.subspan(1)) {
+        const ClientView& client = *clients.front().client;
+        const double width = canvas.widthOf(clientWord(client.id), {TextSize::Body, FontRole::Strong}) + 1;
+        if (width + (clients.size() > 1 ? 2.4 : 0) > line.width()) break;
+        drawClientCard(canvas, in, client, {line.topLeft(), QSizeF(width, line.height())}, {});
+        line.setLeft(line.left() + width + 0.3);
+    }
+    canvas.begin({});
+    if (!clients.empty()) canvas.text(line, {QStringLiteral("+%1").arg(clients.size()), {}}, softType(canvas));
 }
 
 /// `way` leads from the client to its server. A read turns around in the server's card.
-void drawClientWire(Canvas& canvas, const SeatedClient& seat, const QLineF& way) {
+void drawClientWire(Canvas& canvas, const SeatedClient& seat, ServerId server, const QLineF& way) {
+    if (!seat.client->alive) return;
     const QColor color = canvas.color(Ink::OnClient);
     canvas.begin(keyOf(seat.hasReadLocally ? "local read" : "wire", seat.client->id.value));
     if (!seat.hasReadLocally)
-        return canvas.line({way.p1(), way.p2()}, color, seat.client->connected ? Edge::Thin : Edge::Dashed);
+        return canvas.line({way.p1(), way.p2()}, color,
+                           seat.client->connected && seat.client->server == server ? Edge::Thin : Edge::Dashed);
     const QPointF along = (way.p2() - way.p1()) / way.length(), side = QPointF(-along.y(), along.x()) * 0.35;
     const QPointF turn = way.p2() + along * 0.25, tip = way.p2() + along * 0.55;
     canvas.line({way.p1() + side, turn + side, tip + side * 0.45, tip - side * 0.45, turn - side}, color);
@@ -71,54 +116,39 @@ void drawClientMessages(Canvas& canvas, const ViewInput& in, const SeatedClient&
 
 void drawClientsBeside(Canvas& canvas, const ViewInput& in, ServerId server, std::vector<SeatedClient> clients,
                        const QRectF& area) {
-    constexpr double kLowestCard = 5.1, kHighestCard = 6.6, kCardGap = 0.3;
-    const std::size_t all = clients.size();
-    clients.resize(std::min(all, static_cast<std::size_t>(std::max(1.0, area.height() / (kLowestCard + kCardGap)))));
-    std::ranges::sort(clients, {}, [](const SeatedClient& seat) { return seat.client->id; });
-    const auto count = static_cast<double>(clients.size());
-    const double height = std::min(kHighestCard, (area.height() + kCardGap) / count - kCardGap);
-    const double gap = area.width() > 10 ? 5.4 : 1.5;
-    QRectF card = lineOf(area, (area.height() + kCardGap - count * (height + kCardGap)) / 2, height);
-    card.setLeft(area.left() + gap);
-    for (const SeatedClient& seat : clients) {
-        const ClientView& client = *seat.client;
-        const std::size_t others = &seat == &clients.back() ? all - clients.size() : 0;
-        const double y = card.center().y();
-        const QLineF way(card.left(), y, area.left(), y);
-        drawClientWire(canvas, seat, way);
-        const QString state = !client.connected            ? ViewText::tr("connecting")
-                              : others > 0 && height < 6.3 ? ViewText::tr("%1 more").arg(others)
-                                                           : QString();
-        drawClientCard(canvas, in, client, card, state,
-                       [&](const QRectF& room) { drawClientCall(canvas, client, height < 6.3 ? 0 : others, room); });
-        const double offset = std::min(1.2, height / 2 - 0.6);
-        const QRectF pill(area.left() + 0.35, y - 0.65, gap - 0.7, 1.3);
-        drawClientMessages(canvas, in, seat, server, way, pill.translated(0, -offset), pill.translated(0, offset));
-        card.translate(0, height + kCardGap);
+    const auto heightOf = [&in](const SeatedClient& seat, int mostLines) {
+        return writerHeightOf(std::min(mostLines, writerLinesOf(in, *seat.client)));
+    };
+    const auto totalOf = [&](int mostLines) {
+        double total = -kWriterGap;
+        for (const SeatedClient& seat : clients) total += heightOf(seat, mostLines) + kWriterGap;
+        return total;
+    };
+    QRectF room = area.adjusted(area.width() > 13 ? 4.8 : 1.4, 0, 0, 0);
+    const int lines = clients.size() > 1 && totalOf(3) > room.height() && totalOf(1) <= room.height() ? 1 : 3;
+    std::size_t hidden = 0;
+    if (clients.size() > 1 && totalOf(lines) > room.height()) {
+        const bool hasChips = room.height() >= 3.4 + kWriterGap + kWriterChipHeight;
+        const QRectF line = lineOf(room, room.height() - kWriterChipHeight, kWriterChipHeight);
+        if (hasChips) drawWriterChips(canvas, in, std::span(clients).subspan(1), line);
+        if (hasChips) room.setBottom(line.top() - kWriterGap);
+        else hidden = clients.size() - 1;
+        clients.resize(1);
     }
-}
-
-void drawClientAbove(Canvas& canvas, const ViewInput& in, ServerId server, const std::vector<SeatedClient>& clients,
-                     const QRectF& area) {
-    const SeatedClient& seat = clients.front();
-    const ClientView& client = *seat.client;
-    const QRectF card = lineOf(area, 0, 2.3);
-    const double x = area.left() + 5.6;
-    const QLineF way(x, card.bottom(), x, area.bottom());
-    drawClientWire(canvas, seat, way);
-    canvas.text({x + 5.6, card.bottom(), area.right() - x - 5.6, way.dy()}, {moreClientsWords(clients.size() - 1), {}},
-                softType(canvas, TextSize::Small, Qt::AlignRight));
-    drawClientCard(canvas, in, client, card, {}, [&](const QRectF&) {
-        const double id = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong});
-        const QRectF room = card.adjusted(id + 1.3, 0, -2.4, 0);
-        const Type answer{TextSize::Small, FontRole::Strong, Qt::AlignRight};
-        const double used =
-            canvas.userText(room.adjusted(room.width() * 0.4, 0, 0, 0), clientAnswerWords(client), answer);
-        canvas.userText(room.adjusted(0, 0, -used - 0.5, 0), fittingCall(canvas, client, room.width() - used - 0.5),
-                        {TextSize::Small, FontRole::Mono});
-    });
-    const QRectF pill(x - 5.3, way.center().y() - 0.65, 4.7, 1.3);
-    drawClientMessages(canvas, in, seat, server, way, pill, pill.translated(5.9, 0));
+    std::ranges::sort(clients, {}, [](const SeatedClient& seat) { return seat.client->id; });
+    for (const SeatedClient& seat : clients) {
+        QRectF card = lineOf(room, 0, std::min(room.height(), heightOf(seat, lines)));
+        if (hidden == 0 && writerLinesOf(in, *seat.client) == 0 && writerStateOf(*seat.client).isEmpty())
+            card.setWidth(6.2);
+        const double y = card.center().y(), height = std::min(1.3, card.height() / 2);
+        const QLineF way(card.left(), y, area.left(), y);
+        drawClientWire(canvas, seat, server, way);
+        drawWriter(canvas, in, *seat.client, hidden, card);
+        const double offset = std::min(1.2, (card.height() - height) / 2);
+        const QRectF pill(area.left() + 0.2, y - height / 2, card.left() - area.left() - 0.4, height);
+        drawClientMessages(canvas, in, seat, server, way, pill.translated(0, -offset), pill.translated(0, offset));
+        room.setTop(card.bottom() + kWriterGap);
+    }
 }
 
 }  // namespace zab

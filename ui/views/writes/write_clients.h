@@ -10,8 +10,5 @@ namespace zab {
 /// `area` begins at the right edge of the server's card.
 void drawClientsBeside(Canvas& canvas, const ViewInput& in, ServerId server, std::vector<SeatedClient> clients,
                        const QRectF& area);
-/// `area` ends at the top edge of the server's card.
-void drawClientAbove(Canvas& canvas, const ViewInput& in, ServerId server, const std::vector<SeatedClient>& clients,
-                     const QRectF& area);
 
 }  // namespace zab

@@ -62,13 +62,32 @@ const ServerView* leaderOfWrites(const ViewInput& in) {
     return last ? in.server(last->actor.server()) : nullptr;
 }
 
+std::vector<LeaderSpan> leaderSpans(const ViewInput& in, const ServerView* main,
+                                    const std::vector<const ServerView*>& rows) {
+    std::vector<LeaderSpan> spans(1), whole{{main, 0, rows.size()}};
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const ServerView* own =
+            isRunning(*rows[i]) && rows[i]->state != ServerState::Looking ? in.server(rows[i]->leader) : nullptr;
+        if (own && isLeading(*own) && own != spans.back().leader) {
+            if (std::ranges::count(spans, own, &LeaderSpan::leader) > 0) return whole;
+            if (spans.back().leader) spans.push_back({own, i, 0});
+            else spans.back().leader = own;
+        }
+        ++spans.back().count;
+    }
+    return spans.size() > 1 ? spans : whole;
+}
+
 ClientSeats clientSeats(const ViewInput& in) {
     std::map<ClientId, ClientPast> pasts = clientPasts(in);
     ClientSeats seats;
     for (const ClientView& client : in.cluster.clients) {
         const ClientPast& past = pasts[client.id];
-        const ServerId server = client.connected || !past.lastServer ? client.server : past.lastServer;
-        if (server && client.alive) seats[server].push_back({&client, past.hasReadLocally && client.connected});
+        ServerId server = client.connected || !past.lastServer ? client.server : past.lastServer;
+        // A partition keeps it on its own side.
+        if (const LinkView* link = linkBetween(in.cluster, client.at, server); link && link->cutAB && link->cutBA)
+            server = client.at;
+        if (server) seats[server].push_back({&client, past.hasReadLocally && client.connected});
     }
     for (auto& [server, clients] : seats)
         std::ranges::stable_sort(clients, std::greater(), [&pasts](const SeatedClient& seat) {

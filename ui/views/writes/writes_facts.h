@@ -22,6 +22,15 @@ bool isLeading(const ServerView& server);
 /// messages may still be in flight. nullptr before the first leader.
 const ServerView* leaderOfWrites(const ViewInput& in);
 
+/// Neighboring rows whose queues come from one leader.
+struct LeaderSpan {
+    const ServerView* leader = nullptr;
+    std::size_t first = 0, count = 0;
+};
+/// One for each leader if its learners are its neighbors. Otherwise `main` has all rows.
+std::vector<LeaderSpan> leaderSpans(const ViewInput& in, const ServerView* main,
+                                    const std::vector<const ServerView*>& rows);
+
 /// A client without a connection stays where it had its last one, so that it does not hop with every attempt.
 ClientSeats clientSeats(const ViewInput& in);
 

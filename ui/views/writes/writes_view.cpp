@@ -3,6 +3,7 @@
 
 #include "ui/scene/stage_words.h"
 #include "ui/views/kit/folded_servers.h"
+#include "ui/views/kit/network_sides.h"
 #include "ui/views/writes/ack_counters.h"
 #include "ui/views/writes/fifo_queues.h"
 #include "ui/views/writes/server_contents.h"
@@ -11,53 +12,98 @@
 namespace zab {
 namespace {
 
-/// From left to right: the leader, the queues, the learners, and the learners' clients.
-struct WriteColumns {
-    QRectF leader, queues, learners, clients;
+/// Each server has a row, the leader too. Only the area and the number of rows decide, so no card moves in a run.
+struct WritesLayout {
+    QRectF acks, queues, servers, clients;  ///< from left to right
+    double pitch = 0, rowHeight = 0;
+
+    QRectF rows(const QRectF& column, std::size_t first, std::size_t count = 1) const {
+        return lineOf(column, pitch * static_cast<double>(first), pitch * static_cast<double>(count - 1) + rowHeight);
+    }
 };
 
-WriteColumns writeColumnsOf(const QRectF& area, bool hasClients) {
-    const bool isWide = area.width() >= 64;
-    const double leader = std::clamp(area.width() * 0.245, 13.0, 21.0);
-    const bool isNarrow = area.width() < 47;  // too narrow for a client's reply, and for a state beside its server's id
-    const double clients = !hasClients ? 0 : isWide ? area.width() * 0.205 : isNarrow ? 5 : 8.2;
-    const double learners = isNarrow && hasClients ? 8 : std::max(11.6, area.width() * 0.215);
-    WriteColumns columns;
-    columns.leader = {area.topLeft(), QSizeF(leader, area.height())};
-    columns.clients = area.adjusted(area.width() - clients, 0, 0, 0);
-    columns.learners = {columns.clients.left() - learners, area.top(), learners, area.height()};
-    columns.queues = {columns.leader.topRight(), columns.learners.bottomLeft()};
-    return columns;
+WritesLayout writesLayoutOf(const QRectF& area, std::size_t rows) {
+    WritesLayout layout;
+    const auto count = static_cast<double>(rows);
+    const double each = area.height() / count, gap = each >= 8 ? 0.7 : each >= 4.5 ? 0.35 : 0.18;
+    layout.pitch = std::min(14.0, (area.height() + gap) / count);
+    layout.rowHeight = layout.pitch - gap;
+    const double width = area.width(), acks = std::clamp(width * 0.2, 10.4, 18.0);
+    const double clients = width >= 74 ? 15.4 : 11.4;
+    // A low card has its log beside its name, if the queues can spare the room.
+    const bool isLow = layout.rowHeight < kStackedCardHeight;
+    const double servers = width < 54 ? 8.4 : isLow && width >= 66 ? std::min(24.0, width * 0.295) : width * 0.22;
+    layout.acks = {area.topLeft(), QSizeF(acks, area.height())};
+    layout.clients = area.adjusted(width - clients, 0, 0, 0);
+    layout.servers = {layout.clients.left() - servers, area.top(), servers, area.height()};
+    layout.queues = {layout.acks.topRight(), layout.servers.bottomLeft()};
+    return layout;
 }
 
-void drawNoLeaderWords(Canvas& canvas, const QRectF& room) {
-    const QRectF words = lineOf(room, std::max(0.0, room.height() / 2 - 4), 2);
-    canvas.text(words, {ViewText::tr("No leader")}, {TextSize::Large, FontRole::Strong, Qt::AlignHCenter});
-    canvas.paragraph({words.bottomLeft(), room.bottomRight()},
-                     ViewText::tr("Nothing can be written until a leader is elected."),
-                     softType(canvas, TextSize::Body, Qt::AlignHCenter));
+/// Joins the leader's card to its panel, so that the two are seen as one server.
+void drawLeaderArm(Canvas& canvas, const ViewInput& in, const ServerView& leader, const QRectF& row) {
+    const double height = std::min(row.height() - 1.2, 4.0);
+    const QRectF arm = lineOf(row, (row.height() - height) / 2, height, -0.3);
+    canvas.begin(keyOf("leader arm", leader.id.value), {}, arm);
+    canvas.box(arm, toneOf(canvas, leader), Edge::Normal, 0);
+    if (isLeading(leader))
+        canvas.text(
+            arm.adjusted(0.8, 0, -0.8, 0),
+            {ViewText::tr("%1 fills the queues and counts the ACKs").arg(serverWord(leader.id, in.cluster.myIds)), {}},
+            {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
 }
 
-/// A server that has stopped leading keeps this place until another one leads.
-void drawLeaderColumn(Canvas& canvas, const ViewInput& in, const ServerView* leader, const ClientSeats& seats,
-                      const LogWindow& window, QRectF card) {
-    constexpr double kClientHeight = 4.1, kOneCounter = 7.6, kMostContents = 6;
-    if (!leader) {
-        canvas.begin(keyOf("no leader"));
-        canvas.box(card, canvas.plain(), Edge::Dashed);
-        return drawNoLeaderWords(canvas, card.adjusted(1, 0, -1, 0));
+/// A server that has stopped leading keeps the panel until another one leads.
+void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const ServerView* leader, const QRectF& panel) {
+    const QRectF head = lineOf(panel, 0.1, 2.1, 0.6);
+    const QRectF room(QPointF(panel.left() + 0.4, head.bottom()), panel.bottomRight() - QPointF(0.4, 0.3));
+    const Type title{panel.width() >= 14 ? TextSize::Large : TextSize::Body, FontRole::Strong};
+    canvas.begin(keyOf("leader panel", leader ? leader->id.value : 0), {}, panel);
+    canvas.box(panel, leader ? toneOf(canvas, *leader) : canvas.plain(), leader ? Edge::Normal : Edge::Dashed);
+    if (!leader || !isLeading(*leader)) {
+        canvas.text(head, {ViewText::tr("No leader")}, title);
+        canvas.paragraph(room.adjusted(0.2, 0, 0, 0), ViewText::tr("Nothing can be written until a leader is elected."),
+                         softType(canvas, TextSize::Body));
+        return;
     }
-    const auto clients = seats.find(leader->id);
-    const QRectF above = lineOf(card, 0, kClientHeight);
-    if (clients != seats.end()) card.setTop(above.bottom());
-    QRectF inside;
-    drawServerCard(canvas, in, *leader, card, [&inside](const QRectF& room) { inside = room; });
-    if (clients != seats.end()) drawClientAbove(canvas, in, leader->id, clients->second, above);
-    const QRectF contents = lineOf(inside, 0, std::clamp(inside.height() - kOneCounter, 0.0, kMostContents));
-    inside.setTop(inside.top() + drawServerContents(canvas, in, *leader, window, contents) + 0.2);
-    if (isLeading(*leader)) return drawAckCounters(canvas, in, *leader, inside);
-    canvas.begin(keyOf("no leader"));
-    drawNoLeaderWords(canvas, inside);
+    const QString id = serverWord(leader->id, in.cluster.myIds);
+    const double used = canvas.text(
+        head,
+        {(leader->life == ServerLife::Frozen ? ViewText::tr("%1 is frozen") : ViewText::tr("Leader %1")).arg(id), id},
+        title);
+    if (leader->serving)
+        canvas.text(head.adjusted(used + 0.5, 0.1, 0, 0), {ViewText::tr("epoch %1").arg(leader->currentEpoch), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignRight));
+    drawAckCounters(canvas, in, *leader, room);
+}
+
+void drawLeaderWithQueues(Canvas& canvas, const ViewInput& in, const LeaderSpan& span,
+                          const std::vector<const ServerView*>& rows, const WritesLayout& layout) {
+    for (std::size_t i = span.first; span.leader && i < span.first + span.count; ++i) {
+        if (rows[i] == span.leader) drawLeaderArm(canvas, in, *span.leader, layout.rows(layout.queues, i));
+        else drawQueues(canvas, in, *span.leader, *rows[i], layout.rows(layout.queues, i));
+    }
+    drawLeaderPanel(canvas, in, span.leader,
+                    span.count == rows.size() ? layout.acks : layout.rows(layout.acks, span.first, span.count));
+}
+
+/// Between neighbors on different sides of a partition. It runs past their clients, too.
+void drawWritesPartition(Canvas& canvas, const ViewInput& in, const std::vector<const ServerView*>& rows,
+                         const WritesLayout& layout) {
+    const std::vector<std::vector<ServerId>> sides = networkSides(in.cluster);
+    const auto sideOf = [&sides](const ServerView* server) {
+        return std::ranges::find_if(sides,
+                                    [server](const auto& side) { return std::ranges::count(side, server->id) > 0; });
+    };
+    for (std::size_t i = 1; i < rows.size(); ++i) {
+        if (sideOf(rows[i - 1]) == sideOf(rows[i])) continue;
+        const double y = layout.rows(layout.servers, i).top() - (layout.pitch - layout.rowHeight) / 2;
+        canvas.begin(keyOf("partition above", rows[i]->id.value));
+        const auto dashes = static_cast<int>(layout.clients.right() - layout.queues.left());
+        for (int dash = 0; dash < dashes; ++dash)
+            canvas.box({layout.queues.left() + 0.4 + dash, y - 0.12, 0.6, 0.24}, {canvas.color(Ink::Down), {}, {}},
+                       Edge::Thin, 0);
+    }
 }
 
 /// What sets a learner apart for more than a moment. Its place in the log does not, or rows would change at each step.
@@ -69,31 +115,31 @@ QString learnerCondition(const ViewInput& in, const ServerView* leader, const Se
     return learner.slowDisk.us > 0 ? ViewText::tr("%1, %2").arg(state, ViewText::tr("slow disk")) : state;
 }
 
-struct LearnerRows {
+struct WriteRows {
     std::vector<const ServerView*> shown, folded;
 };
 
-/// Learners with clients get a row first, then one running learner in each condition.
-LearnerRows learnerRowsOf(const ViewInput& in, const ServerView* leader, const ClientSeats& seats, double height) {
-    constexpr double kLowestRow = 3.3, kFullRow = 6.2;
+/// The leader gets a row first, then servers with clients, then one running server in each condition.
+WriteRows writeRowsOf(const ViewInput& in, const ServerView* leader, const ClientSeats& seats, double height) {
+    constexpr double kLowestRow = 3.1, kFullRow = 5.2;
     constexpr std::size_t kMostUnfolded = 7;
-    std::vector<const ServerView*> learners;
-    for (const ServerView& server : in.cluster.servers)
-        if (&server != leader) learners.push_back(&server);
+    std::vector<const ServerView*> servers;
+    for (const ServerView& server : in.cluster.servers) servers.push_back(&server);
     const bool isMany = in.cluster.servers.size() > kMostUnfolded;
-    if (static_cast<double>(learners.size()) * (isMany ? kFullRow : kLowestRow) <= height) return {learners, {}};
+    if (static_cast<double>(servers.size()) * (isMany ? kFullRow : kLowestRow) <= height) return {servers, {}};
 
-    std::map<ServerId, std::tuple<bool, bool, bool>> ranks;
+    std::map<ServerId, std::tuple<bool, bool, bool, bool>> ranks;
     QStringList conditions;
-    for (const ServerView* learner : learners) {
-        const QString condition = learnerCondition(in, leader, *learner);
-        ranks[learner->id] = {isRunning(*learner), seats.contains(learner->id), !conditions.contains(condition)};
+    for (const ServerView* server : servers) {
+        const QString condition = learnerCondition(in, leader, *server);
+        ranks[server->id] = {server == leader, isRunning(*server), seats.contains(server->id),
+                             !conditions.contains(condition)};
         conditions << condition;
     }
-    std::ranges::stable_sort(learners, std::greater(), [&ranks](const ServerView* s) { return ranks[s->id]; });
-    const auto rows = static_cast<std::ptrdiff_t>((height - kFoldedHeight) / (isMany ? kFullRow : kLowestRow));
-    const auto end = learners.begin() + std::clamp<std::ptrdiff_t>(rows, 1, std::ssize(learners));
-    LearnerRows result{{learners.begin(), end}, {end, learners.end()}};
+    std::ranges::stable_sort(servers, std::greater(), [&ranks](const ServerView* s) { return ranks[s->id]; });
+    const auto rows = static_cast<std::ptrdiff_t>((height - kFoldedHeight - 0.3) / (isMany ? kFullRow : kLowestRow));
+    const auto end = servers.begin() + std::clamp<std::ptrdiff_t>(rows, 1, std::ssize(servers));
+    WriteRows result{{servers.begin(), end}, {end, servers.end()}};
     for (auto* part : {&result.shown, &result.folded}) std::ranges::sort(*part, {}, &ServerView::id);
     return result;
 }
@@ -101,6 +147,7 @@ LearnerRows learnerRowsOf(const ViewInput& in, const ServerView* leader, const C
 void drawWritesFooter(Canvas& canvas, const ViewInput& in, const LogWindow& window, QRectF line) {
     if (window.zxids.empty()) return;
     canvas.begin({});
+    if (line.width() >= 60) line.setLeft(drawAckLegend(canvas, line) + 1);
     if (hidesLogEntries(in.cluster, window)) {
         const QString first = zxidWord(window.zxids.front()), last = zxidWord(window.zxids.back());
         const QString words =
@@ -113,36 +160,27 @@ void drawWritesFooter(Canvas& canvas, const ViewInput& in, const LogWindow& wind
 }  // namespace
 
 void drawWrites(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    constexpr double kFooter = 1.3, kHighestRow = 17;
+    const double footer = area.height() >= 22 ? 1.3 : 0;
     const ServerView* leader = leaderOfWrites(in);
     const ClientSeats seats = clientSeats(in);
-    const LearnerRows rows = learnerRowsOf(in, leader, seats, area.height() - kFooter);
-    const WriteColumns columns = writeColumnsOf(
-        area, std::ranges::any_of(rows.shown, [&seats](const ServerView* s) { return seats.contains(s->id); }));
-    const LogWindow window =
-        logWindowOf(canvas, in, leader, std::min(columns.learners.width(), columns.leader.width()) - 1.4);
-    drawLeaderColumn(canvas, in, leader, seats, window, columns.leader);
+    const WriteRows rows = writeRowsOf(in, leader, seats, area.height() - footer);
+    const double height = area.height() - footer - (rows.folded.empty() ? 0 : kFoldedHeight + 0.3);
+    const WritesLayout layout = writesLayoutOf(lineOf(area, 0, height), rows.shown.size());
+    const LogWindow window = logWindowOf(canvas, in, leader, layout.rows(layout.servers, 0).size());
 
-    const double height = area.height() - kFooter - (rows.folded.empty() ? 0 : kFoldedHeight);
-    const auto count = static_cast<double>(rows.shown.size());
-    const double pitch = std::min(kHighestRow, height / std::max(1.0, count));
-    const double rowHeight = pitch - (pitch >= 11 ? 1.4 : pitch >= 6.5 ? 0.6 : 0.3);
-    double top = (height - pitch * count) / 2;
-    for (const ServerView* learner : rows.shown) {
-        if (leader) drawQueues(canvas, in, *leader, *learner, lineOf(columns.queues, top, rowHeight));
-        QRectF inside;
-        drawServerCard(canvas, in, *learner, lineOf(columns.learners, top, rowHeight),
-                       [&inside](const QRectF& room) { inside = room; });
-        drawServerContents(canvas, in, *learner, window, inside);
-        if (const auto clients = seats.find(learner->id); clients != seats.end())
-            drawClientsBeside(canvas, in, learner->id, clients->second, lineOf(columns.clients, top, rowHeight));
-        top += pitch;
+    for (const LeaderSpan& span : leaderSpans(in, leader, rows.shown))
+        drawLeaderWithQueues(canvas, in, span, rows.shown, layout);
+    for (std::size_t i = 0; i < rows.shown.size(); ++i) {
+        const ServerView& server = *rows.shown[i];
+        drawServerWithContents(canvas, in, server, window, layout.rows(layout.servers, i));
+        if (const auto clients = seats.find(server.id); clients != seats.end())
+            drawClientsBeside(canvas, in, server.id, clients->second, layout.rows(layout.clients, i));
     }
-    const QRectF right = area.adjusted(columns.leader.width() + 0.8, 0, 0, 0);
+    drawWritesPartition(canvas, in, rows.shown, layout);
     drawFoldedServers(
         canvas, in, rows.folded, [&](const ServerView& server) { return learnerCondition(in, leader, server); },
-        lineOf(right, height, kFoldedHeight));
-    drawWritesFooter(canvas, in, window, lineOf(right, area.height() - kFooter + 0.2, kFooter));
+        lineOf(area, height + 0.3, kFoldedHeight));
+    if (footer > 0) drawWritesFooter(canvas, in, window, lineOf(area, area.height() - footer + 0.35, footer));
 }
 
 }  // namespace zab
