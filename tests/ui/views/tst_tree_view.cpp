@@ -212,7 +212,7 @@ private slots:
             const tests::Moment later = after(crashed + "run " + std::to_string(qRound(seconds * 1000)) + "ms\n");
             return later.cluster.servers[0].tree.find("/here") != nullptr;
         };
-        QVERIFY(existsAfter(countdown.captured(1).toDouble() - 0.1));
+        QVERIFY(existsAfter(countdown.captured(1).toDouble() - 1));  // it is rounded up
         QVERIFY(!existsAfter(countdown.captured(1).toDouble() + 0.1));
     }
 

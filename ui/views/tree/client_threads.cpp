@@ -91,7 +91,7 @@ void drawThreadQueue(Canvas& canvas, const QRectF& queue, const std::vector<Thre
         canvas.begin(cell.key, cell.target, pill);
         canvas.describe(text, cell.state);
         canvas.box(pill, cell.tone, cell.edge, pill.height() / 2);
-        canvas.userText(pill.adjusted(0.4, 0, -0.4, 0), text, type);
+        canvas.userText(pill.adjusted(0.4, 0, -0.4, 0), wanted <= most || cell.what.isEmpty() ? text : cell.what, type);
         room.setLeft(pill.right() + kGap);
         --count;
     }
@@ -108,24 +108,20 @@ void drawThreadQueue(Canvas& canvas, const QRectF& queue, const std::vector<Thre
 }
 
 void drawMainThread(Canvas& canvas, const ClientView& client, const QRectF& box) {
-    const AnswerView& answer = client.answer.op == OpCode::None ? client.newest : client.answer;
-    const QString call =
-        (QString::fromStdString(std::string(opName(answer.op))) + ' ' + shortPathWord(answer.path)).trimmed();
-    QString result = QString::fromStdString(std::string(errorName(answer.error)));
-    if (answer.error == ErrorCode::Ok && !answer.value.empty()) result = quotedData(answer.value, 16);
-    const QString reply =
-        answer.op == OpCode::None ? ViewText::tr("no reply yet") : call + QStringLiteral(" → ") + result;
+    const auto [call, result] = lastReplyWords(client);
+    const QString reply = call.isEmpty() ? ViewText::tr("no reply yet") : call + QStringLiteral(" → ") + result;
     canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, box);
     canvas.describe(ViewText::tr("Last reply to %1").arg(clientWord(client.id)), reply);
     canvas.box(box, {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin, 0.4);
     QRectF line = box.adjusted(0.6, 0, -0.6, 0);
     const Type strong{TextSize::Body, FontRole::Strong};
     if (box.width() >= 26) line.setLeft(line.left() + 0.6 + canvas.text(line, {ViewText::tr("Application")}, strong));
-    if (answer.op != OpCode::None)
+    if (!call.isEmpty())
         line.setLeft(line.left() + 0.4 +
                      canvas.text(line.adjusted(0, 0.1, -canvas.widthOf(reply) - 0.4, 0),
                                  {ViewText::tr("last reply:"), {}}, softType(canvas)));
-    canvas.userText(line, reply, answer.op == OpCode::None ? softType(canvas) : Type());
+    canvas.userText(line, call.isEmpty() || canvas.widthOf(reply) <= line.width() ? reply : result,
+                    call.isEmpty() ? softType(canvas) : Type());
 }
 
 QString sendThreadState(const ClientView& client, const MyIds& ids) {
@@ -326,6 +322,16 @@ void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watc
 }
 
 }  // namespace
+
+std::pair<QString, QString> lastReplyWords(const ClientView& client) {
+    const AnswerView& answer = client.answer.op == OpCode::None ? client.newest : client.answer;
+    if (answer.op == OpCode::None) return {};
+    const QString call =
+        (QString::fromStdString(std::string(opName(answer.op))) + ' ' + shortPathWord(answer.path)).trimmed();
+    QString result = QString::fromStdString(std::string(errorName(answer.error)));
+    if (answer.error == ErrorCode::Ok && !answer.value.empty()) result = quotedData(answer.value, 16);
+    return {call, result};
+}
 
 double threadsHeightOf(const ViewInput& in, const ClientView& client) {
     return kMainThreadHeight + 2 * (kThreadGap + kThreadHeight) + 0.1 +

@@ -7,7 +7,10 @@
 namespace zab {
 
 /// With no room for both threads, a client is not opened.
-inline constexpr double kLeastThreadsHeight = 7;
+inline constexpr double kLeastThreadsHeight = 7, kLeastThreadsWidth = 17;
+
+/// Its last call that has a reply, and the result: "getData /a" and "OK". Both are empty if there is none.
+std::pair<QString, QString> lastReplyWords(const ClientView& client);
 
 /// What drawClientThreads() takes if it has room for everything.
 double threadsHeightOf(const ViewInput& in, const ClientView& client);

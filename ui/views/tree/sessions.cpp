@@ -2,48 +2,38 @@
 #include "ui/views/tree/sessions.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/owner_countdown.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/tree_facts.h"
+#include "ui/views/tree/tree_view.h"
 
 namespace zab {
 namespace {
 
-constexpr double kSessionCardHeight = 5.1, kSessionLineHeight = 2.2, kSessionGap = 0.5, kMoreClientsHeight = 1.2;
+/// By the number of lines below its name.
+constexpr std::array kSessionCardHeights{2.2, 3.7, 6.1};
+constexpr double kSessionGap = 0.5, kMoreClientsHeight = 1.2;
 /// Of an open card, above and below its threads.
-constexpr double kAboveThreads = 5, kBelowThreads = 0.5;
+constexpr double kAboveThreads = 4.1, kBelowThreads = 0.5;
 
 struct SessionWords {
     QString full, medium, brief;
-    std::optional<double> share = {};  ///< of the timeout that is left
+    bool isRoutine = false;
 };
-
-bool isSilentClient(const ClientView& client) {
-    return !client.connected || client.frozen || std::ranges::count(client.cutFrom, client.server) > 0;
-}
-
-SessionWords countdownWords(const ClientView& client, SimTime left, SimTime timeout) {
-    const QString time = countdownWord(left), limit = countdownWord(timeout);
-    const double share = std::min(1.0, static_cast<double>(left.us) / static_cast<double>(timeout.us));
-    const QString brief = ViewText::tr("%1 left").arg(time);
-    if (isSilentClient(client))
-        return {left > timeout ? ViewText::tr("silent: session expires in %1").arg(time)
-                               : ViewText::tr("silent: session expires in %1 (timeout %2)").arg(time, limit),
-                ViewText::tr("session expires in %1").arg(time), brief, share};
-    const QString full = left > timeout ? ViewText::tr("session: %1 left (timeout %2, rounded up to a tick)")
-                                        : ViewText::tr("session: %1 left (timeout %2, renewed by pings)");
-    return {full.arg(time, limit), ViewText::tr("session: %1 left").arg(time), brief, share};
-}
 
 SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const ClientView& client) {
     const auto only = [](const QString& text) { return SessionWords{text, text, text}; };
     if (!client.lastSession) return only(ViewText::tr("no session"));
     const ServerView* leader = in.server(in.cluster.leader);
     const auto timeout = leader ? leader->tree.sessionTimeout(client.lastSession) : std::nullopt;
-    if (const auto left = timeLeftOf(in, client.lastSession); left && timeout.value_or(0) > 0)
-        return isQuestionOpen(in) ? only(ViewText::tr("session open")) : countdownWords(client, *left, msec(*timeout));
+    const QString ended = ViewText::tr("session ended"), open = ViewText::tr("session open");
+    if (timeout && timeLeftOf(in, client.lastSession)) {
+        const QString limit =
+            isQuestionOpen(in) ? open : ViewText::tr("session timeout: %1").arg(countdownWord(msec(*timeout)));
+        return {limit, open, open, true};
+    }
     if (client.state == ClientState::ReadOnly) return only(ViewText::tr("read-only session"));
     const bool isKnown = shown && shown->tree.sessionTimeout(client.lastSession);
-    const QString ended = ViewText::tr("session ended"), open = ViewText::tr("session open");
     if (!shown || (!leader && isKnown)) return {ViewText::tr("session open: only a leader can end it"), open, open};
     if (isKnown)
         return {ViewText::tr("session ended, but not yet on %1").arg(serverWord(shown->id, in.cluster.myIds)), ended,
@@ -51,50 +41,82 @@ SessionWords sessionWordsOf(const ViewInput& in, const ServerView* shown, const 
     return only(leader ? ended : ViewText::tr("session unknown on %1").arg(serverWord(shown->id, in.cluster.myIds)));
 }
 
-QString connectionWord(const ClientView& client, const MyIds& ids) {
+QString connectionWord(const ClientView& client, const MyIds& ids, bool isBrief) {
     const QString state = QString::fromLatin1(clientStateName(client.state));
     if (client.state == ClientState::Dead) return ViewText::tr("CRASHED");
     if (client.frozen) return ViewText::tr("FROZEN");
+    if (client.connected && !client.cut && isBrief) return ViewText::tr("on %1").arg(serverWord(client.server, ids));
     if (client.cut) return ViewText::tr("CUT OFF");
     return client.connected ? ViewText::tr("CONNECTED to %1").arg(serverWord(client.server, ids)) : state;
 }
 
-/// Its oldest call without a reply, which is the change that the tree is about to show.
-QString openCallWords(const ClientView& client) {
-    if (client.pending.empty() || !client.alive) return {};
-    const ClientCallView& call = client.pending.front();
-    return ViewText::tr("sent: %1")
-        .arg((QString::fromStdString(call.op) + QLatin1Char(' ') + shortPathWord(call.path)).trimmed());
+bool hasCallToShow(const ClientView& client) {
+    return client.alive && (!client.pending.empty() || client.newest.op != OpCode::None);
 }
 
-void drawSessionBar(Canvas& canvas, const ClientView& client, const QRectF& bar, double share) {
-    const double radius = bar.height() / 2;
-    canvas.box(bar, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, radius);
-    canvas.box({bar.topLeft(), QSizeF(bar.width() * share, bar.height())},
-               {canvas.color(isSilentClient(client) ? Ink::Down : Ink::OnClient), {}, {}}, Edge::Thin, radius);
+/// Its oldest call without a reply, which is the change that the tree is about to show, or else its last reply.
+void drawSessionCall(Canvas& canvas, const ClientView& client, const QRectF& line) {
+    if (!client.pending.empty()) {
+        const QString op = QString::fromStdString(client.pending.front().op), sent = ViewText::tr("sent: %1");
+        canvas.text(line,
+                    {sent.arg(op + QLatin1Char(' ') + shortPathWord(client.pending.front().path)), sent.arg(op), {}},
+                    {TextSize::Body, FontRole::Strong});
+        return;
+    }
+    const auto [call, result] = lastReplyWords(client);
+    const QString end = QStringLiteral(" → ") + result;
+    if (canvas.text(line, {call + end, call.section(QLatin1Char(' '), 0, 0) + end, {}}) == 0)
+        canvas.userText(line, result);
+}
+
+/// A healthy session is worth a line only while it keeps a znode alive.
+bool hasSessionToShow(const ViewInput& in, const ServerView* shown, const TreeLayout& tree, const ClientView& client) {
+    return shownCountdown(in, client.id) || !sessionWordsOf(in, shown, client).isRoutine ||
+           std::ranges::any_of(tree.outline.items, [&client](const OutlineItem& item) {
+               return item.znode && item.znode->isEphemeral() && item.znode->ephemeralOwner == client.lastSession;
+           });
+}
+
+void drawThreadsButton(Canvas& canvas, const ViewInput& in, const SessionCard& card) {
+    const ClientId id = card.client->id;
+    const bool folds = requestedClient(in) == card.client;
+    const QRectF button(card.rect.right() - 4, card.rect.top() + (card.rect.height() < 4.4 ? 0.28 : 0.5), 1.7, 1.7);
+    canvas.begin(keyOf("threads button", id.value),
+                 {.kind = HitKind::Button, .client = id, .path = folds ? kHideThreads : kShowThreads}, button);
+    canvas.describe(
+        (folds ? ViewText::tr("Hide %1's threads") : ViewText::tr("Show %1's threads")).arg(clientWord(id)));
+    canvas.circle(button.center(), kButtonRadius, canvas.plain(), Edge::Thin);
+    canvas.icon(button.center(), 1.1, folds ? "chevron-up" : "chevron-down", canvas.color(Ink::Text));
 }
 
 void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& card, const SessionWords& words) {
     const ClientView& client = *card.client;
-    const QString state = connectionWord(client, in.cluster.myIds), call = openCallWords(client);
-    const bool isOneLine = card.rect.height() < kSessionCardHeight;
+    const double forState =
+        card.rect.width() - 5.3 - canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong});
+    const auto fits = [&](const QString& text) {
+        return canvas.widthOf(text, {TextSize::Small, FontRole::Strong}) <= forState;
+    };
+    const QString state =
+        connectionWord(client, in.cluster.myIds, !fits(connectionWord(client, in.cluster.myIds, false)));
+    const bool countsDown = shownCountdown(in, client.id) != nullptr;
+    QRectF forSession;
     drawClientCard(canvas, in, client, card.rect, state, [&](const QRectF& room) {
         if (canvas.hasWords())
             canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
                             clientStateSentence(client, in.cluster.myIds) + QLatin1Char('\n') + words.full);
-        if (isOneLine) {
-            const double used = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong}) +
-                                canvas.widthOf(state, {TextSize::Small, FontRole::Strong});
-            const QRectF rest = card.rect.adjusted(used + 1.8, 0.1, in.options.powerButtons ? -2.5 : -0.7, 0);
-            if (canvas.text(rest, {call, {}}, {TextSize::Small, FontRole::Strong, Qt::AlignRight}) == 0)
-                canvas.text(rest, {words.medium, words.brief, {}}, {TextSize::Small, FontRole::Body, Qt::AlignRight});
-            return;
+        if (room.height() < 1) return;
+        forSession = lineOf(room, 0, 1.2);
+        const bool hasTwoLines = room.height() >= 3;
+        if (!card.isOpen && hasCallToShow(client) && (hasTwoLines || (words.isRoutine && !countsDown))) {
+            drawSessionCall(canvas, client, forSession);
+            if (!hasTwoLines) return;
+            forSession = room.adjusted(0, 1.25, 0, 0);
         }
-        if (!call.isEmpty() && !card.isOpen)
-            canvas.userText(lineOf(room, -0.1, 1.2), call, {TextSize::Small, FontRole::Strong});
-        else canvas.text(lineOf(room, -0.1, 1.2), {words.full, words.medium, words.brief, {}}, {TextSize::Small});
-        if (words.share) drawSessionBar(canvas, client, lineOf(room, 1.35, 0.6), *words.share);
+        if (!countsDown) canvas.text(forSession, {words.full, words.medium, words.brief, {}}, {TextSize::Small});
     });
+    drawCountdownOn(canvas, in, client.id, card.rect, forSession);
+    if (in.options.powerButtons && client.state != ClientState::Dead && fits(state))
+        drawThreadsButton(canvas, in, card);
     if (card.isOpen)
         drawClientThreads(canvas, in, client, card.rect.adjusted(0.6, kAboveThreads, -0.6, -kBelowThreads));
 }
@@ -127,39 +149,42 @@ std::vector<const ClientView*> clientsByRelevance(const ViewInput& in, const Tre
 
 }  // namespace
 
-QPointF SessionCard::sessionPort() const {
-    return {rect.left(), rect.top() + std::min(rect.height(), kSessionCardHeight) / 2};
-}
+QPointF SessionCard::sessionPort() const { return {rect.left(), rect.top() + kSessionCardHeights[0] / 2}; }
 
 QPointF SessionCard::socketPort() const {
     return isOpen ? QPointF(rect.left(), std::min(rect.top() + kAboveThreads + 4.1, rect.bottom() - 5.5))
                   : sessionPort();
 }
 
-SessionColumn layOutSessions(const ViewInput& in, const TreeLayout& tree, const ClientView* opened,
-                             const QRectF& area) {
+SessionColumn layOutSessions(const ViewInput& in, const ServerView* shown, const TreeLayout& tree,
+                             const ClientView* opened, const QRectF& area, double openWidth) {
     std::vector<const ClientView*> clients = clientsByRelevance(in, tree, opened);
     const auto count = static_cast<double>(clients.size());
-    const double line = kSessionLineHeight + kSessionGap, frame = kAboveThreads + kBelowThreads;
+    const double line = kSessionCardHeights[0] + kSessionGap, frame = kAboveThreads + kBelowThreads;
     // The open card leaves room for three other clients if it can, and always for the line that counts them.
     const double reserved = std::min(count - 1, 3.0) * line + (count > 4 ? kMoreClientsHeight + kSessionGap : 0);
     const double least = frame + kLeastThreadsHeight;
     if (least + (count > 1 ? kMoreClientsHeight + kSessionGap : 0) > area.height()) opened = nullptr;
     const double open = opened ? std::clamp(area.height() - reserved, least, frame + threadsHeightOf(in, *opened)) : 0;
     const double others = count - (opened ? 1 : 0), room = area.height() - (opened ? open : -kSessionGap) + 0.01;
-    const double height = others * (kSessionCardHeight + kSessionGap) <= room ? kSessionCardHeight : kSessionLineHeight;
+    std::size_t mostLines = kSessionCardHeights.size() - 1;
+    while (mostLines > 0 && others * (kSessionCardHeights.at(mostLines) + kSessionGap) > room) --mostLines;
     SessionColumn column{{}, 0, area};
     if (others * line > room)
         column.hidden =
             static_cast<int>(others - std::max(0.0, std::floor((room - kMoreClientsHeight - kSessionGap) / line)));
     clients.resize(clients.size() - static_cast<std::size_t>(column.hidden));
     std::ranges::sort(clients, {}, [](const ClientView* client) { return client->id.value; });
-    const double spare = column.hidden > 0 ? 0 : std::max(0.0, room - others * (height + kSessionGap));
-    const double extra = std::min(0.8, spare / (count + 1));
-    double top = (spare - extra * (count - 1)) / 2;
+    // Each client has a slot of the same height, so a card that grows or joins moves no other.
+    double top = 0;
     for (const ClientView* client : clients) {
-        column.cards.push_back({client, lineOf(area, top, client == opened ? open : height), client == opened});
-        top += column.cards.back().rect.height() + kSessionGap + extra;
+        const bool isOpen = client == opened;
+        const std::size_t lines =
+            (hasCallToShow(*client) ? 1U : 0U) + (hasSessionToShow(in, shown, tree, *client) ? 1U : 0U);
+        QRectF rect = lineOf(area, top, isOpen ? open : kSessionCardHeights.at(std::min(lines, mostLines)));
+        if (isOpen) rect.setLeft(area.right() - openWidth);
+        column.cards.push_back({client, rect, isOpen});
+        top += (isOpen ? open : kSessionCardHeights.at(mostLines)) + kSessionGap;
     }
     return column;
 }

@@ -23,8 +23,9 @@ struct SessionColumn {
     QRectF area;
 };
 
-/// If not all clients fit, those that have to do with the drawn znodes come first.
-SessionColumn layOutSessions(const ViewInput& in, const TreeLayout& tree, const ClientView* opened, const QRectF& area);
+/// If not all clients fit, those that have to do with the drawn znodes come first. The open card grows to the left.
+SessionColumn layOutSessions(const ViewInput& in, const ServerView* shown, const TreeLayout& tree,
+                             const ClientView* opened, const QRectF& area, double openWidth);
 void drawSessions(Canvas& canvas, const ViewInput& in, const ServerView* shown, const SessionColumn& column);
 
 }  // namespace zab

@@ -7,21 +7,15 @@
 namespace zab {
 namespace {
 
-bool isEventOfWatch(const Event& e) {
+bool isNotifying(const Event& e) {
     using enum EventKind;
-    if (e.kind == WatchSet || e.kind == WatchFired || e.kind == ClientWatchEvent) return true;
-    return (e.kind == CallbackStarted || e.kind == CallbackEnded) && fields::Watch{e}.type() != WatchEventType::None;
+    const bool isInClient = e.kind == ClientWatchEvent || e.kind == CallbackStarted || e.kind == CallbackEnded;
+    return isInClient && fields::Watch{e}.type() != WatchEventType::None;
 }
 
-ClientId lastActiveClient(const ViewInput& in) {
-    ClientId caller;
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
-        const Event& e = in.trace.at(id);
-        // A watcher comes before a later writer, so that its card is open when the notification arrives.
-        if (isEventOfWatch(e)) return (e.actor.isClient() ? e.actor : e.peer).client();
-        if (!caller && e.kind == EventKind::ClientRequest && !isNoise(e)) caller = e.actor.client();
-    }
-    return caller;
+bool hasNotificationInside(const ClientView& client) {
+    const auto isNotification = [](const ClientEventView& event) { return event.xid == 0 && event.type != "None"; };
+    return (client.calling && isNotification(client.callback)) || std::ranges::any_of(client.waiting, isNotification);
 }
 
 /// Adds at most `most` new paths from one source, so that no source crowds out the others.
@@ -121,17 +115,19 @@ bool hasEverConnected(const ClientView& client) {
     return client.lastSession || client.server || client.nextServer || client.outstanding > 0;
 }
 
-const ClientView* clientToOpen(const ViewInput& in) {
-    const auto running = [&in](ClientId id) -> const ClientView* {
-        const auto found = std::ranges::find(in.cluster.clients, id, &ClientView::id);
-        return found != in.cluster.clients.end() && found->state != ClientState::Dead && hasEverConnected(*found)
-                   ? &*found
-                   : nullptr;
-    };
-    for (auto id = in.options.opened.rbegin(); id != in.options.opened.rend(); ++id)
-        if (const ClientView* client = running(*id)) return client;
-    if (const ClientView* client = running(in.options.selected.client)) return client;
-    return running(lastActiveClient(in));
+const ClientView* requestedClient(const ViewInput& in) {
+    for (auto id = in.options.opened.rbegin(); id != in.options.opened.rend(); ++id) {
+        const ClientView* client = clientIn(in.cluster, *id);
+        if (client && client->state != ClientState::Dead && hasEverConnected(*client)) return client;
+    }
+    return nullptr;
+}
+
+const ClientView* notifiedClient(const ViewInput& in) {
+    if (in.cluster.playing && in.cluster.traffic.isOn) return nullptr;  // the cards would never be still
+    if (in.focus && isNotifying(*in.focus)) return clientIn(in.cluster, in.focus->actor);
+    const auto found = std::ranges::find_if(in.cluster.clients, hasNotificationInside);
+    return found == in.cluster.clients.end() ? nullptr : &*found;
 }
 
 }  // namespace zab

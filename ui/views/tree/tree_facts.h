@@ -23,8 +23,10 @@ std::vector<std::string> activePaths(const ViewInput& in, const ServerView& show
 std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const ServerView& shown,
                                             const std::string& path);
 
-/// Whose threads are shown. nullptr if no client is running.
-const ClientView* clientToOpen(const ViewInput& in);
+/// The running client whose threads the user or the lesson has asked for; nullptr if there is none.
+const ClientView* requestedClient(const ViewInput& in);
+/// A client through whose threads a notification is passing; nullptr if there is none.
+const ClientView* notifiedClient(const ViewInput& in);
 /// False for a client that the scenario names, until it is first used.
 bool hasEverConnected(const ClientView& client);
 

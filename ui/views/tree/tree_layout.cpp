@@ -1,40 +1,46 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_layout.h"
 
+#include "ui/views/kit/znode_facts.h"
+
 #include <cmath>
+#include <numeric>
 
 namespace zab {
 namespace {
 
 /// `margin` is the room that the labels of a znode take above and below it.
 struct ZnodeMeasures {
-    double height, margin, leastPitch, mostPitch, leastWidth, mostWidth;
+    double height, margin, leastPitch, mostPitch, mostWidth;
 };
 
-const ZnodeMeasures& measuresOf(ZnodeDetail detail) {
-    static constexpr std::array<ZnodeMeasures, 3> kMeasures{
-        {{3.5, 1.0, 5.5, 7.5, 10, 14}, {1.8, 0.1, 2.15, 3.2, 8, 16}, {1.2, 0, 1.3, 1.6, 6, 9}}};
-    return kMeasures.at(static_cast<std::size_t>(detail));
+ZnodeMeasures measuresOf(const ZnodeStyle& style) {
+    const double k = style.scale;
+    if (style.detail == ZnodeDetail::Card) return {3.5 * k, 1, 3.5 * k + 2, 7.5 * k, 15 * k};
+    if (style.detail == ZnodeDetail::Line) return {1.8 * k, 0.1, 2.15 * k, 3.4 * k, 16 * k};
+    return {1.2, 0, 1.3, 1.6, 9};
 }
 
 constexpr double kRootSide = 2.4, kRootCardWidth = 10, kLeastBranch = 1.8, kFoldMargin = 0.7, kPanHintHeight = 1.4;
 
-double rootWidthOf(const TreeLayout& layout) { return layout.hasRootCard ? kRootCardWidth : kRootSide; }
+double rootWidthOf(const TreeLayout& layout) {
+    return layout.hasRootCard ? kRootCardWidth : kRootSide * layout.style.scale;
+}
 
 /// Columns and rows.
 QSize znodesThatFit(const TreeLayout& layout, QSizeF room) {
-    const ZnodeMeasures& m = measuresOf(layout.detail);
-    return {static_cast<int>((room.width() - rootWidthOf(layout) - kFoldMargin) / (m.leastWidth + kLeastBranch)),
+    const ZnodeMeasures m = measuresOf(layout.style);
+    return {static_cast<int>((room.width() - rootWidthOf(layout) - kFoldMargin) / (6 + kLeastBranch)),
             static_cast<int>(room.height() / m.leastPitch)};
 }
 
 /// Each item gets the height that it or its children need, and the rows share what is left of `height`.
 void spanZnodes(TreeLayout& layout, double height) {
-    const ZnodeMeasures& m = measuresOf(layout.detail);
+    const ZnodeMeasures m = measuresOf(layout.style);
     const std::vector<OutlineItem>& items = layout.outline.items;
     std::vector<double> own(items.size()), below(items.size());
     for (std::size_t i = items.size(); i-- > 0;) {
-        own[i] = std::max(below[i], (i == 0 ? kRootSide : m.leastPitch) + layout.bandsHeight(i));
+        own[i] = std::max(below[i], (i == 0 ? kRootSide * layout.style.scale : m.leastPitch) + layout.bandsHeight(i));
         if (i > 0) below[items[i].parent] += own[i];
     }
     const double spare = std::clamp((height - own[0]) / items[0].rows, 0.0, m.mostPitch - m.leastPitch);
@@ -49,25 +55,76 @@ void spanZnodes(TreeLayout& layout, double height) {
     }
 }
 
-/// With the tree's top left corner at the origin. False if the tree is larger than `room`.
-bool placeZnodes(TreeLayout& layout, ZnodeDetail detail, QSizeF room) {
-    layout.detail = detail;
-    spanZnodes(layout, room.height());
-    const ZnodeMeasures& m = measuresOf(detail);
-    const Outline& outline = layout.outline;
-    const double root = rootWidthOf(layout), column = (room.width() - root - kFoldMargin) / std::max(1, outline.depth);
-    const double width = std::clamp(std::min(column * 0.85, column - kLeastBranch), m.leastWidth, m.mostWidth);
-    const double branch = std::clamp(column - width, kLeastBranch, 7.0);
-    layout.extent = {0, 0, root + outline.depth * (width + branch) + kFoldMargin, layout.spans[0].second};
-    layout.boxes.clear();
-    for (std::size_t i = 0; i < outline.items.size(); ++i) {
-        const OutlineItem& item = outline.items[i];
-        const double head = i == 0 ? kRootSide : item.isRest ? std::min(m.height, 1.8) : m.height;
-        const double height = head + layout.bandsHeight(i), right = root + item.depth * (width + branch);
-        const double top = (layout.spans[i].first + layout.spans[i].second - height) / 2;
-        layout.boxes.emplace_back(i == 0 ? 0 : right - width, top, i == 0 ? root : width, height);
+/// The width for its name alone, and for all that it says. A long name or value does not shrink the whole tree.
+std::pair<double, double> znodeWidthsOf(const Canvas& canvas, const TreeLayout& layout, std::size_t index) {
+    const OutlineItem& item = layout.outline.items[index];
+    const ZnodeStyle& style = layout.style;
+    if (item.isRest) return {6, 6};
+    const double name =
+        std::min(11 * style.scale, canvas.widthOf(znodeLabel(item.path).left(40), style.nameType())) + 1.7;
+    const double bands = layout.bandsHeight(index) > 0 ? 9.5 : 0;
+    const bool isOwned = item.znode && item.znode->isEphemeral();
+    // The same for every value, so that a write moves nothing.
+    const bool hasValue = !item.znode || !item.znode->data.empty() || item.children.empty();
+    double full = name;
+    if (style.detail == ZnodeDetail::Card) full = std::max(name, (hasValue ? 9.5 : 6) * style.scale);
+    else if (style.detail == ZnodeDetail::Line) full += (isOwned ? 2.2 : hasValue ? 5 : 0) * style.scale;
+    return {std::max(name, bands / 2), std::max(full, bands)};
+}
+
+/// Of each depth from 1 on. They share `room`, or exceed it if their names need more.
+struct ZnodeColumns {
+    std::vector<double> widths;
+    double branch = kLeastBranch;
+    bool saysAll = true;
+};
+
+ZnodeColumns znodeColumnsOf(const Canvas& canvas, const TreeLayout& layout, double room) {
+    const auto depth = static_cast<std::size_t>(layout.outline.depth);
+    std::vector<double> least(depth), full(depth);
+    for (std::size_t i = 1; i < layout.outline.items.size(); ++i) {
+        const auto column = static_cast<std::size_t>(layout.outline.items[i].depth - 1);
+        const auto [name, all] = znodeWidthsOf(canvas, layout, i);
+        least[column] = std::max(least[column], name), full[column] = std::max(full[column], all);
     }
-    return layout.extent.width() <= room.width() + 0.01 && layout.extent.height() <= room.height() + 0.01;
+    const double count = std::max(1, layout.outline.depth), free = room - count * kLeastBranch;
+    const double ofNames = std::reduce(least.begin(), least.end()), ofAll = std::reduce(full.begin(), full.end());
+    const double share = std::clamp((free - ofNames) / std::max(0.01, ofAll - ofNames), 0.0, 1.0);
+    const double spare = std::max(0.0, free - ofAll) / count, most = measuresOf(layout.style).mostWidth;
+    ZnodeColumns columns{{}, std::min(7.0, kLeastBranch + spare * 0.3), ofAll <= free};
+    for (std::size_t i = 0; i < depth; ++i)
+        columns.widths.push_back(std::min(std::max(most, full[i]), std::lerp(least[i], full[i], share) + spare * 0.7));
+    return columns;
+}
+
+/// With the tree's top left corner at the origin. False if the tree needs more than `room` to say everything.
+bool placeZnodes(const Canvas& canvas, TreeLayout& layout, ZnodeStyle style, QSizeF room) {
+    layout.style = style;
+    spanZnodes(layout, room.height());
+    const ZnodeMeasures m = measuresOf(style);
+    const double root = rootWidthOf(layout);
+    const ZnodeColumns columns = znodeColumnsOf(canvas, layout, room.width() - root - kFoldMargin);
+    std::vector<double> rights{root};
+    for (const double width : columns.widths) rights.push_back(rights.back() + columns.branch + width);
+    layout.extent = {0, 0, rights.back() + kFoldMargin, layout.spans[0].second};
+    layout.boxes.clear();
+    for (std::size_t i = 0; i < layout.outline.items.size(); ++i) {
+        const OutlineItem& item = layout.outline.items[i];
+        const auto depth = static_cast<std::size_t>(item.depth);
+        const double head = i == 0 ? kRootSide * style.scale : item.isRest ? std::min(m.height, 1.8) : m.height;
+        const double height = head + layout.bandsHeight(i), width = i == 0 ? root : columns.widths[depth - 1];
+        const double top = (layout.spans[i].first + layout.spans[i].second - height) / 2;
+        layout.boxes.emplace_back(rights[depth] - width, top, width, height);
+    }
+    return columns.saysAll && layout.extent.height() <= room.height() + 0.01;
+}
+
+/// The largest first.
+std::vector<ZnodeStyle> znodeStylesAt(int zoom) {
+    using enum ZnodeDetail;
+    if (zoom > 0) return {{zoom > 1 ? Name : Line, 1}};
+    if (zoom < 0) return {{Card, 1.7}, {Card, 1.3}, {Card, 1}};
+    return {{Card, 1.7}, {Card, 1.3}, {Card, 1}, {Line, 1.25}, {Line, 1}};
 }
 
 /// Where the tree's top left corner goes. Until the user pans, `followed` is kept in the window.
@@ -83,7 +140,7 @@ QPointF treeOriginOf(const TreeLayout& layout, const std::optional<QPointF>& pan
 
 /// A parent stays beside those of its children that are in the window.
 void showThroughWindow(TreeLayout& layout, QPointF origin) {
-    const double margin = measuresOf(layout.detail).margin;
+    const double margin = measuresOf(layout.style).margin;
     const QRectF window = layout.window.adjusted(-0.01, -0.01, 0.01, 0.01);
     layout.extent.translate(origin);
     layout.right = window.left();
@@ -103,9 +160,24 @@ void showThroughWindow(TreeLayout& layout, QPointF origin) {
 
 }  // namespace
 
+Type ZnodeStyle::nameType() const {
+    if (detail == ZnodeDetail::Card)
+        return {scale > 1.5 ? TextSize::Giant : scale > 1 ? TextSize::Huge : TextSize::Large, FontRole::MonoStrong};
+    return {scale > 1                     ? TextSize::Large
+            : detail == ZnodeDetail::Line ? TextSize::Body
+                                          : TextSize::Small,
+            FontRole::MonoStrong};
+}
+
+Type ZnodeStyle::valueType() const {
+    if (detail == ZnodeDetail::Card)
+        return {scale > 1.5 ? TextSize::Huge : scale > 1 ? TextSize::Large : TextSize::Body, FontRole::Strong};
+    return {scale > 1 ? TextSize::Body : TextSize::Small, FontRole::Body, Qt::AlignRight};
+}
+
 double TreeLayout::bandsHeight(std::size_t item) const {
-    const bool hasBands = detail != ZnodeDetail::Name && (item > 0 || hasRootCard);
-    return hasBands ? static_cast<double>(watches[item].size()) * kWatchBandHeight : 0;
+    const bool hasBands = style.detail != ZnodeDetail::Name && (item > 0 || hasRootCard);
+    return hasBands ? static_cast<double>(watches[item].size()) * style.bandHeight() : 0;
 }
 
 QPolygonF TreeLayout::wayOut(std::size_t item) const {
@@ -120,19 +192,20 @@ QPolygonF TreeLayout::wayOut(std::size_t item) const {
 
 TreeLayout layOutTree(const Canvas& canvas, const ViewInput& in, const ServerView& shown,
                       const std::vector<std::string>& active, const std::vector<PendingWrite>& writes,
-                      const QRectF& area) {
+                      const SpentWatches& spent, const QRectF& area) {
     const StageOptions& options = in.options;
     TreeLayout layout;
-    layout.detail = options.treeZoom > 1 ? ZnodeDetail::Name : ZnodeDetail::Line;
-    layout.hasRootCard = options.treeZoom <= 1 && area.width() >= 24 && !watchesOn(in.cluster, "/").empty();
+    layout.style.detail = options.treeZoom > 1 ? ZnodeDetail::Name : ZnodeDetail::Line;
+    layout.hasRootCard = options.treeZoom <= 1 && area.width() >= 24 && !watchesOn(in.cluster, spent, "/").empty();
     QSizeF forRows = area.size();
     for (const std::string& path : active)
-        forRows.rheight() -= static_cast<double>(watchesOn(in.cluster, path).size()) * kWatchBandHeight;
+        forRows.rheight() -= static_cast<double>(watchesOn(in.cluster, spent, path).size()) * kWatchBandHeight;
     layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows));
     for (const OutlineItem& item : layout.outline.items)
-        layout.watches.push_back(item.isRest ? WatchesOnZnode() : watchesOn(in.cluster, item.path));
-    bool fits = placeZnodes(layout, options.treeZoom > 0 ? layout.detail : ZnodeDetail::Card, area.size());
-    if (!fits && options.treeZoom == 0) fits = placeZnodes(layout, ZnodeDetail::Line, area.size());
+        layout.watches.push_back(item.isRest ? WatchesOnZnode() : watchesOn(in.cluster, spent, item.path));
+    for (const ZnodeStyle& style : znodeStylesAt(options.treeZoom))
+        if (placeZnodes(canvas, layout, style, area.size())) break;
+    const bool fits = layout.extent.width() <= area.width() + 0.01 && layout.extent.height() <= area.height() + 0.01;
     layout.window = area.adjusted(0, 0, 0, fits ? 0 : -kPanHintHeight);
     std::optional<QPointF> pan;
     if (options.treePan) pan = canvas.toEm(*options.treePan);

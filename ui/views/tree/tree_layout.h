@@ -13,9 +13,19 @@ enum class ZnodeDetail : std::uint8_t {
     Name,  ///< the only one without bands for the watches
 };
 
+/// One way to draw the znodes. `scale` enlarges all its lengths, and from 1.25 on its text.
+struct ZnodeStyle {
+    ZnodeDetail detail = ZnodeDetail::Card;
+    double scale = 1;
+
+    Type nameType() const;
+    Type valueType() const;
+    double bandHeight() const { return scale > 1 ? 1.9 : kWatchBandHeight; }
+};
+
 struct TreeLayout {
     Outline outline;
-    ZnodeDetail detail = ZnodeDetail::Card;
+    ZnodeStyle style;
     double pitch = 0;           ///< of the rows
     QRectF window, extent;      ///< what is seen, and the whole tree
     std::vector<QRectF> boxes;  ///< of the outline's items
@@ -35,7 +45,7 @@ struct TreeLayout {
 
 TreeLayout layOutTree(const Canvas& canvas, const ViewInput& in, const ServerView& shown,
                       const std::vector<std::string>& active, const std::vector<PendingWrite>& writes,
-                      const QRectF& area);
+                      const SpentWatches& spent, const QRectF& area);
 
 /// An S-shaped line that is level at both ends.
 QPolygonF levelCurve(QPointF from, QPointF to);

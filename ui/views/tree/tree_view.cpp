@@ -19,6 +19,7 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
         return drawHeading(canvas, room, ViewText::tr("Znodes"), ViewText::tr("as last read"));
     const Zxid zxid = in.cluster.isReal() ? shown->lastCommitted : shown->lastProcessed;
     QString remark = ViewText::tr("at zxid %1").arg(zxidWord(zxid));
+    if (!in.cluster.isReal() && !shown->serving) remark = ViewText::tr("not serving");
     const ServerView* chosen = in.server(in.options.treeServer);
     if (chosen && chosen != shown && !isRunning(*chosen) && chosen->known.state != Certainty::Unknown)
         remark +=
@@ -26,7 +27,7 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
     drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id, in.cluster.myIds)), remark);
     if (left >= line.right()) return;
     const double pitch = (line.right() - left + 0.4) / static_cast<double>(in.cluster.servers.size());
-    const QRectF bar(left + pitch * static_cast<double>(shown - in.cluster.servers.data()) + 0.4, line.bottom() + 0.3,
+    const QRectF bar(left + pitch * static_cast<double>(shown - in.cluster.servers.data()) + 0.4, line.top() - 0.45,
                      pitch - 1.2, 0.25);
     canvas.begin(QStringLiteral("tree server"), {}, bar);
     canvas.box(bar, {canvas.color(Ink::Text), {}, {}}, Edge::Thin, 0.12);
@@ -66,7 +67,7 @@ TreeNotification placeNotification(const Canvas& canvas, const TreeLayout& tree,
     const QString event = QString::fromStdString(packet.watchEvent);
     QString text = event + QLatin1Char(' ') + shortPathWord(packet.watchPath) + rest;
     QPolygonF way = tree.wayOut(tree.outline.nearest(packet.watchPath));
-    const bool hasOwnRow = isFirstOfZnode && way.size() == 2 && tree.detail != ZnodeDetail::Name;
+    const bool hasOwnRow = isFirstOfZnode && way.size() == 2 && tree.style.detail != ZnodeDetail::Name;
     const double beside = hasOwnRow ? tree.right - way.front().x() - 1.5 : 0;
     const bool isBeside = widthOf(event + rest) <= beside;
     if (widthOf(text) > (isBeside ? beside : port.x() - tree.right - 4)) text = event + rest;
@@ -146,12 +147,29 @@ QString whyNoTree(const ClusterView& cluster) {
     return ViewText::tr("Logs do not show znodes. Open the servers' data directories together with their logs.");
 }
 
+/// Of what is right of the tree: a client's card, and `all` with the lane of the notifications.
+struct TreeSideWidths {
+    double folded = 0, open = 0, all = 0;
+};
+
+/// Threads that unfold by themselves take the lane, so that the tree stays where it is.
+TreeSideWidths treeSideWidthsOf(const ViewInput& in, double width) {
+    constexpr double kLeastLane = 3;
+    if (std::ranges::none_of(in.cluster.clients, hasEverConnected)) return {};
+    const double folded = std::clamp(width * 0.23, 12.5, 18.0),
+                 lane = std::clamp((width - 50) * 0.35, kLeastLane, 11.0);
+    if (!requestedClient(in)) return {folded, folded + lane - kLeastLane, folded + lane};
+    const double open = std::clamp(width * 0.4, kLeastThreadsWidth, 30.0);
+    return {folded, open, open + lane};
+}
+
 /// The kinds of watches that the legend explains. A small view has no legend.
-std::set<WatchBand> bandsToExplain(const ViewInput& in, const std::vector<std::string>& active, const QRectF& body) {
+std::set<WatchBand> bandsToExplain(const ViewInput& in, const SpentWatches& spent,
+                                   const std::vector<std::string>& active, const QRectF& body) {
     std::set<WatchBand> bands;
     if (body.height() < 24 || body.width() < 55) return bands;
     for (const std::string& path : active)
-        for (const auto& [band, watchers] : watchesOn(in.cluster, path)) bands.insert(band);
+        for (const auto& [band, watchers] : watchesOn(in.cluster, spent, path)) bands.insert(band);
     return bands;
 }
 
@@ -160,25 +178,20 @@ std::set<WatchBand> bandsToExplain(const ViewInput& in, const std::vector<std::s
 void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const ServerView* shown = treeServerOf(in);
     drawTreeHeading(canvas, in, shown, lineOf(area, 0, kHeadingHeight));
-    const QRectF body = area.adjusted(0, kHeadingHeight + 0.9, 0, 0);
-    const bool hasClients = std::ranges::any_of(in.cluster.clients, hasEverConnected);
-    const double clientsWidth = hasClients ? std::clamp(body.width() * 0.42, 17.0, 31.0) : 0;
-    const double lane = hasClients ? std::clamp((body.width() - 50) * 0.44, 3.0, 14.0) : 0;
-    const ClientView* opened = clientToOpen(in);
+    const QRectF body = area.adjusted(0, kHeadingHeight + 0.5 + roomBelowStrip(canvas), 0, 0);
+    const TreeSideWidths side = treeSideWidthsOf(in, body.width());
+    const ClientView* opened = requestedClient(in);
+    if (!opened && side.open >= kLeastThreadsWidth) opened = notifiedClient(in);
     const std::vector<PendingWrite> writes = shown ? pendingWritesOn(in, *shown) : std::vector<PendingWrite>();
     const std::vector<std::string> active =
-        shown ? activePaths(in, *shown, opened, writes) : std::vector<std::string>();
-    const std::set<WatchBand> explained = bandsToExplain(in, active, body);
+        shown ? activePaths(in, *shown, requestedClient(in), writes) : std::vector<std::string>();
+    const SpentWatches spent = spentWatchesOf(in);
+    const std::set<WatchBand> explained = bandsToExplain(in, spent, active, body);
     const double legend = static_cast<double>(explained.size()) * kWatchLegendPitch;
-    QRectF treeArea = body.adjusted(0, 0, -clientsWidth - lane, -legend);
-    TreeLayout tree;
-    if (shown) tree = layOutTree(canvas, in, *shown, active, writes, treeArea);
-    // A tree that is a little too wide takes room from the lane of the notifications.
-    if (const double over = tree.extent.width() - treeArea.width(); over > 0.01 && over <= lane - 3) {
-        treeArea.adjust(0, 0, over + 0.01, 0);
-        tree = layOutTree(canvas, in, *shown, active, writes, treeArea);
-    }
-    const SessionColumn column = layOutSessions(in, tree, opened, body.adjusted(body.width() - clientsWidth, 0, 0, 0));
+    const QRectF treeArea = body.adjusted(0, 0, -side.all, -legend);
+    const TreeLayout tree = shown ? layOutTree(canvas, in, *shown, active, writes, spent, treeArea) : TreeLayout();
+    const SessionColumn column =
+        layOutSessions(in, shown, tree, opened, body.adjusted(body.width() - side.folded, 0, 0, 0), side.open);
     if (!shown) {
         canvas.begin({});
         canvas.paragraph(treeArea.adjusted(0, treeArea.height() / 2 - 2, 0, 0), whyNoTree(in.cluster),
@@ -192,8 +205,7 @@ void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     drawSessions(canvas, in, shown, column);
     for (const TreeNotification& notification : notifications) drawNotification(canvas, in, notification);
     drawTreeHints(canvas, in, tree, treeArea);
-    if (!isQuestionOpen(in))
-        drawWatchLegend(canvas, explained, body.adjusted(0, treeArea.height(), -clientsWidth - 1, 0));
+    if (!isQuestionOpen(in)) drawWatchLegend(canvas, explained, body.adjusted(0, treeArea.height(), -side.open - 1, 0));
 }
 
 }  // namespace zab

@@ -8,6 +8,8 @@ namespace zab {
 
 /// Keys of two things without shapes, whose bounds tell the mouse how far the tree can be panned.
 inline constexpr QLatin1String kTreeWindowKey("tree window"), kTreeExtentKey("tree extent");
+/// The paths of the button that unfolds or folds the threads of its client.
+inline constexpr const char *kShowThreads = "show threads", *kHideThreads = "hide threads";
 
 void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area);
 

@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/watches.h"
 
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
 namespace zab {
 namespace {
 
 constexpr std::size_t kMostNamedWatchers = 6;
+
+const WatchView* watchAt(const ServerView& server, std::string_view path, bool child) {
+    const auto orderOf = [](const WatchView& watch) { return std::pair(watch.child, std::string_view(watch.path)); };
+    const std::pair wanted(child, path);
+    const auto watch = std::ranges::lower_bound(server.watches, wanted, {}, orderOf);
+    return !isRunning(server) || watch == server.watches.end() || orderOf(*watch) != wanted ? nullptr : &*watch;
+}
 
 ClientId clientOfSession(const ServerView& server, SessionId session) {
     const auto found = std::ranges::find(server.connections, session, &ConnectionView::session);
@@ -32,6 +41,8 @@ WatchBand bandOfWatch(const ClusterView& cluster, const ServerView& server, cons
 }
 
 Tone watchBandTone(const Canvas& canvas, WatchBand band) {
+    if (band == WatchBand::Spent)
+        return {canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), canvas.color(Ink::TextSoft), {}, true};
     if (band == WatchBand::Data) return canvas.solid(Ink::OnClient, Ink::Surface);
     return band == WatchBand::Child ? canvas.tinted(Ink::Sync) : canvas.solid(Ink::Commit, Ink::OnCommit);
 }
@@ -49,11 +60,11 @@ QString watcherNames(const Watchers& watchers, bool withServers, const MyIds& id
 /// The longest first.
 QStringList watchBandWordings(WatchBand band, const Watchers& watchers, const MyIds& ids) {
     const std::array brief{ViewText::tr("data: %1"), ViewText::tr("child: %1"), ViewText::tr("persistent: %1"),
-                           ViewText::tr("recursive: %1")};
+                           ViewText::tr("recursive: %1"), ViewText::tr("spent: %1")};
     const QString names = watcherNames(watchers, false, ids), full = ViewText::tr("%1: %2").arg(watchBandName(band));
     const QString& shortForm = brief.at(static_cast<std::size_t>(band));
     QStringList wordings;
-    if (watchers.count == 1) wordings << full.arg(watcherNames(watchers, true, ids));
+    if (watchers.count == 1 && band != WatchBand::Spent) wordings << full.arg(watcherNames(watchers, true, ids));
     return wordings << full.arg(names) << shortForm.arg(names) << names
                     << ViewText::tr("%n clients", nullptr, watchers.count);
 }
@@ -63,6 +74,8 @@ void drawWatchBand(Canvas& canvas, WatchBand band, const QRectF& rect, const QSt
     const QRectF room = rect.adjusted(1.6, 0, -0.4, 0);
     canvas.box(rect, tone, Edge::Thin, 0.35);
     canvas.icon({rect.left() + 0.85, rect.center().y()}, 1.05, watchBandIcon(band), tone.text);
+    if (rect.height() >= 1.7 && canvas.text(room, {wordings.front(), {}}, {TextSize::Large, FontRole::Strong}) > 0)
+        return;
     for (const QString& wording : wordings)
         for (const TextSize size : {TextSize::Body, TextSize::Small})
             if (canvas.text(room, {wording, {}}, {size, FontRole::Strong}) > 0) return;
@@ -74,20 +87,49 @@ std::pair<QString, QString> watchBandRule(WatchBand band) {
     if (band == WatchBand::Child)
         return {ViewText::tr("fires when a direct child is created or deleted, or this znode is deleted"),
                 ViewText::tr("a child is created or deleted, or this znode is deleted")};
+    if (band == WatchBand::Spent) return {ViewText::tr("has fired once, and the client has not set it again"), {}};
     if (band == WatchBand::Persistent) return {ViewText::tr("a data and child watch that stays set"), {}};
     return {ViewText::tr("a data watch on this whole subtree that stays set"), {}};
 }
 
 }  // namespace
 
-WatchesOnZnode watchesOn(const ClusterView& cluster, const std::string& path) {
-    const auto orderOf = [](const WatchView& watch) { return std::pair(watch.child, std::string_view(watch.path)); };
+// A lesson asks whether a watch fires again, so there it is shown as spent only after the next question.
+SpentWatches spentWatchesOf(const ViewInput& in) {
+    std::map<std::tuple<std::string, ClientId, WatchBand>, const Event*> fired;
+    EventId answered = kNoEvent;
+    bool isLesson = false;
+    for (EventId id = in.oldestEvent(); id < in.trace.size(); ++id) {
+        const Event& e = in.trace.at(id);
+        isLesson = isLesson || e.kind == EventKind::Say || e.kind == EventKind::Ask;
+        if (e.kind == EventKind::Ask && id + 1 < in.trace.size()) answered = id;
+        if (e.kind != EventKind::WatchFired || e.rule == RuleId::PersistentWatchTriggered) continue;
+        const bool isOfChildren = fields::Watch{e}.type() == WatchEventType::NodeChildrenChanged;
+        fired[{in.trace.text(e.text), e.peer.client(), isOfChildren ? WatchBand::Child : WatchBand::Data}] = &e;
+    }
+    SpentWatches spent;
+    for (const auto& [key, e] : fired) {
+        const auto& [path, id, band] = key;
+        const ClientView* client = clientIn(in.cluster, id);
+        const ServerView* server = client && client->connected ? in.server(client->server) : nullptr;
+        if (!server || client->session != fields::Watch{*e}.session() || (isLesson && e->id > answered)) continue;
+        const WatchView* again = watchAt(*server, path, band == WatchBand::Child);
+        if (again && std::ranges::count(again->sessions, client->session) > 0) continue;
+        Watchers& watchers = spent[path];
+        if (!watchers.first.empty() && watchers.first.back().first == id) continue;
+        ++watchers.count;
+        watchers.first.emplace_back(id, server->id);
+    }
+    return spent;
+}
+
+WatchesOnZnode watchesOn(const ClusterView& cluster, const SpentWatches& spent, const std::string& path) {
     WatchesOnZnode found;
+    if (const auto own = spent.find(path); own != spent.end()) found[WatchBand::Spent] = own->second;
     for (const ServerView& server : cluster.servers) {
         for (const bool child : {false, true}) {
-            const std::pair wanted(child, std::string_view(path));
-            const auto watch = std::ranges::lower_bound(server.watches, wanted, {}, orderOf);
-            if (!isRunning(server) || watch == server.watches.end() || orderOf(*watch) != wanted) continue;
+            const WatchView* watch = watchAt(server, path, child);
+            if (!watch) continue;
             for (const SessionId session : watch->sessions) {
                 const WatchBand band = bandOfWatch(cluster, server, *watch, session);
                 if (child && band != WatchBand::Child) continue;  // a watch that stays is in both tables
@@ -106,11 +148,13 @@ WatchesOnZnode watchesOn(const ClusterView& cluster, const std::string& path) {
 
 QString watchBandName(WatchBand band) {
     const std::array names{ViewText::tr("data watch"), ViewText::tr("child watch"), ViewText::tr("persistent watch"),
-                           ViewText::tr("recursive watch")};
+                           ViewText::tr("recursive watch"), ViewText::tr("spent watch")};
     return names.at(static_cast<std::size_t>(band));
 }
 
-const char* watchBandIcon(WatchBand band) { return band == WatchBand::Child ? "tree" : "observer"; }
+const char* watchBandIcon(WatchBand band) {
+    return band == WatchBand::Spent ? "close" : band == WatchBand::Child ? "tree" : "observer";
+}
 
 QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids) {
     QStringList lines;
@@ -121,12 +165,12 @@ QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids) {
 
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
                     const MyIds& ids) {
-    double top = box.height() - static_cast<double>(watches.size()) * kWatchBandHeight - 0.1;
+    const double pitch = box.height() / static_cast<double>(watches.size());
+    double top = -0.1;
     for (const auto& [band, watchers] : watches) {
         canvas.begin(keyOf("watches", path, static_cast<int>(band)));
-        drawWatchBand(canvas, band, lineOf(box, top, kWatchBandHeight - 0.15, 0.25),
-                      watchBandWordings(band, watchers, ids));
-        top += kWatchBandHeight;
+        drawWatchBand(canvas, band, lineOf(box, top, pitch - 0.15, 0.25), watchBandWordings(band, watchers, ids));
+        top += pitch;
     }
 }
 

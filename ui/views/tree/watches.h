@@ -12,7 +12,7 @@ namespace zab {
 inline constexpr double kWatchBandHeight = 1.55, kWatchLegendPitch = 1.6;
 
 /// A server keeps the watch of `exists` among its data watches.
-enum class WatchBand : std::uint8_t { Data, Child, Persistent, Recursive };
+enum class WatchBand : std::uint8_t { Data, Child, Persistent, Recursive, Spent };
 
 struct Watchers {
     std::vector<std::pair<ClientId, ServerId>> first;  ///< by id, each with the server that has its watch
@@ -20,8 +20,12 @@ struct Watchers {
 };
 using WatchesOnZnode = std::map<WatchBand, Watchers>;
 
+/// By path: the clients whose watch has fired lately, and who have not set it again.
+using SpentWatches = std::map<std::string, Watchers>;
+SpentWatches spentWatchesOf(const ViewInput& in);
+
 /// Of all running servers: a watch is only on the server that its client is connected to.
-WatchesOnZnode watchesOn(const ClusterView& cluster, const std::string& path);
+WatchesOnZnode watchesOn(const ClusterView& cluster, const SpentWatches& spent, const std::string& path);
 
 /// "data watch"
 QString watchBandName(WatchBand band);
@@ -29,7 +33,7 @@ const char* watchBandIcon(WatchBand band);
 /// A line for each band, such as "data watch: C2 on S2".
 QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids);
 
-/// The bands fill the bottom of `box`.
+/// The bands fill `box`.
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
                     const MyIds& ids);
 void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRectF& room);

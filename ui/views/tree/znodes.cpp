@@ -18,6 +18,7 @@ struct ZnodeFacts {
     bool hasFired = false;                ///< a notification about it is in flight
     const PendingWrite* write = nullptr;  ///< the next one
     std::int64_t writes = 0;
+    QString warning = {};  ///< its value is not committed
 };
 
 QString znodeValueWord(const Znode& znode, qsizetype letters) {
@@ -76,6 +77,7 @@ QString dissenterNames(const ZnodeFacts& facts, const MyIds& ids) {
 void describeZnode(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts) {
     const OutlineItem& item = facts.item;
     QStringList lines{joinedByDot(item.znode ? znodeValueWord(*item.znode, 60) : QString(), znodeKindWord(in, item))};
+    if (!facts.warning.isEmpty()) lines << facts.warning;
     if (facts.write) lines << pendingWriteWordings(facts).front();
     lines << watchLines(facts.watches, in.cluster.myIds);
     for (const ServerView* server : facts.dissenters)
@@ -86,6 +88,7 @@ void describeZnode(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts)
 
 Tone znodeTone(const Canvas& canvas, const ZnodeFacts& facts) {
     const Znode* znode = facts.item.znode;
+    if (!facts.warning.isEmpty()) return canvas.tinted(Ink::Down);
     if (facts.hasFired) return canvas.tinted(Ink::Looking);
     if (facts.write) return canvas.tinted(Ink::Proposal);
     if (!znode) return {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
@@ -93,13 +96,17 @@ Tone znodeTone(const Canvas& canvas, const ZnodeFacts& facts) {
     return {canvas.color(Ink::Surface), canvas.color(Ink::Text), canvas.color(Ink::Text)};
 }
 
-void writeZnodeCard(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box) {
-    canvas.userText(lineOf(box, 0.4, 1.4, 0.8), znodeLabel(item.path), {TextSize::Large, FontRole::MonoStrong});
-    const QRectF line = lineOf(box, 1.85, 1.2, 0.8);
+void writeZnodeCard(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box,
+                    const ZnodeStyle& style) {
+    canvas.userText(lineOf(box, 0.4 * style.scale, 1.4 * style.scale, 0.8), znodeLabel(item.path), style.nameType());
+    const QRectF line = lineOf(box, 1.85 * style.scale, 1.2 * style.scale, 0.8);
     const QString kind = znodeKindWord(in, item), value = item.znode ? znodeValueWord(*item.znode, 24) : QString();
     const bool isOwned = item.znode && item.znode->isEphemeral();
     const QString owner = isOwned ? znodeOwnerWord(in, *item.znode) : QString();
-    const Type small{TextSize::Small}, strong{TextSize::Body, FontRole::Strong};
+    const Type small{style.scale > 1.5 ? TextSize::Large
+                     : style.scale > 1 ? TextSize::Body
+                                       : TextSize::Small},
+        strong = style.valueType();
     // The value of a lock's znode is only an address, so the owner comes first.
     const bool hasValue = !value.isEmpty() && !(isOwned && sequenceOf(baseName(item.path)));
     const double kept = isOwned ? canvas.widthOf(owner, small) + 1.2 : 0;
@@ -122,7 +129,9 @@ void drawZnodeTag(Canvas& canvas, const QRectF& line, const char* icon, const To
     canvas.text(tag.adjusted(hasIcon ? 1.7 : 0.4, 0, 0, 0), {text, {}}, type);
 }
 
-void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts, const QRectF& box, bool hasValue) {
+void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts, const QRectF& box,
+                    const ZnodeStyle& style) {
+    const bool hasValue = style.detail == ZnodeDetail::Line;
     const OutlineItem& item = facts.item;
     QRectF line = box.adjusted(0.5, 0, item.toggle.empty() ? -0.4 : -0.7, 0);
     const auto addIcon = [&](const char* name, Ink ink) {
@@ -130,9 +139,14 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
         line.setRight(line.right() - 1.3);
     };
     if (!hasValue && !facts.watches.empty()) addIcon(watchBandIcon(facts.watches.begin()->first), Ink::OnClient);
-    if (!facts.dissenters.empty()) addIcon("warning", Ink::LookingText);
-    const Type name{box.width() >= 11 ? TextSize::Body : TextSize::Small, FontRole::MonoStrong};
-    line.setLeft(line.left() + 0.5 + canvas.userText(line, znodeLabel(item.path), name));
+    const bool hasRoom = canvas.widthOf(znodeLabel(item.path).left(8), style.nameType()) + 1.3 <= line.width();
+    if (!facts.dissenters.empty() && hasRoom) addIcon("warning", Ink::LookingText);
+    line.setLeft(line.left() + 0.5 + canvas.userText(line, znodeLabel(item.path), style.nameType()));
+    if (!facts.warning.isEmpty()) {
+        canvas.text(line, {facts.warning, ViewText::tr("not committed"), {}},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignRight});
+        return;
+    }
     if (facts.write) {
         if (line.width() >= 1.8)
             drawZnodeTag(canvas, lineOf(line, (line.height() - 1.2) / 2, 1.2), "delay", pendingWriteTone(canvas),
@@ -140,7 +154,7 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
         return;
     }
     if (!hasValue) return;
-    const Type type{TextSize::Small, FontRole::Body, Qt::AlignRight};
+    const Type type = style.valueType();
     if (!facts.dissenters.empty() &&
         canvas.text(line, {QStringLiteral("≠ ") + dissenterNames(facts, in.cluster.myIds), {}}, type) > 0)
         return;
@@ -152,7 +166,11 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
 
 void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box, const MyIds& ids) {
     const std::string& path = facts.item.path;
-    if (facts.write) {
+    if (!facts.warning.isEmpty()) {
+        canvas.begin(keyOf("uncommitted", path));
+        drawZnodeTag(canvas, lineOf(box, -1, kZnodeTagHeight).adjusted(-1, 0, 0.5, 0), "warning",
+                     canvas.solid(Ink::Down, Ink::OnDown), {facts.warning, ViewText::tr("not committed")});
+    } else if (facts.write) {
         canvas.begin(keyOf("pending write", path));
         drawZnodeTag(canvas, lineOf(box, -1, kZnodeTagHeight).adjusted(-1, 0, 0.5, 0), "delay",
                      pendingWriteTone(canvas), pendingWriteWordings(facts));
@@ -200,7 +218,7 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
                std::size_t index) {
     const OutlineItem& item = facts.item;
     const QRectF &box = layout.boxes[index], head = box.adjusted(0, 0, 0, -layout.bandsHeight(index));
-    const bool isCard = layout.detail == ZnodeDetail::Card, hasBands = layout.bandsHeight(index) > 0;
+    const bool isCard = layout.style.detail == ZnodeDetail::Card, hasBands = layout.bandsHeight(index) > 0;
     canvas.begin(keyOf("znode", item.path), {.kind = HitKind::Value, .server = server, .path = item.path}, box);
     if (canvas.hasWords()) describeZnode(canvas, in, facts);
     const bool isDashed = !item.znode || item.znode->isEphemeral();
@@ -209,19 +227,21 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
                index == 0 && !hasBands ? box.height() / 2 : std::min(0.55, box.height() / 4));
     if (item.path == znodeInFocus(in)) canvas.focus();
     if (index == 0) {
-        canvas.text(head, {QStringLiteral("/")}, {TextSize::Large, FontRole::MonoStrong, Qt::AlignHCenter});
+        canvas.text(head, {QStringLiteral("/")},
+                    {std::max(TextSize::Large, layout.style.nameType().size), FontRole::MonoStrong, Qt::AlignHCenter});
         if (!hasBands && !facts.watches.empty())
             canvas.icon({box.center().x(), box.top() - 0.6}, 1.1, watchBandIcon(facts.watches.begin()->first),
                         canvas.color(Ink::OnClient));
     } else if (isCard) {
-        writeZnodeCard(canvas, in, item, head);
+        writeZnodeCard(canvas, in, item, head, layout.style);
     } else {
-        writeZnodeLine(canvas, in, facts, head, layout.detail == ZnodeDetail::Line);
+        writeZnodeLine(canvas, in, facts, head, layout.style);
     }
-    if (hasBands) drawWatchBands(canvas, item.path, facts.watches, box, in.cluster.myIds);
+    if (hasBands)
+        drawWatchBands(canvas, item.path, facts.watches, {head.bottomLeft(), box.bottomRight()}, in.cluster.myIds);
     if (index == 0) return;
     if (isCard) drawZnodeTags(canvas, facts, box, in.cluster.myIds);
-    drawZnodeFold(canvas, in, item, box);
+    drawZnodeFold(canvas, in, item, head);
 }
 
 /// A branch to or from a znode outside the window ends at the window's edge.
@@ -232,11 +252,13 @@ void drawBranches(Canvas& canvas, const TreeLayout& layout) {
         const QRectF &parent = layout.boxes[item.parent], &box = layout.boxes[i];
         const bool isInRow = box.top() >= window.top() && box.bottom() <= window.bottom();
         if (!layout.isInside[i] && !(layout.isInside[item.parent] && isInRow && box.right() > window.right())) continue;
-        const QPointF from(std::max(window.left(), parent.right()),
-                           std::clamp(parent.center().y(), window.top(), window.bottom()));
+        const QPointF from(
+            std::max(window.left(), parent.right()),
+            std::clamp(parent.center().y() - layout.bandsHeight(item.parent) / 2, window.top(), window.bottom()));
         canvas.begin(keyOf("branch", item.path, item.isRest ? 1 : 0));
-        canvas.line(levelCurve(from, {std::min(window.right(), box.left()), box.center().y()}),
-                    canvas.color(Ink::TextSoft), item.znode || item.isRest ? Edge::Thin : Edge::Dashed);
+        canvas.line(
+            levelCurve(from, {std::min(window.right(), box.left()), box.center().y() - layout.bandsHeight(i) / 2}),
+            canvas.color(Ink::TextSoft), item.znode || item.isRest ? Edge::Thin : Edge::Dashed);
     }
 }
 
@@ -256,12 +278,14 @@ void drawZnodes(Canvas& canvas, const ViewInput& in, const ServerView& shown, co
             continue;
         }
         const auto write = std::ranges::find(writes, item.path, &PendingWrite::path);
-        const ZnodeFacts facts{item,
-                               layout.watches[i],
-                               dissentersOn(in.cluster, shown, item.path),
-                               fired.contains(item.path),
-                               write == writes.end() ? nullptr : &*write,
-                               std::ranges::count(write, writes.end(), item.path, &PendingWrite::path)};
+        const ZnodeFacts facts{
+            item,
+            layout.watches[i],
+            dissentersOn(in.cluster, shown, item.path),
+            fired.contains(item.path),
+            write == writes.end() ? nullptr : &*write,
+            std::ranges::count(write, writes.end(), item.path, &PendingWrite::path),
+            !in.cluster.isReal() && isUncommitted(shown, item.path) ? uncommittedWords(shown) : QString()};
         drawZnode(canvas, in, shown.id, facts, layout, i);
     }
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Overview: the servers, their links and the packets in flight, and presenting.
+#include "ui/views/tree/tree_view.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/widgets/shell/message_overlay.h"
 #include "ui/widgets/stage/presenting.h"
@@ -21,6 +22,12 @@ void connectStage(Shell& shell, TwinStages& stages) {
     QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"),
                      &QAction::trigger);
     QObject::connect(&stage, &StageView::threadsRequested, &shell, [&shell] { shell.show("tree"); });
+    QObject::connect(&stage, &StageView::buttonPressed, &stage, [&stage](const HitTarget& target) {
+        if (target.path == kShowThreads) stage.openClient(target.client);
+        if (target.path != kHideThreads) return;
+        stage.set(&StageOptions::opened, {});
+        emit stage.openedClientsChanged();
+    });
     QObject::connect(&shell.documents, &Documents::opened, &stage, [&stage] {
         stage.set(&StageOptions::opened, {});
         stage.set(&StageOptions::toggled, {});
