@@ -59,7 +59,8 @@ void RecipeObserver::recipe(const Event& e, const Trace& trace) {
     Member& m = t.members[client];
     if (e.rule != RuleId{}) m.reason = e.id;
     t.lastEvent = e.id;
-    const bool joinsLine = e.kind == EventKind::RecipeAsked && isChain(static_cast<RecipeKind>(e.args[1]));
+    if (e.kind == EventKind::RecipeAsked) t.kind = static_cast<RecipeKind>(e.args[1]);
+    const bool joinsLine = e.kind == EventKind::RecipeAsked && isChain(t.kind);
     if (joinsLine || e.kind == EventKind::RecipeReleased) t.wake = {};
     if (e.kind == EventKind::RecipeCreated || e.kind == EventKind::RecipeLost || e.kind == EventKind::RecipeEnded)
         m.isInLine = e.kind == EventKind::RecipeCreated;

@@ -28,6 +28,7 @@ public:
     };
     struct Tally {
         std::string path;
+        RecipeKind kind = RecipeKind::Lock;
         std::int64_t acquired = 0, turnCount = 0, notifications = 0, reads = 0, packets = 0;
         std::vector<Turn> turns;    ///< the newest
         std::map<ClientId, Member> members;

@@ -59,13 +59,18 @@ const Server* newestServer(const World& world, bool mustServe = true) {
 }
 
 /// A dead client stands in line for as long as its session lives: its znode, and who waits for it, are still there.
-void addDead(std::map<std::string, RecipeView>& byPath, const World& world) {
+void addDead(std::map<std::string, RecipeView>& byPath, const World& world, const RecipeObserver& observer) {
     const Server* server = nullptr;
     for (const auto& host : world.clients()) {
         if (host->client.state() != Client::State::Dead || !host->client.lastSession()) continue;
-        if (!server && !(server = newestServer(world))) return;
+        if (!server && !(server = newestServer(world, newestServer(world) != nullptr))) return;
         for (const std::string& path : server->tree().ephemeralsOf(host->client.lastSession())) {
             const std::size_t slash = path.rfind('/');
+            // No living client may be left to tell of the line.
+            if (const auto* tally = observer.find(path.substr(0, slash)); tally && isChain(tally->kind) && !byPath.contains(tally->path)) {
+                byPath[tally->path].kind = tally->kind;
+                byPath[tally->path].path = tally->path;
+            }
             const auto recipe = byPath.find(path.substr(0, slash));
             const std::size_t digits = path.find_last_not_of("0123456789");
             const bool inLine = recipe != byPath.end() && isChain(recipe->second.kind) && digits != std::string::npos && path.size() - digits > 10;
@@ -118,6 +123,14 @@ void addZnodes(RecipeView& v, const World& world, const std::map<SessionId, Clie
     std::ranges::sort(v.znodes, {}, [](const RecipeZnodeView& z) { return std::tie(z.number, z.path); });
 }
 
+/// Of a znode that is deleted, while a client still watches it.
+ClientId formerOwnerOf(const std::string& znode, const RecipeObserver::Tally* tally) {
+    const std::int64_t number = sequenceNumber(znode);
+    if (!tally || number < 0) return {};
+    const auto found = std::ranges::find_if(tally->members, [number](const auto& m) { return m.second.isInLine && m.second.number == number; });
+    return found == tally->members.end() ? ClientId{} : found->first;
+}
+
 /// By number; those without a znode behind them, by client.
 bool before(const RecipePartView& a, const RecipePartView& b) {
     if (a.znode.empty() != b.znode.empty()) return b.znode.empty();
@@ -141,7 +154,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
             v.parts.back().options = recipes.options(i);
         }
     }
-    addDead(byPath, world);
+    addDead(byPath, world, observer);
     if (const Server* server = newestServer(world, newestServer(world) != nullptr)) addRealContenders(byPath, world, server->tree(), trace);
     std::vector<RecipeView> views;
     if (byPath.empty()) return views;
@@ -155,6 +168,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
             if (!p.znode.empty()) owners.emplace(p.znode, p.client);
         for (RecipePartView& p : v.parts)
             if (const auto owner = owners.find(p.watches); owner != owners.end()) p.waitsFor = owner->second;
+            else if (isChain(v.kind)) p.waitsFor = formerOwnerOf(p.watches, observer.find(path));
         addZnodes(v, world, sessions, owners);
         addTally(v, observer.find(path));
         if (const auto r = world.resources().find(path); r != world.resources().end()) {

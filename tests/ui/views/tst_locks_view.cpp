@@ -4,7 +4,7 @@
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/recipe_words.h"
-#include "ui/views/kit/session_time.h"
+#include "ui/views/kit/parts.h"
 #include "ui/views/locks/shown_recipe.h"
 
 using namespace zab;
@@ -181,8 +181,10 @@ private slots:
     }
 
     void aCrashedClientCountsDownToTheEndOfItsSession() {
-        const auto cardOf = [](const tests::Moment& moment, int client) {
-            return textOf(*locksOf(moment).find({.kind = HitKind::Client, .client = ClientId{client}}));
+        const auto countdownOf = [](const tests::Moment& moment, int client) {
+            const StageScene scene = locksOf(moment);
+            const ShapeGroup* countdown = thingWithKey(scene, keyOf("countdown", 0, client));
+            return countdown ? textOf(*countdown) : QString();
         };
         const std::string crashed = lineOfClients(3) + "C1 crash\nC3 crash\n";
         for (const char* wait : {"run 1s\n", "run 3s\n"}) {
@@ -191,14 +193,13 @@ private slots:
             for (const int client : {1, 3}) {
                 const SessionId session = moment.cluster.clients.at(client - 1).lastSession;
                 const SimTime end = std::ranges::find(expiries, session, &std::pair<SessionId, SimTime>::first)->second;
-                QCOMPARE(cardOf(moment, client), QStringLiteral("C%1 session expires in %2")
-                                                     .arg(client)
-                                                     .arg(countdownWord(end - moment.cluster.now)));
+                QCOMPARE(countdownOf(moment, client), QStringLiteral("session expires in %1 s")
+                                                          .arg(((end - moment.cluster.now).us + 999'999) / 1'000'000));
             }
-            QCOMPARE(cardOf(moment, 2), "C2");
+            QCOMPARE(countdownOf(moment, 2), "");
             expectLegible(ViewKind::Locks, {moment});
         }
-        QCOMPARE(cardOf(tests::momentAfter(crashed + "crash S2 S3\nrun 1s\n"), 1), "C1");  // no leader counts
+        QCOMPARE(countdownOf(tests::momentAfter(crashed + "crash S2 S3\nrun 1s\n"), 1), "");  // no leader counts
     }
 
     void aPausedHolderOnlyThinksItHolds() {
@@ -208,9 +209,9 @@ private slots:
                                "C1 use /l \"b\"\nrun until rule FencingRejects\n");
         const StageScene scene = locksOf(moment);
         const std::vector<RecipePartView>& parts = moment.cluster.recipes.front().parts;
-        QCOMPARE(textOfPart(scene, 1, "/l"), "thinks it's the holder token " + zxidWord(parts[0].token));
-        QVERIFY(textOf(scene).contains("write (token " + zxidWord(parts[0].token) + ") rejected"));
-        QVERIFY(textOf(scene).contains("highest token seen: " + zxidWord(parts[1].token)));
+        QCOMPARE(textOfPart(scene, 1, "/l"), "thinks it's the holder token " + tokenWord(parts[0].token));
+        QVERIFY(textOf(scene).contains("write (token " + tokenWord(parts[0].token) + ") rejected"));
+        QVERIFY(textOf(scene).contains("highest token seen: " + tokenWord(parts[1].token)));
     }
 };
 

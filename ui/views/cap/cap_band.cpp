@@ -5,6 +5,7 @@
 #include "ui/text/eureka_words.h"
 #include "ui/views/cap/cap_answers.h"
 #include "ui/views/cap/cap_listings.h"
+#include "ui/views/kit/owner_countdown.h"
 
 namespace zab {
 namespace {
@@ -18,7 +19,8 @@ bool isEurekaInFocus(const ViewInput& in) {
 
 void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const std::vector<const ServerView*>& servers = band.side->servers;
-    const auto up = std::ranges::count_if(servers, [](const ServerView* s) { return s->votes() && isRunning(*s); });
+    const auto up =
+        std::ranges::count_if(servers, [](const ServerView* s) { return s->votes() && s->life == ServerLife::Up; });
     const bool isCounted = !servers.empty() && std::ranges::all_of(in.cluster.servers, [](const ServerView& s) {
         return s.group == 0;  // with groups, a quorum is not a number of servers
     });
@@ -44,7 +46,7 @@ void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& se
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Eureka on %1").arg(id),
                         (QStringList(eurekaSentence(server)) + leaseLines(server, in.cluster.now, 8)).join(u'\n'));
-    const Tone tone = !server.eureka          ? canvas.tinted(Ink::Down)
+    const Tone tone = !server.eureka          ? canvas.crashed()
                       : server.selfPreserving ? canvas.tinted(Ink::Looking)
                                               : canvas.plain();
     canvas.box(card, tone, isEurekaInFocus(in) && in.isFocus(server.id) ? Edge::Bold : Edge::Normal);
@@ -74,13 +76,16 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
     if (leader != side.servers.end() && std::ranges::count(shown, *leader) == 0) shown.back() = *leader;
     const bool disagree = eurekaServersDisagree(in.cluster.cap);
     for (std::size_t i = 0; i < cards.size(); ++i) {
+        QRectF forCountdown;
         const auto drawService = [&](const QRectF& room) {
-            if (room.height() < 1 || !isRunning(*shown[i])) return;
+            forCountdown = room;
+            if (room.height() < 1 || shown[i]->life != ServerLife::Up || shownCountdown(in, shown[i]->id)) return;
             canvas.text(lineOf(room, 0, 1.1),
                         {shown[i]->serving ? ViewText::tr("serving") : ViewText::tr("not serving"), {}},
                         {TextSize::Small});
         };
         drawServerCard(canvas, isEurekaInFocus(in) ? withoutCapFocus(in) : in, *shown[i], cards[i], drawService);
+        drawCountdownOn(canvas, in, shown[i]->id, cards[i], forCountdown);
         if (const CapServerView* eureka = eurekaAt(in.cluster.cap, shown[i]->id))
             drawEurekaCard(canvas, in, *eureka, cards[i].translated(head.rival.left() - head.zooKeeper.left(), 0),
                            disagree);
@@ -118,6 +123,8 @@ void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client,
     };
     drawClientCard(canvas, hasCapAnswerInFocus(in, client) ? withoutCapFocus(in) : in, *client.process, card,
                    trouble.isEmpty() ? usual : trouble, drawRole);
+    drawCountdownOn(canvas, in, client.process->id, card,
+                    card.adjusted(0.5, card.height() < 4.4 ? 3.3 : 3.7, -0.5, -0.2));
 }
 
 void drawCapConsumer(Canvas& canvas, const ViewInput& in, const CapClient& client, const QRectF& row) {

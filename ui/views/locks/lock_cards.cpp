@@ -4,7 +4,7 @@
 #include "ui/scene/stage_words.h"
 #include "ui/text/real_words.h"
 #include "ui/text/recipe_words.h"
-#include "ui/views/kit/session_time.h"
+#include "ui/views/kit/owner_countdown.h"
 #include "ui/views/locks/lock_picture.h"
 
 namespace zab {
@@ -39,8 +39,8 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
     };
     const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
     if (!client.alive && column.exists() && column.owner == column.client)
-        return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.tinted(Ink::Down), "crash");
-    if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.tinted(Ink::Down), "crash");
+        return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.crashed(), "crash");
+    if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.crashed(), "crash");
     switch (column.part ? column.part->state : RecipeState::Done) {
         case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
         case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
@@ -71,7 +71,7 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     if (isRealClient(part.client) && part.number >= 0 && part.watches == recipe.path)
         return ViewText::tr("watches all znodes");
     const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
-    if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
+    if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(tokenWord(part.token));
     if (part.role.empty() && part.state == RecipeState::Done) return {};
     if (part.role == "discover") return ViewText::tr("instances: %1").arg(part.instances.size());
     if (recipe.kind == RecipeKind::DoubleBarrier)
@@ -104,35 +104,6 @@ void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStanding& stan
     if (hasNote)
         canvas.userText(lineOf(plate, plate.height() * 0.54, plate.height() * 0.42, 0.2), note,
                         {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
-}
-
-struct LockCountdown {
-    SimTime left;
-    double share;  ///< of the session timeout
-};
-
-/// How long the znode of a crashed client stays. None without a leader, because only a leader ends sessions.
-std::optional<LockCountdown> lockCountdownOf(const ViewInput& in, const LockColumn& column, const ClientView& client) {
-    const ServerView* leader = in.server(in.cluster.leader);
-    if (client.alive || !leader || !column.exists() || column.owner != client.id || isQuestionOpen(in))
-        return std::nullopt;
-    const Znode* znode = leader->tree.find(std::string(column.path));
-    if (!znode) return std::nullopt;
-    const auto left = timeLeftOf(in, znode->ephemeralOwner);
-    const auto timeout = leader->tree.sessionTimeout(znode->ephemeralOwner).value_or(0);
-    if (!left || timeout <= 0) return std::nullopt;
-    return LockCountdown{*left, std::min(1.0, static_cast<double>(left->us) / static_cast<double>(msec(timeout).us))};
-}
-
-void drawLockCountdown(Canvas& canvas, const QRectF& room, const LockCountdown& countdown) {
-    const QString time = countdownWord(countdown.left);
-    const QRectF bar = lineOf(room, 1.25, room.height() - 1.25);
-    canvas.text(lineOf(room, 0, 1.1),
-                {ViewText::tr("session expires in %1").arg(time), ViewText::tr("%1 left").arg(time), time},
-                {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
-    canvas.box(bar, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, bar.height() / 2);
-    canvas.box({bar.topLeft(), QSizeF(bar.width() * countdown.share, bar.height())}, {canvas.color(Ink::Down), {}, {}},
-               Edge::Thin, bar.height() / 2);
 }
 
 void drawLockCardHead(Canvas& canvas, const QRectF& head, const ClientView& client) {
@@ -184,17 +155,24 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     const QRectF button = lineOf(card, card.height() - margin - buttonHeight, buttonHeight, margin);
     QRectF plate = lineOf(card, head.bottom() - card.top(), 0, margin);
     const double aboveButton = button.top() - margin * 0.7;
-    // A crashed client has no button, so its countdown takes that place.
-    const auto countdown = aboveButton - plate.top() >= 1.2 ? lockCountdownOf(in, column, client) : std::nullopt;
-    plate.setBottom(in.options.powerButtons || countdown ? aboveButton : button.bottom());
+    plate.setBottom(in.options.powerButtons ? aboveButton : button.bottom());
+    // A countdown takes the place of the button if the client has none, and else a line of the plate.
+    QRectF forCountdown;
+    if (shownCountdown(in, client.id) && !(obeys && client.alive) && aboveButton - plate.top() >= 1.2) {
+        forCountdown = button;
+        plate.setBottom(aboveButton);
+    } else if (shownCountdown(in, client.id) && plate.height() >= 2.6) {
+        plate.setBottom(plate.bottom() - 1.25);
+        forCountdown = lineOf(plate, plate.height() + 0.2, 1.2);
+    }
 
     canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
                         clientStateSentence(client, picture.in.cluster.myIds));
-    canvas.box(card, standing.card, isFocus ? Edge::Bold : Edge::Normal);
+    canvas.box(card, client.frozen ? canvas.frozen() : standing.card, isFocus ? Edge::Bold : Edge::Normal);
     drawLockCardHead(canvas, obeys ? head.adjusted(0, 0, -2 * kButtonRadius, 0) : head, client);
-    if (countdown) drawLockCountdown(canvas, button, *countdown);
+    drawCountdownOn(canvas, in, client.id, card, forCountdown);
 
     const HitTarget target{.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path};
     canvas.begin(keyOf("lock part", client.id.value), column.part ? target : HitTarget(),

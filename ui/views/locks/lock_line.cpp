@@ -29,6 +29,7 @@ public:
         for (const RecipePartView& part : m_recipe.parts)
             if (!seat(part)) m_loose.push_back(&part);
         addWakeSource();
+        addWatchedDeletions();
         seatDead();
         for (const RecipePartView& part : m_recipe.parts)
             if (!m_isLine && part.state == RecipeState::Waiting && !part.watches.empty() && !find(part.watches))
@@ -80,6 +81,15 @@ private:
         if (wake.path.empty() || find(wake.path)) return;
         LockColumn& column = add(wake.path, LockPresence::Deleted);
         column.owner = wake.owner, column.isEphemeral = true;
+    }
+
+    /// A deleted znode keeps its column until the server of its watcher has applied the deletion, too.
+    void addWatchedDeletions() {
+        for (const RecipePartView& part : m_recipe.parts) {
+            if (!m_isLine || part.state != RecipeState::Waiting || !part.waitsFor || find(part.watches)) continue;
+            LockColumn& column = add(part.watches, LockPresence::Deleted);
+            column.owner = part.waitsFor, column.isEphemeral = true;
+        }
     }
 
     /// A client that has crashed takes no part, but is shown below the znode that it has left behind.

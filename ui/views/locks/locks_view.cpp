@@ -60,7 +60,7 @@ double drawRecipeTabs(Canvas& canvas, const ViewInput& in, const RecipeView& sho
 QRectF drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, const QRectF& area) {
     const double stripWidth = 5.1 * static_cast<double>(in.cluster.servers.size());  // with power buttons
     const bool hasOwnLine = stripWidth > area.width() - 22 && area.height() > 24;
-    const double top = hasOwnLine ? kHeadingHeight + 0.4 : 0;
+    const double top = hasOwnLine ? kHeadingHeight + 0.3 + roomBelowStrip(canvas) : 0;
     QRectF line = lineOf(area, top, kHeadingHeight);
     const double share =
         hasOwnLine ? area.width() : std::min(area.width() - 17, std::max(stripWidth, area.width() * 0.43));
@@ -77,7 +77,7 @@ QRectF drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* r
     if (recipe)
         canvas.text(line.adjusted(0.5, 0.1, 0, 0), {ruleOfRecipe(*recipe), recipeKindWord(*recipe), {}},
                     softType(canvas, TextSize::Body));
-    return area.adjusted(0, top + kHeadingHeight, 0, 0);
+    return area.adjusted(0, top + kHeadingHeight + (hasOwnLine ? 0 : roomBelowStrip(canvas)), 0, 0);
 }
 
 /// Names the upper row, and what has no label of its own.
@@ -129,7 +129,7 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
 }
 
 QString whyNoLock(const ClusterView& cluster) {
-    if (!cluster.isReal()) return ViewText::tr("No client has requested a lock. Choose Tools > Start a recipe.");
+    if (!cluster.isReal()) return ViewText::tr("No client holds or waits for a lock. Click Lock to add one.");
     return ViewText::tr("No lock has been found so far. If you know where one is, select it in the Tree view.");
 }
 

@@ -3,6 +3,7 @@
 #include "ui/text/real_words.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/znode_facts.h"
 
 namespace zab {
 namespace {
@@ -60,7 +61,7 @@ void drawEntryWrite(Canvas& canvas, const QRectF& line, const LogCell& entry) {
     const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
     const QString whole = writeWord(entry);
     if (entry.path.empty() || canvas.widthOf(whole, type) <= line.width()) canvas.text(line, {whole, {}}, type);
-    else canvas.userText(line, QString::fromStdString(entry.path), type);
+    else canvas.userText(line, shortPathWord(entry.path), type);
 }
 
 /// A committed entry needs no word: the commit point has it. Where only one line fits, a removal comes first.

@@ -2,6 +2,7 @@
 #include "ui/views/logs/logs_view.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/owner_countdown.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/views/logs/log_epochs.h"
 
@@ -108,8 +109,11 @@ std::optional<Event> eventOfCardIn(const ViewInput& in) {
 }
 
 void drawLogCard(Canvas& canvas, const ViewInput& in, const LogRow& row, const ServerView* leader, const QRectF& card) {
+    QRectF forCountdown;
     drawServerCard(canvas, in, *row.server, card, [&](const QRectF& room) {
-        if (room.height() < 1) return;
+        // With one line, the scissors beside the card tell of a cut link.
+        forCountdown = room.adjusted(0, room.height() >= 2.5 ? 1.45 : 0, 0, 0.15);
+        if (room.height() < 1 || (room.height() < 2.5 && shownCountdown(in, row.server->id))) return;
         const QRectF line = lineOf(room, 0, std::min(1.4, room.height() + 0.1));
         if (row.recovery.mode == SyncMode::None) {
             canvas.text(line, {logObstacleOf(in, *row.server, leader), {}},
@@ -121,6 +125,7 @@ void drawLogCard(Canvas& canvas, const ViewInput& in, const LogRow& row, const S
                     {recoveryWordOf(row, in.cluster.myIds), QString::fromLatin1(syncName(row.recovery.mode).data())},
                     {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
     });
+    drawCountdownOn(canvas, in, row.server->id, card, forCountdown);
 }
 
 /// One trunk from the leader, left of the cards, with a branch to each other server.

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Situations from unscripted lectures, in the Writes, Tree, Locks, Logs and CAP views.
+#include "tests/ui/views/view_fixture.h"
+#include "ui/text/recipe_words.h"
+#include "ui/views/kit/motion.h"
+#include "ui/views/kit/parts.h"
+
+using namespace zab;
+
+class TestImprovisedViews : public ViewFixture {
+    Q_OBJECT
+
+    static constexpr QSize kQuarter{670, 270}, kBesideDrawer{990, 520};
+    const std::string m_start =
+        "servers 5\nseed 9\nshow /a\nstart all\nrun until quiet\nC1 connect S1\nC2 connect S2\n"
+        "C3 connect S5\nrun until quiet\nC1 create /a \"1\"\nrun until quiet\n";
+    const std::string m_uncommitted = "crash S3 S4\nrun 10ms\ncrash S2\nC1 set /a \"2\"\nrun 12s\n";
+    const std::string m_watched = "C2 get /a watch\nrun until quiet\n";
+    const std::string m_locked = "C1 lock /locks/a\nrun until quiet\nC2 lock /locks/a\nrun until quiet\n";
+
+    tests::Moment after(const std::string& steps) const { return tests::momentAfter(m_start + steps); }
+    StageScene writes(const std::string& steps, QSize size = kUsualSize) const {
+        return sceneOf(ViewKind::Writes, after(steps), size);
+    }
+    StageScene tree(const std::string& steps, QSize size = kUsualSize) const {
+        return sceneOf(ViewKind::Tree, after(steps), size);
+    }
+    static QRectF boundsOf(const StageScene& scene, const QString& key) {
+        const ShapeGroup* thing = thingWithKey(scene, key);
+        return thing ? thing->bounds : QRectF();
+    }
+    static QString textAt(const StageScene& scene, const QString& key) {
+        const ShapeGroup* thing = thingWithKey(scene, key);
+        return thing ? textOf(*thing) : QString();
+    }
+
+private slots:
+    void aLateAckIsAHollowCheck() {
+        const StageScene scene = writes("crash S4\nfsync S3 50ms\nC1 set /a \"2\"\nrun 1s\n");
+        QStringList looks;
+        for (const ShapeGroup* lamp : thingsOf(scene, HitKind::AckLamp)) {
+            if (lamp->target.zxid != Zxid::make(1, 5)) continue;
+            const bool hasCheck = std::ranges::count(lamp->shapes, ShapeKind::Icon, &Shape::kind) > 0;
+            looks << (!hasCheck ? "none" : lamp->shapes[0].fill == lamp->shapes[0].stroke ? "filled" : "hollow");
+        }
+        QCOMPARE(looks.join(' '), "filled filled hollow none filled");
+    }
+
+    void anUncommittedValueSaysSo() {
+        for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree}) {
+            QVERIFY(textOf(sceneOf(kind, after(m_uncommitted))).contains("not committed, not served"));
+            QVERIFY(textOf(sceneOf(kind, after(m_uncommitted), kBesideDrawer)).contains("not committed"));
+            QVERIFY(!textOf(sceneOf(kind, after(m_uncommitted + "start S2\nrun 10s\n"))).contains("not committed"));
+            QVERIFY(!textOf(sceneOf(kind, after("crash S2 S3 S4\nrun 12s\n"))).contains("not committed"));
+            expectLegible(kind, {after(m_uncommitted)});
+        }
+    }
+
+    void heldMessagesAndErrorsKeepTheirWholeNames() {
+        for (const QSize size : {kUsualSize, kBesideDrawer, kQuarter}) {
+            const StageScene scene = writes("cut S4-S5\nC1 create /p\nC1 create /q\nC1 create /r\nrun 100ms\n", size);
+            QVERIFY(textOf(scene).contains("link cut: 6 held"));
+            QVERIFY(!thingsOf(scene, HitKind::Packet).empty());
+            for (const ShapeGroup* cell : thingsOf(scene, HitKind::Packet))
+                QVERIFY(textOf(*cell).contains(QRegularExpression("^(PROPOSAL|COMMIT) 1")));
+            QVERIFY(textAt(writes(m_uncommitted, size), keyOf("client", 1)).contains("CONNECTIONLOSS"));
+        }
+    }
+
+    void anIdleClientIsSmallAndBesideItsServerEvenIfThatLeads() {
+        const StageScene scene = writes("");
+        const QRectF idle = boundsOf(scene, keyOf("client", 3)), leader = boundsOf(scene, keyOf("server", 5));
+        QVERIFY(idle.left() > leader.right() && idle.top() >= leader.top() && idle.bottom() <= leader.bottom());
+        QVERIFY(idle.height() < boundsOf(scene, keyOf("client", 1)).height() / 2);
+        QVERIFY(textAt(writes("C3 crash\n"), keyOf("client", 3)).contains("crashed"));
+    }
+
+    void aFailoverMovesNoServer() {
+        const StageScene before = writes(""), later = writes("crash S5\nrun 5s\nC1 close\nC2 close\nrun 1s\n");
+        QVERIFY(textOf(later).contains("Leader S4"));
+        for (const ShapeGroup* card : thingsOf(before, HitKind::Server))
+            QCOMPARE(later.find(card->target)->bounds, card->bounds);
+    }
+
+    void thePowerButtonLosesWhatTheQueuesShow() {
+        tests::OwnPlayer player(tests::scriptOf(m_start + "cut S4-S5\nC1 set /a \"2\"\nrun until S5 logged 1.5\n"));
+        QVERIFY(player.play());
+        const auto look = [&player] { return sceneOf(ViewKind::Writes, tests::momentOf(player.own, "power")); };
+        const StageScene before = look();
+        QCOMPARE(textOf(before).count("PROPOSAL 1.5"), 4);
+        QVERIFY(!player.own.execute(*before.find({HitKind::Power, ServerId{5}})->command));
+        QVERIFY(!textOf(look()).contains("PROPOSAL"));
+        while (player.own.view().leader != ServerId{4}) player.own.stepInput();
+        QCOMPARE(player.own.view().servers[3].tree.find("/a")->data, "1");
+    }
+
+    void aPartitionAndTwoLeadersAreVisible() {
+        const StageScene split = writes("partition S1 S2 S3 | S4 S5\n");
+        QVERIFY(thingWithKey(split, keyOf("partition above", 4)) && !thingWithKey(split, keyOf("partition above", 5)));
+        QVERIFY(!thingWithKey(writes("cut S3-S4\n"), keyOf("partition above", 4)));
+        const tests::Moment two = after("freeze S5\nrun 13s\n");
+        const QString text = textOf(sceneOf(ViewKind::Writes, two));
+        QVERIFY2(text.contains("Leader S4") && text.contains("S5 is frozen"), qPrintable(text));
+        expectLegible(ViewKind::Writes, {two});
+    }
+
+    void countdownsAreOnTheirOwners() {
+        const std::string steps =
+            m_locked + "C1 provide /shop \"a:80\"\nrun until quiet\ncut S3-S5\nC1 crash\nrun 4s\n";
+        const tests::Moment moment = after(steps), healthy = after(m_locked + "run 4s\n");
+        for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree, ViewKind::Locks, ViewKind::Logs, ViewKind::Cap}) {
+            const StageScene scene = sceneOf(kind, moment);
+            const ShapeGroup* countdown = thingWithKey(scene, keyOf("countdown", 3));
+            QVERIFY(countdown && countdown->name.startsWith("gives up on S5"));
+            QCOMPARE(countdown->bounds, boundsOf(scene, keyOf("server", 3)));
+            QCOMPARE(boundsOf(scene, keyOf("countdown", 0, 1)), boundsOf(scene, keyOf("client", 1)));
+            for (const ShapeGroup& thing : sceneOf(kind, healthy).things) QVERIFY(!thing.key.startsWith("countdown"));
+            expectLegible(kind, {moment});
+        }
+    }
+
+    void aSmallTreeIsLargeAndItsButtonsCoverNoWatch() {
+        const StageScene scene = tree(
+            "C1 create /a/config \"2\"\nC1 create /a/workers \"3\"\nC1 create /a/workers/w1 \"4\"\n"
+            "C1 create /a/workers/w2 \"5\"\nC1 create /a/workers/w3 \"6\"\nrun until quiet\n"
+            "C2 get /a/workers watch\nC3 children /a/workers watch\nrun until quiet\n");
+        QCOMPARE(thingsOf(scene, HitKind::Value).size(), 7U);
+        for (const ShapeGroup* znode : thingsOf(scene, HitKind::Value)) QVERIFY(znode->shapes.at(1).fontPixels >= 20);
+        QVERIFY(boundsOf(scene, "tree extent").width() > 0.55 * kUsualSize.width());
+        QVERIFY(textOf(scene).contains("data watch: C2") && textOf(scene).contains("child watch: C3"));
+        QVERIFY(!boundsOf(scene, keyOf("fold", "/a/workers"))
+                     .intersects(thingWithKey(scene, keyOf("watches", "/a/workers"))->extent()));
+    }
+
+    void quarterPanesHaveTheRootAndWholeWords() {
+        const std::string steps = m_locked + "C3 lock /locks/a\nrun until quiet\n";
+        QCOMPARE(thingsOf(tree(steps, kQuarter), HitKind::Value).size(), 7U);
+        for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree, ViewKind::Locks})
+            for (const ShapeGroup& thing : sceneOf(kind, after(steps), kQuarter).things)
+                QVERIFY2(std::ranges::none_of(thing.shapes, &Shape::elided), qPrintable(textOf(thing)));
+        QCOMPARE(textAt(writes(steps, kQuarter), keyOf("client", 1)), "C1 OK");
+    }
+
+    void threadsUnfoldOnlyForANotificationOrOnRequest() {
+        const std::string fired = m_watched + "C2 callback 2s\nC1 set /a \"2\"\nrun 1s\n";
+        QVERIFY(!textOf(tree(m_watched)).contains("EventThread"));
+        QVERIFY(textOf(tree(fired)).contains("EventThread"));
+        QCOMPARE(boundsOf(tree(fired), keyOf("znode", "/a")), boundsOf(tree(m_watched), keyOf("znode", "/a")));
+        tests::Moment later = after(fired + "run 2s\nC1 get /a\nrun until quiet\n");
+        QVERIFY(!textOf(sceneOf(ViewKind::Tree, later)).contains("EventThread"));
+        later.options.opened = {ClientId{2}};
+        QVERIFY(textOf(sceneOf(ViewKind::Tree, later)).contains("EventThread"));
+    }
+
+    void aWatchIsSpentUntilItIsSetAgain() {
+        const std::string write = "C1 set /a \"2\"\nrun until quiet\n";
+        QVERIFY(textOf(tree(m_watched + write + write)).contains("spent watch: C2"));
+        QVERIFY(!textOf(tree(m_watched + write + m_watched)).contains("spent"));
+        QVERIFY(!textOf(tree("C2 watch / recursive\nrun until quiet\n" + write)).contains("spent"));
+        QVERIFY(!textOf(tree(m_watched + write + "say \"A question will follow.\"\n")).contains("spent"));
+    }
+
+    void aLabelThatGrowsIsNeverClipped() {
+        const auto sceneWith = [](TextSize size) {
+            const Theme theme = Theme::light();
+            Canvas canvas(theme, kUsualSize, false);
+            canvas.begin("state");
+            canvas.text({0, 0, 20, 2}, {"SyncConnected"}, {size});
+            return canvas.finish();
+        };
+        const StageScene large = sceneWith(TextSize::Large);
+        QCOMPARE(sceneBetween(sceneWith(TextSize::Body), large, 0.6).things.back().shapes[0].rect.size(),
+                 large.things.back().shapes[0].rect.size());
+    }
+
+    void aCrashedHolderKeepsItsColumnThroughTheHandover() {
+        tests::OwnPlayer player(tests::scriptOf(m_start + m_locked + "C1 crash\n"));
+        QVERIFY(player.play());
+        const StageScene first = sceneOf(ViewKind::Locks, after(m_locked));
+        for (StageScene scene = first; !textAt(scene, keyOf("lock part", 2)).contains("HOLDS");) {
+            player.own.stepInput();
+            scene = sceneOf(ViewKind::Locks, tests::momentOf(player.own, "handover"));
+            for (const int client : {1, 2})
+                QCOMPARE(boundsOf(scene, keyOf("client", client)), boundsOf(first, keyOf("client", client)));
+        }
+    }
+
+    void aLockOutlivesItsOnlyClient() {
+        const StageScene scene = sceneOf(ViewKind::Locks, after("C1 lock /l\nrun until quiet\nC1 crash\nrun 1s\n"));
+        QVERIFY(textOf(scene).contains("crashed, znode stays"));
+    }
+
+    void tokensAreNoDecimals() {
+        QCOMPARE(tokenWord(Zxid::make(1, 7)), "1:07");
+        QCOMPARE(tokenWord(Zxid::make(1, 10)), "1:10");
+    }
+};
+
+QTEST_MAIN(TestImprovisedViews)
+#include "tst_improvised_views.moc"
