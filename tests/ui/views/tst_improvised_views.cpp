@@ -88,7 +88,7 @@ private slots:
         const auto look = [&player] { return sceneOf(ViewKind::Writes, tests::momentOf(player.own, "power")); };
         const StageScene before = look();
         QCOMPARE(textOf(before).count("PROPOSAL 1.5"), 4);
-        QVERIFY(!player.own.execute(*before.find({HitKind::Power, ServerId{5}})->command));
+        QVERIFY(player.own.execute(*before.find({HitKind::Power, ServerId{5}})->command).empty());
         QVERIFY(!textOf(look()).contains("PROPOSAL"));
         while (player.own.view().leader != ServerId{4}) player.own.stepInput();
         QCOMPARE(player.own.view().servers[3].tree.find("/a")->data, "1");

@@ -10,12 +10,6 @@
 namespace zab {
 namespace {
 
-struct LockStanding {
-    QString full, brief;
-    Tone card, plate;
-    const char* icon = nullptr;
-};
-
 LockStanding standingOfHolder(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
     const Tone card = canvas.tinted(Ink::Leading), plate = canvas.solid(Ink::Leading, Ink::OnLeading);
     if (!isChain(recipe.kind))
@@ -29,37 +23,6 @@ LockStanding standingOfHolder(const Canvas& canvas, const RecipeView& recipe, co
     if (column.part->role == "read") return {ViewText::tr("READS"), {}, card, plate, "key"};
     if (column.part->role == "write") return {ViewText::tr("WRITES"), {}, card, plate, "key"};
     return {ViewText::tr("HOLDS IT"), ViewText::tr("HOLDS"), card, plate, "key"};
-}
-
-LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
-                            const ClientView& client) {
-    const auto quiet = [&canvas](const QString& full, const QString& brief, const Tone& card,
-                                 const char* icon = nullptr) {
-        return LockStanding{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
-    };
-    const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
-    if (!client.alive && column.exists() && column.owner == column.client)
-        return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.crashed(), "crash");
-    if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.crashed(), "crash");
-    switch (column.part ? column.part->state : RecipeState::Done) {
-        case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
-        case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
-        case RecipeState::Waiting:
-            // Of a real program only its place is known: it may wait, or be done, or not have looked yet.
-            if (isRealClient(client.id) && (column.place > 0 || column.exists()))
-                return quiet(
-                    column.place == 0 ? ViewText::tr("first in line") : ViewText::tr("in line, #%1").arg(column.place),
-                    ViewText::tr("in line"), waiting);
-            if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
-            return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
-        case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
-        case RecipeState::Lost:
-            return quiet(ViewText::tr("session lost"), ViewText::tr("lost"), canvas.tinted(Ink::Down), "warning");
-        default: break;
-    }
-    if (column.part && column.exists() && column.owner == column.client)
-        return quiet(ViewText::tr("leaving"), {}, canvas.plain());
-    return quiet(ViewText::tr("done"), {}, canvas.plain());
 }
 
 /// What the client knows besides its state. A token matters only once somebody has used the resource.
@@ -226,6 +189,37 @@ void drawLockFold(Canvas& canvas, const QString& key, const QRectF& box, int cou
 }
 
 }  // namespace
+
+LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                            const ClientView& client) {
+    const auto quiet = [&canvas](const QString& full, const QString& brief, const Tone& card,
+                                 const char* icon = nullptr) {
+        return LockStanding{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
+    };
+    const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+    if (!client.alive && column.exists() && column.owner == column.client)
+        return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.crashed(), "crash");
+    if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.crashed(), "crash");
+    switch (column.part ? column.part->state : RecipeState::Done) {
+        case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
+        case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
+        case RecipeState::Waiting:
+            // Of a real program only its place is known: it may wait, or be done, or not have looked yet.
+            if (isRealClient(client.id) && (column.place > 0 || column.exists()))
+                return quiet(
+                    column.place == 0 ? ViewText::tr("first in line") : ViewText::tr("in line, #%1").arg(column.place),
+                    ViewText::tr("in line"), waiting);
+            if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
+            return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
+        case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
+        case RecipeState::Lost:
+            return quiet(ViewText::tr("session lost"), ViewText::tr("lost"), canvas.tinted(Ink::Down), "warning");
+        default: break;
+    }
+    if (column.part && column.exists() && column.owner == column.client)
+        return quiet(ViewText::tr("leaving"), {}, canvas.plain());
+    return quiet(ViewText::tr("done"), {}, canvas.plain());
+}
 
 void drawLockCards(Canvas& canvas, const LockPicture& picture) {
     const std::vector<ClientView>& clients = picture.in.cluster.clients;

@@ -28,6 +28,15 @@ private:
     }
 };
 
+/// A client's state in a recipe, in words and colors.
+struct LockStanding {
+    QString full, brief;
+    Tone card, plate;
+    const char* icon = nullptr;
+};
+LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                            const ClientView& client);
+
 void drawLockZnodes(Canvas& canvas, const LockPicture& picture);
 void drawLockCards(Canvas& canvas, const LockPicture& picture);
 void drawLockArrows(Canvas& canvas, const LockPicture& picture);

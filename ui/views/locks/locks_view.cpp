@@ -90,6 +90,10 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
                                                       : ViewText::tr("znodes");
     canvas.begin({});
     line.setLeft(line.left() + canvas.text(line, {row, {}}, softType(canvas)) + 1.5);
+    if (recipe.lastUse.client)
+        line.setLeft(
+            line.left() + 1.5 +
+            canvas.text(line, {ViewText::tr("a token is its znode's zxid, as epoch:counter"), {}}, softType(canvas)));
     const Type right = softType(canvas, TextSize::Small, Qt::AlignRight);
     if (const int done = picture.line.hiddenDone; done > 0)
         line.setRight(line.right() - canvas.text(line, {ViewText::tr("done, not shown: %1").arg(done), {}}, right) -

@@ -3,6 +3,7 @@
 
 #include "ui/scene/stage_words.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/ping_pulse.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/views/logs/log_epochs.h"
 
@@ -133,6 +134,7 @@ void drawLinksOfLogs(Canvas& canvas, const ViewInput& in, const std::vector<LogR
                      const LogsLayout& layout) {
     if (rows.size() < 2) return;
     const double right = layout.cards.left(), left = right - kLogLinkGutter + 0.1, y = layout.middleOf(leader);
+    const std::vector<PingPulse> pulses = pingPulsesOf(in);
     canvas.begin(keyOf("trunk of links"));
     canvas.line({{left, layout.middleOf(0)}, {left, layout.middleOf(rows.size() - 1)}}, canvas.color(Ink::LineStrong));
     canvas.line({{left, y}, {right, y}}, canvas.color(Ink::LineStrong));
@@ -144,6 +146,8 @@ void drawLinksOfLogs(Canvas& canvas, const ViewInput& in, const std::vector<LogR
         beginLink(canvas, *link, path, in.cluster.myIds);
         canvas.line(path, canvas.color(isCut ? Ink::Down : Ink::LineStrong),
                     isCut || !link->connected ? Edge::Dashed : Edge::Normal);
+        for (const PingPulse& pulse : pulses)
+            if (pulse.a == link->a && pulse.b == link->b) drawPingPulse(canvas, pulse, path.boundingRect().center());
         drawScissors(canvas, in, *link, {(left + right) / 2, layout.middleOf(i)});
     }
 }

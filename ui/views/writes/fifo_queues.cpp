@@ -23,12 +23,18 @@ QueueRow queueRowOf(const QRectF& area) {
 }
 
 /// Why the messages are still there, in a long and a short wording.
-std::pair<QString, QString> queueRemark(const ServerView& leader, const LinkView& link,
-                                        const std::vector<const PacketView*>& out) {
+std::pair<QString, QString> queueRemark(const ServerView& leader, const ServerView& learner, const LinkView& link,
+                                        const std::vector<const PacketView*>& out,
+                                        const std::vector<const PacketView*>& returning) {
     const auto held = std::ranges::count_if(out, &PacketView::held);
     const QString cut = ViewText::tr("link cut");
     if (link.cutAB || link.cutBA) return {held > 0 ? ViewText::tr("link cut: %1 held").arg(held) : cut, cut};
-    if (!isRunning(leader) && !out.empty()) return {ViewText::tr("sent before the crash"), {}};
+    const auto isMessage = [](const PacketView* packet) { return packet->type != MessageType::Disconnect; };
+    if ((!isLeading(leader) && std::ranges::any_of(out, isMessage)) ||
+        (!isRunning(learner) && std::ranges::any_of(returning, isMessage)))
+        return {ViewText::tr("already sent"), {}};
+    if (learner.life == ServerLife::Frozen)
+        return {ViewText::tr("what arrives stays unread"), ViewText::tr("not read")};
     return {link.slow ? ViewText::tr("takes %1").arg(shortDurationWords(link.latency)) : QString(), {}};
 }
 
@@ -82,7 +88,7 @@ void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& area, c
 }  // namespace
 
 void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
-                const QRectF& area) {
+                const std::vector<PingPulse>& pulses, const QRectF& area) {
     const LinkView* link = linkBetween(in.cluster, leader.id, learner.id);
     if (!link) return drawNoConnection(canvas, in, area, learner, leader.id);
     const QueueRow row = queueRowOf(area);
@@ -109,14 +115,18 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
                                     true,
                                     {area.left(), y},
                                     {area.right() + 2, y},
-                                    !isRunning(leader)},
+                                    !isLeading(leader)},
                                    keyOf("more out", learner.id.value));
         free.back = drawQueueCells(canvas, in, returning,
                                    {row.back, false, {area.right(), backY}, {area.left() - 2, backY}, true},
                                    keyOf("more back", learner.id.value));
         canvas.begin(keyOf("queue labels", learner.id.value));
-        drawQueueLabels(canvas, free, serverWord(learner.id, in.cluster.myIds), queueRemark(leader, *link, out));
+        drawQueueLabels(canvas, free, serverWord(learner.id, in.cluster.myIds),
+                        queueRemark(leader, learner, *link, out, returning));
     }
+    for (const PingPulse& pulse : pulses)
+        if (isOpen && pulse.a == link->a && pulse.b == link->b)
+            drawPingPulse(canvas, pulse, {row.pipe.right() + 0.7, y});
     drawScissors(canvas, in, *link, {row.pipe.right() + 1.05, y});
 }
 

@@ -79,9 +79,10 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const ServerView* lead
 
 void drawLeaderWithQueues(Canvas& canvas, const ViewInput& in, const LeaderSpan& span,
                           const std::vector<const ServerView*>& rows, const WritesLayout& layout) {
+    const std::vector<PingPulse> pulses = pingPulsesOf(in);
     for (std::size_t i = span.first; span.leader && i < span.first + span.count; ++i) {
         if (rows[i] == span.leader) drawLeaderArm(canvas, in, *span.leader, layout.rows(layout.queues, i));
-        else drawQueues(canvas, in, *span.leader, *rows[i], layout.rows(layout.queues, i));
+        else drawQueues(canvas, in, *span.leader, *rows[i], pulses, layout.rows(layout.queues, i));
     }
     drawLeaderPanel(canvas, in, span.leader,
                     span.count == rows.size() ? layout.acks : layout.rows(layout.acks, span.first, span.count));
