@@ -382,7 +382,10 @@ SimTime commitLatency(const Trace& trace) {
 
 void sample(ClusterView& v, const Trace& trace) {
     v.sample.time = v.now;
-    for (const PacketView& p : v.packets) v.sample.queuedPackets += (p.held || p.departs > v.now) && p.from.isServer() && p.to.isServer() ? 1 : 0;
+    v.sample.queuedPackets = std::ranges::count_if(v.packets, [&v](const PacketView& p) {   // as the views draw the FIFO queues
+        const bool isQueued = p.from.isServer() && p.to.isServer() && p.type >= MessageType::FollowerInfo && p.type < MessageType::Connect;
+        return isQueued && p.type != MessageType::Ping && serverIn(v, p.from)->state == ServerState::Leading;
+    });
     Zxid newest;
     for (const ServerView& s : v.servers) {
         newest = std::max(newest, s.lastCommitted);

@@ -106,6 +106,19 @@ Phrase ClientCommands::operator()(const ClientLoad& c) {
     });
 }
 
+namespace {
+
+/// The server that reaches the most others; none if it reaches all of them.
+ServerId serverOfLargestSide(const World& world) {
+    const auto cutsOf = [&world](const MemberConfig& from) {
+        return std::ranges::count_if(world.config().members, [&](const MemberConfig& to) { return world.line(from.id, to.id).cut; });
+    };
+    const auto best = std::ranges::min_element(world.config().members, {}, cutsOf);
+    return cutsOf(*best) > 0 ? best->id : ServerId();
+}
+
+}  // namespace
+
 Phrase ClientCommands::operator()(const SetTraffic& c) {
     Traffic& traffic = m_w.m_traffic;
     if (c.isOn && !traffic.first) {
@@ -122,6 +135,7 @@ Phrase ClientCommands::operator()(const SetTraffic& c) {
     for (int number = 0; number < Traffic::kClients; ++number) {
         const ClientId client{traffic.first.value + number};
         make(client);
+        if (const ServerId side = serverOfLargestSide(m_w); side && c.isOn) moveToSideOf(client, side);
         TrafficJob& job = m_w.editClient(client).client.editTraffic();
         if (c.isOn) job.start(number);
         else job.setState(TrafficJob::State::Stopping);
