@@ -65,6 +65,8 @@ public:
     /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes
     /// false.
     std::vector<Batch> steps(ExportRange range, StepSize size, std::size_t most, bool& isAll);
+    /// The run between its ends, each time that `interval` has passed.
+    std::vector<Batch> every(ExportRange range, SimTime interval);
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.
     const std::vector<BranchFailure>& remarks() const { return m_branches.failures; }

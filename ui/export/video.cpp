@@ -17,7 +17,7 @@
 namespace zab {
 namespace {
 
-constexpr int kVideoFrameMs = 80, kMotionFrames = 6;
+constexpr int kVideoFrameMs = 80, kMotionFrames = 6, kTimedFrameMs = 140;
 
 int holdOf(const Batch& still, const Batch* before) {
     constexpr int kMilestoneMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
@@ -109,6 +109,27 @@ private:
 
 Video::Video(ExportedRun& exportedRun, ExportRange range, Look look) : m_look(std::move(look)) {
     const std::vector<RunPlace> stops = exportedRun.stops(range);
+    m_isTimed = std::ranges::any_of(stops, [&](RunPlace stop) { return exportedRun.goTo(stop).view->traffic.isOn; });
+    if (m_isTimed) takeStillsByTime(exportedRun, range, stops);
+    else takeStillsBySteps(exportedRun, range, stops);
+    double words = 0;
+    for (const Batch& still : m_stills) words = std::max(words, wordsPicture(still, m_look, 2).size.height());
+    m_size = QSize(m_look.size.width() + 1, m_look.size.height() + static_cast<int>(words) + 1);
+    m_size -= QSize(m_size.width() % 2, m_size.height() % 2);  // a video has its colours for two pixels at once
+}
+
+void Video::takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops) {
+    const SimTime usual = msec(std::llround(kTimedFrameMs * kTrafficSpeed));
+    const SimTime interval = std::max(usual, usec((range.to.time - range.from.time).us / std::int64_t{kMostStills}));
+    m_isWhole = interval == usual && stops.back().step == range.to.step;
+    for (std::size_t i = 0; i < stops.size(); ++i) {
+        m_stills.push_back(exportedRun.goTo(stops[i]));
+        if (i + 1 == stops.size()) break;
+        for (Batch& still : exportedRun.every({stops[i], stops[i + 1]}, interval)) m_stills.push_back(std::move(still));
+    }
+}
+
+void Video::takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops) {
     for (const StepSize size : {StepSize::Event, StepSize::Milestone}) {
         m_stills.clear();
         m_isWhole = stops.back().step == range.to.step;
@@ -123,10 +144,6 @@ Video::Video(ExportedRun& exportedRun, ExportRange range, Look look) : m_look(st
         }
         if (m_isWhole && m_stills.size() <= kMostStills) break;
     }
-    double words = 0;
-    for (const Batch& still : m_stills) words = std::max(words, wordsPicture(still, m_look, 2).size.height());
-    m_size = QSize(m_look.size.width() + 1, m_look.size.height() + static_cast<int>(words) + 1);
-    m_size -= QSize(m_size.width() % 2, m_size.height() % 2);  // a video has its colours for two pixels at once
 }
 
 bool Video::play(const Pulse& pulse, const std::function<bool(const QImage&, int)>& take) const {
@@ -134,11 +151,15 @@ bool Video::play(const Pulse& pulse, const std::function<bool(const QImage&, int
     StageScene before;
     for (std::size_t i = 0; i < m_stills.size(); ++i) {
         const Batch& still = m_stills[i];
-        const int hold = holdOf(still, i == 0 || i + 1 == m_stills.size() ? nullptr : &m_stills[i - 1]);
+        const bool isNewPlace = i == 0 || still.view->step != m_stills[i - 1].view->step;
+        const bool isRead = i + 1 == m_stills.size() || (isNewPlace && (isAtText(still) || !noteOf(still).isEmpty()));
+        const int hold = m_isTimed && !isRead
+                             ? kTimedFrameMs
+                             : holdOf(still, i == 0 || i + 1 == m_stills.size() ? nullptr : &m_stills[i - 1]);
         const Picture words = wordsPicture(still, m_look, 2);
         StageScene after;
         after.things = stagePicture(still, m_look).groups;
-        const int frames = i == 0 ? 1 : hold > kVideoFrameMs ? kMotionFrames : 2;
+        const int frames = i == 0 || m_isTimed ? 1 : hold > kVideoFrameMs ? kMotionFrames : 2;
         for (int frame = 1; frame <= frames; ++frame) {
             Picture picture = pictureOf(sceneBetween(before, after, static_cast<double>(frame) / frames), m_look.theme);
             picture.add(words, QPointF(0, m_look.size.height()));

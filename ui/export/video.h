@@ -25,6 +25,8 @@ public:
     Made webm(const Pulse& pulse) const;
 
 private:
+    void takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
+    void takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
     /// `take` gets each picture and how long it stays. False as soon as that or the pulse says no.
     bool play(const Pulse& pulse, const std::function<bool(const QImage&, int milliseconds)>& take) const;
 
@@ -32,6 +34,7 @@ private:
     std::vector<Batch> m_stills;
     QSize m_size;
     bool m_isWhole = true;
+    bool m_isTimed = false;  ///< traffic is shown at the pace of Play, not step by step
 };
 
 }  // namespace zab
