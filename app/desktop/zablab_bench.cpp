@@ -7,6 +7,7 @@
 #include "engine/core/platform/console.h"
 #include "engine/runtime/host/lab_host.h"
 #include "ui/bridge/lab_client.h"
+#include "ui/bridge/replay.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
@@ -88,6 +89,32 @@ QJsonObject handOver(Appearance& look, EventId events) {
             {"engineBytes", bytes},
             {"windowMilliseconds", medianAndWorst(taken)},
             {"eventsOfFrame", kEventsOfFrame}};
+}
+
+/// The memory of engine and window after 90 simulated minutes of traffic for 1,000,000 events, and less for fewer. The
+/// leader crashes once a minute.
+QJsonObject trafficInWindow(Appearance& look, EventId events) {
+    const std::optional<double> before = platform::allocatedBytes();
+    Replay engine;
+    MainWindow window(look);
+    window.resize(1920, 1080);
+    window.show();
+    const Script script = std::get<Script>(parseScript("servers 7\n", "bench"));
+    window.feed().receive(engine.ask(OpenScript{1, script}), 1);
+    const auto give = [&](std::initializer_list<std::string> lines) {
+        for (const std::string& line : lines)
+            window.feed().receive(
+                engine.ask(RunStatement{std::get<Statement>(parseLine(line, script.scenario)), {}, true}), 1);
+    };
+    give({"start all", "run 1s", "traffic on"});
+    const EventId minutes = std::max<EventId>(1, events * 90 / 1'000'000);
+    for (EventId minute = 0; minute < minutes; ++minute) {
+        const std::string leader = toString(engine.now().view->leader);
+        give({"run 20s", "crash " + leader, "run 20s", "start " + leader, "run 20s"});
+    }
+    return {{"minutes", static_cast<double>(engine.now().view->now.us) / 60e6},
+            {"events", static_cast<double>(engine.now().trace.size())},
+            {"bytes", bytesSince(before)}};
 }
 
 /// From the whole run down to its microseconds and back, panning all the way, in each measure of the axis.
@@ -188,6 +215,8 @@ int benchWindow(Appearance& look, EventId events) {
     const QJsonObject out{{"handOver", handOver(look, events)},
                           {"frame", frame},
                           {"views", views},
+                          {"chart", benchChart(look.theme(), frames)},
+                          {"traffic", trafficInWindow(look, events)},
                           {"timeline", timeline(look, events)},
                           {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
     platform::print(stdout, QJsonDocument(out).toJson(QJsonDocument::Compact).toStdString());

@@ -6,7 +6,9 @@
 #include "ui/paint/frame_painter.h"
 #include "ui/views/kit/motion.h"
 #include "ui/views/views.h"
+#include "ui/widgets/controls/run_plot.h"
 
+#include <qcustomplot.h>
 #include <QImage>
 
 namespace zab {
@@ -37,6 +39,12 @@ std::vector<BenchMoment> benchMoments(const Script& script, int frames, int stri
 
 Script benchScript(const std::string& text) { return std::get<Script>(parseScript(text, "bench")); }
 
+std::vector<BenchMoment> benchTraffic(int frames) {
+    return benchMoments(
+        benchScript("servers 7\nstart all\nrun 1s\ntraffic on\nrun 12s\ncrash S7\nrun 6s\nstart S7\nrun 4s\n"), frames,
+        5);
+}
+
 /// A new moment is built and painted. A frame of the motion between two moments is blended and painted.
 QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, const Theme& theme) {
     QImage picture(1920, 1080, QImage::Format_RGB32);
@@ -48,6 +56,7 @@ QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, co
     StageOptions options;
     options.words = false;
     options.powerButtons = true;
+    options.hasChartWidget = true;
     std::vector<double> next, motion;
     StageScene before, after;
     for (const BenchMoment& moment : moments) {
@@ -73,6 +82,7 @@ QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, co
 QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeTrees, int frames) {
     std::map<QString, std::vector<BenchMoment>> runs;
     runs["load"] = benchMoments(benchRun(15, 256), frames, 50, kBenchPackets);
+    runs["traffic"] = benchTraffic(frames);
     runs["election"] = benchMoments(benchScript("servers 15\nstart all\n"), frames, 5);
     runs["lock"] = benchMoments(
         benchScript(
@@ -91,6 +101,21 @@ QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeT
         views[QLatin1String(viewName(kind).data())] = byRun;
     }
     return views;
+}
+
+QJsonObject benchChart(const Theme& theme, int frames) {
+    const std::unique_ptr<QCustomPlot> plot(newRunPlot());
+    plot->resize(1874, 200);
+    plot->show();
+    QImage picture(plot->size(), QImage::Format_RGB32);
+    std::vector<double> plotted, copied;
+    for (const BenchMoment& moment : benchTraffic(frames)) {
+        plotted.push_back(millisecondsOf(
+            [&] { showRunChart(*plot, runChartOf(moment.cluster, moment.trace, ChartMeasure::Commits), theme, 23); }));
+        copied.push_back(millisecondsOf([&] { plot->render(&picture, {}, {}, {}); }));
+    }
+    plotted.erase(plotted.begin());  // letters are made once
+    return {{"plotMilliseconds", medianAndWorst(plotted)}, {"frameMilliseconds", medianAndWorst(copied)}};
 }
 
 }  // namespace zab

@@ -4,6 +4,7 @@
 #include "engine/core/base/kind_table.h"
 #include "ui/narration/step_caption.h"
 #include "ui/text/event_text.h"
+#include "ui/views/all/all_view.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
@@ -25,6 +26,7 @@ struct ViewSpec {
     void (*draw)(Canvas&, const ViewInput&, const QRectF&);
     bool (*canShow)(ViewSource) = nullptr;  ///< by default, the view shows every source
     const char* whyNot = nullptr;           ///< drawn instead of a source that it cannot show
+    bool placesBadge = false;
 };
 
 bool isSimulatedSource(ViewSource source) { return source == ViewSource::Simulator; }
@@ -42,9 +44,10 @@ constexpr ViewSpec kViewSpecs[] = {
      QT_TRANSLATE_NOOP("ViewText", "Logs do not show locks.")},
     {ViewKind::Cap, QT_TRANSLATE_NOOP("ViewText", "CAP"), "Alt+B", drawCap, isSimulatedSource,
      QT_TRANSLATE_NOOP("ViewText", "This view compares simulated registries, so it cannot show a real ensemble.")},
-    {ViewKind::All, QT_TRANSLATE_NOOP("ViewText", "All"), "Alt+Shift+V", drawWrites, isSimulatedSource,
+    {ViewKind::All, QT_TRANSLATE_NOOP("ViewText", "All"), "Alt+Shift+V", drawAll, isSimulatedSource,
      QT_TRANSLATE_NOOP("ViewText",
-                       "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")},
+                       "A real server does not report its queues and ACKs. The Logs view shows how far each one is."),
+     true},
 };
 static_assert(hasRowForEachKind(kViewSpecs));
 
@@ -90,8 +93,9 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
     Canvas canvas(theme, size, options.words);
     const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
     if (!canShow(kind, cluster.source)) drawOnlySimulated(canvas, kind, area);
-    else if (!cluster.servers.empty()) specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area));
-    drawBadgeWithoutRow(canvas, in, area);
+    else if (!cluster.servers.empty())
+        specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area, !specOf(kind).placesBadge));
+    if (!specOf(kind).placesBadge) drawBadgeWithoutRow(canvas, in, area);
     StageScene scene = canvas.finish();
     addMarks(scene, in, theme);
     addFaultMark(scene, in, theme);

@@ -65,10 +65,14 @@ void drawCondition(Canvas& canvas, const Caption& condition, const QRectF& room,
 
 }  // namespace
 
-QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+void drawBadge(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    if (in.options.badge.condition) drawCondition(canvas, *in.options.badge.condition, line, in.cluster.myIds);
+}
+
+QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area, bool withBadge) {
     constexpr double kMoreWidth = 4.6;
     const std::vector<Alert> alerts = alertsOf(in);
-    if (!hasAlertRow(in, area, !alerts.empty())) return area;
+    if (withBadge ? !hasAlertRow(in, area, !alerts.empty()) : alerts.empty() && !in.options.bannerBeside) return area;
     const Type type{TextSize::Small, FontRole::Strong};
     QRectF room = lineOf(area, 0, kAlertRowHeight);
     for (std::size_t i = 0; i < alerts.size(); ++i) {
@@ -93,7 +97,7 @@ QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area) {
         room.setLeft(chip.right() + 0.5);
         if (isRest) break;
     }
-    if (in.options.badge.condition) drawCondition(canvas, *in.options.badge.condition, room, in.cluster.myIds);
+    if (withBadge) drawBadge(canvas, in, room);
     return area.adjusted(0, kAlertRowHeight + 0.5, 0, 0);
 }
 

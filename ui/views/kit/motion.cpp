@@ -91,4 +91,19 @@ StageScene sceneBetween(const StageScene& before, const StageScene& after, doubl
     return scene;
 }
 
+StageScene sceneNearer(const StageScene& shown, StageScene goal, double share) {
+    const QHash<QString, const ShapeGroup*> before = thingsByKey(shown);
+    for (ShapeGroup& thing : goal.things) {
+        if (thing.key.isEmpty() || thing.bounds.isEmpty() || !thing.path.isEmpty()) continue;
+        const ShapeGroup* was = before.value(thing.key);
+        QPointF away;
+        if (was && !was->bounds.isEmpty()) away = was->bounds.topLeft() - thing.bounds.topLeft();
+        else if (!thing.route.isNull()) away = thing.route.p1() - thing.bounds.center();
+        if (away.manhattanLength() > 0.5) thing.translate(away * (1 - share));
+        const double faded = (thing.opacity - (was ? was->opacity : 0)) * (1 - share);
+        if (faded > 0.03) thing.opacity -= faded;
+    }
+    return goal;
+}
+
 }  // namespace zab

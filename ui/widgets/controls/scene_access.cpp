@@ -50,6 +50,7 @@ public:
             case HitKind::Scissors:
             case HitKind::ElectionStage:
             case HitKind::StepBy:
+            case HitKind::ViewLink:
             case HitKind::Toggle: return QAccessible::PushButton;
             case HitKind::Decision: return QAccessible::StaticText;
             case HitKind::Tally: return QAccessible::ProgressBar;

@@ -9,6 +9,7 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/controls/pointer_watch.h"
+#include "ui/widgets/controls/run_plot.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -61,16 +62,10 @@ void PlotPanel::build() {
         cell.name = new QLabel;
         cell.name->setObjectName(QStringLiteral("soft"));
         cell.value = new QLabel;
-        cell.plot = new QCustomPlot;
+        cell.plot = newRunPlot();
         cell.plot->setMinimumSize(90, 44);
         cell.plot->setSelectionTolerance(0);
-        cell.plot->setPlottingHint(QCP::phFastPolylines, true);
         cell.plot->axisRect()->setAutoMargins(QCP::MarginSides(QCP::msLeft) | QCP::msBottom);
-        cell.plot->axisRect()->setMargins(QMargins(0, 4, 4, 0));
-        cell.plot->xAxis->ticker()->setTickCount(3);
-        cell.plot->yAxis->ticker()->setTickCount(3);
-        cell.plot->yAxis->grid()->setZeroLinePen(Qt::NoPen);
-        cell.plot->xAxis->grid()->setVisible(false);
         cell.pointed = new QCPItemStraightLine(cell.plot);
         new PointerWatch(*cell.plot, m_bench.lens, [this, axis = cell.plot->xAxis](QPoint point) {
             const EventId event = eventsUpTo(m_bench.feed.trace(), usec(qRound64(axis->pixelToCoord(point.x()) * 1e6))) - 1;
@@ -104,14 +99,16 @@ void PlotPanel::applyTheme() {
         cell.value->setFont(theme.font(FontRole::Strong, 1.1));
         QCustomPlot* p = cell.plot;
         applyThemeTo(*p, theme);
+        const int line = QFontMetrics(p->xAxis->tickLabelFont()).height();
+        p->axisRect()->setMargins(QMargins(0, line + 2, line, 0));
         cell.pointed->setPen(QPen(theme.color(Ink::Text), 1, Qt::DashLine));
         for (int g = 0; g < p->graphCount(); ++g) {
             const Ink ink = &cell == &m_cells[Lag] ? kLines[static_cast<std::size_t>(g) % std::size(kLines)] : Ink::Following;
             // 1 px: anything wider costs twenty times as much here.
             p->graph(g)->setPen(QPen(theme.color(ink), 1, kStyles[(static_cast<std::size_t>(g) / std::size(kLines)) % 2]));
         }
-        p->replot(QCustomPlot::rpQueuedReplot);
     }
+    replotSoon();
 }
 
 void PlotPanel::add(Plot plot, int line, double time, double value) {
@@ -164,19 +161,19 @@ void PlotPanel::replot() {
     if (m_jumped && !visibleRegion().isEmpty() && !m_bench.feed.waits() && !m_bench.feed.progress().broken) m_bench.client.post(SamplePlots{sec(qRound(kShownSeconds))});
     const Event* pointed = m_bench.feed.trace().find(m_bench.lens.pointed().event);
     const double seconds = pointed ? static_cast<double>(pointed->time.us) / 1e6 : 0;
+    const ChartMarks marks = chartMarksOf(*m_bench.feed.view(), m_bench.feed.trace(), std::max(0.0, m_newest - kShownSeconds), std::max(m_newest, 0.05));
     for (Cell& cell : m_cells) {
         cell.pointed->setVisible(pointed != nullptr);
         cell.pointed->point1->setCoords(seconds, 0);
         cell.pointed->point2->setCoords(seconds, 1);
         QCustomPlot* p = cell.plot;
-        p->xAxis->setRange(std::max(0.0, m_newest - kShownSeconds), std::max(m_newest, 0.05));
         double top = 1;
         for (int g = 0; g < p->graphCount(); ++g) {
             bool found = false;
-            const QCPRange range = p->graph(g)->getValueRange(found, QCP::sdBoth, p->xAxis->range());
+            const QCPRange range = p->graph(g)->getValueRange(found, QCP::sdBoth, QCPRange(marks.from, marks.to));
             if (found) top = std::max(top, range.upper);
         }
-        p->yAxis->setRange(0, top * 1.1);
+        showChartMarks(*p, marks, chartTopFor(top * 1.05), p->width() > 20 * p->axisRect()->margins().top() ? 6 : 4, m_bench.appearance.theme());
         p->replot(QCustomPlot::rpQueuedReplot);
     }
 }

@@ -8,6 +8,7 @@
 #include "ui/widgets/sandbox/quick_actions.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/seal_dialog.h"
+#include "ui/widgets/sandbox/traffic_action.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -51,6 +52,7 @@ void installSandbox(Shell& shell) {
     QObject::connect(&shell.part<TreePanel>(), &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
     new QuickActions(shell, *requests, *calls);
     new FaultActions(shell);
+    addTrafficAction(shell);
 
     auto* ensemble = new EnsemblePanel(shell);
     shell.addPanel({.id = "ensemble",

@@ -21,6 +21,9 @@ void connectStage(Shell& shell, TwinStages& stages) {
     QObject::connect(&controller, &StageController::inspectorWanted, &shell, [&shell] { shell.show("details"); });
     QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"),
                      &QAction::trigger);
+    QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell](const HitTarget& target) {
+        if (target.kind == HitKind::ViewLink) shell.show(target.path);
+    });
     QObject::connect(&stage, &StageView::threadsRequested, &shell, [&shell] { shell.show("tree"); });
     QObject::connect(&stage, &StageView::buttonPressed, &stage, [&stage](const HitTarget& target) {
         if (target.path == kShowThreads) stage.openClient(target.client);

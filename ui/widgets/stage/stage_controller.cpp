@@ -124,6 +124,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::None:
         case HitKind::ElectionStage:
         case HitKind::StepBy:
+        case HitKind::ViewLink:
         case HitKind::Toggle:
         case HitKind::Button:
         case HitKind::Stage: return {};

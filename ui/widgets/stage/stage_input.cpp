@@ -95,7 +95,8 @@ void StageView::Private::choose(const HitTarget& target) {
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a signal may rebuild the scene that the thing is from
 void StageView::Private::press(ShapeGroup thing) {
     if (thing.command) return emit q->commandRequested(*thing.command);
-    if (thing.target.kind == HitKind::Button) return emit q->buttonPressed(thing.target);
+    if (thing.target.kind == HitKind::Button || thing.target.kind == HitKind::ViewLink)
+        return emit q->buttonPressed(thing.target);
     if (thing.target.kind == HitKind::Toggle) {
         std::set<std::string>& toggled = q->changeOptions().toggled;
         if (toggled.erase(thing.target.path) == 0) toggled.insert(thing.target.path);

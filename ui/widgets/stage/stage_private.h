@@ -9,6 +9,8 @@
 #include <QLineF>
 #include <QTimer>
 
+class QCustomPlot;
+
 namespace zab {
 
 struct StageView::Private {
@@ -27,6 +29,8 @@ struct StageView::Private {
     bool isAnimated = true;
     StepMotion motion;
     QTimer frame;
+    QCustomPlot* chart = nullptr;  ///< made when it is first shown
+    QTimer chartTimer{q};
 
     enum class Drag : std::uint8_t { None, Pressed, Server, Line, Pan } drag = Drag::None;
     bool partitioning = false;  ///< the next drag draws a partition line
@@ -40,6 +44,10 @@ struct StageView::Private {
     void build(Built wanted);
     void changed();
     void startMotion(bool isBack);
+    /// Under traffic, steps come too quickly for a motion each, so things keep gliding toward their places.
+    bool flows() const { return isAnimated && view && view->playing && view->traffic.isOn; }
+    void showChartSoon();
+    void showChart();
     void paintCut(QPainter& painter) const;
     void paintFocus(QPainter& painter) const;
 

@@ -22,6 +22,9 @@ StageView::StageView(QWidget* parent) : QWidget(parent), d(std::make_unique<Priv
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("View"));
     d->options.powerButtons = true;
+    d->options.hasChartWidget = true;
+    d->chartTimer.setSingleShot(true);
+    connect(&d->chartTimer, &QTimer::timeout, this, [this] { d->showChart(); });
     d->frame.setTimerType(Qt::PreciseTimer);
     d->frame.setInterval(16);
     connect(&d->frame, &QTimer::timeout, this, [this] {
@@ -44,7 +47,7 @@ void StageView::setView(std::shared_ptr<const ClusterView> view, const Trace& tr
 
 // A step may also change the view. Both belong to one motion, which starts from the last scene that was built.
 void StageView::Private::startMotion(bool isBack) {
-    if (!isAnimated || !q->isVisible() || !view || scene.things.empty()) return;
+    if (!isAnimated || flows() || !q->isVisible() || !view || scene.things.empty()) return;
     motion.start(std::exchange(scene, {}), isBack, view->playing);
     frame.start();
 }
@@ -128,6 +131,7 @@ const StageScene& StageView::scene() const {
 
 void StageView::Private::changed() {
     built = Built::No;
+    showChartSoon();
     q->update();
 }
 
@@ -143,6 +147,7 @@ void StageView::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const QColor& ground = d->theme.color(Ink::Surface);
     if (!d->view) p.fillRect(rect(), ground);
+    else if (d->flows()) d->painter.paint(p, d->motion.flowToward(d->scene), ground);
     else if (d->motion.isRunning()) d->painter.paint(p, d->motion.frame(d->scene), ground);
     else d->painter.paint(p, d->scene, ground);
     p.setRenderHint(QPainter::Antialiasing);

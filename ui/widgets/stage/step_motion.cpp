@@ -4,6 +4,7 @@
 #include "ui/views/kit/motion.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace zab {
 
@@ -24,6 +25,15 @@ void StepMotion::start(StageScene from, bool isBack, bool isPlaying) {
 StageScene StepMotion::frame(const StageScene& to) const {
     const double time = m_durationMs > 0 ? static_cast<double>(m_clock.elapsed()) / m_durationMs : 1;
     return m_isBack ? sceneBetween(to, m_from, 1 - time) : sceneBetween(m_from, to, time);
+}
+
+const StageScene& StepMotion::flowToward(const StageScene& to) {
+    constexpr double kHalfwayMs = 35;
+    const double share = m_clock.isValid() ? 1 - std::exp2(-static_cast<double>(m_clock.elapsed()) / kHalfwayMs) : 1;
+    stop();
+    m_clock.start();
+    m_from = sceneNearer(m_from, to, share);
+    return m_from;
 }
 
 }  // namespace zab

@@ -20,6 +20,8 @@ public:
     bool isRunning() const { return m_durationMs > 0 && m_clock.elapsed() < m_durationMs; }
     /// The picture of this instant, on the way to `to`.
     StageScene frame(const StageScene& to) const;
+    /// For a scene that changes in every frame: the last picture, moved toward `to` for the time that has passed.
+    const StageScene& flowToward(const StageScene& to);
 
 private:
     StageScene m_from;

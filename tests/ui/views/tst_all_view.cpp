@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The All view: it can be read, its rows stay put, and everything on it is the engine's.
+#include "tests/ui/views/view_fixture.h"
+#include "ui/scene/stage_words.h"
+#include "ui/text/event_text.h"
+#include "ui/views/all/all_view.h"
+
+using namespace zab;
+
+class TestAllView : public ViewFixture {
+    Q_OBJECT
+
+    static std::string busy(int servers) {
+        return "servers " + std::to_string(servers) + "\nstart all\nrun 1s\ntraffic on\nrun 6s\n";
+    }
+    /// Steady traffic, a failover, and a restart.
+    static tests::Moments failover(int servers) {
+        tests::OwnPlayer player(tests::scriptOf(busy(servers)));
+        player.play();
+        Lab& lab = player.own;
+        tests::Moments moments;
+        for (int i = 0; i < 24; ++i) {
+            if (i == 6) lab.execute(powerOff(ServerId{servers}), "crash");
+            if (i == 20) lab.execute(StartServers{{ServerId{servers}}}, "start");
+            for (const SimTime end = lab.world().now() + msec(330); lab.stepInput(end);) {}
+            moments.push_back(tests::momentOf(lab, QStringLiteral("traffic%1-%2").arg(servers).arg(i)));
+        }
+        return moments;
+    }
+    const tests::Moments m_seven = failover(7);
+
+private slots:
+    void isLegibleInRandomRuns() { expectLegible(ViewKind::All, tests::randomMoments()); }
+    void isLegibleUnderTraffic() { expectLegible(ViewKind::All, m_seven); }
+
+    void sevenServersKeepTheirRows() {
+        const StageScene first = sceneOf(ViewKind::All, m_seven.front());
+        for (const tests::Moment& moment : m_seven) {
+            const StageScene scene = sceneOf(ViewKind::All, moment);
+            QCOMPARE(thingsOf(scene, HitKind::Server).size(), 7U);
+            for (const ServerView& server : moment.cluster.servers)
+                QCOMPARE(scene.find({HitKind::Power, server.id})->bounds,
+                         first.find({HitKind::Power, server.id})->bounds);
+        }
+    }
+
+    void moreServersFoldButTheLeaderHasARow() {
+        const StageScene scene =
+            sceneOf(ViewKind::All, tests::momentAfter("servers 15\nstart S1 S2 S3 S4 S5 S6 S7 S8\nrun 1s\n"));
+        QVERIFY(thingsOf(scene, HitKind::Server).size() < 8);
+        QVERIFY(scene.find({HitKind::Server, ServerId{8}}));
+        QVERIFY(textOf(scene).contains(u"S1–S7"));
+    }
+
+    void queuesAndBallotsAreInTheirServersRows() {
+        int cells = 0, ballots = 0;
+        for (const tests::Moment& moment : m_seven) {
+            const StageScene scene = sceneOf(ViewKind::All, moment);
+            const auto isInRow = [&scene](const ShapeGroup* thing, ServerId server) {
+                return std::abs(thing->middle().y() - scene.find({HitKind::Server, server})->middle().y()) < 1;
+            };
+            std::map<ActorId, std::map<double, std::uint64_t>> queues;
+            for (const ShapeGroup* cell : thingsOf(scene, HitKind::Packet)) {
+                const PacketView* packet = findBy(moment.cluster.packets, cell->target.sequence, &PacketView::sequence);
+                QVERIFY2(isInRow(cell, packet->to.server()), whereIs(moment));
+                queues[packet->to][cell->middle().x()] = packet->sequence;
+                ++cells;
+            }
+            for (const auto& [to, queue] : queues)
+                QVERIFY(std::ranges::is_sorted(queue, {}, [](const auto& cell) { return cell.second; }));
+            for (const ServerView& server : moment.cluster.servers) {
+                for (const HeardVote& vote : server.heard) {
+                    const ShapeGroup* ballot = scene.find({HitKind::HeardLamp, server.id, vote.from});
+                    QVERIFY2(ballot && isInRow(ballot, server.id), whereIs(moment));
+                    QVERIFY(textOf(*ballot).endsWith(QString::number(vote.vote.leader.value)));
+                    ++ballots;
+                }
+            }
+        }
+        QVERIFY(cells > 50 && ballots > 20);
+    }
+
+    void acksAreCountedOrLate() {
+        int late = 0, open = 0;
+        for (const tests::Moment& moment : m_seven) {
+            const StageScene scene = sceneOf(ViewKind::All, moment);
+            for (const ShapeGroup* lamp : thingsOf(scene, HitKind::AckLamp)) {
+                late += lamp->state == u"arrived after the commit" ? 1 : 0;
+                const ServerView& leader = *serverIn(moment.cluster, lamp->target.server);
+                const ProposalView* proposal = findBy(leader.outstanding, lamp->target.zxid, &ProposalView::zxid);
+                if (!proposal) continue;
+                QCOMPARE(lamp->state == u"counted", std::ranges::count(proposal->acks, lamp->target.other) == 1);
+                ++open;
+            }
+        }
+        QVERIFY(late > 0 && open > 0);
+    }
+
+    void showsTheApplication() {
+        const tests::Moment moment = tests::momentAfter(busy(5));
+        const StageScene scene = sceneOf(ViewKind::All, moment);
+        const QString text = textOf(scene);
+        const std::string config = "/config \"" + moment.cluster.servers[4].tree.find("/config")->data + '"';
+        for (const char* words : {config.c_str(), "/workers watched by C1", "w1 ephemeral · C2", "about 200 ms"})
+            QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));
+        QCOMPARE(thingsOf(scene, HitKind::Client).size(), 3U);
+        QVERIFY(thingsOf(scene, HitKind::Client)[0]->target.client == moment.cluster.recipes[0].znodes[0].owner);
+    }
+
+    void aCrashedClientKeepsItsPowerButton() {
+        const StageScene scene = sceneOf(ViewKind::All, tests::momentAfter(busy(3) + "C1-C3 crash\nrun 20s\n"));
+        for (int id = 1; id <= 3; ++id) QVERIFY(scene.find({.kind = HitKind::Power, .client = ClientId{id}}));
+    }
+
+    void theChartMarksFaultsAndMeasuresOutages() {
+        const tests::Moment& end = m_seven.back();
+        const Outage& outage = end.cluster.commits.outages.at(0);
+        const QString text = textOf(sceneOf(ViewKind::All, end));
+        QVERIFY2(text.contains(u"S7 crashed") && text.contains(outageText(outage.to - outage.from)), qPrintable(text));
+        const RunChart commits = runChartOf(end.cluster, end.trace, ChartMeasure::Commits);
+        QCOMPARE(commits.marks.faults.size(), 2U);
+        for (const QPointF& point : commits.lines.at(0))
+            if (point.x() > 4)
+                QCOMPARE(point.y() == 0, point.x() > chartSeconds(outage.from) && point.x() <= chartSeconds(outage.to));
+        const RunChart latency = runChartOf(end.cluster, end.trace, ChartMeasure::Latency);
+        QCOMPARE(latency.lines.size(), 2U);
+        for (const QPointF& point : latency.lines[0]) QVERIFY(point.y() > 300 && point.y() < 550);
+    }
+
+    void axesHaveRoundNumbers() {
+        QCOMPARE(chartTopFor(1), 2.0);
+        QCOMPARE(chartTopFor(10), 10.0);
+        QCOMPARE(chartTopFor(430), 600.0);
+        QStringList labels;
+        for (const auto& [time, text] : chartTimeTicks(3.3, 23.3, 5)) labels << text;
+        QCOMPARE(labels, QStringList({"5 s", "10 s", "15 s", "20 s"}));
+    }
+};
+
+QTEST_MAIN(TestAllView)
+#include "tst_all_view.moc"

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lecturer wants steady traffic with everything on one screen, and crashes servers while it runs.
+#include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/help/search_dialog.h"
+#include "ui/widgets/inspect/plot_panel.h"
+
+#include <QLineEdit>
+
+#include <qcustomplot.h>
+
+using namespace zab;
+
+class TestTrafficFlow : public LectureFixture {
+    Q_OBJECT
+
+    /// False if the run pauses first.
+    template <class Condition>
+    [[nodiscard]] bool playsUntil(Condition isThere) {
+        const auto hasEnded = [&] { return !m_window->feed().waits() && (!progress().playing || isThere()); };
+        return QTest::qWaitFor(hasEnded, tests::kHangMs) && progress().playing;
+    }
+    void clickWhilePlaying(const HitTarget& target) {
+        QTest::mouseClick(&stage(), Qt::LeftButton, {}, pointOn(target));
+    }
+    void startTraffic() {
+        QTest::mouseClick(button("traffic"), Qt::LeftButton);
+        QVERIFY(playsUntil([this] { return view().now > sec(5); }));
+    }
+    void failOver() {
+        clickWhilePlaying({HitKind::Power, ServerId{5}});
+        QVERIFY(playsUntil([this] { return !view().commits.outages.empty() && view().commits.outages[0].isOver(); }));
+    }
+    QCustomPlot& chart() const { return *stage().findChild<QCustomPlot*>(); }
+    static QString labelsOf(const QCustomPlot& plot) {
+        QStringList labels;
+        for (const QCPItemText* label : plot.findChildren<QCPItemText*>()) labels << label->text();
+        return labels.join(u'|');
+    }
+
+private slots:
+    void init() {
+        openSandbox();
+        action("speed.4×").trigger();
+    }
+    void cleanup() { dropWindow(); }
+
+    void oneClickMovesEverythingAndFaultsDoNotPauseIt() {
+        startTraffic();
+        QVERIFY(button("traffic")->isChecked());
+        QVERIFY(stage().kinds() == std::vector{ViewKind::All});
+        for (const HitKind kind : {HitKind::Packet, HitKind::AckLamp, HitKind::Value, HitKind::Client})
+            QVERIFY(playsUntil([&] { return drawn({kind}) != nullptr; }));
+        failOver();
+        const QString length = outageText(view().commits.outages.at(0).length(view().now));
+        QVERIFY2(playsUntil([&] { return caption().contains(length); }), qPrintable(caption()));
+        clickWhilePlaying({HitKind::Power, ServerId{5}});
+        QVERIFY(playsUntil([this] { return server(5).serving; }));
+        QTest::mouseClick(button("write"), Qt::LeftButton);
+        QVERIFY(playsUntil([this] { return server(5).tree.find("/a") != nullptr; }));
+        QVERIFY(stage().kinds() == std::vector{ViewKind::All});
+        click("traffic");
+        QVERIFY(!view().traffic.isOn && !button("traffic")->isChecked());
+    }
+
+    void theChartsFollowTheRun() {
+        startTraffic();
+        failOver();
+        click("run.play");
+        const Outage outage = view().commits.outages.at(0);
+        shell().bench.client.seekToEvent(outage.end);
+        rest();
+        QVERIFY(chart().isVisible());
+        const QString labels = labelsOf(chart()), length = outageText(outage.to - outage.from);
+        QVERIFY2(labels.contains("S5 crashed") && labels.contains(length), qPrintable(labels));
+        clickOn({HitKind::Toggle});
+        QCOMPARE(chart().yAxis->range().upper, 600.0);
+        click("undo");
+        QCOMPARE(labelsOf(chart()), QString());
+        trigger("redo");
+        QCOMPARE(labelsOf(chart()), labels);
+        showView("plots");
+        for (const QCustomPlot* plot : m_window->findChild<PlotPanel*>()->findChildren<QCustomPlot*>())
+            QVERIFY2(labelsOf(*plot).contains("S5 crashed") && labelsOf(*plot).contains(length),
+                     qPrintable(labelsOf(*plot)));
+    }
+
+    void aHeadingOpensItsView() {
+        for (const ViewKind kind : {ViewKind::Election, ViewKind::Writes, ViewKind::Tree, ViewKind::Locks}) {
+            showView("all");
+            clickOn({.kind = HitKind::ViewLink, .path = std::string(viewName(kind))});
+            QVERIFY(stage().kinds() == std::vector{kind});
+            QVERIFY(!chart().isVisible());
+        }
+    }
+
+    void searchFindsIt_data() {
+        QTest::addColumn<QString>("words");
+        for (const char* words : {"traffic", "load", "keep writing"}) QTest::newRow(words) << words;
+    }
+    void searchFindsIt() {
+        QFETCH(QString, words);
+        press(Qt::Key_F, Qt::ControlModifier);
+        auto* input = m_window->findChild<SearchDialog*>()->findChild<QLineEdit*>();
+        QTest::keyClicks(input, words);
+        QTest::keyClick(input, Qt::Key_Return);
+        QVERIFY(QTest::qWaitFor([this] { return view().traffic.isOn; }, tests::kHangMs));
+    }
+};
+
+QTEST_MAIN(TestTrafficFlow)
+#include "tst_traffic_flow.moc"

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The All view: votes, FIFO queues, ACKs, znodes and lock waiters at once, above a chart of the commits.
+#pragma once
+
+#include "ui/scene/run_chart.h"
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+void drawAll(Canvas& canvas, const ViewInput& in, const QRectF& area);
+
+/// The thing whose bounds the chart fills; nullptr if the scene has none.
+const ShapeGroup* chartIn(const StageScene& scene);
+ChartMeasure chartMeasureOf(const StageOptions& options);
+
+}  // namespace zab

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/scene/stage_words.h"
+#include "ui/views/all/all_parts.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/session_time.h"
+#include "ui/views/locks/lock_picture.h"
+
+namespace zab {
+namespace {
+
+/// The lock of the traffic, or else the one that something happened to last.
+const RecipeView* lockOfAllView(const ClusterView& cluster) {
+    if (cluster.traffic.isOn) return recipeIn(cluster, kTrafficLock);
+    const RecipeView* newest = nullptr;
+    for (const RecipeView& recipe : cluster.recipes)
+        if (isChain(recipe.kind) && (!newest || recipe.lastEvent > newest->lastEvent)) newest = &recipe;
+    return newest;
+}
+
+struct AllWaiters {
+    std::vector<LockColumn> shown;
+    int hidden = 0;
+};
+
+// A client of the traffic always has a card, because its power button is the way to bring it back.
+AllWaiters allWaitersOf(const ViewInput& in, const RecipeView& lock, std::size_t most) {
+    constexpr std::size_t kColumns = 16;
+    AllWaiters waiters;
+    const auto add = [&](const LockColumn& column) {
+        if (waiters.hidden > 0 || waiters.shown.size() == most) ++waiters.hidden;
+        else waiters.shown.push_back(column);
+    };
+    const std::vector<LockColumn> line = lockLineOf(in, lock, kColumns, kColumns).columns;
+    for (const LockColumn& column : line) {
+        waiters.hidden += column.foldedClients;
+        const bool isInLine = column.exists() || (column.part && !column.is(RecipeState::Done));
+        if (clientIn(in.cluster, column.client) && (isInLine || in.cluster.traffic.has(column.client))) add(column);
+    }
+    for (const ClientView& client : in.cluster.clients)
+        if (in.cluster.traffic.has(client.id) && waiters.hidden == 0 && !findBy(line, client.id, &LockColumn::client))
+            add({.client = client.id});
+    return waiters;
+}
+
+void drawAllWaiter(Canvas& canvas, const ViewInput& in, const RecipeView& lock, const LockColumn& column,
+                   const QRectF& card) {
+    const ClientView& client = *clientIn(in.cluster, column.client);
+    LockStanding standing = standingInLock(canvas, lock, column, client);
+    if (client.alive && !column.part) standing.full = standing.brief = ViewText::tr("starting");
+    const QString id = clientWord(client.id);
+    canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), standing.full);
+    canvas.box(card, !client.alive || client.frozen ? toneOf(canvas, client) : standing.card,
+               in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
+    const bool hasPower = in.options.powerButtons && !isRealClient(client.id), isWide = card.width() >= 5.6;
+    const double margin = isWide ? 0.6 : 0.3;
+    const QRectF head = lineOf(card, 0.25, 2, margin);
+    canvas.userText(head.adjusted(0, 0, hasPower ? -2 * kButtonRadius : 0, 0), id,
+                    {isWide && id.size() < 4 ? TextSize::Large : TextSize::Body, FontRole::Strong});
+    QString state = standing.brief.isEmpty() ? standing.full : standing.brief;
+    const Countdown* timeout = shownCountdown(in, client.id);
+    if (timeout && timeout->kind == Countdown::Kind::SessionExpires && column.exists())
+        state = ViewText::tr("%1 left").arg(countdownWord(timeout->deadline - in.cluster.now));
+    canvas.userText(lineOf(card, 2.3, 1.5, margin), state, {isWide ? TextSize::Body : TextSize::Small});
+    if (hasPower) drawClientPower(canvas, client, {card.right() - kButtonRadius - 0.35, head.center().y()});
+}
+
+}  // namespace
+
+void drawAllWaiters(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+    constexpr double kNarrowest = 4.3, kWidest = 6.1, kGap = 1.05;
+    const RecipeView none;
+    const RecipeView* found = lockOfAllView(in.cluster);
+    const RecipeView& lock = found ? *found : none;
+    const AllWaiters waiters =
+        allWaitersOf(in, lock, static_cast<std::size_t>((area.width() + kGap) / (kNarrowest + kGap)));
+    drawAllHeading(
+        canvas, area, ViewKind::Locks, ViewText::tr("Lock waiters"),
+        waiters.hidden > 0 ? ViewText::tr("%1 more").arg(waiters.hidden) : QString::fromStdString(lock.path));
+    QRectF card = area.adjusted(0, kAllHeading + 0.2, 0, 0);
+    if (waiters.shown.empty()) {
+        canvas.begin({});
+        canvas.text(lineOf(card, 0, 1.5), {ViewText::tr("none")}, softType(canvas));
+        return;
+    }
+    card.setWidth(std::min(kWidest, (area.width() + kGap) / static_cast<double>(waiters.shown.size()) - kGap));
+    ClientId ahead;
+    for (const LockColumn& column : waiters.shown) {
+        if (ahead && column.part && column.part->waitsFor == ahead) {
+            canvas.begin(keyOf("all waits", column.client.value), {}, card);
+            const QPointF from(card.left(), card.center().y());
+            canvas.arrow(from, from - QPointF(kGap - 0.05, 0), canvas.color(Ink::OnClient));
+        }
+        drawAllWaiter(canvas, in, lock, column, card);
+        ahead = column.client;
+        card.translate(card.width() + kGap, 0);
+    }
+}
+
+}  // namespace zab

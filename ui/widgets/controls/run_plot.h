@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A QCustomPlot over simulated time, with round axes, a line at each fault and a measured band for each outage.
+#pragma once
+
+#include "ui/scene/run_chart.h"
+#include "ui/theme/theme.h"
+
+class QCustomPlot;
+class QWidget;
+
+namespace zab {
+
+QCustomPlot* newRunPlot(QWidget* parent = nullptr);
+
+/// Sets both axes and replaces the marks. The plot needs a line of room above it. The caller replots.
+void showChartMarks(QCustomPlot& plot, const ChartMarks& marks, double top, int timeTicks, const Theme& theme);
+/// The whole chart, with the look and the margins that it has in exports.
+void showRunChart(QCustomPlot& plot, const RunChart& chart, const Theme& theme, double em);
+
+}  // namespace zab
