@@ -64,6 +64,9 @@ void Scrubber::followRun() {
         setValue(isByCaptions() ? progress.beat * kPerStop : valueAt(m_shell.bench.feed.view()->now));
     const QString name = isByCaptions() ? tr("Position in the lesson") : tr("Position in the run");
     if (name != accessibleName()) setAccessibleName(name);
+    const auto next = std::ranges::find_if(m_stops, [](const Stop& stop) { return !stop.ahead.isEmpty(); });
+    const QString warning = next == m_stops.end() ? QString() : tr("Ahead: %1").arg(next->ahead);
+    if (warning != accessibleDescription()) setAccessibleDescription(warning);
 }
 
 void Scrubber::listCaptions() {

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Undo and Redo in the tree of branches, before and after it is saved.
+#include "engine/runs/branches/branches.h"
+#include "engine/runs/document/run_place.h"
+#include "tests/engine/script_of.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+#include <random>
+
+using namespace zab;
+using namespace zab::tests;
+
+class TestUndo : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init() {
+        m_branches = std::make_unique<Branches>();
+        m_branches->open(scriptOf("servers 3\nstart all\nrun 1s\nsay \"One\"\ncrash S3\nrun 1s\nsay \"Two\"\n"));
+    }
+
+    void inALessonUndoReturnsToTheLesson() {
+        m_branches->shown().player.nextBeat();
+        const QString before = state();
+        toggle(1);
+        wait(msec(300));
+        const QString after = state();
+        reopen(saved());
+        m_branches->undo();
+        QCOMPARE(state(), before);
+        QCOMPARE(m_branches->infos().size(), 1U);
+        QVERIFY(m_branches->shown().player.tells());
+        m_branches->redo();
+        QCOMPARE(state(), after);
+    }
+
+    void aPinnedBranchOutlivesUndo() {
+        m_branches->shown().player.nextBeat();
+        toggle(1);
+        const int id = m_branches->shownId();
+        const QString after = state();
+        m_branches->keep(id, "mine", {});
+        m_branches->undo();
+        QCOMPARE(m_branches->shownId(), BranchInfo::kLesson);
+        m_branches->show(id, false);
+        QCOMPARE(state(), after);
+    }
+
+    void aScriptWithoutCaptionsContinuesAfterUndo() {
+        m_branches->open(scriptOf("servers 5\nstart all\nrun 2s\ncrash S5\nrun 1s\n"));
+        wait(sec(1));
+        toggle(1);
+        wait(msec(100));
+        PlayedRun without(m_branches->shown());
+        toggle(2);
+        QVERIFY(m_branches->shown().player.play());
+        m_branches->undo();
+        QVERIFY(m_branches->shown().player.play() && without.player.play());
+        QCOMPARE(m_branches->shown().lab.trace().digest(), without.lab.trace().digest());
+    }
+
+    void undoingWhatLiesAheadDoesNotMoveTime() {
+        openSandbox();
+        const QString before = state();
+        wait(sec(3));
+        toggle(5);
+        goTo(m_branches->shown(), m_branches->start());
+        m_branches->undo();
+        QCOMPARE(state(), before);
+        wait(sec(10));
+        QVERIFY(isUp(5));
+    }
+
+    void aFileWithoutActionLinesCanBeUndoneAndStartedOver() {
+        openSandbox();
+        const QString ready = state();
+        toggle(5);
+        wait(sec(1));
+        const QString before = state();
+        toggle(1);
+        reopen(saved().remove(QRegularExpression("  (action|ready) .*\n")));
+        m_branches->undo();
+        QCOMPARE(state(), before);
+        m_branches->startOver();
+        QCOMPARE(state(), ready);
+        wait(sec(10));
+        QVERIFY(isUp(5));
+    }
+
+    void reopeningNeverChangesWhatHappensNext() {
+        for (unsigned seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 500U : 25U); ++seed) {
+            const QStringList plain = improvise(seed, false), reopened = improvise(seed, true);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
+            QCOMPARE(reopened, plain);
+        }
+    }
+
+private:
+    QStringList improvise(unsigned seed, bool reopens) {
+        init();
+        if (seed % 3 == 0) m_branches->shown().player.nextBeat();
+        else openSandbox();
+        std::mt19937 random(seed);
+        QStringList states;
+        for (int i = 0; i < 30; ++i) {
+            const unsigned move = random() % 12, number = random() % 1000;
+            if (move < 4) actUndoAndRedo(static_cast<int>(number % 3) + 1, move == 0);
+            else if (move < 7) wait(msec(number));
+            else if (move < 9) m_branches->undo();
+            else if (move < 11) m_branches->shown().player.seek(m_branches->shown().lab.step() - number % 40);
+            else m_branches->startOver();
+            if (reopens && number % 3 == 0) reopen(saved());
+            states << QStringLiteral("seed %1, move %2: %3").arg(seed).arg(move).arg(state());
+        }
+        return states;
+    }
+    void actUndoAndRedo(int server, bool hasTwoCommands) {
+        const QString before = state();
+        toggle(server);
+        if (hasTwoCommands) wait(msec(150)), toggle(server, true);
+        const QString after = state();
+        m_branches->undo();
+        QCOMPARE(state(), before);
+        m_branches->redo();
+        QCOMPARE(state(), after);
+    }
+    void openSandbox() {
+        m_branches->openBeside(scriptOf("servers 5\nstart all\nrun to 500ms\n"));
+        QVERIFY(m_branches->shown().player.play());
+        m_branches->markStart();
+    }
+    bool isUp(int server) const { return m_branches->shown().lab.world().host(ServerId{server}).life == Life::Up; }
+    void toggle(int server, bool continues = false) {
+        const ServerId id{server};
+        QVERIFY(
+            m_branches->execute(isUp(server) ? Command{powerOff(id)} : Command{StartServers{{id}}}, continues).empty());
+    }
+    void wait(SimTime time) { m_branches->shown().player.seek(Instant{placeOf(m_branches->shown()).time + time, 0}); }
+    QString saved() const { return QString::fromStdString(formatDocument(m_branches->document())); }
+    void reopen(const QString& text) {
+        const Document document = std::get<Document>(parseDocument(text.toStdString(), "saved.lab"));
+        QVERIFY(!document.damage);
+        m_branches = std::make_unique<Branches>();
+        m_branches->load(document);
+        QVERIFY2(m_branches->playSaved(document, [] { return false; }).empty(), qPrintable(text));
+    }
+    QString state() const {
+        const Lab& lab = m_branches->shown().lab;
+        return QStringLiteral("step %1 at %2 us, digest %3")
+            .arg(lab.step())
+            .arg(lab.world().now().us)
+            .arg(lab.trace().digest());
+    }
+
+    std::unique_ptr<Branches> m_branches;
+};
+
+QTEST_GUILESS_MAIN(TestUndo)
+#include "tst_undo.moc"
