@@ -201,6 +201,7 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
         return badInput(QCoreApplication::translate("zab", "This run has no server %1.").arg(unknown));
     const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
     lab.keepNewest();
+    lab.stopTrackingSteps();
     Examiner examiner;
     Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());

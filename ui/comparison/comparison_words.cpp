@@ -71,7 +71,7 @@ QStringList ComparisonWords::spoken(const TraceFeed& shown) {
     for (std::size_t side = 0; side < 2; ++side) {
         const TraceFeed& feed = twinAt(shown, side);
         if (feed.progress().asks || !twinAt(shown, 1 - side).progress().asks)
-            lines << of(side, headlineOf(narrationOf(feed.trace()), feed.trace(), feed.view()->now, feed.progress()));
+            lines << of(side, headlineOf(narrationOf(feed.trace()), feed.trace(), *feed.view(), feed.progress()));
     }
     return lines << summary(shown, differences(shown));
 }

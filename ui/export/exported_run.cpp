@@ -39,8 +39,9 @@ bool isAtText(const Batch& still) {
 QString sentenceOf(const Batch& still) {
     const Narration n = narrationOf(still.trace);
     if (isAtText(still)) return Narrator(still.trace).sentence(*n.text, Voice::Log);
-    QString headline = headlineOf(n, still.trace, still.view->now, still.progress);
-    return headline.isEmpty() && n.latest ? Narrator(still.trace).sentence(*n.latest, Voice::Log) : headline;
+    QString headline = headlineOf(n, still.trace, *still.view, still.progress);
+    const Event* latest = headline.isEmpty() ? latestEventOf(still.trace) : nullptr;
+    return latest ? Narrator(still.trace).sentence(*latest, Voice::Log) : headline;
 }
 
 bool isOfFile(const BranchInfo& b) {

@@ -13,14 +13,6 @@
 
 namespace zab {
 
-int importance(const Event& event) {
-    constexpr int kOfVariant = 95, kOfRule = 54;
-    if (isOfVariant(event.rule)) return kOfVariant;
-    if (isNoise(event)) return 0;
-    const int ofKind = traitsOf(event.kind).importance;
-    return ofKind == trait::kOrdinary && event.rule != RuleId::None ? kOfRule : ofKind;
-}
-
 QString Narrator::sentence(const Event& event, Voice voice) const {
     if (voice == Voice::Log || m_trace.observedSince()) return narrate(event, m_trace);
     const QString own = voice == Voice::Handout ? handout(event) : QString();

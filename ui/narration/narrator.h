@@ -2,6 +2,7 @@
 // The one narrator: it words the events of a trace for the caption, the terminal and the exports.
 #pragma once
 
+#include "engine/simulator/lab/step_ends.h"
 #include "engine/simulator/trace/trace.h"
 
 #include <QStringList>
@@ -25,8 +26,6 @@ struct ToldLine {
     QString sentence;
 };
 
-/// How much an event deserves to be told when several happened at once; 0 = never alone.
-int importance(const Event& event);
 /// From this importance on an event is a step of the protocol, such as an ACK that is counted.
 constexpr int kProtocolStep = 58;
 /// From this importance on an event changes what a server or a client is or knows.
@@ -40,6 +39,8 @@ public:
     explicit Narrator(const Trace& trace) : m_trace(trace) {}
 
     QString sentence(const Event& event, Voice voice) const;
+    /// Sums up a step, in the voice Headline. Empty if its event is no longer kept.
+    QString stepSentence(const StepSubject& step) const;
     /// Commands, told in one go: crashes in a row are one sentence. Of more sentences than kMostActionsTold the middle
     /// is left out.
     QString deeds(const std::vector<EventId>& commands) const;

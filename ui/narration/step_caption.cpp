@@ -3,11 +3,11 @@
 
 #include "engine/real_ensemble/observed/observed_events.h"
 #include "engine/runtime/host/batch.h"
-#include "engine/simulator/lab/milestone.h"
-#include "engine/simulator/lab/step_ends.h"
+#include "engine/simulator/lab/step_topics.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/verdict_words.h"
 
 #include <QCoreApplication>
 
@@ -18,40 +18,34 @@ namespace {
 
 constexpr EventId kNarrated = 20000;
 
-/// The best of the newest moment from `first` on that has an event of any worth. A command begins a new moment even if
-/// the clock stands.
-template <class Worth>
-const Event* bestOfNewest(const Trace& trace, EventId first, Worth worthOf) {
-    const Event* found = nullptr;
-    int best = 0;
-    for (EventId id = trace.size() - 1; id >= first && (!found || trace.at(id).time == found->time); --id) {
-        const Event& e = trace.at(id);
-        const int worth = worthOf(e);
-        const bool earlierFall =
-            worth == best && e.kind == EventKind::Violation;  // of several that fall at once, the first
-        if (worth > best || earlierFall) found = &e, best = worth;
-        if (e.kind == EventKind::Command) break;
+QString countdownCaption(const ClusterView& view) {
+    const QString who = actorsText(view.subject.actors, view.myIds);
+    const Countdown* running = countdownIn(view, view.subject.actors.front());
+    if (!running) return QCoreApplication::translate("StepText", "A timeout started running for %1.").arg(who);
+    const QString peer = actorText(running->peer, view.myIds);
+    switch (running->kind) {
+        case Countdown::Kind::StepsDown:
+        case Countdown::Kind::StopsWaiting:
+            return QCoreApplication::translate(
+                       "StepText", "%1 cannot hear from a quorum, but will keep waiting until a timeout runs out.")
+                .arg(who);
+        case Countdown::Kind::SessionExpires:
+            return QCoreApplication::translate(
+                       "StepText", "%2 no longer hears from %1, but a session lasts until its timeout runs out.")
+                .arg(who, peer);
+        default:
+            return QCoreApplication::translate(
+                       "StepText", "%1 stopped hearing from %2, but will keep waiting until a timeout runs out.")
+                .arg(who, peer);
     }
-    return found;
 }
 
-const Event* newestMilestone(const Trace& trace, EventId first) {
-    return bestOfNewest(trace, first, [&](const Event& e) { return isMilestone(trace, e.id) ? importance(e) : 0; });
-}
-
-/// A synchronization that has begun may have ended since, which is no key moment of its own.
-QString milestoneNow(const Event& milestone, const Trace& trace) {
-    for (EventId id = milestone.id; milestone.kind == EventKind::SyncPlanned && id < trace.size(); ++id)
-        if (trace.at(id).kind == EventKind::ServerServing && trace.at(id).actor == milestone.peer)
-            return QCoreApplication::translate("Milestone", "%1 has caught up with %2 and is serving clients.")
-                .arg(actorText(milestone.peer, trace), actorText(milestone.actor, trace));
-    return Narrator(trace).sentence(milestone, Voice::Headline);
-}
-
-/// By one rule in both branches, whether one is a lesson or not: two sentences are read as a difference.
-QString newestHeadline(const Trace& trace) {
-    const Event* milestone = newestMilestone(trace, std::max(trace.firstKept(), trace.size() - kNarrated));
-    return milestone ? milestoneNow(*milestone, trace) : QString();
+QString subjectCaption(const Trace& trace, const ClusterView& view) {
+    const StepSubject& step = view.subject;
+    const Verdict* verdict = step.verdict == kNoEvent ? nullptr : trace.verdictAt(step.verdict);
+    return verdict                              ? verdictText(*verdict, trace.myIds())
+           : step.topic == StepTopic::Countdown ? countdownCaption(view)
+                                                : Narrator(trace).stepSentence(step);
 }
 
 QString observedCaption(const Trace& trace, StepSize size) {
@@ -67,63 +61,43 @@ Narration narrationOf(const Trace& trace) {
     const Event* asked = trace.lastMoment(EventKind::Ask, trace.size());
     Narration n;
     if (asked && (!said || said->id < asked->id)) n.question = said = asked;
-    n.latest = bestOfNewest(trace, first, importance);
     EventId end = trace.size();
     while (end > first && isNoise(trace.at(end - 1))) --end;
     if (said && said->id + 1 == end) n.text = said;
-    n.milestone = newestMilestone(trace, said ? std::max(first, said->id) : first);
     return n;
 }
 
-const Event* focusOf(const Trace& trace, StepSize size) {
+const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind) {
     if (trace.observedSince()) {
-        const Event* step = real::lastStepOf(trace, size);
+        const Event* step = view.playing ? nullptr : real::lastStepOf(trace, stepSizeOf(kind));
         return step && step->time == trace.at(trace.size() - 1).time ? step : nullptr;
     }
-    constexpr EventId kLongestStep = 2000;
-    const Event* focus = nullptr;
-    const Event* fault = trace.lastMoment(EventKind::FaultInjected, trace.size());
-    std::optional<SimTime> moment;
-    for (EventId id = trace.size() - 1; trace.has(id) && trace.size() - id < kLongestStep; --id) {
-        const Event& e = trace.at(id);
-        if (isNoise(e)) continue;
-        if (isLessonText(e.kind) || e.time != moment.value_or(e.time)) break;
-        moment = e.time;
-        const bool isBetter = !focus || importance(e) > importance(*focus);
-        if (isBetter && importance(e) > 0 && stopsStep(size, e, trace)) focus = &e;
-        const bool beginsStep = e.kind == EventKind::PacketDelivered || e.kind == EventKind::FsyncDone;
-        // A fault that lets its packet arrive is logged just before the arrival, in the same step.
-        const bool isHit = beginsStep && fault && fault->cause == e.cause;
-        if (isHit && (!focus || importance(*fault) > importance(*focus))) return fault;
-        if (e.kind == EventKind::Command || (focus && beginsStep)) break;
-    }
-    return focus;
+    return !view.subject.isOver && trace.has(view.subject.event) ? &trace.at(view.subject.event) : nullptr;
 }
 
-QString stepCaptionOf(const Trace& trace, SimTime now, const Progress& progress, StepSize size) {
+QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progress& progress, StepSize size) {
     if (trace.observedSince()) return observedCaption(trace, size);
     const Narration n = narrationOf(trace);
-    if (!n.text && !progress.playing) {
-        if (!stopsAtKeyMoments(size) && n.latest) return Narrator(trace).sentence(*n.latest, Voice::Log);
-        if (const Event* focus = focusOf(trace, size)) return Narrator(trace).sentence(*focus, Voice::Headline);
-    }
-    return headlineOf(n, trace, now, progress);
+    const Event* latest = n.text || progress.playing || isTracked(size) ? nullptr : latestEventOf(trace);
+    return latest ? Narrator(trace).sentence(*latest, Voice::Log) : headlineOf(n, trace, view, progress);
 }
 
-QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress) {
+QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress) {
     if (trace.observedSince()) return observedCaption(trace, StepSize::Milestone);
     const Narrator narrator(trace);
     const bool inLesson = progress.branch.tells;
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
-    const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < now;
+    const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < view.now;
     if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
         return narrator.sentence(*n.text, Voice::Log);
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
-    if (progress.comparison) return newestHeadline(trace);
-    if (n.milestone) return milestoneNow(*n.milestone, trace);
+    const Event* said = trace.lastMoment(EventKind::Say, trace.size());
+    if (n.question) said = n.question;
+    const bool isNews = !said || std::max(view.subject.event, view.subject.verdict) > said->id;
+    if (isNews || progress.comparison) return subjectCaption(trace, view);
     if (progress.asking) return lessonText(progress.asking->question->text);
     if (inLesson) return n.question ? narrator.sentence(*n.question, Voice::Log) : QString();
-    return newestHeadline(trace);  // also from before the last text of the lesson that this branch has left
+    return subjectCaption(trace, view);  // from before the last text of the lesson that this branch has left
 }
 
 ConditionBadge badgeOf(const Progress& progress, bool isAsked) {

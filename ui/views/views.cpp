@@ -88,8 +88,7 @@ QString viewChoices() {
 
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {
-    const ViewInput in{cluster, trace, options,
-                       cluster.isReal() && cluster.playing ? nullptr : focusOf(trace, stepSizeOf(kind))};
+    const ViewInput in{cluster, trace, options, focusOf(cluster, trace, kind)};
     Canvas canvas(theme, size, options.words);
     const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
     if (!canShow(kind, cluster.source)) drawOnlySimulated(canvas, kind, area);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whether an event matters, and to whom: one row for each kind, one column or tag for each question.
-// Steps end where `news` and the tags Noise and Attempt say, and saved runs count steps: keep those as they are.
+// Small steps end where the tag Noise says, and saved runs count them: keep it as it is.
 #pragma once
 
 #include "engine/core/base/event.h"

@@ -63,12 +63,8 @@ std::map<EventKind, Rest> meetingsAhead(const PlayedRun& run) {
 Rest restBefore(PlayedRun run, StepSize size, Instant now) {
     const Rest last{run.lab.lastStep(), run.lab.step()};
     if (last.instant < now && last.step > 0) {  // the other branch has taken its clock along
-        const Trace trace = run.lab.trace();
-        run.lab.seek(last.step - 1);
-        if (endsStep(size, trace, run.lab.trace().size(), trace.size()) ||
-            isLessonText(trace.at(trace.size() - 1).kind))
-            return last;
-        run.lab.seek(last.step);
+        const Trace& trace = run.lab.trace();
+        if (run.player.isAtStop(size) || isLessonText(trace.at(trace.size() - 1).kind)) return last;
     }
     run.player.stepBack(size);
     return {run.lab.lastStep(), run.lab.step()};
@@ -148,7 +144,7 @@ Unit LockStep::stepByTime(StepSize size) {
         // Neither where its script ends nor where the other branch had taken it is a rest of its own.
         const auto isRest = [&] {
             return ahead.player.saysDone() > m_runs[i]->player.saysDone() ||
-                   endsStep(size, ahead.lab.trace(), m_runs[i]->lab.trace().size(), ahead.lab.trace().size());
+                   (ahead.lab.step() > from && ahead.player.isAtStop(size));
         };
         for (int again = 0; again < 2 && !isStuck(units[i]) && !isRest(); ++again)
             units[i] = ahead.player.stepForward(size);

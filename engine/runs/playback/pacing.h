@@ -9,7 +9,7 @@ namespace zab {
 struct Pacing {
     enum class Mode : std::uint8_t {
         VirtualTime,  ///< rate = virtual seconds per second
-        Events        ///< rate = inputs carried out per second; pings and timers count a tenth
+        Events        ///< rate = inputs carried out per second; routine ones count a tenth
     } mode = Mode::Events;
     double rate = 4;
     bool unlimited = false;  ///< as fast as the machine can

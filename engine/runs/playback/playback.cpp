@@ -3,6 +3,8 @@
 
 #include "engine/core/base/phrases.h"
 #include "engine/script/player/until.h"
+#include "engine/simulator/lab/step_ends.h"
+#include "engine/simulator/lab/step_tracker.h"
 
 #include <algorithm>
 
@@ -12,6 +14,7 @@ namespace {
 constexpr std::int64_t kWorkUs = 11'000;  ///< of a 16 ms slice; the rest is for requests and the hand-over
 constexpr std::int64_t kLongestSliceUs = 100'000;
 constexpr std::int64_t kMilestoneUs = 1'000'000;  ///< to read what has just happened
+constexpr double kStepReadingUs = 1'500'000;      ///< the same at 1×, if no class is waiting for an answer
 constexpr double kWatchedRate = 10;               ///< inputs per second that a class can follow
 
 std::int64_t readingTimeUs(const Trace& trace) {
@@ -21,6 +24,18 @@ std::int64_t readingTimeUs(const Trace& trace) {
         return std::min<std::int64_t>(900'000 + 45'000 * std::ssize(trace.text(e.text)), 7'000'000);
     }
     return 0;
+}
+
+/// None once the winner has stopped running, because the next election is about to begin.
+std::optional<ElectionStage> stageReachedIn(const Lab& lab) {
+    const ElectionProgress& election = lab.subject().election;
+    const bool isPast = election.stage == ElectionStage::Serve && lab.world().host(election.candidate).life != Life::Up;
+    return isPast ? std::nullopt : election.stage;
+}
+
+/// The simulated time of a slice, if `speed` is the simulated seconds per second at 1×.
+SimTime scaledSlice(std::int64_t sliceUs, double speed, const Pacing& pacing) {
+    return usec(static_cast<std::int64_t>(static_cast<double>(sliceUs) * speed * pacing.rate / Pacing().rate));
 }
 
 }  // namespace
@@ -101,7 +116,16 @@ RunSource& Playback::paused() {
     return *m_source;
 }
 
+StepSubject Playback::subjectOf(const PlayedRun& run) const {
+    const Lab& lab = run.lab;
+    StepSubject subject = isPlaying() && lab.steps() ? lab.steps()->mainSubject() : lab.subject();
+    if (run.player.narrates()) subject.verdict = kNoEvent;  // it could answer the lesson's next question
+    return isPlaying() && !isTracked(m_stepSize) ? subject : detailOf(std::move(subject), m_stepSize, lab.trace());
+}
+
 void Playback::stepForward(StepSize size) {
+    const bool isLesson = can().hasScript && m_branches.shownId() == BranchInfo::kLesson && !m_branches.both();
+    if (isLesson && stopsAtKeyMoments(size) && m_branches.shown().player.isLessonOver()) return stop(say::lessonIsOver);
     const Unit unit = paused().stepForward(size);
     if (unit == Unit::Quiet && m_branches.both() && alignment() == Alignment::Moment) stop(say::noCommonMoment);
     else continuesAfter(unit);
@@ -109,7 +133,10 @@ void Playback::stepForward(StepSize size) {
 
 void Playback::stepBack(StepSize size) {
     pause();
-    if (!stopsAtKeyMoments(size) || !backToQuestion()) m_source->stepBack(size);
+    if (stopsAtKeyMoments(size) && backToQuestion()) return;
+    const std::int64_t from = m_source->place().step, start = can().hasScript ? m_branches.start().step : 0;
+    m_source->stepBack(size);
+    if (from > start && m_source->place().step < start) m_source->seekStep(start);  // the sandbox as it was opened
 }
 
 void Playback::nextCaption(bool asStep) {
@@ -138,7 +165,30 @@ void Playback::jump(const std::function<void(PlayedRun&)>& move) {
     m_simulated.follow(m_branches.shown());
 }
 
-void Playback::seekStage(ElectionStage) { pause(); }
+// Forward, it goes no further than Next would without help: not past a question, a stall or a new start.
+void Playback::seekStage(ElectionStage stage) {
+    constexpr int kMostSteps = 200;
+    jump([stage](PlayedRun& run) {
+        const auto reached = [&run] { return stageReachedIn(run.lab); };
+        const auto isAtStage = [&run] {
+            return run.lab.subject().isOfElection && run.lab.subject().end == run.lab.step();
+        };
+        const bool goesBack = reached() >= stage;
+        for (int steps = 0; steps < kMostSteps; ++steps) {
+            const std::optional<ElectionStage> before = reached();
+            const std::int64_t from = run.lab.step();
+            if (goesBack) {
+                if ((before <= stage && isAtStage()) || !run.player.stepBack(StepSize::Exchange)) return;
+                const bool hasLeftIt = !reached() || reached() > before || (before == stage && reached() < stage);
+                if (hasLeftIt) return run.player.seek(from);
+            } else {
+                if (before >= stage || run.player.atQuestion()) return;
+                run.player.stepForward(StepSize::Exchange);
+                if (run.lab.step() == from || reached() < before || run.lab.subject().election.isStalled) return;
+            }
+        }
+    });
+}
 
 void Playback::playScript() {
     jump([this](PlayedRun& run) {
@@ -192,9 +242,48 @@ bool Playback::run(const std::function<bool()>& isGreeting) {
         if (unit == Unit::Waiting || !continuesAfter(unit)) return true;
     }
     const Pacing& pacing = m_pacer.pacing();
-    if (pacing.mode == Pacing::Mode::VirtualTime && !pacing.unlimited) playVirtualTime(limit);
-    else playEvents(limit);
+    const std::int64_t sliceUs = std::min(passedUs, kLongestSliceUs);
+    if (pacing.unlimited) {
+        playEvents(limit);
+    } else if (pacing.mode == Pacing::Mode::VirtualTime) {
+        playVirtualTime(std::min(limit, m_source->place().time + usec(m_pacer.takeVirtual())));
+    } else if (isUnderTraffic()) {
+        m_pacer.waited();
+        playVirtualTime(std::min(limit, before.time + scaledSlice(sliceUs, kTrafficSpeed, pacing)));
+    } else {
+        playEvents(std::min(limit, limitOfCountdowns(sliceUs)));
+    }
     return can().hasPackets || !isPlaying() || m_source->place() != before;
+}
+
+bool Playback::isUnderTraffic() const { return can().hasScript && m_branches.shown().lab.world().traffic().isOn; }
+
+// Nothing but routine traffic happens while a timeout runs out, so play would pass it in an instant.
+SimTime Playback::limitOfCountdowns(std::int64_t passedUs) const {
+    constexpr double kSecondsWatched = 5, kSpeedOfLastWait = 0.15;
+    if (!can().hasScript || asking()) return kNever;
+    const Lab& lab = m_branches.shown().lab;
+    double speed = kSpeedOfLastWait;
+    if (lab.subject().topic != StepTopic::Quorum || lab.subject().isOver) {
+        const std::vector<Countdown> running = countdownsOf(lab.world());
+        if (running.empty()) return kNever;
+        speed = std::max(
+            1.0, static_cast<double>((running.front().deadline - running.front().start).us) / 1e6 / kSecondsWatched);
+    }
+    return lab.world().now() + scaledSlice(passedUs, speed, m_pacer.pacing());
+}
+
+// A script, a goal, a load and a real client each have more to show than one verdict.
+bool Playback::pausesAtVerdict() const {
+    if (!can().hasScript || m_goal || m_branches.both()) return false;
+    const auto& [lab, player] = m_branches.shown();
+    const Verdict* verdict = lab.trace().verdictAt(lab.trace().size() - 1);
+    if (!verdict || !player.atEnd() || player.narrates()) return false;
+    const bool goesOn = hasSteadyLoad(lab.world()) || std::ranges::any_of(lab.world().clients(), [](const auto& host) {
+                            return host->client.isReal();
+                        });
+    const bool hasActionAhead = !lab.commands().empty() && lab.commands().back().step >= lab.step();
+    return !goesOn && (verdict->isStuck || (verdict->isLast && !hasActionAhead));
 }
 
 // A class is waiting for the answer, so play takes about the same time however much happens on the way.
@@ -211,9 +300,8 @@ void Playback::hurryToAnswer() {
 }
 
 // If the machine is too slow for this speed, the rest is not made up for.
-void Playback::playVirtualTime(SimTime limit) {
+void Playback::playVirtualTime(SimTime target) {
     const std::int64_t endUs = m_clock() + kWorkUs;
-    const SimTime target = std::min(m_source->place().time + usec(m_pacer.takeVirtual()), limit);
     do {
         const Unit unit = m_source->next(target);
         if (unit == Unit::Waiting && m_source->place().time < target) m_source->advanceTo(target);
@@ -234,7 +322,9 @@ void Playback::playEvents(SimTime limit) {
         if (!continuesAfter(unit)) return;
         m_pacer.spend(cost);
         if (needsReading) {
-            playing()->holdUntilUs = m_clock() + (restUs > 0 ? restUs : kMilestoneUs);
+            playing()->holdUntilUs =
+                m_clock() +
+                (restUs > 0 ? restUs : static_cast<std::int64_t>(kStepReadingUs * Pacing().rate / chosen.rate));
             return;
         }
         if (units % 16 == 0 && m_clock() > endUs) return;
@@ -264,6 +354,8 @@ bool Playback::continuesAfterCaption() {
 bool Playback::continuesAfter(Unit unit) {
     switch (unit) {
         case Unit::Input:
+            if (!isPlaying() || !pausesAtVerdict()) return true;
+            break;
         case Unit::Statement:
         case Unit::Waiting: return true;
         case Unit::Say:

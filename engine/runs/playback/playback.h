@@ -28,6 +28,8 @@ public:
     void setAlignment(Alignment alignment) { m_simulated.setAlignment(alignment); }
     void setPacing(const Pacing& pacing, bool readingPauses);
     void setStepSize(StepSize size) { m_stepSize = size; }
+    /// What the last step of that run was about, for the chosen step size.
+    StepSubject subjectOf(const PlayedRun& run) const;
     const RunSource& source() const { return *m_source; }
     Capabilities can() const { return m_source->capabilities(); }
     const SimulatedSource& simulated() const { return m_simulated; }
@@ -88,7 +90,10 @@ private:
     void stop(Phrase why);
     bool backToQuestion();
     void hurryToAnswer();
-    void playVirtualTime(SimTime limit);
+    bool isUnderTraffic() const;
+    bool pausesAtVerdict() const;
+    SimTime limitOfCountdowns(std::int64_t passedUs) const;
+    void playVirtualTime(SimTime target);
     void playEvents(SimTime limit);
     void glide(SimTime limit);
     /// Whether play goes on in this slice after that unit.

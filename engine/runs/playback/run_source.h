@@ -13,7 +13,7 @@ public:
     struct Played {
         Unit unit = Unit::Input;
         double cost = 0;            ///< in the events that Pacing::rate counts
-        bool needsReading = false;  ///< a key moment of a lesson
+        bool needsReading = false;  ///< a step has ended whose caption takes time
     };
 
     virtual ~RunSource() = default;

@@ -2,17 +2,16 @@
 #include "engine/runs/playback/simulated_source.h"
 
 #include "engine/runs/playback/pacing.h"
+#include "engine/simulator/lab/step_tracker.h"
 
 #include <algorithm>
 
 namespace zab {
 namespace {
 
-/// Only timers and pings, from that event on.
-bool isAllNoise(const Trace& trace, EventId first) {
-    for (EventId id = first; id < trace.size(); ++id)
-        if (!isNoise(trace.at(id))) return false;
-    return true;
+/// What a run has done since that event was routine.
+bool isAllRoutine(const Lab& lab, EventId first) {
+    return lab.trace().size() == first || (lab.steps() && lab.steps()->wasRoutine());
 }
 
 }  // namespace
@@ -22,8 +21,14 @@ RunSource::Played SimulatedSource::playNext(SimTime limit, bool isWatched) {
     const EventId before = own.size(), besideBefore = beside.size();
     Played played{next(limit)};
     if (own.size() > before || beside.size() > besideBefore)
-        played.cost = isAllNoise(own, before) && isAllNoise(beside, besideBefore) ? Pacer::kNoiseCost : 1;
-    played.needsReading = isWatched && shown().player.tells() && endsStep(StepSize::Milestone, own, before, own.size());
+        played.cost =
+            isAllRoutine(shown().lab, before) && isAllRoutine(other().lab, besideBefore) ? Pacer::kNoiseCost : 1;
+    if (!isWatched || own.size() == before || !shown().player.isAtStop(StepSize::Milestone)) return played;
+    // The steps of a write are short and always the same, so they get only a little more time.
+    const StepSubject& step = shown().lab.subject();
+    played.needsReading = shown().player.narrates() || step.verdict != kNoEvent ||
+                          (step.topic != StepTopic::Action && step.topic <= StepTopic::Recipe);
+    if (!played.needsReading) played.cost += 1;
     return played;
 }
 

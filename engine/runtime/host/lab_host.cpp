@@ -7,7 +7,6 @@
 #include "engine/runtime/host/branch_gateway.h"
 #include "engine/script/language/lexer.h"
 #include "engine/simulator/lab/plot_history.h"
-#include "engine/simulator/lab/view_of_action.h"
 
 #include <algorithm>
 #include <exception>
@@ -266,7 +265,7 @@ Progress LabHost::progressOf(int branch) {
     p.title = its.script().title;
     const std::optional<ViewKind> chosen = m_branches.chosenView(branch);
     p.choosesView = chosen.has_value();
-    p.view = chosen ? *chosen : viewOfAction(m_branches.run(branch).lab);
+    p.view = chosen ? *chosen : m_branches.run(branch).lab.subject().view;
     if (its.hasGoal()) p.goal = m_playback.goal();
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
     if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();
@@ -288,6 +287,7 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
     batch.trace = its.lab.trace();
     auto view = std::make_shared<ClusterView>(its.lab.view());
     view->playing = m_playback.isPlaying();
+    view->subject = m_playback.subjectOf(its);
     view->run += run << 32U;   // each document is a run of its own, and so is what follows a change in the past
     batch.view = std::move(view);
     for (Phrase& note : its.player.takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));

@@ -57,7 +57,7 @@ struct RunStatement {
 };
 struct StepForwardBy { StepSize size; };
 struct StepBackBy { StepSize size; };
-struct SetStepSize { StepSize size; };                        ///< what ClusterView::subject is a step of; each step sets it too
+struct SetStepSize { StepSize size; };                        ///< what ClusterView::subject is a step of
 struct SeekToStage { ElectionStage stage; };                  ///< of the present election, back or forward
 struct PlayScript {};                                         ///< all that is left of it, at once
 /// On to the next text of the lesson, at once. `asStep`: from a question only to the command behind it.

@@ -74,6 +74,13 @@ public:
     Unit stepForward(StepSize size);
     /// Back to the start of the present or previous step; statements come again when their place is reached again.
     bool stepBack(StepSize size);
+    /// Whether Next stops here for the step itself, and not for a caption. A lesson passes the steps that its view
+    /// does not show, and tells its commands in a row as one.
+    bool isAtStop(StepSize size) const;
+    /// It has captions still to come.
+    bool narrates() const { return tells() && saysDone() < m_says; }
+    /// A script with questions has been played to its end.
+    bool isLessonOver() const { return m_asks && !m_left && atEnd() && !isReplaying(); }
     /// To the next sentence of the script, carried out at once. It ends right behind the sentence: a question is read while
     /// the stage does not show its answer yet.
     Unit nextBeat();
@@ -147,6 +154,7 @@ private:
     const Say* textAt(std::int64_t step) const;
     std::int64_t textBefore(std::int64_t step) const;
     Unit settle();
+    bool commandFollows() const;
     bool sentenceFollows() const;
     Unit restAtText(Unit text);
 

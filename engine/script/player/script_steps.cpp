@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where one press of a key comes to rest: forward and back at the same places.
-#include "engine/core/base/event_traits.h"
 #include "engine/script/player/script_player.h"
-#include "engine/simulator/lab/step_ends.h"
+#include "engine/simulator/lab/step_topics.h"
 
 #include <algorithm>
 
@@ -17,16 +16,26 @@ constexpr SimTime kSilence = msec(20);
 
 bool endsPlay(Unit unit) { return unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle; }
 
-bool isAttempt(const Event& e) { return isNoise(e) || hasTrait(e.kind, trait::Attempt); }
+bool nothingComes(Lab ahead, StepSize size) { return !ahead.stepForward(isTracked(size) ? size : StepSize::Event); }
 
-/// But pings, and for a step of a human size vain attempts. Eureka's decisions change its tables.
-bool nothingComes(Lab ahead, StepSize size) {
-    if (!stopsAtKeyMoments(size) || ahead.scenario().eureka.on) return !ahead.stepForward(StepSize::Event);
-    const SimTime end = ahead.world().now() + Lab::kStepLimit;
-    for (EventId id = ahead.trace().size(); ahead.stepInput(end);)
-        for (; id < ahead.trace().size(); ++id)
-            if (!isAttempt(ahead.trace().at(id)) || endsStep(size, ahead.trace(), id, id + 1)) return false;
-    return true;
+/// Whether a lesson that has chosen this view stops at that step.
+bool isShownIn(ViewKind view, const StepSubject& step, const Command* command) {
+    using enum StepTopic;
+    const auto isAny = [&step](std::initializer_list<StepTopic> topics) {
+        return std::ranges::count(topics, step.topic) > 0;
+    };
+    if (step.topic == Alarm) return true;
+    if (step.topic == Action) return view != ViewKind::Election || !std::get_if<ConnectClient>(command);
+    switch (view) {
+        case ViewKind::Election: return step.isOfElection;
+        case ViewKind::Writes: return isAny({Serve, Read, Proposed, Received, Acked, Committed, Applied, Reply});
+        case ViewKind::Logs: return isAny({Wait, Synchronize, CatchUp, Serve, Proposed, Committed});
+        case ViewKind::Tree:
+            return isAny({Serve, Expiry, SessionEnd, Committed, WatchFired, Notified, Callback, Reply});
+        case ViewKind::Locks: return isAny({Expiry, Recipe, WatchFired});
+        case ViewKind::Cap: return isAny({Notice, Serve, Expiry});
+        default: return isAny({Notice, Wait, Join, Serve, Expiry, Committed, Reply});
+    }
 }
 
 }  // namespace
@@ -74,6 +83,28 @@ bool ScriptPlayer::sentenceFollows() const {
     return text && !text->asks();
 }
 
+bool ScriptPlayer::commandFollows() const {
+    if (isReplaying()) {
+        const LoggedCommand* next = commandAt(m_lab->step());
+        return next && !textAt(m_lab->step()) && next->time == m_lab->world().now();
+    }
+    if (m_goal || m_goalOfPerson) return false;
+    const auto& all = m_script->statements;
+    const auto next = std::find_if_not(all.begin() + static_cast<std::ptrdiff_t>(beat()), all.end(), isRemark);
+    return next != all.end() && std::holds_alternative<Command>(next->what) && !textOf(*next);
+}
+
+bool ScriptPlayer::isAtStop(StepSize size) const {
+    if (!m_lab->isAtStepEnd(size)) return false;
+    if (!stopsAtKeyMoments(size) || !narrates()) return true;
+    const StepSubject& step = m_lab->subject();
+    if (step.end != m_lab->step()) return false;  // only a verdict, and a lesson draws its own conclusions
+    if (step.topic == StepTopic::Action && commandFollows()) return false;
+    const std::optional<ViewKind> view = chosenView();
+    const LoggedCommand* last = commandAt(m_lab->step() - 1);
+    return !view || isShownIn(*view, step, last ? &last->command : nullptr);
+}
+
 Unit ScriptPlayer::restAtText(Unit text) {
     const Unit behind = settle();
     return endsPlay(behind) ? behind : text;
@@ -82,8 +113,7 @@ Unit ScriptPlayer::restAtText(Unit text) {
 Unit ScriptPlayer::stepForward(StepSize size) {
     const bool isHuman = stopsAtKeyMoments(size);
     if (isHuman && isPreparing()) return nextBeat();
-    const SimTime furthest = isHuman && (isReplaying() || !atEnd()) ? kNever : m_lab->world().now() + kLongestStep;
-    const auto exchange = size == StepSize::Exchange ? std::optional(VoteExchange(m_lab->world())) : std::nullopt;
+    const SimTime furthest = isTracked(size) ? kNever : m_lab->world().now() + kLongestStep;
     bool moved = false, moreComes = false;
     for (;;) {
         if (interrupted()) return Unit::Interrupted;
@@ -93,18 +123,19 @@ Unit ScriptPlayer::stepForward(StepSize size) {
             moreComes = true;
         }
         const EventId before = m_lab->trace().size();
+        const std::int64_t stepBefore = m_lab->step();
         const Unit unit = next(furthest);
         if (unit == Unit::Say || unit == Unit::Ask) return restAtText(unit);
         if (unit == Unit::Waiting) m_lab->advanceTo(furthest);
         if (unit == Unit::Waiting || endsPlay(unit)) return unit;
         const Trace& trace = m_lab->trace();
         const bool turnedBackHere = repeats && !isReplaying();  // even in the middle of a step
-        if (turnedBackHere || endsStep(size, trace, before, trace.size()) ||
-            (exchange && exchange->isOver(m_lab->world()))) {
+        if (turnedBackHere || (m_lab->step() != stepBefore && isAtStop(size))) {
             if (const Unit behind = settle(); endsPlay(behind)) return behind;
             return sentenceFollows() ? restAtText(next()) : unit;
         }
-        if (endsStep(StepSize::Event, trace, before, trace.size())) moved = true, moreComes = false;
+        if (endsStep(StepSize::Event, trace, before, trace.size()))
+            moved = true, moreComes = moreComes && isTracked(size);
     }
 }
 
@@ -117,18 +148,20 @@ void ScriptPlayer::replayTo(std::int64_t step) {
 
 bool ScriptPlayer::stepBack(StepSize size) {
     const std::int64_t from = m_lab->step();
-    if (!m_lab->stepBack(size)) return false;
-    if (m_lab->step() + 1 == from && sentenceFollows()) m_lab->stepBack(size);  // the two were one step
-    m_lab->seek(std::max(m_lab->step(), textBefore(from)));
-    if (stopsAtKeyMoments(size) && isPreparing()) m_lab->seek(0);
-    // The exchanges of a round are found by playing it again.
-    while (size == StepSize::Exchange) {
-        const std::int64_t rest = m_lab->step();
-        stepForward(size);
-        if (m_lab->step() > rest && m_lab->step() < from) continue;
-        m_lab->seek(rest);
-        break;
+    if (from == 0) return false;
+    const LoggedCommand* action = textAt(from - 1) ? nullptr : commandAt(from - 1);
+    if (action && isTracked(size) && !narrates()) {  // to the picture in which the user acted
+        const SimTime time = action->time;
+        m_lab->seek(from - 1);
+        m_lab->advanceTo(time);
+        return true;
     }
+    const std::int64_t text = textBefore(from);
+    const auto isPassed = [&] { return !isAtStop(size) || (m_lab->step() + 1 == from && sentenceFollows()); };
+    do m_lab->stepBack(size);
+    while (m_lab->step() > text && isPassed());
+    m_lab->seek(std::max(m_lab->step(), text));
+    if (stopsAtKeyMoments(size) && isPreparing()) m_lab->seek(0);
     return true;
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/lab/mark.h"
 #include "engine/simulator/lab/step_ends.h"
+#include "engine/simulator/lab/step_tracker.h"
 
 #include <algorithm>
 #include <limits>
@@ -16,6 +17,7 @@ CapView buildCap(const World& world, const ServiceObserver& observer);
 std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer, const Trace& trace);
 
 Lab::Lab(Scenario scenario, bool keepTrace) : m_scenario(std::move(scenario)), m_world(m_scenario), m_trace(keepTrace, m_scenario.ensemble.myIds), m_services(m_scenario.ensemble.serverCount()), m_mostSteps(std::numeric_limits<std::size_t>::max()) {
+    if (keepTrace) m_steps = std::make_shared<StepTracker>(m_world);
     checkpoint();
 }
 
@@ -31,7 +33,7 @@ void Lab::checkpoint() {
         m_checkpointEvery *= 2;
     }
     m_checkpoints.push_back(
-        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_commits, m_services, m_referee, m_trace.size(), m_trace.digestState(), m_lastStep}));
+        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_commits, m_services, m_referee, m_trace.size(), m_trace.digestState(), m_lastStep, m_steps}));
 }
 
 void Lab::reseed(std::uint64_t seed) {
@@ -61,6 +63,10 @@ void Lab::endStep(EventId first, const Command* command) {
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
     if (m_checks && m_trace.keeps()) m_referee.observe(m_world, m_checker, m_trace, first, command);
+    if (m_steps) {
+        if (!isSole(m_steps)) m_steps = std::make_shared<StepTracker>(*m_steps);
+        m_steps->observe({m_world, m_trace, std::max(first, m_trace.firstKept()), m_step, command});
+    }
     // Before the clock goes on by itself: so is the state when somebody comes here by steps.
     if (m_trace.keeps() && (m_step & (m_checkpointEvery - 1)) == 0 && isCheckpointDue()) checkpoint();
 }
@@ -174,8 +180,24 @@ void Lab::advanceTo(SimTime t) { m_world.advanceTo(std::min(t, nextDue())); }
 
 bool endsStep(StepSize size, const Trace& trace, EventId first, EventId end) {
     for (EventId id = first; id < end; ++id)
-        if (stopsStep(size, trace.at(id), trace)) return true;
+        if (stopsStep(size, trace.at(id))) return true;
     return false;
+}
+
+const StepSubject& Lab::subject() const {
+    static const StepSubject none;
+    return m_steps ? m_steps->subject(m_step) : none;
+}
+
+bool Lab::isAtStepEnd(StepSize size) const {
+    using enum StepTopic;
+    if (isTracked(size) && m_steps && m_steps->lastEnd() == m_step) {
+        const StepTopic topic = subject().topic;
+        const bool isLesser = topic == Notice || topic == Quorum || topic == NewEpoch || topic == Synchronize;
+        return size != StepSize::Round || !isLesser || subject().verdict != kNoEvent;
+    }
+    if (!m_trace.keeps() || static_cast<std::size_t>(m_step) <= m_stepEvents.first()) return false;
+    return endsStep(size, m_trace, std::max(eventsBefore(m_step - 1), m_trace.firstKept()), m_trace.size());
 }
 
 bool Lab::stepForward(StepSize size, SimTime limit) {
@@ -183,15 +205,29 @@ bool Lab::stepForward(StepSize size, SimTime limit) {
     while (!isFull()) {
         const EventId first = m_trace.size();
         if (!stepInput(end)) break;
-        if (endsStep(size, m_trace, first, m_trace.size())) return true;
+        if (isTracked(size) ? isAtStepEnd(size) : endsStep(size, m_trace, first, m_trace.size())) return true;
     }
     return false;
 }
 
 bool Lab::stepBack(StepSize size) {
     if (m_step == 0) return false;
-    std::int64_t at = m_step - 1;
-    while (at > 0) {
+    if (!isTracked(size) || !m_steps) {
+        backToEvent(size, m_step - 1, 0);
+        return true;
+    }
+    do {
+        const std::int64_t from = m_step - 1;
+        if (m_steps->lastEnd() == m_step) seek(from);
+        if (size == StepSize::Vote) backToEvent(size, from, m_steps->lastEnd());
+        else seek(m_steps->lastEnd());
+    } while (m_step > 0 && !isAtStepEnd(size));
+    return true;
+}
+
+void Lab::backToEvent(StepSize size, std::int64_t from, std::int64_t floor) {
+    std::int64_t at = from;
+    while (at > floor) {
         const bool kept = static_cast<std::size_t>(at) > m_stepEvents.first() && eventsBefore(at - 1) >= m_trace.firstKept();
         if (!kept) {
             restore(**lastCheckpoint([at](const Checkpoint& c) { return c.step < at; }));
@@ -203,7 +239,6 @@ bool Lab::stepBack(StepSize size) {
         }
     }
     seek(at);
-    return true;
 }
 
 EventId Lab::takeFirstChanged() { return std::exchange(m_firstChanged, m_trace.size()); }
@@ -222,6 +257,7 @@ void Lab::restore(const Checkpoint& c) {
     m_services = c.services;
     m_referee = c.referee;
     m_trace.moveTo(c.events, c.digest);
+    if (m_steps) m_steps = c.steps;
     m_step = c.step;
     m_lastStep = c.instant;
     m_logged = longestLog();
@@ -283,6 +319,7 @@ ClusterView Lab::view() const {
     v.commits = commits();
     v.run = m_run;
     v.step = m_step;
+    v.subject = subject();
     return v;
 }
 

@@ -25,6 +25,7 @@ namespace zab {
 class StepTracker;
 
 /// Does a step of that size end with one of the events from `first` on, before `end`? Commands end every step; pings and timers none.
+/// For a tracked size, ask Lab::isAtStepEnd().
 bool endsStep(StepSize size, const Trace& trace, EventId first, EventId end);
 
 /// A value: a copy has the same past and goes on by itself. It costs about what a copy of the world costs, however long the run is.
@@ -87,6 +88,14 @@ public:
     bool isLogFull() const { return m_logged >= kMostLogged; }
     static constexpr EventId kMostEvents = 10'000'000;               ///< about 1 GB; without keepNewest()
     static constexpr std::int64_t kMostLogged = 512 * 1024 * 1024;   ///< bytes in the log of one server; looked at now and then
+    /// nullptr without a kept trace, and after stopTrackingSteps().
+    const StepTracker* steps() const { return m_steps.get(); }
+    /// For a run that nobody steps through: it saves the time of looking ahead.
+    void stopTrackingSteps() { m_steps.reset(); }
+    /// What the last step was about.
+    const StepSubject& subject() const;
+    /// Whether a step of that size ends here. Only where the trace is kept.
+    bool isAtStepEnd(StepSize size) const;
     /// Back to the start of the present or previous step of that size; exact. False at the beginning.
     bool stepBack(StepSize size);
     /// Back or forward to the state after `step` steps, from the nearest checkpoint.
@@ -130,6 +139,7 @@ private:
     void forgetUndone(EventId first);
     bool isCommandNext() const;
     bool replayCommand(SimTime limit);
+    void backToEvent(StepSize size, std::int64_t from, std::int64_t floor);
     void beginStep();
     void endStep(EventId first, const Command* command = nullptr);
     void check(EventId first);

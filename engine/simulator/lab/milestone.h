@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a lecturer would point at: one thing that can be said in a sentence.
+// The events that summaries of a run and explanations of an answer mention.
 #pragma once
 
 #include "engine/simulator/trace/trace.h"
@@ -7,8 +7,7 @@
 namespace zab {
 
 /// True of a command, and of the first event of its kind since the last command or change of leader: the first vote
-/// that changes, not all twenty. It depends only on the events up to `id`, so steps forward and back rest at the same
-/// places. Looks at up to 4,096 events.
+/// that changes, not all twenty. Looks at up to 4,096 events.
 bool isMilestone(const Trace& trace, EventId id);
 
 /// A real client has sent a call of its program. That stands for a command.

@@ -15,11 +15,11 @@ enum class StepSize : std::uint8_t {
     VoteRound,  ///< a vote changes
     Phase,
     Commit,
-    Vote,      ///< a vote arrives
-    Exchange,  ///< all votes in flight arrive
-    Round,
-    Milestone,
-    // The steps of a view are Milestone plus its ViewKind. They need a name here only if other code mentions them.
+    Vote,       ///< Milestone, and each vote that a server counts or replies to
+    Exchange,   ///< in the simulator, the same as Milestone
+    Round,      ///< Milestone, without the lesser stages of an election
+    Milestone,  ///< the steps of StepTracker
+    // A real ensemble's steps depend on the view. In the simulator, these are the same as Milestone.
     OfElection,
     OfWrites,
     OfLogs,
@@ -29,6 +29,9 @@ enum class StepSize : std::uint8_t {
 
 /// Steps of these sizes are the ones that a class follows.
 constexpr bool stopsAtKeyMoments(StepSize size) { return size >= StepSize::Milestone; }
+
+/// StepTracker decides where these end. The other sizes end at a kind of event, and `.lab` files count them.
+constexpr bool isTracked(StepSize size) { return size >= StepSize::Vote; }
 
 /// Milestone for a view that has no steps of its own.
 StepSize stepSizeOf(ViewKind view);

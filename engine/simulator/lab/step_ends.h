@@ -1,33 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where a step of each size ends.
+// Steps that are smaller than those of StepTracker: they end at a kind of event.
 #pragma once
 
 #include "engine/simulator/lab/step.h"
+#include "engine/simulator/lab/step_subject.h"
 #include "engine/simulator/trace/trace.h"
 
 namespace zab {
 
-class World;
+/// Of a tracked size, true only for the events that end a step in addition to the tracker's.
+bool stopsStep(StepSize size, const Event& e);
 
-/// The result depends only on the events up to `e`, so stepping forward and back stops at the same places.
-bool stopsStep(StepSize size, const Event& e, const Trace& trace);
+/// How much an event deserves to be told when several happened at once; 0 = never alone.
+int importance(const Event& event);
 
-// For the rows of view_table.cpp.
-bool stopsElectionView(const Event& e, const Trace& trace);
-bool stopsWritesView(const Event& e, const Trace& trace);
-bool stopsLogsView(const Event& e, const Trace& trace);
-bool stopsTreeView(const Event& e, const Trace& trace);
-bool stopsLocksView(const Event& e, const Trace& trace);
+/// The most important event of the newest instant that has any; nullptr if there is none among the newest 20,000.
+const Event* latestEventOf(const Trace& trace);
 
-/// An exchange of votes ends when every vote that was in flight at its start has arrived. No single event says so.
-class VoteExchange {
-public:
-    explicit VoteExchange(const World& world);
-    /// If no vote was in flight at the start: as soon as one is.
-    bool isOver(const World& world) const;
-
-private:
-    std::uint64_t m_newest = 0;  ///< packet number; 0: none was in flight
-};
+/// `subject` for a user who takes steps of that size: the single vote or event, if there is one.
+StepSubject detailOf(StepSubject subject, StepSize size, const Trace& trace);
 
 }  // namespace zab

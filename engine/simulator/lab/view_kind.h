@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The views. Each has a row in view_table.cpp and a row in ui/views/views.cpp.
+// The views. Each has a row in view_kind.cpp and a row in ui/views/views.cpp.
 #pragma once
 
 #include <array>

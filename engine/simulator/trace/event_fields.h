@@ -107,6 +107,14 @@ struct VoteOrder {
     Zxid loserZxid() const { return {e.args[4]}; }
 };
 
+/// VoteTallied.
+struct Tally {
+    const Event& e;
+    ServerId candidate() const { return {static_cast<std::int32_t>(e.args[0])}; }
+    std::int64_t votes() const { return e.args[1]; }
+    std::int64_t needed() const { return e.args[2]; }
+};
+
 /// RoundStarted and RoundJumped.
 struct NewRound {
     const Event& e;
@@ -150,6 +158,13 @@ struct Connected : Session {
 /// WatchFired, ClientWatchEvent, CallbackStarted and CallbackEnded.
 struct Watch : Session {
     WatchEventType type() const { return static_cast<WatchEventType>(e.args[1]); }
+};
+
+/// ResourceAnswered.
+struct Fencing {
+    const Event& e;
+    Zxid token() const { return {e.args[0]}; }
+    Zxid highest() const { return {e.args[1]}; }
 };
 
 /// RecipeAcquired.

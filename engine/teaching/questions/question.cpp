@@ -5,15 +5,16 @@
 #include "engine/core/base/phrases.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/lab/step_tracker.h"
 #include "engine/teaching/questions/options.h"
 
 namespace zab {
 namespace {
 
-void countForPace(Question& question, const Trace& trace, EventId first) {
-    if (first == trace.size()) return;
-    ++(endsStep(StepSize::Event, trace, first, trace.size()) ? question.inputs : question.pings);
-    question.milestones += endsStep(StepSize::Milestone, trace, first, trace.size()) ? 1 : 0;
+void countForPace(Question& question, const PlayedRun& run, EventId first) {
+    if (first == run.lab.trace().size()) return;
+    ++(run.lab.steps() && run.lab.steps()->wasRoutine() ? question.pings : question.inputs);
+    question.milestones += run.player.isAtStop(StepSize::Milestone) ? 1 : 0;
 }
 
 /// Plays from the question to right behind its reveal.
@@ -24,7 +25,7 @@ std::variant<std::size_t, Phrase> answerOf(PlayedRun& run, const QuestionLines& 
         const EventId first = run.lab.trace().size();
         if (run.player.next() == Unit::Failed) return run.player.problem();
         if (run.lab.step() > last) return say::revealIsTooFar(Question::kMostSteps);
-        if (counted) countForPace(*counted, run.lab.trace(), first);
+        if (counted) countForPace(*counted, run, first);
     }
     return optionThatHolds(lines, run.lab, since);
 }

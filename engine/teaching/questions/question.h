@@ -37,7 +37,7 @@ struct Question {
     std::int64_t askedStep = 0,
                  revealedStep = 0;  ///< the run has made so many steps while each of the two texts is shown
     std::int64_t inputs = 0, pings = 0,
-                 milestones = 0;  ///< steps between them: what a class sees, pings and timers, and where play rests
+                 milestones = 0;  ///< steps between them: what a class sees, routine traffic, and where play rests
     bool operator==(const Question&) const = default;
 };
 

@@ -86,7 +86,7 @@ QString stageIn(const Batch& still) {
 
 /// The history, the sentence and the stage; of a branch beside it the stage.
 QString seenIn(const Batch& still) {
-    const QString sentence = headlineOf(narrationOf(still.trace), still.trace, still.view->now, still.progress);
+    const QString sentence = headlineOf(narrationOf(still.trace), still.trace, *still.view, still.progress);
     const QString seen = QStringLiteral("step %1 at %2 us, trace %3, stage %4: %5")
                              .arg(still.view->step)
                              .arg(still.view->now.us)

@@ -30,19 +30,21 @@ class TestStepCaption : public QObject {
         if (const auto* command = std::get_if<Command>(&statement.what)) m_engine->ask(Execute{*command});
         else m_engine->ask(RunStatement{.statement = statement, .atOnce = true});
     }
-    QString caption(StepSize size) const { return stepCaptionOf(now().trace, now().view->now, now().progress, size); }
+    QString caption(StepSize size) const { return stepCaptionOf(now().trace, *now().view, now().progress, size); }
     std::optional<Caption> badge() const { return badgeOf(now().progress, false).condition; }
 
-    /// Steps until the step is about such an event. Each caption on the way has to tell an event of its own step.
+    /// Steps until the step is about such an event. Each caption on the way has to be new, and name all who acted.
     void stepTo(EventKind kind, StepSize size) {
         for (int steps = 0; steps < 60; ++steps) {
             const EventId first = now().trace.size();
+            const QString before = caption(size);
             const Trace& trace = m_engine->ask(StepForwardBy{size}).trace;
-            const Event* told = nullptr;
-            for (EventId id = first; id < trace.size(); ++id)
-                if (Narrator(trace).sentence(trace.at(id), Voice::Headline) == caption(size)) told = &trace.at(id);
-            if (!told) QFAIL(qPrintable(caption(size)));
-            if (told->kind == kind) return;
+            const StepSubject& step = now().view->subject;
+            QVERIFY2(trace.size() > first && caption(size) != before, qPrintable(before));
+            if (step.verdict == kNoEvent && step.actors.size() > 1 &&
+                trace.at(step.event).kind != EventKind::AckCounted)
+                QVERIFY2(caption(size).contains(actorsText(step.actors, MyIds())), qPrintable(caption(size)));
+            if (trace.at(step.event).kind == kind) return;
         }
         QFAIL("no caption has told it");
     }

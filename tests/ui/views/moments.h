@@ -3,7 +3,6 @@
 #pragma once
 
 #include "engine/simulator/lab/lab.h"
-#include "engine/simulator/lab/view_of_action.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
 #include "ui/details/client_story.h"
@@ -26,7 +25,7 @@ using Moments = std::vector<Moment>;
 
 /// With the options that the window would have.
 inline Moment momentOf(const Lab& lab, const QString& name, const QString& repeatBy = {}) {
-    Moment moment{lab.view(), lab.trace(), {}, name, repeatBy, viewOfAction(lab)};
+    Moment moment{lab.view(), lab.trace(), {}, name, repeatBy, lab.subject().view};
     StageOptions& options = moment.options;
     options.powerButtons = true;
     options.opened = lab.scenario().shown.clients;

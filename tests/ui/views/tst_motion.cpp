@@ -33,7 +33,7 @@ class TestMotion : public ViewFixture {
         tests::OwnPlayer player(tests::scriptOf(script));
         std::vector<ViewKind> views;
         while (!player.atEnd() && player.nextBeat() != Unit::Failed)
-            views.push_back(player.chosenView().value_or(viewOfAction(player.own)));
+            views.push_back(player.chosenView().value_or(player.own.subject().view));
         return views;
     }
 

@@ -94,14 +94,16 @@ private slots:
     void aSecondClaimNamesTheFirst() {
         const tests::Moment moment = tests::momentAfter(kExpired);
         QCOMPARE(moment.ownView, ViewKind::Locks);
-        QCOMPARE(Narrator(moment.trace).sentence(*focusOf(moment.trace, StepSize::OfLocks), Voice::Headline),
-                 "C202 says that it holds /job, but so does C201.");
+        QCOMPARE(
+            Narrator(moment.trace).sentence(*focusOf(moment.cluster, moment.trace, ViewKind::Locks), Voice::Headline),
+            "C202 says that it holds /job, but so does C201.");
     }
 
     void anInjectedExpiryIsNoSilence() {
         const tests::Moment moment = tests::momentAfter(kInLine + "expire C201\n");
-        QCOMPARE(Narrator(moment.trace).sentence(*focusOf(moment.trace, StepSize::OfTree), Voice::Headline),
-                 "An injected fault makes S3 expire the session of C201. Its ephemeral znodes will be deleted.");
+        QCOMPARE(
+            Narrator(moment.trace).sentence(*focusOf(moment.cluster, moment.trace, ViewKind::Tree), Voice::Headline),
+            "An injected fault makes S3 expire the session of C201. Its ephemeral znodes will be deleted.");
     }
 
     void aFaultIsToldAndMarked_data() {
@@ -141,7 +143,7 @@ private slots:
         QFETCH(QString, caption);
         const tests::Moment moment = momentOfFault(QTest::currentDataTag(), request.toStdString());
         for (const ViewKind kind : {ViewKind::Overview, ViewKind::Writes, ViewKind::Tree, ViewKind::Locks}) {
-            const Event* focus = focusOf(moment.trace, stepSizeOf(kind));
+            const Event* focus = focusOf(moment.cluster, moment.trace, kind);
             QCOMPARE(Narrator(moment.trace).sentence(*focus, Voice::Headline), caption);
             QVERIFY2(textOf(sceneOf(kind, moment)).contains(label), viewName(kind).data());
         }

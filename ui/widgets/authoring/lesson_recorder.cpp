@@ -230,7 +230,7 @@ std::string LessonRecorder::offeredText() const {
     // The recorded lesson will have no badge, so its caption is offered the standing condition.
     if (const auto condition = badgeOf(feed.progress(), false).condition)
         return captionText(*condition, m_bench.feed.myIds()).toStdString();
-    return headlineOf(told, feed.trace(), feed.view()->now, feed.progress()).toStdString();
+    return headlineOf(told, feed.trace(), *feed.view(), feed.progress()).toStdString();
 }
 
 /// Words that were offered tell of their moment: unless somebody has changed them, they give way to those of the new

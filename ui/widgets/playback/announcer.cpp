@@ -78,7 +78,7 @@ void Announcer::tellNews() {
         news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
     news.removeAll(QString());
     if (news.isEmpty() && !progress.playing && trace.size() > m_heard)
-        news << stepCaptionOf(trace, m_bench.feed.view()->now, progress,
+        news << stepCaptionOf(trace, *m_bench.feed.view(), progress,
                               StepSize::Event);  // no key is answered by silence
     m_heard = trace.size();
     m_text = text;

@@ -88,7 +88,7 @@ QString CaptionBar::currentCaption() const {
     if (!m_outcome.isEmpty()) return m_outcome;
     const TraceFeed& feed = m_shell.bench.feed;
     if (!feed.progress().comparison)
-        return stepCaptionOf(feed.trace(), feed.view()->now, feed.progress(),
+        return stepCaptionOf(feed.trace(), *feed.view(), feed.progress(),
                              m_run.engineSize().value_or(StepSize::Milestone));
     const QString clocks = ComparisonWords::clocks(feed);  // each branch has its own caption below its picture
     return clocks.isEmpty() ? ComparisonWords::mainDifference(feed) : clocks;

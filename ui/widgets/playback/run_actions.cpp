@@ -75,7 +75,7 @@ void RunActions::addStepSizes() {
                                        QT_TRANSLATE_NOOP("Shell", "One phase"),
                                        QT_TRANSLATE_NOOP("Shell", "One commit"),
                                        QT_TRANSLATE_NOOP("Shell", "One lesson caption"),
-                                       QT_TRANSLATE_NOOP("Shell", "One key moment in the view"),
+                                       QT_TRANSLATE_NOOP("Shell", "One key moment"),
                                        QT_TRANSLATE_NOOP("Shell", "One vote"),
                                        QT_TRANSLATE_NOOP("Shell", "One exchange of votes"),
                                        QT_TRANSLATE_NOOP("Shell", "One election round")};
@@ -136,6 +136,7 @@ void RunActions::addSpeeds() {
 
 void RunActions::setStepSize(Step size) {
     m_size = size;
+    m_shell.bench.client.post(SetStepSize{engineSize().value_or(StepSize::Milestone)});
     m_shell.refresh();
 }
 
@@ -155,6 +156,10 @@ void RunActions::step(bool forward) {
     LabClient& client = m_shell.bench.client;
     if (const std::optional<StepSize> size = engineSize()) forward ? client.stepForward(*size) : client.stepBack(*size);
     else forward ? client.nextBeat(true) : client.ask(PreviousBeat{});
+}
+
+void RunActions::goToStage(ElectionStage stage) {
+    if (m_mayContinue()) m_shell.bench.client.ask(SeekToStage{stage});
 }
 
 // Above the highest rate comes full speed.

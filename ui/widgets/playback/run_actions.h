@@ -4,6 +4,7 @@
 
 #include "engine/runs/playback/pacing.h"
 #include "engine/simulator/lab/step.h"
+#include "engine/simulator/lab/step_subject.h"
 
 #include <QObject>
 
@@ -25,7 +26,7 @@ public:
         Phase,
         Commit,
         Beat,
-        Milestone,  ///< and what the view is about
+        Milestone,
         Vote,
         Exchange,
         Round,
@@ -37,6 +38,7 @@ public:
     /// None: by captions.
     std::optional<StepSize> engineSize() const;
     void setStepSize(Step size);
+    void goToStage(ElectionStage stage);
     const Pacing& pacing() const { return m_pacing; }
     void setPacing(const Pacing& pacing);
     void setReadingPauses(bool on);

@@ -82,7 +82,17 @@ void StudyMode::choose(std::size_t option) {
     m_shell.refresh();
 }
 
+bool StudyMode::isWatching() const {
+    const bool plays = m_shell.progress().playing || m_shell.bench.feed.waits();
+    return isAlone() && m_attempt.settled && plays && m_poll.question() && !m_poll.isRevealed();
+}
+
 bool StudyMode::mayContinue() {
+    // A student who answers and then presses Next wants to see the run, which the answer has already started.
+    if (isWatching() && !std::exchange(m_attempt.wasToldToWatch, true)) {
+        m_shell.refresh();
+        return false;
+    }
     if (!isAlone() || !m_poll.takesVotes() || m_attempt.first) return true;
     m_attempt.reminded = true;
     m_shell.refresh();
@@ -90,6 +100,8 @@ bool StudyMode::mayContinue() {
 }
 
 QString StudyMode::words() const {
+    if (isWatching() && m_attempt.wasToldToWatch)
+        return tr("Watch what happens, or click Next again to skip to the result.");
     if (!isAlone() || !m_poll.takesVotes()) return {};
     const QString help = lessonText(m_poll.question()->hint);
     if (m_attempt.first) return m_attempt.settled ? QString() : tr("Think again: %1").arg(help);

@@ -39,6 +39,7 @@ signals:
     void recordChanged();
 
 private:
+    bool isWatching() const;
     bool mayContinue();
     void followPoll();
 
@@ -48,7 +49,7 @@ private:
         const Question* question = nullptr;
         bool counts = true;  ///< not after its answer was seen
         std::optional<std::size_t> first{}, second{};
-        bool hinted = false, reminded = false, settled = false;
+        bool hinted = false, reminded = false, settled = false, wasToldToWatch = false;
     };
 
     Shell& m_shell;

@@ -74,8 +74,10 @@ void addLocksView(Shell& shell) {
         shell.messages.post({"run", text, UserMessage::Level::Problem, UserMessage::Until::NextRequest});
     });
     QObject::connect(&shell.bench.lens, &Lens::changed, panel, [&shell](Lens::Changes what) {
-        if ((what & Lens::SelectionChange) && shell.bench.lens.selection().kind == Selection::Kind::RecipePart)
-            shell.show("locks");
+        if (!(what & Lens::SelectionChange) || shell.bench.lens.selection().kind != Selection::Kind::RecipePart) return;
+        // Choosing a view turns Auto off, which a click on a waiter in the view must not do.
+        const auto drawsWaiters = [](ViewKind kind) { return kind == ViewKind::Locks || kind == ViewKind::All; };
+        if (std::ranges::none_of(shell.part<TwinStages>().stage().kinds(), drawsWaiters)) shell.show("locks");
     });
     connectLocksView(shell, *panel);
 }

@@ -10,6 +10,7 @@ void installAttach(Shell& shell);
 void installAuthoring(Shell& shell);
 void installBranches(Shell& shell);
 void installClassroom(Shell& shell);
+void installElectionControls(Shell& shell);
 void installFiles(Shell& shell);
 void installHelp(Shell& shell);
 void installHome(Shell& shell);

@@ -126,7 +126,7 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
 }
 
 void StageFrame::showWords(const Theme& theme, int height) {
-    const QString text = headlineOf(narrationOf(m_feed.trace()), m_feed.trace(), m_feed.view()->now, m_feed.progress());
+    const QString text = headlineOf(narrationOf(m_feed.trace()), m_feed.trace(), *m_feed.view(), m_feed.progress());
     QFont font = wordsFont(theme);
     const auto overflows = [&] { return heightInFrame(text, font, width()) > height; };
     while (font.pixelSize() > m_name->fontInfo().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);

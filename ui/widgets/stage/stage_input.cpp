@@ -95,7 +95,8 @@ void StageView::Private::choose(const HitTarget& target) {
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a signal may rebuild the scene that the thing is from
 void StageView::Private::press(ShapeGroup thing) {
     if (thing.command) return emit q->commandRequested(*thing.command);
-    if (thing.target.kind == HitKind::Button || thing.target.kind == HitKind::ViewLink)
+    if (thing.target.kind == HitKind::Button || thing.target.kind == HitKind::ViewLink ||
+        thing.target.kind == HitKind::ElectionStage || thing.target.kind == HitKind::StepBy)
         return emit q->buttonPressed(thing.target);
     if (thing.target.kind == HitKind::Toggle) {
         std::set<std::string>& toggled = q->changeOptions().toggled;

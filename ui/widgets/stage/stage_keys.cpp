@@ -101,8 +101,9 @@ void StageView::keyPressEvent(QKeyEvent* e) {
     }
     const ShapeGroup* thing = scene().find(d->options.selected);
     const HitKind kind = d->options.selected.kind;
-    if (thing && (thing->command || kind == HitKind::Button || kind == HitKind::ViewLink || kind == HitKind::Toggle ||
-                  kind == HitKind::Variant || kind == HitKind::Property))
+    if (thing &&
+        (thing->command || kind == HitKind::Button || kind == HitKind::ViewLink || kind == HitKind::ElectionStage ||
+         kind == HitKind::StepBy || kind == HitKind::Toggle || kind == HitKind::Variant || kind == HitKind::Property))
         return d->press(*thing);
     QContextMenuEvent menu(QContextMenuEvent::Keyboard, rect().center(), mapToGlobal(rect().center()));
     contextMenuEvent(&menu);

@@ -67,18 +67,18 @@ void ViewChooser::followLesson() {
     if (before && wanted && before != wanted) m_shell.mode.set(&WindowState::chosenView, {});
 }
 
-// The first pane has the chosen view. The others keep theirs, unless that would show a view twice.
+// A view that has a pane keeps it. Any other takes the first pane.
 void ViewChooser::showViews() {
     constexpr std::array kCompanions{ViewKind::Overview, ViewKind::Writes, ViewKind::Tree, ViewKind::Logs};
     const std::optional<ViewKind> first = viewNamed(m_shell.mode.layout().view);
     if (!first) return;
     std::vector<ViewKind> kinds = m_stages.stage().kinds();
-    const auto same = std::ranges::find(kinds, *first);
-    if (same == kinds.end()) kinds.front() = *first;
-    else std::iter_swap(kinds.begin(), same);
+    const std::size_t panes = hasRoomFor(m_panes) ? m_panes : 1;
+    kinds.resize(std::min(kinds.size(), panes));
+    if (std::ranges::count(kinds, *first) == 0) kinds.front() = *first;
     for (const ViewKind kind : kCompanions)
         if (std::ranges::count(kinds, kind) == 0) kinds.push_back(kind);
-    kinds.resize(hasRoomFor(m_panes) ? m_panes : 1);
+    kinds.resize(panes);
     m_stages.setKinds(kinds);
 }
 

@@ -22,6 +22,7 @@ constexpr void (*kFeatures[])(Shell&) = {
     installPreferences,
     installStage,
     installPlayback,
+    installElectionControls,
     installInspect,
     installTimeline,
     forSimulator<installRecipes>,

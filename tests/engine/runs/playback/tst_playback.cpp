@@ -79,16 +79,67 @@ private slots:
         QCOMPARE(deck.step(), before);
     }
 
-    void playsSoManyInputsPerSecond() {
-        for (const std::int64_t rate : {4, 16}) {
+    void playsTwiceAsFarAtTwiceTheRate() {
+        const auto stepsAfter = [](int ms, double rate) {
             Deck deck(kLongElection);
-            deck.playback.setPacing({Pacing::Mode::Events, static_cast<double>(rate)}, true);
+            deck.playback.setPacing({Pacing::Mode::Events, rate}, false);
             deck.playback.play(false);
+            deck.pass(ms);
+            return deck.step();
+        };
+        QVERIFY(stepsAfter(4000, 4) >= 16 && stepsAfter(4000, 4) > stepsAfter(2000, 4));
+        QVERIFY(std::abs(stepsAfter(4000, 4) - stepsAfter(2000, 8)) <= 1);
+    }
+
+    void hurriesThroughHeldPacketsAndPausesAtTheVerdict() {
+        Deck deck("servers 5\nstart all\nrun 1s\npartition S1 S2 S3 | S4 S5\nrun 30s\nheal all\n");
+        deck.playback.playScript();
+        deck.playback.play(false);
+        deck.pass(15'000);
+        QVERIFY(!deck.playback.isPlaying() && deck.lab().subject().verdict != kNoEvent);
+        QCOMPARE(std::ranges::count(deck.lab().view().servers, true, &ServerView::serving), 5);
+    }
+
+    void aCountdownCanBeWatched() {
+        Deck deck("servers 5\nstart all\nrun 1500ms\nfreeze S5\n");
+        deck.playback.playScript();
+        deck.playback.play(false);
+        for (int second = 0; second < 3; ++second) {
+            const SimTime before = deck.lab().world().now();
             deck.pass(1000);
-            const std::int64_t before = deck.step();
-            deck.pass(3000);
-            QVERIFY2(std::abs(deck.step() - before - 3 * rate) <= 1, qPrintable(QString::number(deck.step() - before)));
+            QVERIFY(deck.lab().world().now() > before && !deck.lab().view().countdowns.empty());
         }
+        deck.pass(6000);
+        QCOMPARE(deck.lab().view().servers[0].state, ServerState::Looking);
+    }
+
+    void trafficPlaysSteadilyThroughAFailover() {
+        Deck deck("servers 5\nstart all\nrun 1s\ntraffic on\nrun 4s\ncrash S5\n");
+        deck.playback.playScript();
+        deck.playback.play(false);
+        deck.pass(20'000);
+        QVERIFY(deck.playback.isPlaying());
+        QCOMPARE(deck.lab().world().now(), sec(5) + msec(static_cast<std::int64_t>(20'000 * kTrafficSpeed)));
+        QVERIFY(deck.playback.subjectOf(deck.branches.shown()).verdict != kNoEvent);
+    }
+
+    void noLessonTakesMoreThanThirtyPresses_data() {
+        QTest::addColumn<QString>("path");
+        for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"}))
+            QTest::newRow(qPrintable(file.baseName())) << file.filePath();
+    }
+    // Even for someone who presses Next again instead of watching each answer play.
+    void noLessonTakesMoreThanThirtyPresses() {
+        QFETCH(QString, path);
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        Deck deck(file.readAll().toStdString());
+        for (int presses = 0; presses < 30; ++presses) deck.playback.next(StepSize::Milestone);
+        QCOMPARE(deck.captions(), deck.branches.shown().player.says());
+        const std::int64_t end = deck.step();
+        deck.playback.next(StepSize::Milestone);
+        QCOMPARE(deck.step(), end);
+        QVERIFY(english(deck.notices.back().text).find("end of the lesson") != std::string::npos);
     }
 
     void keepsTimeToScale() {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where Next rests in the Election and Writes views, and with the step sizes vote, exchange and round.
+// Where Next stops, what each step is about, and which view shows it.
+#include "engine/script/player/played_run.h"
 #include "engine/simulator/lab/step_ends.h"
-#include "engine/zookeeper/zab/rules.h"
+#include "engine/simulator/lab/step_topics.h"
 #include "tests/engine/script_of.h"
 
 #include <QtTest>
@@ -11,123 +12,176 @@ using namespace zab;
 class TestStepEnds : public QObject {
     Q_OBJECT
 
-    using Events = std::vector<Event>;
+    using enum StepTopic;
+    using Topics = std::vector<StepTopic>;
 
-    static constexpr auto kElection = "servers 5\nseed 7\nstart all\nrun 1s\n";
-    static constexpr auto kSettled = "servers 5\nseed 5\nstart all\nrun until quiet\nC1 connect S1\nrun until quiet\n";
+    static constexpr auto kClients = "C1 connect S1\nC2 connect S5\nC3 connect S2\nrun 1s\n";
 
-    /// The events of each step through a script.
-    static std::vector<Events> stepsOf(const std::string& script, StepSize size) {
-        tests::OwnPlayer player(tests::scriptOf(script));
-        std::vector<Events> steps;
-        while (!player.atEnd()) {
-            EventId id = player.own.trace().size();
-            if (player.stepForward(size) == Unit::Failed) qFatal("the script has failed");
-            Events& step = steps.emplace_back();
-            for (; id < player.own.trace().size(); ++id) step.push_back(player.own.trace().at(id));
-        }
-        return steps;
+    /// A running ensemble after these lines.
+    void open(const std::string& lines, const std::string& setup = "servers 5") {
+        m_run = std::make_unique<PlayedRun>(tests::scriptOf(setup + "\nstart all\nrun 1s\n" + lines + "\n"));
+        QVERIFY(m_run->player.play());
+    }
+    const Lab& lab() const { return m_run->lab; }
+    const StepSubject& subject() const { return lab().subject(); }
+    bool next(StepSize size = StepSize::Milestone) { return m_run->player.stepForward(size) != Unit::Quiet; }
+    /// The topics of the steps up to the first with `last`, or until Next has nothing left. None stands for a verdict.
+    Topics stepTo(std::optional<StepTopic> last) {
+        Topics topics;
+        while (topics.size() < 60 && (topics.empty() || topics.back() != last) && next())
+            topics.push_back(subject().end == lab().step() ? subject().topic : None);
+        return topics;
+    }
+    bool reaches(StepTopic topic) { return std::ranges::count(stepTo(topic), topic) == 1; }
+    std::ptrdiff_t inFlight(MessageType type) const {
+        return std::ranges::count(lab().view().packets, type, &PacketView::type);
+    }
+    static std::vector<ActorId> servers(std::initializer_list<int> ids) {
+        std::vector<ActorId> actors;
+        for (const int id : ids) actors.emplace_back(ServerId{id});
+        return actors;
     }
 
-    static bool isVoteArrival(const Event& e) {
-        return e.kind == EventKind::PacketDelivered && e.message == MessageType::Notification;
-    }
-
-    /// There are such events, and a step ends with the input of each.
-    template <class Predicate>
-    static bool restsAtEach(const std::vector<Events>& steps, Predicate matches) {
-        int found = 0;
-        for (const Events& step : steps) {
-            const auto first = std::ranges::find_if(step, matches);
-            if (first == step.end()) continue;
-            const auto isArrival = [](const Event& e) { return e.kind == EventKind::PacketDelivered; };
-            if (first->time != step.back().time || std::any_of(first + 1, step.end(), isArrival)) return false;
-            ++found;
-        }
-        return found > 0;
-    }
-
-    static std::vector<std::uint64_t> votesInFlight(const Lab& lab) {
-        std::vector<std::uint64_t> votes;
-        for (const PacketView& packet : lab.view().packets)
-            if (packet.type == MessageType::Notification) votes.push_back(packet.sequence);
-        return votes;
-    }
+    std::unique_ptr<PlayedRun> m_run;
 
 private slots:
-    void viewsHaveTheirNamesAndSteps() {
+    void viewsHaveTheirNames() {
         for (const ViewKind kind : kAllViews) QVERIFY(viewNamed(viewName(kind)) == kind);
-        QCOMPARE(stepSizeOf(ViewKind::Election), StepSize::OfElection);
-        QCOMPARE(stepSizeOf(ViewKind::Writes), StepSize::OfWrites);
-        QCOMPARE(stepSizeOf(ViewKind::Logs), StepSize::OfLogs);
-        QCOMPARE(stepSizeOf(ViewKind::Tree), StepSize::OfTree);
-        QCOMPARE(stepSizeOf(ViewKind::Cap), StepSize::Milestone);
     }
 
-    void aVoteStepDeliversOneVote() { QVERIFY(restsAtEach(stepsOf(kElection, StepSize::Vote), isVoteArrival)); }
+    void aFailoverIsEightStages() {
+        open("crash S5");
+        QCOMPARE(subject().view, ViewKind::Overview);
+        QVERIFY(stepTo(VoteForSelf) == (Topics{Notice, VoteForSelf}));
+        QVERIFY(subject().actors == servers({1, 2, 3, 4}));
+        QCOMPARE(subject().view, ViewKind::Election);
+        QVERIFY(stepTo(Compare) == Topics{Compare});
+        QVERIFY(subject().actors == servers({1, 2, 3}) && subject().election.candidate == ServerId{4});
+        QVERIFY(stepTo(Serve) == (Topics{Quorum, Wait, NewEpoch, Synchronize, Serve}));
+        QCOMPARE(std::ranges::count(lab().view().servers, true, &ServerView::serving), 4);
+    }
 
-    void anExchangeDeliversEveryVoteThatWasInFlight() {
-        tests::OwnPlayer player(tests::scriptOf(kElection));
-        int exchanges = 0;
-        while (!player.atEnd()) {
-            const std::vector<std::uint64_t> before = votesInFlight(player.own);
-            player.stepForward(StepSize::Exchange);
-            if (before.empty()) continue;
-            const std::vector<std::uint64_t> after = votesInFlight(player.own);
-            QVERIFY(std::ranges::find_first_of(after, before) == after.end());
-            ++exchanges;
+    void aFailoverTakesAtMostTenSteps_data() {
+        QTest::addColumn<QString>("before");
+        QTest::newRow("idle") << "";
+        QTest::newRow("clients") << kClients;
+        QTest::newRow("open write") << kClients + QString("C1 create /a\nrun 7ms\n");
+        QTest::newRow("lock") << kClients + QString("C1-C3 lock /l\nrun 1s\n");
+        QTest::newRow("traffic") << "traffic on\nrun 6s\n";
+    }
+    void aFailoverTakesAtMostTenSteps() {
+        QFETCH(QString, before);
+        for (int seed = 1; seed <= 12; ++seed) {
+            open(before.toStdString() + "crash S5 drop-queued", "servers 5\nseed " + std::to_string(seed));
+            int steps = 0;
+            while (steps < 30 && !lab().world().leader() && next()) ++steps;
+            QVERIFY2(lab().world().leader() && steps >= 7 && steps <= 10,
+                     qPrintable(QString("seed %1: %2 steps").arg(seed).arg(steps)));
         }
-        QVERIFY2(exchanges >= 2 && exchanges <= 6, QByteArray::number(exchanges));
     }
 
-    void aRoundStepPassesAllVotesAndEndsAtTheDecision() {
-        const std::vector<Events> steps = stepsOf(kElection, StepSize::Round);
-        const auto hasVotes = [](const Events& step) { return std::ranges::any_of(step, isVoteArrival); };
-        QCOMPARE(std::ranges::count_if(steps, hasVotes), 1);
-        const Events& round = *std::ranges::find_if(steps, hasVotes);
-        QCOMPARE(std::ranges::count(round, EventKind::LeaderElected, &Event::kind), 1);
+    void withoutAQuorumTheElectionStallsUntilAServerReturns() {
+        open("crash S3 S4 S5");
+        QVERIFY(stepTo({}).size() <= 5);
+        QVERIFY(subject().election.isStalled && subject().election.stage == ElectionStage::Quorum);
+        m_run->player.execute(StartServers{{ServerId{3}}});
+        QVERIFY(reaches(Serve));
+        QVERIFY(!subject().election.isStalled && subject().actors == servers({1, 2, 3}));
     }
 
-    void electionRestsAtEachVoteThatIsCountedOrRepliedTo() {
-        const auto steps = stepsOf(std::string(kSettled) + "cut S3-S5\ncrash S5\nrun 1s\n", StepSize::OfElection);
-        QVERIFY(restsAtEach(steps, [](const Event& e) { return e.kind == EventKind::VoteRecorded; }));
-        QVERIFY(restsAtEach(steps, [](const Event& e) { return e.rule == RuleId::NotificationLookingAnswered; }));
+    void aWinnerThatCrashesCausesASecondAttempt() {
+        open("crash S5");
+        QVERIFY(reaches(Quorum));
+        m_run->player.execute(CrashServer{ServerId{4}});
+        QVERIFY(reaches(Wait) && subject().election.candidate == ServerId{4});
+        QVERIFY(reaches(Notice));
+        QCOMPARE(subject().election.attempt, 2);
+        QVERIFY(reaches(Serve) && subject().election.candidate == ServerId{3});
     }
 
-    void electionPassesWhatClientsDo() {
-        tests::OwnPlayer player(tests::scriptOf(std::string(kSettled) + "C1 create /a\ncrash S5\nrun 5s\n"));
-        QVERIFY(player.play());
-        const Trace& trace = player.own.trace();
-        int ofClients = 0;
-        for (EventId id = 0; id < trace.size(); ++id) {
-            const Event& e = trace.at(id);
-            if (e.kind == EventKind::Command || (!e.actor.isClient() && e.kind != EventKind::Committed)) continue;
-            QVERIFY(!stopsStep(StepSize::OfElection, e, trace));
-            ofClients += stopsStep(StepSize::Milestone, e, trace) ? 1 : 0;
+    void aLateServerJoinsWithoutAnElection() {
+        open("crash S5\nrun 1s\nstart S5");
+        QVERIFY(stepTo(Serve) == (Topics{Join, Synchronize, Serve}));
+        QVERIFY(subject().actors == servers({5}) && subject().election.candidate == ServerId{4});
+        QVERIFY(!subject().election.hasPassed(ElectionStage::Wait));
+    }
+
+    void aThawedLeaderStepsDownAndJoinsTheNewOne() {
+        open("freeze S5");
+        QVERIFY(reaches(Serve) && subject().election.candidate == ServerId{4});
+        QCOMPARE(std::ranges::count(lab().view().servers, ServerState::Leading, &ServerView::state), 2);
+        m_run->player.execute(FreezeServer{ServerId{5}, false});
+        QVERIFY(reaches(Notice) && subject().actors == servers({5}));
+        QVERIFY(reaches(Join) && subject().election.candidate == ServerId{4});
+    }
+
+    void anObserverHasNoPartInTheVoting() {
+        open("crash S5", "servers 6\nobservers S6");
+        for (const StepTopic topic : {Notice, VoteForSelf, Compare, Quorum, Wait})
+            QVERIFY(reaches(topic) && !subject().has(ServerId{6}));
+        stepTo({});
+        QVERIFY(lab().view().servers[5].serving && subject().election.stage == ElectionStage::Serve);
+    }
+
+    void aWriteStopsWhereACrashMakesADifference() {
+        open(std::string(kClients) + "C1 create /a");
+        QVERIFY(stepTo(Proposed) == (Topics{Forwarded, Proposed}));
+        QCOMPARE(inFlight(MessageType::Proposal), 4);
+        QVERIFY(next());
+        QCOMPARE(inFlight(MessageType::Proposal), 3);
+        QVERIFY(stepTo(Committed) == (Topics{Received, Acked, Counted, Committed}));
+        QCOMPARE(inFlight(MessageType::Commit), 4);
+        QVERIFY(next() && subject().actors == servers({1, 2, 3, 4}));
+        QVERIFY(stepTo({}) == Topics{Reply});
+    }
+
+    void aFaultLeavesTheViewAlone() {
+        for (const char* fault : {"crash S4", "cut S2-S5\nC1 set /a \"2\"\nrun 1s\nheal all"}) {
+            open(std::string(kClients) + "C1 create /a\nrun 1s\n" + fault);
+            QCOMPARE(subject().view, ViewKind::Writes);
+            stepTo({});
+            QCOMPARE(subject().view, ViewKind::Writes);
         }
-        QVERIFY(ofClients > 0);
     }
 
-    void writesRestsAtEachAckAndAtALocalRead() {
-        const auto steps =
-            stepsOf(std::string(kSettled) + "C1 create /a\nrun 1s\nC1 get /a\nrun 1s\n", StepSize::OfWrites);
-        QVERIFY(restsAtEach(steps, [](const Event& e) { return e.kind == EventKind::AckCounted; }));
-        QVERIFY(restsAtEach(steps, [](const Event& e) { return e.rule == RuleId::AckAlreadyCommitted; }));
-        QVERIFY(restsAtEach(steps, [](const Event& e) { return e.rule == RuleId::ReadLocal; }));
+    void stepsByVoteHandleOneVoteEach() {
+        open("crash S5");
+        int votes = 0;
+        for (EventId id = lab().trace().size(); next(StepSize::Vote);) {
+            std::vector<ActorId> counters;
+            for (; id < lab().trace().size(); ++id)
+                if (lab().trace().at(id).kind == EventKind::VoteRecorded)
+                    counters.push_back(lab().trace().at(id).actor);
+            if (counters.empty()) continue;
+            const StepSubject detail = detailOf(subject(), StepSize::Vote, lab().trace());
+            QVERIFY(detail.isDetail && detail.actors == counters);
+            ++votes;
+        }
+        QVERIFY(votes >= 12);
     }
 
-    void backRestsWhereNextDid() {
-        for (const StepSize size : {StepSize::Vote, StepSize::Round, StepSize::OfElection, StepSize::OfWrites}) {
-            tests::OwnPlayer player(
-                tests::scriptOf(std::string(kSettled) + "C1 create /a\nrun 1s\ncrash S5\nrun 1s\n"));
-            std::vector<std::int64_t> rests{0};
-            while (!player.atEnd()) {
-                player.stepForward(size);
-                rests.push_back(player.own.step());
+    void backFromAnActionStopsJustBeforeIt() {
+        open("run 2500ms");
+        const std::int64_t before = lab().step();
+        m_run->player.execute(CrashServer{ServerId{2}});
+        m_run->player.stepBack(StepSize::Milestone);
+        QCOMPARE(lab().step(), before);
+        QCOMPARE(lab().world().now(), msec(3500));
+    }
+
+    void backAndNextShowTheSameSubjects() {
+        for (const char* lines :
+             {"C1 create /a\nrun 7ms\ncrash S5", "partition S1 S2 S3 | S4 S5", "traffic on\nrun 5s"})
+            for (const StepSize size : {StepSize::Vote, StepSize::Round, StepSize::Milestone}) {
+                open(std::string(kClients) + lines);
+                std::vector<std::pair<std::int64_t, StepSubject>> stops;
+                while (stops.size() < 20 && next(size)) stops.emplace_back(lab().step(), subject());
+                QVERIFY2(stops.size() >= 4, lines);
+                for (std::size_t i = stops.size() - 1; i-- > 0;)
+                    QVERIFY2(m_run->player.stepBack(size) && stops[i] == std::pair(lab().step(), subject()), lines);
+                for (std::size_t i = 1; i < stops.size(); ++i)
+                    QVERIFY2(next(size) && stops[i] == std::pair(lab().step(), subject()), lines);
             }
-            while (player.stepBack(size)) QVERIFY(std::ranges::count(rests, player.own.step()) > 0);
-            QCOMPARE(player.own.step(), 0);
-        }
     }
 };
 

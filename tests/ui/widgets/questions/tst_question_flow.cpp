@@ -139,7 +139,7 @@ private slots:
         QVERIFY(progress().comparison);
         const TraceFeed& lesson = m_window->feed().beside();
         const Narration n = narrationOf(lesson.trace());
-        QVERIFY(n.text && !headlineOf(n, lesson.trace(), lesson.view()->now, lesson.progress()).contains("Equal logs"));
+        QVERIFY(n.text && !headlineOf(n, lesson.trace(), *lesson.view(), lesson.progress()).contains("Equal logs"));
     }
 
     void handsAreCountedWithTabAndWithWideDigits() {

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a step can be about, and which events belong to each topic.
+#pragma once
+
+#include "engine/simulator/lab/step_subject.h"
+#include "engine/simulator/trace/trace.h"
+
+namespace zab {
+
+class World;
+
+/// If several steps would end with the same input, the earliest in this list is told.
+enum class StepTopic : std::uint8_t {
+    None,
+    Alarm,   ///< a violation, an injected fault, a disabled rule, a refusal, or a new membership
+    Action,  ///< a command, or a call of a real client
+    // An election
+    Notice,
+    VoteForSelf,
+    NewRound,
+    Compare,
+    Stall,
+    Quorum,
+    Join,
+    Wait,
+    NewEpoch,
+    Synchronize,
+    CatchUp,
+    Serve,
+    // Clients and their writes
+    Expiry,
+    Recipe,
+    Lookup,
+    Registry,
+    Committed,
+    WatchFired,
+    Notified,
+    Callback,
+    SessionEnd,
+    Reply,
+    Connection,
+    Read,
+    Forwarded,
+    Proposed,
+    FirstReceived,
+    Received,
+    Acked,
+    Counted,
+    Applied,
+    Countdown,  ///< nothing happens, but a timeout is running out
+};
+
+/// None for a topic that is no part of an election.
+std::optional<ElectionStage> electionStageOf(StepTopic topic);
+
+/// One server or client does something that could be a step.
+struct StepPart {
+    StepTopic topic = StepTopic::None;
+    ActorId actor = {};
+    std::int64_t key = 0;  ///< tells the steps of a topic apart: a zxid, a candidate, or a kind of event
+
+    bool isLike(const StepPart& other) const { return topic == other.topic && key == other.key; }
+    bool operator==(const StepPart&) const = default;
+};
+
+/// `world` is the one right after the event's input. Routine traffic has no topic.
+StepPart stepPartOf(const Event& e, const Trace& trace, const World& world);
+
+/// Traffic is on, or a client writes by itself.
+bool hasSteadyLoad(const World& world);
+
+/// Things that are no further apart than this happen together: a few packets and one fsync.
+SimTime togetherSpan(const World& world);
+
+/// Plays a copy of the world for as long as others do the same as `part`. Returns World::events() after the last one.
+std::uint64_t endOfSameParts(const StepPart& part, const World& world);
+
+}  // namespace zab

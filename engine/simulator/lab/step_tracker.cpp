@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/lab/step_tracker.h"
+
+#include "engine/core/base/one_of.h"
+#include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/countdown.h"
+#include "engine/simulator/world/world.h"
+
+namespace zab {
+namespace {
+
+auto rankOfChangedVote(const Event& e) {
+    const fields::Vote vote{e};
+    return std::tuple(vote.epoch(), vote.zxid(), vote.candidate());
+}
+
+/// Whether `e` stands for its step better than `before`, which is earlier.
+bool isBetterSubject(const Event& e, const Event& before) {
+    if (e.kind == EventKind::SyncPlanned) return lacksWrites(e) || !lacksWrites(before);
+    return before.kind != EventKind::LeaderEstablished && before.kind != EventKind::Violation;
+}
+
+/// The views that show everything in such a run.
+std::optional<ViewKind> viewOfWholeRun(const World& world) {
+    if (world.traffic().isOn) return ViewKind::All;
+    return world.scenario().eureka.on ? std::optional(ViewKind::Cap) : std::nullopt;
+}
+
+}  // namespace
+
+StepTracker::StepTracker(const World& world) { m_subject.view = viewOfWholeRun(world).value_or(ViewKind::Overview); }
+
+void StepTracker::observe(const Input& in) {
+    constexpr SimTime kHighlighted = msec(500);
+    m_wasRoutine = true;
+    if (in.world.now() - m_endTime > kHighlighted) m_subject.isOver = true;
+    if (m_isStartUp && m_subject.election.stage == ElectionStage::Serve) {
+        m_isStartUp = false;
+        m_subject.view = viewOfWholeRun(in.world).value_or(ViewKind::Overview);
+        m_subject.isOver = true;
+    }
+    if (std::get_if<Say>(in.command)) {
+        tellOpenGroups();
+        m_subject.isOver = true;
+        m_subject.verdict = kNoEvent;
+        return;
+    }
+    for (EventId id = in.first; id < in.trace.size(); ++id) {
+        const Event& e = in.trace.at(id);
+        StepPart part = stepPartOf(e, in.trace, in.world);
+        if (part.topic == StepTopic::None) continue;
+        const Worth worth = worthOf(part, e, in);
+        m_wasRoutine = m_wasRoutine && worth == Worth::Routine;
+        if (worth == Worth::Step) add(part, e, in);
+        if (worth != Worth::OfLoad || isElecting() || !in.world.leader()) continue;
+        if (!in.world.traffic().isOn && m_subject.topic == StepTopic::Action) m_subject.view = ViewKind::Writes;
+        m_ofLoad = {part.topic, id, {part.actor}, in.first, in.step, kNoEvent, m_subject.view, m_subject.election};
+        m_lastEnd = in.step;
+    }
+    if (!m_groups.empty()) endDueGroup(in);
+    if (in.trace.size() == in.first) return;
+    if (const Verdict* verdict = in.trace.verdictAt(in.trace.size() - 1)) takeVerdict(*verdict, in);
+    if (in.world.now() >= m_countdownLook && m_wasRoutine) lookAtCountdowns(in);
+}
+
+void StepTracker::add(const StepPart& part, const Event& e, const Input& in) {
+    const auto group = std::ranges::find_if(m_groups, [&](const Group& open) {
+        return open.part.isLike(part) && (open.event.text == e.text || part.topic == StepTopic::Reply);
+    });
+    if (group == m_groups.end()) {
+        // What a command does at once is part of the command's step.
+        const std::uint64_t end = in.command ? in.world.events() : endOfSameParts(part, in.world);
+        return m_groups.push_back({part, e, {part.actor}, in.first, end});
+    }
+    if (part.topic == StepTopic::Compare) {  // only the switches to the best candidate last
+        if (rankOfChangedVote(e) < rankOfChangedVote(group->event)) return;
+        if (rankOfChangedVote(e) > rankOfChangedVote(group->event)) group->actors.clear();
+    }
+    if (isBetterSubject(e, group->event)) group->event = e;
+    if (std::ranges::count(group->actors, part.actor) == 0) group->actors.push_back(part.actor);
+}
+
+// One input ends one step. A stage of an election that ends with the same input is told after the next one.
+void StepTracker::endDueGroup(const Input& in) {
+    const auto isDue = [&](const Group& group) { return group.end <= in.world.events(); };
+    std::erase_if(m_groups, [&](const Group& group) { return group.isTold && isDue(group); });
+    Group* best = nullptr;
+    for (Group& group : m_groups)
+        if (isDue(group) && (!best || group.part.topic < best->part.topic)) best = &group;
+    if (!best) return;
+    endStep(*best, in);
+    best->isTold = true;
+    const std::optional<ElectionStage> told = electionStageOf(best->part.topic);
+    for (Group& group : m_groups) {
+        const std::optional<ElectionStage> stage = electionStageOf(group.part.topic);
+        if (stage && stage < told) group.isTold = true;
+        if (group.isTold || !isDue(group) || (stage && !in.command)) continue;
+        advanceElection(group);
+        group.isTold = true;
+    }
+    std::erase_if(m_groups, [&](const Group& group) { return group.isTold && isDue(group); });
+}
+
+void StepTracker::endStep(const Group& group, const Input& in) {
+    advanceElection(group);
+    m_subject = {.topic = group.part.topic,
+                 .event = group.event.id,
+                 .actors = group.actors,
+                 .first = std::min(group.first, std::exchange(m_nextFirst, in.trace.size())),
+                 .end = in.step,
+                 .view = viewOfWholeRun(in.world).value_or(viewOf(group, in)),
+                 .election = m_subject.election,
+                 .isOfElection = electionStageOf(group.part.topic).has_value()};
+    std::ranges::sort(m_subject.actors, {}, [](ActorId actor) { return std::abs(actor.value); });
+    if (group.part.topic == StepTopic::WatchFired && m_subject.view == ViewKind::Tree) m_callView = ViewKind::Tree;
+    if (m_subject.isOfElection || group.part.topic == StepTopic::Expiry) m_isSettled = false;
+    m_lastEnd = in.step;
+    m_endTime = in.world.now();
+    m_ofLoad.end = 0;
+}
+
+void StepTracker::advanceElection(const Group& group) {
+    using enum StepTopic;
+    const StepTopic topic = group.part.topic;
+    const std::optional<ElectionStage> stage = electionStageOf(topic);
+    if (!stage) return;
+    ElectionProgress& election = m_subject.election;
+    if (stage <= ElectionStage::VoteForSelf)
+        election = {.attempt = std::max(1, m_attempts.at(static_cast<std::size_t>(group.part.actor.value)))};
+    else if (topic == Compare) election.candidate = fields::Vote{group.event}.candidate();
+    else if (topic >= Stall && topic != CatchUp) election.candidate = {static_cast<std::int32_t>(group.part.key)};
+    if (stage <= ElectionStage::NewEpoch) election.isJoin = topic == Join;
+    election.isStalled = topic == Stall;
+    election.stage = stage;
+}
+
+// One stop early in the wait, while there is still time to try a read or a write.
+void StepTracker::lookAtCountdowns(const Input& in) {
+    if (in.world.now() - m_endTime < sec(1)) return;
+    m_countdownLook = kNever;
+    if (m_subject.verdict != kNoEvent) return;
+    const std::vector<Countdown> running = countdownsOf(in.world);
+    if (running.empty()) return;
+    const auto ofServer = std::ranges::find_if(running, [](const Countdown& one) { return one.owner.isServer(); });
+    const Countdown& shown = ofServer == running.end() ? running.front() : *ofServer;
+    Group group{{StepTopic::Countdown}, in.trace.at(in.first), {}, in.first};
+    for (const Countdown& one : running)
+        if (one.kind == shown.kind && one.peer == shown.peer) group.actors.push_back(one.owner);
+    endStep(group, in);
+    m_subject.isOver = true;  // its event is only a ping or a timer
+}
+
+// What a caption or a verdict has just summed up needs no step of its own.
+void StepTracker::tellOpenGroups() {
+    for (Group& group : m_groups)
+        if (!std::exchange(group.isTold, true)) advanceElection(group);
+}
+
+void StepTracker::takeVerdict(const Verdict& verdict, const Input& in) {
+    m_subject.verdict = verdict.event;
+    m_lastEnd = in.step;
+    m_ofLoad.end = 0;
+    m_wasRoutine = false;
+    m_isSettled = verdict.isLast && !verdict.isStuck;
+    if (m_isSettled) tellOpenGroups();
+    if (m_isSettled && isElecting() && m_subject.election.stage < ElectionStage::Quorum) {
+        m_subject.election.stage = ElectionStage::Quorum;
+        m_subject.election.isStalled = true;
+    }
+    if (m_subject.end == in.step) return;
+    m_subject.isOver = true;
+    if (viewOfWholeRun(in.world) || isElecting()) return;
+    if (verdict.topic == Verdict::Topic::Lock) m_subject.view = ViewKind::Locks;
+    if (verdict.topic == Verdict::Topic::Znode && m_subject.view != ViewKind::Locks) m_subject.view = ViewKind::Tree;
+}
+
+ViewKind StepTracker::viewOf(const Group& group, const Input& in) const {
+    using enum StepTopic;
+    const ViewKind shown = m_subject.view;
+    const StepTopic topic = group.part.topic;
+    // An action may be a click in the view, which must not move under the pointer. A partition is drawn in the
+    // Overview.
+    if (in.command && isOneOf<Partition>(*in.command)) return ViewKind::Overview;
+    if (in.command) return isOneOf<ClaimLock>(*in.command) ? ViewKind::Locks : shown;
+    if (topic == CatchUp || (topic == Synchronize && m_subject.election.isJoin && lacksWrites(group.event)))
+        return ViewKind::Logs;
+    if (topic == Serve && shown == ViewKind::Logs) return shown;
+    if (electionStageOf(topic)) return ViewKind::Election;
+    if (topic == Alarm || (topic == Reply && !in.world.leader())) return shown;
+    switch (topic) {
+        case Recipe: return ViewKind::Locks;
+        case Lookup:
+        case Registry: return ViewKind::Cap;
+        case Connection: return shown;
+        case Countdown: return group.actors.front().isServer() ? ViewKind::Overview : shown;
+        case Expiry:
+        case SessionEnd:
+        case WatchFired:
+        case Notified:
+        case Callback: return shown == ViewKind::Locks ? shown : ViewKind::Tree;
+        default: return m_callView;
+    }
+}
+
+}  // namespace zab
