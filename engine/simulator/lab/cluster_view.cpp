@@ -143,6 +143,9 @@ ServerView serverView(const World& world, ServerId id) {
     v.zooCfgDiffers = h.zooCfg != nullptr;
     v.sessions = h.server.connectionCount();
     v.lastDecision = h.lastDecision;
+    v.unreadProposals = std::ranges::count_if(h.frozen, [](const PendingInput& in) {
+        return in.kind == InputKind::Packet && messageType(in.message) == MessageType::Proposal;
+    });
     v.fsyncLatency = h.dataLogDir.fsync;
     if (const SimTime worst = std::max(h.dataLogDir.fsync, h.dataDir.fsync); worst > world.scenario().disk.fsync || worst >= kSlowDisk) v.slowDisk = worst;
     v.dataDirFull = r.disk().dataDirFull;

@@ -139,6 +139,7 @@ struct ServerView {
     std::vector<std::pair<SessionId, SimTime>> expiries;   ///< leading: when each session ends unless it is heard of; by id
     PipelineView pipeline;
     ServerKnowledge known;
+    std::int64_t unreadProposals = 0;   ///< frozen: they have arrived, and wait in its socket
 };
 /// A packet on its way or waiting in its sender's FIFO queue.
 struct PacketView {

@@ -75,6 +75,10 @@ private slots:
         QVERIFY(textAt(writes("C3 crash\n"), keyOf("client", 3)).contains("crashed"));
     }
 
+    void aFrozenFollowerHasUnreadProposals() {
+        QVERIFY(textOf(writes("freeze S3\nC1 create /p\nC1 create /q\nrun 2s\n")).contains("but unread: 2"));
+    }
+
     void aFailoverMovesNoServer() {
         const StageScene before = writes(""), later = writes("crash S5\nrun 5s\nC1 close\nC2 close\nrun 1s\n");
         QVERIFY(textOf(later).contains("Leader S4"));

@@ -33,8 +33,8 @@ std::pair<QString, QString> queueRemark(const ServerView& leader, const ServerVi
     if ((!isLeading(leader) && std::ranges::any_of(out, isMessage)) ||
         (!isRunning(learner) && std::ranges::any_of(returning, isMessage)))
         return {ViewText::tr("already sent"), {}};
-    if (learner.life == ServerLife::Frozen)
-        return {ViewText::tr("what arrives stays unread"), ViewText::tr("not read")};
+    if (const std::int64_t unread = learner.unreadProposals; unread > 0)
+        return {ViewText::tr("proposals delivered but unread: %1").arg(unread), ViewText::tr("%1 unread").arg(unread)};
     return {link.slow ? ViewText::tr("takes %1").arg(shortDurationWords(link.latency)) : QString(), {}};
 }
 
