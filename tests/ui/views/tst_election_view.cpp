@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Election view over random runs: it can be read, and its ballots are the engine's.
+#include "engine/simulator/lab/step_ends.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
+#include "ui/theme/server_colors.h"
 
 using namespace zab;
 
@@ -16,7 +18,130 @@ class TestElectionView : public ViewFixture {
         return textOf(sceneOf(ViewKind::Election, tests::momentAfter(script)));
     }
 
+    static QString partOf(const StageScene& scene, const QString& key) {
+        QStringList texts;
+        for (const ShapeGroup& thing : scene.things)
+            if (thing.key.startsWith(key)) texts << textOf(thing);
+        return texts.join(QLatin1Char(' '));
+    }
+    static QString partOf(const tests::Moment& moment, const QString& key) {
+        return partOf(sceneOf(ViewKind::Election, moment), key);
+    }
+    /// What each press of Next shows after that script.
+    static tests::Moments stepsAfter(const std::string& script, StepSize size = StepSize::Milestone) {
+        tests::OwnPlayer player(tests::scriptOf(script));
+        if (!player.play()) qFatal("%s", english(player.problem()).c_str());
+        tests::Moments steps;
+        while (steps.size() < 24 && player.own.stepForward(size)) {
+            tests::Moment& step =
+                steps.emplace_back(tests::momentOf(player.own, QStringLiteral("step%1").arg(player.own.step())));
+            step.cluster.subject = detailOf(step.cluster.subject, size, step.trace);
+        }
+        return steps;
+    }
+    static StageScene sceneAt(const tests::Moments& steps, ElectionStage stage) {
+        for (const tests::Moment& step : steps)
+            if (step.cluster.subject.isOfElection && step.cluster.subject.election.stage == stage)
+                return sceneOf(ViewKind::Election, step);
+        return {};
+    }
+
+    const std::string m_failover = std::string(kSettled) + "crash S5\n";
+
 private slots:
+    void everyStepCanBeRead() {
+        tests::Moments moments;
+        for (const std::string& script :
+             {m_failover, std::string(kSettled) + "partition S1 S2 S3 | S4 S5\n",
+              m_failover + "run until quiet\nstart S5\n", std::string("servers 9\nstart all\n")})
+            std::ranges::move(stepsAfter(script), std::back_inserter(moments));
+        std::ranges::move(stepsAfter("servers S10 S20 S1001\nstart all\n", StepSize::Vote),
+                          std::back_inserter(moments));
+        expectLegible(ViewKind::Election, moments);
+    }
+
+    void eachStageOfAFailoverHasItsHeading() {
+        using enum ElectionStage;
+        const tests::Moments steps = stepsAfter(m_failover);
+        for (const auto& [stage, heading] :
+             {std::pair(Compare, "Round 2: who is the best candidate?"), std::pair(Quorum, "Round 2: S4 has a quorum"),
+              std::pair(Wait, "Round 2: S4 is elected"), std::pair(NewEpoch, "S4 picks epoch 2"),
+              std::pair(Synchronize, "Followers copy S4's history"), std::pair(Serve, "S4 leads")}) {
+            const StageScene scene = sceneAt(steps, stage);
+            QCOMPARE(partOf(scene, "election heading").left(qstrlen(heading)), heading);
+            QCOMPARE(thingsOf(scene, HitKind::ElectionStage).at(static_cast<int>(stage))->state,
+                     "The election is at this step.");
+        }
+        QCOMPARE(partOf(sceneAt(steps, Synchronize), "field 1"), "gets – DIFF DIFF DIFF");
+        QCOMPARE(partOf(sceneAt(steps, Serve), "field 2"), "serving yes yes yes yes");
+    }
+
+    void theRankingOrdersAllCandidatesAndLabelsTheWinningVote() {
+        const std::string script =
+            "servers 3\ndisk S1 S3 accepted 1 current 1 log 1.1-1.6\n"
+            "disk S2 accepted 1 current 1 log 1.1-1.7\nstart all\n";
+        const StageScene scene = sceneAt(stepsAfter(script), ElectionStage::Compare);
+        QCOMPARE(partOf(scene, "ranking"), "S2 S3 S1");
+        QCOMPARE(partOf(scene, "field"), "1. epoch 1 1 1 equal 2. zxid 1.7 1.6 1.6 decides 3. myid 2 3 1 not needed");
+        QVERIFY(partOf(scene, "handled").startsWith("S2 · 1.7"));
+        const StageScene byId = sceneAt(stepsAfter("without vote-order\n" + script), ElectionStage::Compare);
+        QCOMPARE(partOf(byId, "field"), "1. epoch 1 1 1 equal 2. zxid 1.6 1.7 1.6 ignored 3. myid 3 2 1 decides");
+    }
+
+    void aSideRanksOnlyItsOwnServers() {
+        const tests::Moment moment =
+            tests::momentAfter("servers 5\npartition S1 S2 | S3 S4 S5\nstart S5\nrun 5s\nstart S1 S2\nrun 100ms\n");
+        QCOMPARE(partOf(moment, "ranking"), "S2 S1");
+        QCOMPARE(partOf(moment, "election heading"), "Round 1: no quorum voters in reach: 2 of 5");
+    }
+
+    void aCrashedCandidateKeepsItsVotesUntilTheNextRound() {
+        const std::string script = m_failover + "run 100ms\ncrash S4\n";
+        QCOMPARE(partOf(tests::momentAfter(script), "ranking"), "S4 DOWN S3 S2 S1");
+        QCOMPARE(partOf(tests::momentAfter(script), "election heading"), "Round 2: candidate S4 is unreachable");
+        const StageScene again = sceneAt(stepsAfter(script), ElectionStage::Compare);
+        QCOMPARE(partOf(again, "ranking"), "S3 S2 S1");
+        QVERIFY(textOf(again).contains("Round 3") && textOf(again).contains("Vote again"));
+    }
+
+    void aFrozenLeaderIsNeverNamedAsTheLeader() {
+        const tests::Moments steps = stepsAfter(std::string(kSettled) + "freeze S5\n");
+        for (const tests::Moment& step : steps) QVERIFY(!partOf(step, "election heading").contains("S5 leads"));
+        QCOMPARE(partOf(steps.back(), "election heading"), "S4 leads the old leader, S5, is frozen");
+    }
+
+    void aSingleVoteIsComparedByTheServerOfTheStep() {
+        int comparisons = 0;
+        for (const tests::Moment& step : stepsAfter(m_failover, StepSize::Vote)) {
+            const QString heading = partOf(step, "election heading");
+            if (!heading.contains("how S")) continue;
+            const ServerId server = step.trace.at(step.cluster.subject.event).actor.server();
+            QVERIFY2(heading.contains(QStringLiteral("how S%1 decides").arg(server.value)), qPrintable(heading));
+            ++comparisons;
+        }
+        QVERIFY(comparisons >= 3);
+    }
+
+    void anObserverIsNeverFeatured() {
+        for (const StepSize size : {StepSize::Milestone, StepSize::Vote})
+            for (const tests::Moment& step : stepsAfter("servers 4\nobservers S4\nstart all\n", size))
+                QVERIFY2(!(partOf(step, "election heading") + partOf(step, "ranking")).contains("S4"), whereIs(step));
+    }
+
+    void rowsNameServersWithLongIds() {
+        QCOMPARE(partOf(tests::momentAfter("servers S10 S20 S1001\nstart all\nrun 50ms\n"), "row"), "S10 S20 S1001");
+    }
+
+    void theRingKeepsTheOrderOfTheOverviewBesideTheDrawer() {
+        const tests::Moment moment = tests::momentAfter(m_failover + "run 50ms\n");
+        for (const ViewKind kind : {ViewKind::Overview, ViewKind::Election}) {
+            const StageScene scene = sceneOf(kind, moment, {1215, 760}, Theme::light(true).onScreen(1080));
+            const auto at = [&scene](int id) { return scene.find({HitKind::Server, ServerId{id}})->bounds.center(); };
+            QVERIFY(at(5).x() < at(1).x() && at(1).x() < at(2).x() && at(4).x() < at(3).x());
+            QVERIFY(at(1).y() < at(2).y() && at(2).y() < at(3).y());
+        }
+    }
+
     void everyPictureCanBeRead() { expectLegible(ViewKind::Election, m_moments); }
 
     void sevenCardsAndAVoteAtACutLinkCoverNothing() {
@@ -52,31 +177,32 @@ private slots:
         const QString text = textAfter(
             "servers 3\nseed 4\ndisk S1 accepted 2 current 2 log 1.1-1.3\ndisk S2 S3 accepted 1 current 1 log 1.1-1.5\n"
             "start all\nrun until rule VoteSameCandidate at S1\n");
-        QVERIFY2(text.contains("S1 is the better candidate") && text.contains("1. epoch 1 2 decides"),
-                 qPrintable(text));
+        QVERIFY2(text.contains("1. epoch 2 1 1 decides"), qPrintable(text));
     }
 
     void theOrderOfTheFieldsIsHiddenUntilTwoVotesMeet() {
-        QVERIFY(!textAfter("servers 3\nstart S1\nrun 1s\n").contains("myid"));
+        QVERIFY(!textAfter("servers 3\nstart S1\nrun 1s\n").contains("3. myid"));
     }
 
-    void eachVoteInFlightPointsAtItsReceiverAndNamesItsCandidate() {
-        int labels = 0;
+    void eachVoteInFlightPointsAtItsReceiverInItsCandidatesColor() {
+        int votes = 0;
         for (const tests::Moment& moment : m_moments) {
             const StageScene scene = sceneOf(ViewKind::Election, moment);
             for (const ShapeGroup* vote : thingsOf(scene, HitKind::Packet)) {
                 const auto packet =
                     std::ranges::find(moment.cluster.packets, vote->target.sequence, &PacketView::sequence);
+                if (packet->type != MessageType::Notification) continue;
                 const QPointF way = scene.find({HitKind::Server, packet->to.server()})->bounds.center() -
                                     scene.find({HitKind::Server, packet->from.server()})->bounds.center();
                 const QPolygonF& shaft = vote->shapes.front().points;
-                QVERIFY2(QPointF::dotProduct(shaft.back() - shaft.front(), way) > 0, whereIs(moment));
-                if (textOf(*vote).isEmpty()) continue;
-                QVERIFY2(textOf(*vote).contains(serverWord(packet->voteLeader, moment.cluster.myIds)), whereIs(moment));
-                ++labels;
+                QVERIFY2(QPointF::dotProduct(shaft[2] - shaft[0], way) > 0, whereIs(moment));
+                QVERIFY2(textOf(*vote).isEmpty(), whereIs(moment));
+                if (packet->stale || !serverIn(moment.cluster, packet->from)->votes()) continue;
+                QVERIFY2(vote->shapes.front().fill == candidateColor(packet->voteLeader, false), whereIs(moment));
+                ++votes;
             }
         }
-        QVERIFY(labels > 0);
+        QVERIFY(votes > 0);
     }
 
     void aBallotBoxHoldsTheVotesThatItsServerHasHeard() {

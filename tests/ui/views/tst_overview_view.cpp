@@ -116,13 +116,12 @@ private slots:
     void aSideCountsOnlyVotersThatAreUp() {
         const std::string split = "C1 at S5\nC1 connect S5\nrun until quiet\npartition S1 S2 S3 | S4 S5";
         const StageScene scene = overviewOf(runningThen("servers 5", split));
-        QCOMPARE(titleOfSide(scene, 1), "3 of 5 voters: a quorum");
-        QCOMPARE(titleOfSide(scene, 5), "2 of 5 voters: no quorum");
+        QCOMPARE(titleOfSide(scene, 1), "3 of 5: a quorum");
+        QCOMPARE(titleOfSide(scene, 5), "2 of 5: no quorum");
         QCOMPARE(sideAround(scene, {.kind = HitKind::Client, .client = ClientId{1}}),
                  sideAround(scene, {HitKind::Server, ServerId{5}}));
         QVERIFY(std::holds_alternative<HealAll>(*thingsOf(scene, HitKind::Button).at(0)->command));
-        QCOMPARE(titleOfSide(overviewOf(runningThen("servers 5", split + "\ncrash S2")), 1),
-                 "2 of 5 voters: no quorum");
+        QCOMPARE(titleOfSide(overviewOf(runningThen("servers 5", split + "\ncrash S2")), 1), "2 of 5: no quorum");
         QVERIFY(textOf(overviewOf(runningThen("servers 3", "cut S1-S2\ncrash S3"))).contains("leave no quorum"));
     }
 
@@ -189,8 +188,73 @@ private slots:
         QCOMPARE(textOf(*thingsOf(before, HitKind::Answer).at(0)), "getData /a read “7”");
         const StageScene after = overviewOf(runningThen("servers 3", read + "\nC1 crash\nrun 1s"));
         QCOMPARE(textOf(*thingsOf(after, HitKind::Client).at(0)), "C1 DOWN");
-        QCOMPARE(thingsOf(after, HitKind::Client).at(0)->bounds.center(),
-                 thingsOf(before, HitKind::Client).at(0)->bounds.center());
+        QVERIFY(thingsOf(before, HitKind::Client)
+                    .at(0)
+                    ->bounds.contains(thingsOf(after, HitKind::Client).at(0)->bounds.center()));
+    }
+
+    void aPartitionKeepsTheServersInTheirPlaces() {
+        const StageScene before = overviewOf(runningThen("servers 5", ""));
+        const StageScene after = overviewOf(runningThen("servers 5", "partition S1 S2 S3 | S4 S5"));
+        for (const ShapeGroup* card : thingsOf(before, HitKind::Server))
+            QVERIFY(after.find(card->target)->bounds.contains(card->bounds.center()));
+    }
+
+    void aClientStaysOnItsSideWhileItTriesOtherServers() {
+        for (const std::string time : {"1s", "9s", "14s", "30s"}) {
+            const StageScene scene = overviewOf(
+                runningThen("servers 5", "C1 connect S5\nrun 1s\npartition S1 S2 S3 | S4 S5 C1\nrun " + time));
+            QCOMPARE(textOf(*sideAround(scene, {.kind = HitKind::Client, .client = ClientId{1}})), "2 of 5: no quorum");
+        }
+    }
+
+    void aTimeoutCountsDownWithoutMovingThePowerButton() {
+        const tests::Moment moment = runningThen("servers 5", "freeze S5\nrun 4s");
+        const StageScene before = overviewOf(runningThen("servers 5", "")), after = overviewOf(moment);
+        QCOMPARE(textOf(after).count("gives up on S5 in"), 4);
+        for (const ShapeGroup* power : thingsOf(before, HitKind::Power))
+            QCOMPARE(after.find(power->target)->bounds, power->bounds);
+    }
+
+    void onlyLinksThatCarryPingsPulse() {
+        QSet<QString> pulses;
+        for (const std::string time : {"2000ms", "2400ms"})
+            for (const ShapeGroup& thing : overviewOf(runningThen("servers 3", "freeze S1\nrun " + time)).things)
+                if (thing.key.startsWith(u"ping")) pulses << thing.key;
+        QCOMPARE(pulses, QSet<QString>{"ping 2 3"});
+    }
+
+    void theHeadingNamesTheSuccessorOfAFrozenLeader() {
+        QVERIFY(textOf(overviewOf(runningThen("servers 3", "freeze S3"))).startsWith("Leader S3 is frozen"));
+        QVERIFY(textOf(overviewOf(runningThen("servers 3", "freeze S3\nrun 20s")))
+                    .startsWith("S2 leads the old leader, S3, is frozen"));
+    }
+
+    void aLockHolderSaysSoAndAnIdleClientIsSmall() {
+        const StageScene scene = overviewOf(runningThen(
+            "servers 3", "C1 connect S1\nC2 connect S2\nC3 connect S3\nC1 lock /lock\nrun 1s\nC2 lock /lock\nrun 1s"));
+        QCOMPARE(textOf(*thingsOf(scene, HitKind::Answer).at(0)), "lock #0 holds /lock");
+        QCOMPARE(textOf(*thingsOf(scene, HitKind::Answer).at(1)), "lock #1 waits for /lock");
+        const QRectF busy = thingsOf(scene, HitKind::Client).at(0)->bounds,
+                     idle = thingsOf(scene, HitKind::Client).at(2)->bounds;
+        QVERIFY(3 * idle.width() * idle.height() < busy.width() * busy.height());
+    }
+
+    void theLinesOfClientsNeverCross() {
+        std::string commands;
+        for (int id = 1; id <= 8; ++id)
+            commands += "C" + std::to_string(id) + " connect S" + std::to_string(1 + id % 3) + "\n";
+        for (const char* header : {"servers 3", "servers 5", "servers 8\nobservers S8"}) {
+            std::vector<QLineF> wires;
+            for (const ShapeGroup& thing : overviewOf(runningThen(header, commands + "run 1s")).things) {
+                if (!thing.key.startsWith(u"wire")) continue;
+                const QLineF wire(thing.shapes[0].points[0], thing.shapes[0].points[1]);
+                for (const QLineF& other : wires)
+                    QVERIFY2(other.intersects(wire) != QLineF::BoundedIntersection, header);
+                wires.emplace_back(wire.p1(), wire.pointAt(0.95));
+            }
+            QVERIFY(wires.size() >= 5);
+        }
     }
 
     void faultsOfLinksAreNamedAndAWorkingLinkOffersScissors() {

@@ -25,6 +25,22 @@ private slots:
         QTRY_VERIFY(live().now > before);
     }
 
+    void theServersKeepTheirPlacesInTheSandbox() {
+        const auto onHome = [this](int id) {
+            return QPointF(part<LivePicture>().findChild<QWidget*>(QStringLiteral("power%1").arg(id))->pos());
+        };
+        const std::array ways{onHome(2) - onHome(1), onHome(3) - onHome(1), onHome(4) - onHome(1),
+                              onHome(5) - onHome(1)};
+        click("sandbox.open");
+        const auto inView = [this](int id) {
+            return stage().scene().find({HitKind::Server, ServerId{id}})->bounds.center();
+        };
+        for (int id = 2; id <= 5; ++id) {
+            const QPointF way = inView(id) - inView(1);
+            QVERIFY(way.x() * ways.at(id - 2).x() > 0 && way.y() * ways.at(id - 2).y() > 0);
+        }
+    }
+
     void theSandboxContinuesAfterTheLeadersCrash() {
         click("power5");
         QCOMPARE(live().servers.back().life, ServerLife::Down);

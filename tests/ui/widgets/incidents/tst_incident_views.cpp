@@ -42,7 +42,7 @@ private slots:
     void theElectionViewShowsWhichFieldDecided() {
         const QString text = textAt(ViewKind::Election, runOf("leader-paused/logs"), 1797562032300);
         QVERIFY2(text.contains("Round 2") && text.contains("S3 is the better candidate"), qPrintable(text));
-        QVERIFY2(text.contains("equal") && text.contains("2 votes for S3"), qPrintable(text));
+        QVERIFY2(text.contains("equal") && text.contains("2 for S3"), qPrintable(text));
     }
 
     void theLogsViewShowsTheWritesThatNeverCommitted() {

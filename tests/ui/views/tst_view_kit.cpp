@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What all views share: the colors of candidates, the look of crashed and frozen servers, and shortened texts.
+#include "tests/ui/views/view_fixture.h"
+#include "ui/scene/text_fit.h"
+#include "ui/theme/server_colors.h"
+
+using namespace zab;
+
+class TestViewKit : public ViewFixture {
+    Q_OBJECT
+
+private slots:
+    void candidatesCanBeReadAndToldApart() {
+        for (const Theme& theme : {Theme::light(), Theme::dark()})
+            for (int a = 1; a <= kMaxServers; ++a) {
+                const QColor color = candidateColor(ServerId{a}, theme.isDark());
+                QVERIFY2(contrastRatio(color, theme.color(Ink::Surface)) >= 4.5, qPrintable(color.name()));
+                for (int b = 1; b < a; ++b) {
+                    const QColor other = candidateColor(ServerId{b}, theme.isDark());
+                    QVERIFY2(colorDistance(color, other) >= 18, qPrintable(color.name() + other.name()));
+                    for (const Vision vision : {Vision::Protan, Vision::Deutan})
+                        QVERIFY2(a > 5 || colorDistance(seenBy(vision, color), seenBy(vision, other)) >= 10,
+                                 qPrintable(color.name() + other.name()));
+                }
+            }
+    }
+
+    void crashedAndFrozenServersLookItInEveryViewEvenWhenDimmed() {
+        const tests::Moment moment =
+            tests::momentAfter("servers 5\nstart all\nrun 1s\ncrash S1\nfreeze S2\ncrash S3\n");
+        int views = 0;
+        for (const ViewKind kind : kAllViews) {
+            const StageScene scene = sceneOf(kind, moment);
+            if (thingsOf(scene, HitKind::Server).size() < 5) continue;
+            const auto boxOf = [&scene](int id) { return scene.find({HitKind::Server, ServerId{id}})->shapes.front(); };
+            for (const int id : {1, 3})
+                QVERIFY2(boxOf(id).fill == crashedColors(false).fill && !boxOf(id).dash.isEmpty(),
+                         viewName(kind).data());
+            QVERIFY2(boxOf(2).hatch.isValid() && !boxOf(4).hatch.isValid(), viewName(kind).data());
+            ++views;
+        }
+        QVERIFY(views >= 6);
+    }
+
+    void aPathLosesWhatTellsLeast() {
+        for (const auto& [text, wanted] :
+             {std::pair("create /app/workers/w3", "create …/w3"), std::pair("/locks/lock-0000000007", "…/lock-…0007"),
+              std::pair("/locks/lock-0000000007", "…0007"), std::pair("/a = value 12", "/a = … 12")})
+            QCOMPARE(shortenedToFit(FontRole::Body, 16, text, textWidth(FontRole::Body, 16, wanted) + 1), wanted);
+    }
+
+    void noWordLosesItsMiddle() {
+        const QRegularExpression gap(QStringLiteral("\\w…\\w"));
+        for (const char* text : {"CONNECTIONLOSS", "getChildren /app/workers", "delete", "S5 has no quorum."})
+            for (int width = 0; width < 220; width += 3) {
+                const QString fitted = shortenedToFit(FontRole::Body, 16, text, width);
+                QVERIFY2(!fitted.contains(gap) && textWidth(FontRole::Body, 16, fitted) <= width + 1,
+                         qPrintable(fitted));
+            }
+    }
+};
+
+QTEST_MAIN(TestViewKit)
+#include "tst_view_kit.moc"
