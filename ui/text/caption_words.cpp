@@ -65,20 +65,27 @@ bool isCaptionOfOne(const Caption& caption) {
 
 }  // namespace
 
-QString captionText(const Caption& caption, const MyIds& ids) {
-    const CaptionSentence& forms = kCaptionSentences[static_cast<std::size_t>(caption.id)];
-    const QString sentence =
-        QCoreApplication::translate("Caption", forms.ofOne && isCaptionOfOne(caption) ? forms.ofOne : forms.usual);
+QString serverListText(Caption::Servers servers, const MyIds& ids) { return CaptionName{ids}(servers); }
+
+QString sentenceWith(const QString& sentence, const QStringList& names) {
     QString text;
     for (qsizetype i = 0; i < sentence.size(); ++i) {
         // Chinese has a blank after "S1", but none after a name that ends in a Chinese word.
         const auto isHan = [](QChar c) { return c.script() == QChar::Script_Han; };
-        if (sentence[i] == u'%')
-            text += std::visit(CaptionName{ids},
-                               caption.names.at(static_cast<std::size_t>(sentence[++i].digitValue() - 1)));
+        if (sentence[i] == u'%') text += names.value(sentence[++i].digitValue() - 1);
         else if (sentence[i] != u' ' || text.isEmpty() || !isHan(text.back()) || !isHan(sentence[i + 1]))
             text += sentence[i];
     }
+    return text;
+}
+
+QString captionText(const Caption& caption, const MyIds& ids) {
+    const CaptionSentence& forms = kCaptionSentences[static_cast<std::size_t>(caption.id)];
+    const QString sentence =
+        QCoreApplication::translate("Caption", forms.ofOne && isCaptionOfOne(caption) ? forms.ofOne : forms.usual);
+    QStringList names;
+    for (const Caption::Name& name : caption.names) names << std::visit(CaptionName{ids}, name);
+    const QString text = sentenceWith(sentence, names);
     return caption.ruleOff.empty()
                ? text
                : CaptionName::tr("%1 Rule disabled: %2").arg(text, QString::fromStdString(caption.ruleOff));

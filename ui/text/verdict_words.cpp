@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/verdict_words.h"
 
+#include "engine/simulator/verdicts/clauses.h"
+#include "ui/text/caption_words.h"
+#include "ui/text/event_text.h"
+#include "ui/text/recipe_words.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -12,9 +17,61 @@ struct VerdictText {
     Q_DECLARE_TR_FUNCTIONS(VerdictText)
 };
 
+struct ClauseSentence {
+    const char* usual;
+    const char* ofOne = nullptr;
+};
+
+constexpr ClauseSentence kClauseSentences[] = {
+#define ZAB_CLAUSE(id, ...) {__VA_ARGS__},
+#include "engine/simulator/verdicts/clauses_list.h"
+#undef ZAB_CLAUSE
+};
+
+struct ClauseValueText {
+    const MyIds& ids;
+    ClauseId id;
+
+    QString operator()(ActorId actor) const { return actorText(actor, ids); }
+    QString operator()(ServerSet servers) const { return serverListText({servers.bits()}, ids); }
+    QString operator()(int number) const { return QString::number(number); }
+    QString operator()(ErrorCode error) const { return QString::fromUtf8(errorName(error)); }
+    QString operator()(SimTime time) const {
+        return id == ClauseId::QuorumFsync ? durationText(time) : outageText(time);
+    }
+    QString operator()(Zxid zxid) const {
+        const bool isToken = id == ClauseId::TokenAccepted || id == ClauseId::TokenRejected;
+        return isToken ? tokenWord(zxid) : operandText(zxid.value, OperandType::Zxid);
+    }
+    QString operator()(const std::string& text) const {
+        constexpr std::size_t kMostLetters = 40;
+        std::u32string letters = QString::fromStdString(text).replace(u'\n', u' ').toStdU32String();
+        if (letters.size() > kMostLetters) letters = letters.substr(0, kMostLetters) + U'…';
+        return QString::fromStdU32String(letters);
+    }
+};
+
+bool isClauseOfOne(const Clause& clause) {
+    for (const Clause::Value& value : clause.values) {
+        if (const auto* servers = std::get_if<ServerSet>(&value)) return servers->count() == 1;
+        if (const auto* number = std::get_if<int>(&value)) return *number == 1;
+    }
+    return false;
+}
+
 }  // namespace
 
-QString verdictText(const Verdict&, const MyIds&) { return {}; }
+QString verdictText(const Verdict& verdict, const MyIds& ids) {
+    QStringList sentences;
+    for (const Clause& clause : verdict.clauses) {
+        const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
+        QStringList names;
+        for (const Clause::Value& value : clause.values) names << std::visit(ClauseValueText{ids, clause.id}, value);
+        const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
+        sentences << sentenceWith(QCoreApplication::translate("Verdict", form), names);
+    }
+    return paragraphText(sentences);
+}
 
 QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids) {
     // Rounded up, so that it never shows 0 while there is time left.

@@ -6,6 +6,7 @@
 #include "engine/simulator/lab/answer_view.h"
 #include "engine/simulator/lab/log_view.h"
 #include "engine/simulator/lab/past_view.h"
+#include "engine/simulator/verdicts/reach.h"
 #include "engine/simulator/world/world.h"
 #include "engine/zookeeper/ops/auth.h"
 #include "engine/zookeeper/server/payloads.h"
@@ -416,6 +417,7 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
         v.servers.push_back(serverView(world, m.id));
         const ServerView& s = v.servers.back();
         if ((s.life != ServerLife::Up && s.life != ServerLife::Frozen) || s.state != ServerState::Leading) continue;
+        if (s.serving && Reach(world).isReplaced(s.id)) continue;
         if (s.phase > v.phase) v.phase = s.phase;
         if (s.serving && s.epochCandidate >= v.epoch) {
             v.leader = s.id;

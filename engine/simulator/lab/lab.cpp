@@ -62,7 +62,10 @@ void Lab::endStep(EventId first, const Command* command) {
     if (m_trace.size() != first + 1 || !isLessonText(m_trace.at(first).kind)) ++m_lastStep.steps;
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
-    if (m_checks && m_trace.keeps()) m_referee.observe(m_world, m_checker, m_trace, first, command);
+    if (m_checks && m_trace.keeps()) {
+        const Outage outage = commits().outages.empty() ? Outage{.to = {}} : commits().outages.back();
+        m_referee.observe({m_world, m_checker, first, command, outage.from, outage.to}, m_trace);
+    }
     if (m_steps) {
         if (!isSole(m_steps)) m_steps = std::make_shared<StepTracker>(*m_steps);
         m_steps->observe({m_world, m_trace, std::max(first, m_trace.firstKept()), m_step, command});

@@ -21,6 +21,7 @@ inline void setCertainty(Event& e, Certainty value) { e.args.back() = static_cas
 struct Packet {
     const Event& e;
     std::int64_t number() const { return e.args[e.rule == RuleId::None ? 1 : 0]; }
+    std::int64_t xid() const { return e.args[2]; }  ///< of a request or a reply, without a rule
 };
 
 /// TimerFired.
@@ -171,6 +172,13 @@ struct Fencing {
 struct Acquired {
     const Event& e;
     bool isAgain() const { return e.args[4] != 0; }
+};
+
+/// ResourceAnswered.
+struct Fencing {
+    const Event& e;
+    Zxid token() const { return {e.args[0]}; }
+    Zxid highest() const { return {e.args[1]}; }
 };
 
 /// All kinds with the trait Lookup have the number; LookupStarted and LookupDone have the registry.

@@ -24,7 +24,7 @@ struct Countdown {
     bool operator==(const Countdown&) const = default;
 };
 
-/// The earliest first. O(servers² + clients), and O(pending inputs) for each connection that has gone silent.
+/// The earliest first. O((servers² + pending inputs) × (servers + clients that are in trouble)).
 std::vector<Countdown> countdownsOf(const World& world);
 
 }  // namespace zab

@@ -1,12 +1,212 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/referee.h"
 
-#include "engine/simulator/world/world.h"
+#include "engine/simulator/verdicts/cases.h"
+
+#include <algorithm>
 
 namespace zab {
 
-void Referee::observe(const World& world, const SafetyChecker&, Trace&, EventId, const Command* command) {
-    if (command && !command->isOfRealClient() && !std::holds_alternative<Say>(*command)) m_lastAction = world.now();
+/// The open cases.
+struct Docket {
+    struct Entry {
+        verdicts::AnyCase matter;
+        std::vector<EventId> actions;
+        verdicts::Ruling::State state = verdicts::Ruling::State::Playing;
+        std::optional<Clause> told = {};  ///< what a verdict has last said of it
+        EventId toldAfter = kNoEvent;     ///< the newest action at that time
+    };
+    std::vector<Entry> entries;  ///< a FaultCase is the first
+    verdicts::Record record;
+    EventId lastAction = kNoEvent;
+    SimTime waitsSince;
+};
+
+namespace verdicts {
+namespace {
+
+/// Bounds the work per step. Only a script opens more at once, and then the oldest go without a verdict.
+constexpr std::size_t kMostCases = 32;
+constexpr std::size_t kMostClauses = 3;
+
+/// These change who serves.
+bool changesRoles(EventKind kind) {
+    return kind == EventKind::StateChanged || kind == EventKind::ServerExited || kind == EventKind::ServerServing ||
+           kind == EventKind::LeaderEstablished;
+}
+
+/// These may move a case that has been parked.
+bool wakesCases(EventKind kind) {
+    return kind == EventKind::ProposalMade || kind == EventKind::ClientReply || kind == EventKind::ClientConnected ||
+           kind == EventKind::ClientSessionExpired;
+}
+
+/// TCP's retries and the election's backoff can take longer than any timeout in zoo.cfg.
+SimTime patienceOf(const World& world) {
+    return std::max({sec(100), world.config().initTimeout() * 3, world.config().maxSession() * 2});
+}
+
+bool hasFault(const Docket& docket) {
+    return !docket.entries.empty() && std::holds_alternative<FaultCase>(docket.entries.front().matter) &&
+           docket.entries.front().state != Ruling::State::Closed;
+}
+
+void openCase(Docket& docket, AnyCase matter, EventId action) {
+    std::vector<Docket::Entry>& entries = docket.entries;
+    const auto* fault = std::get_if<FaultCase>(&matter);
+    const auto* session = std::get_if<SessionCase>(&matter);
+    for (Docket::Entry& entry : entries) {
+        auto* openFault = std::get_if<FaultCase>(&entry.matter);
+        const auto* openSession = std::get_if<SessionCase>(&entry.matter);
+        if (fault && openFault) openFault->add(*fault);
+        else if (!session || !openSession || !openSession->isSame(*session)) continue;
+        entry.actions.push_back(action);
+        entry.told.reset();
+        return;
+    }
+    if (entries.size() >= kMostCases) {
+        const auto parked = std::ranges::find(entries, Ruling::State::Parked, &Docket::Entry::state);
+        entries.erase(parked != entries.end() ? parked : entries.begin() + 1);
+    }
+    const auto place = fault ? entries.begin() : entries.end();
+    entries.insert(place, {std::move(matter), {action}});
+}
+
+/// A partition has a second outcome if it strands the owner of an ephemeral znode.
+void followStranded(Docket& docket, const Hearing& h, EventId action) {
+    if (!h.workingLeader) return;
+    const DataTree& tree = h.world.host(h.workingLeader).server.tree();
+    const ServerSet able = h.able();
+    for (const auto& host : h.world.clients()) {
+        const Client& c = host->client;
+        if (!any(h.linkedWith(c.id(), able)) && !tree.ephemeralsOf(c.lastSession()).empty())
+            openCase(docket, SessionCase(c.id(), h), action);
+    }
+}
+
+void remember(const Event& e, const Hearing& h) {
+    Record& record = h.record;
+    if (e.kind == EventKind::LeaderEstablished) {
+        record.leader = e.actor.server();
+        record.epoch = fields::Established{e}.epoch();
+        record.committed = fields::Established{e}.lastZxid();
+    }
+    if (e.kind != EventKind::WatchFired) return;
+    const bool isOfChildren = fields::Watch{{e}}.type() == WatchEventType::NodeChildrenChanged;
+    for (Record::Watch& w : record.watches)
+        if (ActorId(w.client) == e.peer && w.isOfChildren == isOfChildren && w.path == h.trace.text(e.text))
+            w.firedAt = h.applied;
+}
+
+void hearEvent(Docket& docket, const Event& e, Hearing& h) {
+    if (e.kind == EventKind::TxnApplied) h.applied = fields::Write{e}.zxid();
+    // A full disk or a slow link takes effect long after the action, and a hopeless election may succeed after all.
+    const bool leaves = e.kind == EventKind::StateChanged && h.record.inService.has(e.actor.server());
+    if ((leaves || e.kind == EventKind::ServerExited || e.kind == EventKind::LeaderEstablished) && !hasFault(docket))
+        openCase(docket, FaultCase(h), docket.lastAction);
+    bool isUnclaimed = e.kind == EventKind::ClientRequest;
+    for (Docket::Entry& entry : docket.entries) {
+        if (auto* call = std::get_if<CallCase>(&entry.matter); call && isUnclaimed) isUnclaimed = !call->claims(e, h);
+        std::visit([&](auto& matter) { matter.see(e, h); }, entry.matter);
+    }
+    remember(e, h);
+}
+
+/// A client that retries meets one obstacle after another. It takes a new action for another one to be news.
+bool isNews(const Docket::Entry& entry, const Ruling& ruling, EventId lastAction) {
+    if (ruling.clauses.empty()) return false;
+    if (!entry.told || ruling.state == Ruling::State::Closed) return true;
+    if (entry.told->id == ruling.clauses.front().id) return false;
+    return ruling.state == Ruling::State::Parked || entry.toldAfter != lastAction;
+}
+
+/// The main clause of each ruling comes before the details of any, as far as a caption has room.
+void compose(Verdict& verdict, const std::vector<Ruling>& rulings) {
+    for (std::size_t i = 0; i < rulings.size(); ++i) {
+        const std::size_t later = rulings.size() - 1 - i;
+        for (const Clause& clause : rulings[i].clauses) {
+            // The last ruling is the fault, if there is one, and always has a place.
+            const std::size_t reserved =
+                &clause == &rulings[i].clauses.front() ? std::min<std::size_t>(later, 1) : later;
+            if (verdict.clauses.size() + reserved < kMostClauses && std::ranges::count(verdict.clauses, clause) == 0)
+                verdict.clauses.push_back(clause);
+        }
+    }
+    verdict.topic = rulings.front().topic;
+    verdict.isStuck = rulings.front().isStuck;
+    for (const Clause::Value& value : verdict.clauses.front().values) {
+        const bool needsActor = verdict.actor == ActorId();
+        if (const auto* actor = std::get_if<ActorId>(&value); actor && needsActor) verdict.actor = *actor;
+        if (const auto* servers = std::get_if<ServerSet>(&value); servers && needsActor)
+            verdict.actor = firstOf(*servers);
+        if (const auto* zxid = std::get_if<Zxid>(&value)) verdict.zxid = *zxid;
+    }
+}
+
+/// Without clauses if no case has anything new to say.
+Verdict judgeAll(Docket& docket, Hearing& h) {
+    Verdict verdict{.event = h.trace.size() - 1};
+    std::vector<Ruling> rulings;
+    const EventId fault = hasFault(docket) ? docket.entries.front().actions.back() : kNoEvent;
+    for (Docket::Entry& entry : docket.entries) {
+        h.isUnsettled = hasFault(docket);
+        Ruling ruling = std::visit([&](auto& matter) { return matter.judge(h); }, entry.matter);
+        const bool endsWait =
+            entry.state == Ruling::State::Playing && ruling.state == Ruling::State::Parked && rulings.empty();
+        entry.state = ruling.state;
+        if (!endsWait && !isNews(entry, ruling, docket.lastAction)) continue;
+        entry.told = ruling.clauses.front();
+        entry.toldAfter = docket.lastAction;
+        verdict.actions.insert(verdict.actions.end(), entry.actions.begin(), entry.actions.end());
+        rulings.insert(rulings.begin(), std::move(ruling));
+    }
+    std::erase_if(docket.entries, [](const Docket::Entry& entry) { return entry.state == Ruling::State::Closed; });
+    if (rulings.empty()) return verdict;
+    if (fault != kNoEvent && !hasFault(docket)) followStranded(docket, h, fault);
+    compose(verdict, rulings);
+    std::ranges::sort(verdict.actions);
+    verdict.isLast = std::ranges::none_of(docket.entries, [&](const Docket::Entry& entry) {
+        return entry.state == Ruling::State::Playing && std::ranges::max(entry.actions) > verdict.actions.back();
+    });
+    return verdict;
+}
+
+}  // namespace
+}  // namespace verdicts
+
+void Referee::observe(const RefereeInput& input, Trace& trace) {
+    using namespace verdicts;
+    const EventId first = std::max(input.first, trace.firstKept());
+    if (first == trace.size() || isLessonText(trace.at(first).kind)) return;
+    if (!m_docket) m_docket = std::make_shared<Docket>();
+    if (!isSole(m_docket)) m_docket = std::make_shared<Docket>(*m_docket);
+    Docket& docket = *m_docket;
+
+    const bool acts = input.command && isAction(*input.command);
+    bool isStirred = acts, isHeard = m_isWaiting;
+    for (EventId id = first; id < trace.size(); ++id) {
+        const Event& e = trace.at(id);
+        if (e.kind == EventKind::Committed)
+            docket.record.committed = std::max(docket.record.committed, fields::Write{e}.zxid());
+        isStirred = isStirred || changesRoles(e.kind);
+        isHeard = isHeard || (wakesCases(e.kind) && !docket.entries.empty()) ||
+                  (e.kind == EventKind::WatchFired && !docket.record.watches.empty());
+    }
+    if (!isStirred && !isHeard) return;
+
+    Hearing h(input, trace, docket.record);
+    const SimTime now = input.world.now();
+    if (acts || !m_isWaiting) docket.waitsSince = now;
+    if (now - docket.waitsSince > patienceOf(input.world)) h.overdue = now - docket.waitsSince;
+    if (acts) {
+        m_lastAction = now;
+        docket.lastAction = input.first;
+        openCase(docket, caseOf(*input.command, h), input.first);
+    }
+    for (EventId id = first; id < trace.size(); ++id) hearEvent(docket, trace.at(id), h);
+    if (Verdict verdict = judgeAll(docket, h); !verdict.clauses.empty()) trace.addVerdict(std::move(verdict));
+    if (isStirred) docket.record.inService = h.inService();
+    m_isWaiting = std::ranges::count(docket.entries, Ruling::State::Playing, &Docket::Entry::state) > 0;
 }
 
 }  // namespace zab

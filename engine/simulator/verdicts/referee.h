@@ -14,11 +14,20 @@ class World;
 struct Command;
 struct Docket;
 
+/// One step, after it has been carried out.
+struct RefereeInput {
+    const World& world;
+    const SafetyChecker& checker;
+    EventId first = 0;                       ///< its first event
+    const Command* command = nullptr;        ///< null for an input
+    SimTime outageFrom = {}, outageTo = {};  ///< of the newest Outage, so that a verdict and the chart agree
+};
+
 /// A value that a Lab keeps in its checkpoints, so verdicts are the same after going back. A copy costs one pointer.
 class Referee {
 public:
-    /// After each step, whose events start at `first`; `command` is null for an input. Adds at most one verdict.
-    void observe(const World& world, const SafetyChecker& checker, Trace& trace, EventId first, const Command* command);
+    /// Adds at most one verdict to the trace.
+    void observe(const RefereeInput& input, Trace& trace);
     /// An action is still playing out, so a verdict will come without another command.
     bool isWaiting() const { return m_isWaiting; }
     SimTime lastAction() const { return m_lastAction; }

@@ -8,15 +8,6 @@
 namespace zab::caption {
 namespace {
 
-/// What a leader knows of that learner; nullptr unless both have the same connection.
-const Learner* learnerAt(const Replica& leader, const Replica& learner) {
-    const auto* role = std::get_if<Learning>(&learner.role());
-    if (!role || role->leader != leader.self()) return nullptr;
-    for (const Learner& known : std::get<Leading>(leader.role()).learners)
-        if (known.id == learner.self() && known.connection == role->connection) return &known;
-    return nullptr;
-}
-
 bool isAtRest(const Facts& f) {
     const DataTree& tree = f.leader->tree;
     const auto isEqual = [&](const ServerView& s) {
@@ -29,36 +20,18 @@ bool isAtRest(const Facts& f) {
 
 }  // namespace
 
-ServerSet operator+(ServerSet a, ServerSet b) {
-    b.forEach([&](ServerId s) { a.add(s); });
-    return a;
-}
-
-ServerSet operator+(ServerSet a, ServerId b) {
-    a.add(b);
-    return a;
-}
-
-ServerSet operator-(ServerSet a, ServerSet b) {
-    b.forEach([&](ServerId s) { a.remove(s); });
-    return a;
-}
-
 ServerSet setOf(const std::vector<ServerId>& servers) {
     ServerSet set;
     for (const ServerId s : servers) set.add(s);
     return set;
 }
 
-Facts::Facts(const Lab& lab, const ClusterView& view) : lab(lab), view(view), config(&lab.world().config()) {
-    for (const ServerView& s : view.servers) all.add(s.id);
-    up = those(all, [](const ServerView& s) { return s.life == ServerLife::Up; });
-    frozen = those(all, [](const ServerView& s) { return s.life == ServerLife::Frozen; });
+Facts::Facts(const Lab& lab, const ClusterView& view)
+    : Reach(lab.world()), lab(lab), view(view), config(&lab.world().config()) {
     if (const ServerId first = firstOf(up + frozen)) config = &lab.world().configOf(first);
     voters = votersOf(*config, all);
     dissenters =
         those(up + frozen, [&](const ServerView& s) { return votersOf(lab.world().configOf(s.id), all) != voters; });
-    serving = those(up, [](const ServerView& s) { return s.serving; });
     looking = those(up, [](const ServerView& s) { return s.state == ServerState::Looking; });
     crowns = those(serving, [](const ServerView& s) { return s.state == ServerState::Leading; });
     elected = those(up, [&](const ServerView& s) {
@@ -86,30 +59,9 @@ bool Facts::is(Given given) const {
     return false;
 }
 
-bool Facts::linked(ServerId a, ServerId b) const {
-    return a == b || (!lab.world().line(a, b).cut && !lab.world().line(b, a).cut);
-}
-
-ServerSet Facts::linkedWith(ServerId s, ServerSet among) const {
-    return those(among, [&](const ServerView& other) { return linked(s, other.id); });
-}
-
-ServerSet Facts::followersOf(ServerId l) const {
-    return those(linkedWith(l, up),
-                 [&](const ServerView& s) { return s.state == ServerState::Following && s.leader == l; });
-}
-
-ServerSet Facts::teamOf(ServerId l) const {
-    return those(followersOf(l),
-                 [&](const ServerView& s) {
-                     return s.phase >= Phase::Synchronization && learnerAt(replica(l), replica(s.id));
-                 }) +
-           l;
-}
-
 // The learner itself knows it only between two packets that come together.
 SyncMode Facts::planFor(ServerId s) const {
-    const Learner* known = learnerAt(replica(leader->id), replica(s));
+    const Learner* known = learnerAt(leader->id, s);
     return known ? known->mode : SyncMode::None;
 }
 
@@ -126,10 +78,6 @@ bool Facts::isAlone(const ServerView& crowned) const {
     for (const PacketView& p : view.packets)
         if (p.type == MessageType::Ack && p.to == ActorId(crowned.id) && !p.held) help.add(p.from.server());
     return lacksQuorum(help);
-}
-
-bool Facts::canGather() const {
-    return any(those(up, [&](const ServerView& s) { return voters.has(s.id) && !lacksQuorum(linkedWith(s.id, up)); }));
 }
 
 Zxid Facts::inherited() const {

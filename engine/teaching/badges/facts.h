@@ -3,10 +3,10 @@
 #pragma once
 
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/verdicts/reach.h"
 #include "engine/teaching/badges/caption.h"
 
 #include <algorithm>
-#include <bit>
 #include <cstdint>
 #include <vector>
 
@@ -24,42 +24,25 @@ enum class Given : std::uint8_t {
     Rest,           ///< all serve under it with the same data, and no write or call waits
 };
 
-ServerSet operator+(ServerSet a, ServerSet b);
-ServerSet operator+(ServerSet a, ServerId b);
-ServerSet operator-(ServerSet a, ServerSet b);
 ServerSet setOf(const std::vector<ServerId>& servers);
-inline bool any(ServerSet set) { return set.bits() != 0; }
-inline ServerId firstOf(ServerSet set) { return {any(set) ? std::countr_zero(set.bits()) : 0}; }
 
 /// Lives for one look at a lab and its view.
-struct Facts {
+struct Facts : Reach {
     Facts(const Lab& lab, const ClusterView& view);
     bool is(Given given) const;
 
     const ServerView& server(ServerId s) const { return view.servers[static_cast<std::size_t>(s.value - 1)]; }
-    const Replica& replica(ServerId s) const { return lab.world().host(s).server.replica(); }
-    const Client& client(ClientId c) const {
-        return lab.world().clients()[static_cast<std::size_t>(c.value - 1)]->client;
-    }
     template <class Is>
     ServerSet those(ServerSet among, Is isOne) const {
-        ServerSet found;
-        among.forEach([&](ServerId s) {
-            if (isOne(server(s))) found.add(s);
-        });
-        return found;
+        return serversWith(among, [&](ServerId s) { return isOne(server(s)); });
     }
 
     /// Where half is enough because that rule is off, half of the voters neither have a quorum nor lack one.
     bool hasQuorum(ServerSet set) const { return isMajority(*config, set); }
     bool lacksQuorum(ServerSet set) const { return !isQuorum(*config, set); }
     Caption::Voters voterCount() const { return {voters.count(), voters == all}; }
-    bool linked(ServerId a, ServerId b) const;  ///< in both directions; each is with itself
-    ServerSet linkedWith(ServerId s, ServerSet among) const;
-    ServerSet followersOf(ServerId l) const;        ///< up, linked and following it, however far they have come
-    ServerSet teamOf(ServerId l) const;             ///< itself, and those of them that get its proposals
     bool isAlone(const ServerView& crowned) const;  ///< not even its next write can find a quorum
-    bool canGather() const;                         ///< some voter is linked with a quorum that is up
+    bool canGather() const { return any(candidates()); }
 
     // Only where there is a leader. The data is what it has: the tree of a server that does not serve may hold what
     // nobody has committed.
@@ -88,8 +71,8 @@ struct Facts {
     const ClusterView& view;
     const EnsembleConfig* config;  ///< as the first running server has read it
     ServerSet dissenters;          ///< they run with another list of voters
-    ServerSet all, voters, up, frozen;
-    ServerSet serving, looking;          ///< of those that are up, as the next two
+    ServerSet voters;
+    ServerSet looking;                   ///< of those that are up, as the next two
     ServerSet crowns;                    ///< they think that they lead
     ServerSet elected;                   ///< they have won and do not serve yet
     const ServerView* leader = nullptr;  ///< the crown whose team is a quorum: only this one is called "the leader"

@@ -63,7 +63,7 @@ bool hasActionAhead(const ScriptPlayer& player) {
 bool hasUnfinishedLeader(const Lab& lab) {
     const ClusterView view = lab.view();
     return std::ranges::any_of(view.servers, [&](const ServerView& s) {
-        return s.life == ServerLife::Up && s.state == ServerState::Leading && s.id != view.leader;
+        return s.life == ServerLife::Up && s.state == ServerState::Leading && s.id != lab.world().leader();
     });
 }
 

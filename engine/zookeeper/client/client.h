@@ -81,6 +81,8 @@ public:
     State state() const { return m_state; }
     /// ZooKeeper.States.isAlive; one that is not never comes back, a new handle has to be made.
     bool isAlive() const { return m_state != State::Closed && m_state != State::Dead && m_state != State::Expired && m_state != State::AuthFailed; }
+    bool isClosing() const { return m_closing; }
+    bool canBeReadOnly() const { return m_canBeReadOnly; }
     bool cleansUp() const { return m_cleanups > 0; }   ///< its next timer ends a sleep of SendThread.cleanup
     ServerId server() const { return m_server; }
     SessionId session() const { return m_session; }

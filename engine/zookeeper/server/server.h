@@ -70,6 +70,8 @@ public:
     std::int64_t inProcess() const { return m_inProcess; }   ///< requests of its own clients that wait for a commit, or behind one that does
     const Prep& outstandingChanges() const { return m_prep; }
     std::vector<std::pair<SessionId, SimTime>> expiries() const;   ///< of the leader's tracker, by its clock
+    SimTime expiryOf(SessionId session) const { return m_tracked.at(session).expires; }   ///< only if canExpire()
+    bool willReport(SessionId session) const { return m_touched.contains(session); }      ///< to its leader, with the next ping
     /// The ids that a client's connection has proved, in order: "digest anna".
     std::vector<std::string> authOf(ClientId client) const;
     SessionId sessionOf(ClientId client) const;   ///< 0: it has no connection here

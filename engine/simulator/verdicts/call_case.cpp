@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What became of one request: its reply, or else the fate of its write.
+#include "engine/simulator/verdicts/cases.h"
+
+#include <algorithm>
+
+namespace zab::verdicts {
+namespace {
+
+/// Verdicts are kept for the whole run, and a caption shows far less than this.
+std::string startOfData(const std::string& data) { return data.substr(0, 256); }
+
+/// A committed write that changes the reply to `request`, and that `server` has not applied; 0 if none is known.
+Zxid writeMissingAt(ServerId server, const Request& request, const Hearing& h) {
+    const Server& own = h.world.host(server).server;
+    const Server* newest = &own;
+    (h.up + h.frozen).forEach([&](ServerId s) {
+        const Server& other = h.world.host(s).server;
+        if (other.replica().serving() && other.applied() > newest->applied()) newest = &other;
+    });
+    std::string_view path = request.path();
+    Zxid changed;
+    if (const Znode* znode = newest->tree().find(path)) {
+        changed = isGetChildren(request.op()) ? znode->pzxid : znode->mzxid;
+    } else if (own.tree().find(path)) {  // it was deleted, which its nearest ancestor records
+        while (!newest->tree().find(path)) path = parentPath(path);
+        changed = newest->tree().find(path)->pzxid;
+    }
+    return changed > own.applied() ? changed : Zxid();
+}
+
+}  // namespace
+
+bool CallCase::claims(const Event& e, const Hearing& h) {
+    if (m_xid != 0 || e.actor != ActorId(m_client) || fields::Call{e}.op() != m_request.op() ||
+        h.trace.text(e.text) != m_request.path())
+        return false;
+    m_xid = fields::Call{e}.xid();
+    return true;
+}
+
+void CallCase::see(const Event& e, const Hearing& h) {
+    const fields::Call call{e};
+    const bool isOpen = m_xid != 0 && m_ended == kNever;
+    m_fired.see(e, h, m_zxid);
+    switch (e.kind) {
+        case EventKind::PacketSent:
+            if (isOpen && e.actor == ActorId(m_client) && e.message == MessageType::ClientRequest &&
+                fields::Packet{e}.xid() == m_xid)
+                m_session = h.client(m_client).session();
+            break;
+        case EventKind::ProposalMade:
+            if (!m_session || fields::Proposal{{e}}.session() != m_session || fields::Proposal{{e}}.xid() != m_xid)
+                break;
+            m_zxid = fields::Write{e}.zxid();
+            m_proposer = e.actor.server();
+            if (m_zxid.epoch() < h.record.epoch) m_successor = h.record.leader;
+            break;
+        case EventKind::AckCounted:
+        case EventKind::Committed:
+            if (fields::Write{e}.zxid() != m_zxid || e.actor != ActorId(m_proposer)) break;
+            m_acks.add(e.peer.isServer() ? e.peer.server() : m_proposer);
+            m_isCommitted = e.kind == EventKind::Committed;
+            break;
+        case EventKind::LeaderEstablished:
+            if (!m_proposer || m_successor) break;
+            m_successor = e.actor.server();
+            m_isInherited = fields::Established{e}.lastZxid().epoch() == m_zxid.epoch() &&
+                            fields::Established{e}.lastZxid() >= m_zxid;
+            break;
+        case EventKind::ReplySent:
+            if (!isOpen || call.session() != m_session || call.xid() != m_xid) break;
+            m_server = e.actor.server();
+            m_serversLeader = h.replica(m_server).leader();
+            if (call.op() == OpCode::GetData || call.op() == OpCode::Exists || call.op() == OpCode::Sync ||
+                isGetChildren(call.op()))
+                if (const Zxid missing = writeMissingAt(m_server, m_request, h); missing.value != 0)
+                    m_stale = clauseOf(ClauseId::Stale, m_server, missing);
+            break;
+        case EventKind::ClientReply:
+            if (isOpen && e.actor == ActorId(m_client) && call.xid() == m_xid) seeReply(e, h);
+            break;
+        default: break;
+    }
+}
+
+void CallCase::seeReply(const Event& e, const Hearing& h) {
+    m_ended = e.time;
+    m_error = fields::Call{e}.error();
+    if (m_error == ErrorCode::ConnectionLoss || m_error == ErrorCode::SessionExpired) return;
+    const bool awaitsCreation = m_request.op() == OpCode::Exists && m_request.watch() && m_error == ErrorCode::NoNode;
+    if (m_error != ErrorCode::Ok && !awaitsCreation) {
+        m_answer = failure();
+        return;
+    }
+    m_answer = success(h.client(m_client).lastReply(), h);
+    if (!m_request.watch()) return;
+    constexpr std::size_t kMostWatches = 32;
+    std::vector<Record::Watch>& watches = h.record.watches;
+    const bool isOfChildren = isGetChildren(m_request.op());
+    std::erase_if(watches, [&](const Record::Watch& w) {
+        return w.client == m_client && w.path == m_request.path() && w.isOfChildren == isOfChildren;
+    });
+    if (watches.size() == kMostWatches) watches.erase(watches.begin());
+    watches.push_back({m_client, m_request.path(), isOfChildren});
+}
+
+Clause CallCase::success(const Reply& reply, const Hearing& h) const {
+    const OpCode op = m_request.op();
+    const std::string& path = m_request.path();
+    const std::string data = startOfData(op == OpCode::GetData ? h.client(m_client).lastRead().data : m_request.data());
+    if (m_request.watch()) {
+        const ClauseId ofData = m_error == ErrorCode::Ok ? ClauseId::WatchesData : ClauseId::WatchesCreation;
+        return clauseOf(isGetChildren(op) ? ClauseId::WatchesChildren : ofData, m_client, path);
+    }
+    if (isCreate(op))
+        return clauseOf(data.empty() ? ClauseId::CreatedEmpty : ClauseId::Created, m_client, reply.path, m_server,
+                        data);
+    if (isGetChildren(op))
+        return clauseOf(ClauseId::ReadChildren, m_client, path, m_server, static_cast<int>(reply.children.size()));
+    switch (op) {
+        case OpCode::SetData: return clauseOf(ClauseId::Wrote, m_client, path, m_server, data);
+        case OpCode::Delete: return clauseOf(ClauseId::Deleted, m_client, path, m_server);
+        case OpCode::GetData:
+            return clauseOf(data.empty() ? ClauseId::ReadEmpty : ClauseId::Read, m_client, path, m_server, data);
+        case OpCode::Sync:
+            if (m_server == m_serversLeader) return clauseOf(ClauseId::SyncedAtLeader, m_client, m_server);
+            if (m_serversLeader) return clauseOf(ClauseId::Synced, m_client, m_server, m_serversLeader);
+            [[fallthrough]];
+        default: return clauseOf(ClauseId::Succeeded, m_client, std::string(opName(op)));
+    }
+}
+
+Clause CallCase::failure() const {
+    const auto told = [this](ClauseId id) { return clauseOf(id, m_client, m_request.path(), m_server, m_error); };
+    const bool isAboutOnePath = m_server && opInfo(m_request.op()).reply != OpInfo::kParts && !m_request.path().empty();
+    switch (isAboutOnePath ? m_error : ErrorCode::SystemError) {
+        case ErrorCode::NoNode: return told(isCreate(m_request.op()) ? ClauseId::NoParent : ClauseId::NoZnode);
+        case ErrorCode::NodeExists: return told(ClauseId::ZnodeExists);
+        case ErrorCode::NotEmpty: return told(ClauseId::HasChildren);
+        case ErrorCode::NoChildrenForEphemerals: return told(ClauseId::EphemeralParent);
+        case ErrorCode::BadVersion: return told(ClauseId::OtherVersion);
+        default: return clauseOf(ClauseId::Rejected, m_client, std::string(opName(m_request.op())), m_error);
+    }
+}
+
+// Only the first write that a spent watch misses says so.
+void CallCase::addSpentWatch(Ruling& ruling, const Hearing& h) const {
+    const bool changesParent = isCreate(m_request.op()) || m_request.op() == OpCode::Delete;
+    if (m_error != ErrorCode::Ok || (!changesParent && m_request.op() != OpCode::SetData)) return;
+    const auto spent = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
+        const bool matches =
+            w.isOfChildren ? changesParent && w.path == parentPath(m_request.path()) : w.path == m_request.path();
+        const ClientWatches& left = h.client(w.client).watches();
+        return matches && w.firedAt.value != 0 && w.firedAt < m_zxid && !m_fired.clients.contains(w.client) &&
+               h.client(w.client).isAlive() && !(w.isOfChildren ? left.child() : left.data()).contains(w.path);
+    });
+    if (spent == h.record.watches.end()) return;
+    ruling.topic = Topic::Znode;
+    ruling.clauses.push_back(clauseOf(ClauseId::WatchSpent, spent->client, spent->firedAt));
+    h.record.watches.erase(spent);
+}
+
+Ruling CallCase::judge(const Hearing& h) {
+    if (m_ended == kNever && h.client(m_client).state() == Client::State::Dead) m_ended = h.world.now();
+    if (m_ended == kNever) {
+        Ruling ruling = Ruling::waiting(h, m_client);
+        m_wasStuck = m_wasStuck || ruling.isStuck;
+        return ruling;
+    }
+    if (m_session && isWrite(m_request.op()) && h.isSettling(m_ended)) return {};
+    if (!m_answer) return judgeUnanswered(h);
+    const bool isOfTree = m_request.watch() || isGetChildren(m_request.op());
+    Ruling ruling = Ruling::closed(isOfTree ? Topic::Znode : Topic::Write, *m_answer);
+    if (m_stale) ruling.clauses.push_back(*m_stale);
+    m_fired.addTo(ruling);
+    addSpentWatch(ruling, h);
+    if (m_isCommitted && m_error == ErrorCode::Ok && (m_wasStuck || h.inService() != h.all))
+        ruling.clauses.push_back(clauseOf(ClauseId::CommittedBy, m_zxid, m_acks));
+    return ruling;
+}
+
+Ruling CallCase::judgeUnanswered(const Hearing& h) const {
+    if (!m_session || !isWrite(m_request.op())) {
+        if (m_error == ErrorCode::Ok) return Ruling::closed(Topic::Ensemble, clauseOf(ClauseId::Abandoned, m_client));
+        return Ruling::closed(Topic::Ensemble,
+                              clauseOf(m_session ? ClauseId::NoReply : ClauseId::NeverSent, m_client, m_error));
+    }
+    if (h.isUnsettled) return {};  // the fault and the write that it hit get one verdict
+    // The request may still wait behind a cut, or in a frozen server's socket.
+    if (!m_proposer) return Ruling::parked(Topic::Write, clauseOf(ClauseId::NotProposed, m_client));
+    if (m_successor) {
+        const ClauseId kept = m_isCommitted ? ClauseId::SurvivedCommitted : ClauseId::Survived;
+        return Ruling::closed(Topic::Recovery, clauseOf(m_isInherited ? kept : ClauseId::Lost, m_zxid, m_successor));
+    }
+    if (m_isCommitted) return Ruling::closed(Topic::Write, clauseOf(ClauseId::CommittedUntold, m_zxid, m_client));
+    if (h.workingLeader != m_proposer) return Ruling::parked(Topic::Recovery, clauseOf(ClauseId::Undecided, m_zxid));
+    return h.overdue.us > 0 ? Ruling::closed(Topic::Write, clauseOf(ClauseId::StillOpen, h.overdue, m_proposer))
+                            : Ruling();
+}
+
+}  // namespace zab::verdicts

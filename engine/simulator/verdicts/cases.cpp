@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/verdicts/cases.h"
+
+#include <algorithm>
+
+namespace zab::verdicts {
+namespace {
+
+template <class T, class... Ts>
+constexpr bool kIsAmong = (std::is_same_v<T, Ts> || ...);
+
+/// A command for a range of clients is done when it is done for the last of them.
+ClientId lastClientOf(const auto& command) { return std::max(command.client, command.last); }
+
+/// There is no catch-all, so a new command does not compile until it has a case.
+struct CaseOpener {
+    const Hearing& h;
+
+    static AnyCase inEffect() { return SettingCase{clauseOf(ClauseId::InEffect)}; }
+    ServerSet oneOrAll(ServerId s) const { return s ? ServerSet() + s : h.all; }
+
+    AnyCase operator()(const ClientCall& c) const { return c.request.op() == OpCode::Auth ? inEffect() : CallCase(c); }
+    AnyCase operator()(const ConnectClient& c) const { return ConnectCase(h.client(lastClientOf(c)), c.server); }
+    AnyCase operator()(const CloseClient& c) const { return SessionCase(lastClientOf(c), h); }
+    AnyCase operator()(const CrashClient& c) const { return SessionCase(lastClientOf(c), h); }
+    AnyCase operator()(const FreezeClient& c) const { return SessionCase(c.client, h); }
+    AnyCase operator()(const StartRecipe& c) const {
+        return RecipeCase(RecipeCase::Step::Start, lastClientOf(c), c.options.path);
+    }
+    AnyCase operator()(const LeaveRecipe& c) const {
+        return RecipeCase(RecipeCase::Step::Leave, lastClientOf(c), c.path);
+    }
+    AnyCase operator()(const UseResource& c) const {
+        return RecipeCase(RecipeCase::Step::Use, lastClientOf(c), c.path);
+    }
+    AnyCase operator()(const LookupService& c) const { return c.every.us < 0 ? LookupCase(c.client) : inEffect(); }
+    AnyCase operator()(const WipeDisk& c) const { return SettingCase{clauseOf(ClauseId::DiskReplaced, c.server)}; }
+    AnyCase operator()(const RestoreDisk& c) const { return SettingCase{clauseOf(ClauseId::DiskReplaced, c.server)}; }
+    AnyCase operator()(const ChangeZooCfg& c) const {
+        return SettingCase{clauseOf(ClauseId::DiskReplaced, c.servers.front())};
+    }
+    AnyCase operator()(const SetLying& c) const {
+        return c.lies ? SettingCase{clauseOf(ClauseId::DiskLies, oneOrAll(c.server))} : inEffect();
+    }
+    AnyCase operator()(const FillDisk& c) const {
+        if (c.full && c.server) return SettingCase{clauseOf(ClauseId::FullUnnoticed, c.server)};
+        return FaultCase(h);
+    }
+
+    AnyCase operator()(const SetFsync& c) const {
+        if (!h.workingLeader || c.part == DiskPart::DataDir) return inEffect();
+        const auto fsyncOf = [&](ServerId s) { return h.world.host(s).dataLogDir.fsync; };
+        const ServerSet team = h.teamOf(h.workingLeader);
+        SimTime fastest = kNever;
+        team.forEach([&](ServerId s) {
+            const ServerSet done = serversWith(team, [&](ServerId other) { return fsyncOf(other) <= fsyncOf(s); });
+            if (h.isQuorumFor(h.workingLeader, done)) fastest = std::min(fastest, fsyncOf(s));
+        });
+        return SettingCase{clauseOf(ClauseId::QuorumFsync, oneOrAll(c.server), c.latency, fastest)};
+    }
+
+    template <class C>
+    AnyCase operator()([[maybe_unused]] const C& c) const {
+        if constexpr (kIsAmong<C, CutLink, HealLink>) {
+            if (const ClientId client = std::max(c.a.client(), c.b.client())) return SessionCase(client, h);
+            return FaultCase(h);
+        } else if constexpr (kIsAmong<C, ExpireSession, DisconnectSession>) {
+            for (const auto& host : h.world.clients())
+                if (c.who.client ? host->client.id() == c.who.client : host->client.lastSession() == c.who.session)
+                    return SessionCase(host->client.id(), h);
+            return inEffect();
+        } else if constexpr (kIsAmong<C, StartServers, CrashServer, FreezeServer, ForceTimeout, Partition, HealAll,
+                                      SetLink, DropPacket, DropInput, DelayPacket, DuplicatePacket, DuplicateInput>) {
+            return FaultCase(h);
+        } else {
+            static_assert(kIsAmong<C, CopyDisk, SetClock, SetProcessorTime, ClientLoad, SetCallbackTime, StandAt,
+                                   RefuseConnections, DelayClient, RequestFault, SetTraffic, Say, Demand, DeliverNext,
+                                   DeliverInput, PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
+            return inEffect();
+        }
+    }
+};
+
+}  // namespace
+
+bool isAction(const Command& command) {
+    const auto onlyNarratesOrSteps = []<class C>(const C&) {
+        return kIsAmong<C, Say, Demand, DeliverNext, DeliverInput, PassTime>;
+    };
+    return !command.isOfRealClient() && !std::visit(onlyNarratesOrSteps, command);
+}
+
+AnyCase caseOf(const Command& action, const Hearing& h) { return std::visit(CaseOpener{h}, action); }
+
+bool Hearing::isSettling(SimTime time) const {
+    const SimTime end = time + msec(30) + world.scenario().network.latency * 10 +
+                        (world.traffic().isOn ? world.traffic().delay * 2 : SimTime());
+    return world.now() <= end && expects([&](const PendingInput& in) {
+               const bool isCallback = in.kind == InputKind::Timer && in.timer == TimerKind::ClientCallback;
+               return in.due <= end && (carriesWork(in) || in.kind == InputKind::FsyncDone || isCallback);
+           });
+}
+
+TxnRef Hearing::proposed(const Event& e) const {
+    const Leading* role = leading(e.actor.server());
+    if (!role) return nullptr;
+    const auto found = std::find_if(role->outstanding.rbegin(), role->outstanding.rend(),
+                                    [&](const Outstanding& o) { return o.txn->zxid == fields::Write{e}.zxid(); });
+    return found == role->outstanding.rend() ? nullptr : found->txn;
+}
+
+Ruling Ruling::waiting(const Hearing& h, ClientId client) {
+    const std::optional<Clause> obstacle = obstacleOf(h, client);
+    const bool needsRepair = obstacle && (obstacle->id == ClauseId::ClientFrozen || obstacle->id == ClauseId::NoServer);
+    if (needsRepair) return {State::Parked, Topic::Ensemble, {*obstacle}, true};
+    if (h.overdue.us > 0) return closed(Topic::Ensemble, clauseOf(ClauseId::StillOpen, h.overdue, client));
+    if (!obstacle) return {};
+    return {State::Playing, obstacle->id == ClauseId::LacksAcks ? Topic::Write : Topic::Ensemble, {*obstacle}, true};
+}
+
+void FiredWatches::see(const Event& e, const Hearing& h, Zxid write) {
+    if (e.kind != EventKind::WatchFired || write.value == 0 || h.applied != write) return;
+    clients.insert(e.peer.client());
+    type = fields::Watch{{e}}.type();
+}
+
+void FiredWatches::addTo(Ruling& ruling) const {
+    if (clients.empty()) return;
+    ruling.topic = Topic::Znode;
+    ruling.clauses.push_back(clients.size() == 1
+                                 ? clauseOf(ClauseId::Notified, *clients.begin(), std::string(watchEventName(type)))
+                                 : clauseOf(ClauseId::ManyNotified, static_cast<int>(clients.size())));
+}
+
+}  // namespace zab::verdicts

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The actions that the Referee follows. Each case reads the events of a step with see(), then the world with judge().
+#pragma once
+
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/obstacle.h"
+#include "engine/simulator/verdicts/referee.h"
+
+#include <set>
+
+namespace zab::verdicts {
+
+using Topic = Verdict::Topic;
+
+/// What is remembered of the run even while no case is open.
+struct Record {
+    /// A one-shot watch that an action has set.
+    struct Watch {
+        ClientId client{};
+        std::string path{};
+        bool isOfChildren = false;
+        Zxid firedAt{};  ///< 0 until it fires
+    };
+    ServerId leader;  ///< the last one that was established, with its epoch
+    Epoch epoch = 0;
+    Zxid committed;
+    ServerSet inService;  ///< before the present step
+    std::vector<Watch> watches;
+};
+
+/// One step, as all cases see it.
+struct Hearing : Reach {
+    Hearing(const RefereeInput& input, const Trace& trace, Record& record)
+        : Reach(input.world), input(input), trace(trace), record(record) {}
+
+    /// Packets, fsyncs or callbacks that follow closely on what happened at `time` are still to come.
+    bool isSettling(SimTime time) const;
+    /// The transaction of a ProposalMade event of this step.
+    TxnRef proposed(const Event& e) const;
+
+    const RefereeInput& input;
+    const Trace& trace;
+    Record& record;
+    Zxid applied;              ///< the write that this step has applied last, as far as its events have been seen
+    bool isUnsettled = false;  ///< the servers are still reacting to a fault
+    SimTime overdue;           ///< how long ago the last action was, if that is longer than any timeout; else 0
+};
+
+struct Ruling {
+    enum class State : std::uint8_t {
+        Playing,
+        Parked,  ///< nothing more comes of it without another action
+        Closed,
+    };
+    State state = State::Playing;
+    Topic topic = Topic::Ensemble;
+    std::vector<Clause> clauses = {};
+    bool isStuck = false;
+
+    static Ruling closed(Topic topic, Clause clause) { return {State::Closed, topic, {std::move(clause)}}; }
+    static Ruling parked(Topic topic, Clause clause) { return {State::Parked, topic, {std::move(clause)}}; }
+    /// Still playing, and stuck if the client's request has an obstacle.
+    static Ruling waiting(const Hearing& h, ClientId client);
+};
+
+/// The watches that one write has fired.
+struct FiredWatches {
+    void see(const Event& e, const Hearing& h, Zxid write);
+    void addTo(Ruling& ruling) const;
+
+    std::set<ClientId> clients;
+    WatchEventType type = WatchEventType::None;
+};
+
+class CallCase {
+public:
+    explicit CallCase(const ClientCall& call) : m_client(call.client), m_request(call.request) {}
+    /// Whether `e` is this call being made. A frozen client makes it much later than the action.
+    bool claims(const Event& e, const Hearing& h);
+    void see(const Event& e, const Hearing& h);
+    Ruling judge(const Hearing& h);
+
+private:
+    void seeReply(const Event& e, const Hearing& h);
+    Clause success(const Reply& reply, const Hearing& h) const;
+    Clause failure() const;
+    void addSpentWatch(Ruling& ruling, const Hearing& h) const;
+    Ruling judgeUnanswered(const Hearing& h) const;
+
+    ClientId m_client;
+    Request m_request;
+    std::int64_t m_xid = 0;
+    SessionId m_session;  ///< set when the request is sent
+    ServerId m_server, m_serversLeader;
+    SimTime m_ended = kNever;  ///< when the client stopped waiting
+    ErrorCode m_error = ErrorCode::Ok;
+    std::optional<Clause> m_answer, m_stale;
+
+    Zxid m_zxid;
+    ServerId m_proposer, m_successor;  ///< the second is the next leader, who decides what becomes of it
+    ServerSet m_acks;
+    bool m_isCommitted = false, m_isInherited = false, m_wasStuck = false;
+    FiredWatches m_fired;
+};
+
+class ConnectCase {
+public:
+    ConnectCase(const Client& client, ServerId wanted)
+        : m_client(client.id()), m_wanted(wanted), m_session(client.session()) {}
+    void see(const Event& e, const Hearing& h);
+    Ruling judge(const Hearing& h) const;
+
+private:
+    ClientId m_client;
+    ServerId m_wanted;
+    SessionId m_session;
+    SimTime m_connected = kNever;
+};
+
+/// A client has crashed, closed, frozen, thawed or been cut off. Does its session last?
+class SessionCase {
+public:
+    SessionCase(ClientId client, const Hearing& h);
+    bool isSame(const SessionCase& other) const { return m_client == other.m_client && m_session == other.m_session; }
+    void see(const Event& e, const Hearing& h);
+    Ruling judge(const Hearing& h);
+
+private:
+    Ruling judgeEnded(const Hearing& h) const;
+    Clause ending() const;
+
+    ClientId m_client;
+    SessionId m_session;
+    SimTime m_since, m_ended = kNever;
+    TxnRef m_close;
+    std::optional<Clause> m_handover;
+    FiredWatches m_fired;
+};
+
+class RecipeCase {
+public:
+    enum class Step : std::uint8_t { Start, Leave, Use };
+    RecipeCase(Step step, ClientId client, std::string path)
+        : m_step(step), m_client(client), m_path(std::move(path)) {}
+    void see(const Event& e, const Hearing& h);
+    Ruling judge(const Hearing& h);
+
+private:
+    Ruling standing(const RecipePart& part, const Hearing& h) const;
+
+    Step m_step;
+    ClientId m_client;
+    std::string m_path;
+    SimTime m_done = kNever;
+    bool m_hasReleased = false;
+    std::optional<Clause> m_use, m_handover;
+};
+
+class LookupCase {
+public:
+    explicit LookupCase(ClientId client) : m_client(client) {}
+    void see(const Event& e, const Hearing& h);
+    Ruling judge(const Hearing& h) const;
+
+private:
+    ClientId m_client;
+    SimTime m_started = kNever;
+    std::set<std::int64_t> m_open;  ///< one lookup for each registry
+    std::vector<Clause> m_results;
+};
+
+/// Everything that is done to servers and links until they have settled. Overlapping faults share one verdict.
+class FaultCase {
+public:
+    explicit FaultCase(const Hearing& h);
+    void add(const FaultCase& next);
+    void see(const Event& e, const Hearing& h);
+    Ruling judge(const Hearing& h);
+
+private:
+    struct Recovery {
+        SyncMode mode = SyncMode::None;
+        bool wasBehind = false;
+        Zxid surplus{};  ///< its last write, if that was never committed
+    };
+    void seeSync(const Event& e, const Hearing& h);
+    bool haveServersSettled(const Hearing& h) const;
+    bool awaitsClients(const Hearing& h) const;
+    void addFailover(Ruling& ruling, const Hearing& h) const;
+    void addReturned(Ruling& ruling, const Hearing& h) const;
+    void addClients(Ruling& ruling, const Hearing& h) const;
+
+    ServerId m_leader;  ///< before the first fault
+    ServerSet m_before, m_away, m_touched;
+    SimTime m_since, m_lastFault, m_settled = kNever;
+    EventId m_faultEnd = 0;  ///< the events of the last fault's own step end here
+    bool m_hasElected = false, m_lostQuorum = false;
+    Zxid m_lostCommit;
+    std::map<ServerId, int> m_attempts;  ///< to join or to lead, since the last fault
+    std::map<ServerId, Recovery> m_recoveries;
+    std::map<ClientId, SessionId> m_displaced;
+};
+
+/// The action changes a setting, so its verdict is known at once.
+struct SettingCase {
+    void see(const Event&, const Hearing&) {}
+    Ruling judge(const Hearing&) const { return Ruling::closed(Topic::Ensemble, clause); }
+    Clause clause;
+};
+
+using AnyCase = std::variant<FaultCase, CallCase, ConnectCase, SessionCase, RecipeCase, LookupCase, SettingCase>;
+
+/// False for a lesson's captions, a real client's packets, and commands that only choose the next input.
+bool isAction(const Command& command);
+AnyCase caseOf(const Command& action, const Hearing& h);
+
+}  // namespace zab::verdicts

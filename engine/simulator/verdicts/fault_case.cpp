@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// When the servers have finished reacting to faults and repairs, and what is different from before.
+#include "engine/simulator/check/safety.h"
+#include "engine/simulator/verdicts/cases.h"
+
+#include <algorithm>
+
+namespace zab::verdicts {
+namespace {
+
+/// A server that has taken a role this often without a new fault is going in circles.
+constexpr int kMostAttempts = 8;
+
+Clause whyNoLeader(const Hearing& h, SimTime waited) {
+    if (!any(h.up)) return clauseOf(ClauseId::NothingRuns);
+    if (any(h.candidates())) return clauseOf(ClauseId::StillNoLeader, waited);
+    const EnsembleConfig& config = h.world.configOf(firstOf(h.up));
+    const ServerSet running = votersOf(config, h.up);
+    if (!isQuorum(config, running)) return clauseOf(ClauseId::TooFewRun, running.count(), quorumSize(config, running));
+    ServerSet largest;
+    running.forEach([&](ServerId s) {
+        if (h.linkedWith(s, running).count() > largest.count()) largest = h.linkedWith(s, running);
+    });
+    if (isQuorum(config, largest)) return clauseOf(ClauseId::StillNoLeader, waited);  // their zoo.cfg files differ
+    return clauseOf(ClauseId::TooFewLinked, largest.count(), quorumSize(config, largest));
+}
+
+/// One clause for each reason why some of `absent` do not serve.
+void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
+    const auto take = [&](ClauseId id, auto isReason) {
+        const ServerSet those = serversWith(absent, isReason);
+        if (any(those)) ruling.clauses.push_back(clauseOf(id, those, h.workingLeader));
+        absent = absent - those;
+    };
+    const auto is = [&h](Life life) { return [&h, life](ServerId s) { return h.world.host(s).life == life; }; };
+    take(ClauseId::Down, is(Life::Down));
+    take(ClauseId::Frozen, is(Life::Frozen));
+    take(ClauseId::RefusedToStart, is(Life::Refused));
+    take(ClauseId::DiskFull, [&](ServerId s) {
+        return !h.serving.has(s) && (h.replica(s).disk().dataDirFull || h.replica(s).disk().dataLogDirFull);
+    });
+    take(ClauseId::Exited, is(Life::Exited));
+    if (!h.workingLeader) return;
+    take(ClauseId::CutOff, [&](ServerId s) { return !h.linked(s, h.workingLeader) && !h.serving.has(s); });
+    take(ClauseId::NotJoined, [](ServerId) { return true; });
+}
+
+bool isOnOpenConnection(const PendingInput& in, const Hearing& h) {
+    if (in.kind != InputKind::Packet || isHttp(in) || !in.from.isServer()) return false;
+    if (in.to.isClient()) {
+        const Client& client = h.client(in.to.client());
+        return client.state() == Client::State::Connected && client.connection() == in.connection;
+    }
+    return std::ranges::count(h.replica(in.to.server()).connections(), std::pair(in.from.server(), in.connection)) > 0;
+}
+
+}  // namespace
+
+FaultCase::FaultCase(const Hearing& h)
+    : m_leader(h.record.leader),
+      m_before(h.record.inService),
+      m_away(h.all - m_before),
+      m_since(h.world.now()),
+      m_lastFault(m_since),
+      m_faultEnd(h.trace.size()),
+      m_lostQuorum(!any(m_before)) {}
+
+void FaultCase::add(const FaultCase& next) {
+    m_lastFault = next.m_lastFault;
+    m_faultEnd = next.m_faultEnd;
+    m_attempts.clear();
+}
+
+void FaultCase::see(const Event& e, const Hearing& h) {
+    switch (e.kind) {
+        case EventKind::ServerStarted:
+        case EventKind::ServerRefused:
+        case EventKind::ServerCrashed:
+        case EventKind::ServerExited:
+        case EventKind::ServerFrozen:
+        case EventKind::ServerThawed: m_touched.add(e.actor.server()); break;
+        case EventKind::StateChanged:
+            if (fields::State{e}.state() != ServerState::Looking) ++m_attempts[e.actor.server()];
+            break;
+        case EventKind::LeaderEstablished:
+            m_hasElected = true;
+            if (fields::Established{e}.lastZxid() < h.record.committed) m_lostCommit = h.record.committed;
+            break;
+        case EventKind::SyncPlanned: seeSync(e, h); break;
+        case EventKind::ClientDisconnected:
+        case EventKind::ClientSessionExpired:
+            m_displaced.emplace(e.actor.client(), fields::Session{e}.session());
+            break;
+        default: break;
+    }
+}
+
+void FaultCase::seeSync(const Event& e, const Hearing& h) {
+    const fields::Sync sync{e};
+    Recovery recovery{sync.mode(), sync.peerLast() < sync.maxCommitted()};
+    const std::vector<LogFile>& files = h.replica(e.peer.server()).disk().log.files();
+    if (!files.empty() && files.back().readable() > 0 && sync.mode() != SyncMode::Diff) {
+        const Txn& last = *files.back().records[files.back().readable() - 1];
+        if (last.zxid == sync.peerLast() && last.zxid.epoch() < h.record.epoch &&
+            h.input.checker.violations().empty() && !h.input.checker.wasCommitted(last.zxid, last.digest))
+            recovery.surplus = last.zxid;
+    }
+    m_recoveries[e.peer.server()] = recovery;
+}
+
+bool FaultCase::haveServersSettled(const Hearing& h) const {
+    ServerSet circling;
+    for (const auto& [server, attempts] : m_attempts)
+        if (attempts > kMostAttempts) circling.add(server);
+    if (!h.workingLeader && any(circling) && !any(h.serving)) return true;
+    if (any(h.serving + h.able() - h.inService() - circling) || (!h.workingLeader && any(h.serving))) return false;
+    // A closed connection, what a heal has released, and what a thawed server finds waiting may still change things.
+    return !h.expects([&](const PendingInput& in) {
+        if (in.kind == InputKind::Timer) return in.to.isServer() && in.due <= m_lastFault;
+        return (in.cause < m_faultEnd || std::holds_alternative<Disconnect>(in.message)) && isOnOpenConnection(in, h);
+    });
+}
+
+bool FaultCase::awaitsClients(const Hearing& h) const {
+    if (!h.workingLeader || h.world.now() > m_settled + h.world.scenario().clientTimeout * 2) return false;
+    if (h.input.outageTo == kNever) return true;  // under traffic, it ends with the first commit
+    const ServerSet open = h.inService();
+    return std::ranges::any_of(h.world.clients(), [&](const auto& host) {
+        const Client& c = host->client;
+        if (!c.isAlive() || !c.session() || c.isReal() || host->frozen || h.world.traffic().has(c.id())) return false;
+        const ServerSet near = h.linkedWith(c.id(), open);
+        return any(near) && (c.state() != Client::State::Connected || !near.has(c.server()));
+    });
+}
+
+void FaultCase::addFailover(Ruling& ruling, const Hearing& h) const {
+    const ServerId leader = h.workingLeader;
+    ruling.topic = Topic::Leadership;
+    if (!m_leader) return ruling.clauses.push_back(clauseOf(ClauseId::FirstLeader, leader));
+    ruling.clauses.push_back(leader == m_leader ? clauseOf(ClauseId::ElectedAgain, leader)
+                                                : clauseOf(ClauseId::TookOver, leader, m_leader));
+    if (m_lostCommit.value != 0) return ruling.clauses.push_back(clauseOf(ClauseId::LostCommitted, m_lostCommit));
+    if (h.input.outageTo == kNever || h.input.outageTo < m_since) return;
+    const bool isSafe = std::ranges::none_of(h.input.checker.violations(), [](const ViolationFound& v) {
+        return propertyGroup(v.property) == PropertyGroup::Ensemble;
+    });
+    ruling.clauses.push_back(
+        clauseOf(isSafe ? ClauseId::StoppedSafely : ClauseId::Stopped, h.input.outageTo - h.input.outageFrom));
+}
+
+void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
+    const ServerId leader = h.workingLeader;
+    std::map<std::pair<ClauseId, Zxid>, ServerSet> groups;
+    h.inService().forEach([&](ServerId s) {
+        if (s == leader || !m_away.has(s)) return;
+        const auto found = m_recoveries.find(s);
+        if (found == m_recoveries.end()) {
+            if (!m_lostQuorum) groups[{ClauseId::Resumed, {}}].add(s);
+            return;
+        }
+        const Recovery& r = found->second;
+        ClauseId id = r.mode == SyncMode::Diff && r.wasBehind ? ClauseId::RejoinedByDiff : ClauseId::Rejoined;
+        if (r.mode == SyncMode::Snap) id = ClauseId::RejoinedBySnap;
+        if (r.surplus.value != 0) id = ClauseId::Discarded;
+        if (id != ClauseId::Rejoined) ruling.topic = Topic::Recovery;
+        groups[{id, r.surplus}].add(s);
+    });
+    for (const auto& [how, servers] : groups)
+        ruling.clauses.insert(ruling.clauses.begin(), clauseOf(how.first, servers, leader, how.second));
+}
+
+void FaultCase::addClients(Ruling& ruling, const Hearing& h) const {
+    for (const auto& [id, session] : m_displaced) {
+        const Client& client = h.client(id);
+        if (client.state() == Client::State::Expired) ruling.clauses.push_back(clauseOf(ClauseId::LearnedOfExpiry, id));
+        if (!m_hasElected && client.state() == Client::State::Connected && client.session() == session &&
+            h.inService().has(client.server()) && h.world.host(h.workingLeader).server.canExpire(session))
+            ruling.clauses.push_back(clauseOf(ClauseId::KeptSession, id, client.server()));
+    }
+}
+
+Ruling FaultCase::judge(const Hearing& h) {
+    const ServerSet out = h.all - h.inService();
+    m_away = m_away + out;
+    m_lostQuorum = m_lostQuorum || !h.workingLeader;
+    m_settled = haveServersSettled(h) ? std::min(m_settled, h.world.now()) : kNever;
+    if (h.overdue.us == 0 && (m_settled == kNever || awaitsClients(h))) return {};
+
+    Ruling ruling{Ruling::State::Closed};
+    const ServerId leader = h.workingLeader;
+    const ServerSet absent = serversWith(out, [&](ServerId s) { return m_before.has(s) || m_touched.has(s); });
+    if (!leader || m_hasElected) {
+        if (leader) addFailover(ruling, h);
+        else ruling.clauses.push_back(whyNoLeader(h, h.world.now() - m_lastFault));
+        addAbsent(ruling, h,
+                  serversWith(absent - h.frozen, [&](ServerId s) { return h.world.host(s).life != Life::Down; }));
+    } else {
+        addReturned(ruling, h);
+        const bool hasReturned = !ruling.clauses.empty();
+        addAbsent(ruling, h, absent);
+        const EnsembleConfig& config = h.world.configOf(leader);
+        const ServerSet team = votersOf(config, h.teamOf(leader));
+        if (m_lostQuorum) ruling.clauses.push_back(clauseOf(ClauseId::BackInTime, leader));
+        else if (hasReturned) ruling.clauses.push_back(clauseOf(ClauseId::NoElection, leader));
+        else ruling.clauses.push_back(clauseOf(ClauseId::KeepsQuorum, leader, team.count(), quorumSize(config, team)));
+    }
+    addClients(ruling, h);
+    return ruling;
+}
+
+}  // namespace zab::verdicts

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/verdicts/obstacle.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+bool isBusyBetween(const Reach& reach, ActorId a, ActorId b) {
+    return reach.expects([&](const PendingInput& in) {
+        return ((in.from == a && in.to == b) || (in.from == b && in.to == a)) && carriesWork(in);
+    });
+}
+
+std::optional<Clause> obstacleAtLeader(const Reach& reach, const Client& client, SessionId session, ServerId leader) {
+    const Leading* role = reach.leading(leader);
+    if (!role || role->outstanding.empty() || !lacksAcks(reach, leader, role->outstanding.back())) return {};
+    const auto own = std::find_if(role->outstanding.rbegin(), role->outstanding.rend(),
+                                  [&](const Outstanding& o) { return o.txn->session == session; });
+    const bool isConnecting = client.state() == Client::State::Connecting;
+    if (own == role->outstanding.rend()) {
+        for (const Leading::ParkedSync& sync : role->parkedSyncs)
+            if (!isConnecting && sync.to == client.server() && sync.behind == role->lastProposed)
+                return clauseOf(ClauseId::BehindWrite, client.id(), sync.behind);
+        return {};
+    }
+    if (!lacksAcks(reach, leader, *own)) return {};
+    const AckTally acks = ackTally(reach.world.configOf(leader), own->other.get(), own->acks);
+    return isConnecting ? clauseOf(ClauseId::SessionLacksAcks, client.id(), acks.counted, acks.needed)
+                        : clauseOf(ClauseId::LacksAcks, own->txn->zxid, acks.counted, acks.needed);
+}
+
+/// A cut toward the leader does not stop the COMMIT of a write that got through before it.
+bool mayStillCommit(const Reach& reach, SessionId session, ServerId server, ServerId leader) {
+    return leader == reach.workingLeader && reach.passes(leader, server) &&
+           std::ranges::any_of(reach.leading(leader)->outstanding,
+                               [&](const Outstanding& o) { return o.txn->session == session; });
+}
+
+std::optional<Clause> obstacleBehindServer(const Reach& reach, const Client& client) {
+    const ServerId server = client.server(), leader = reach.replica(server).leader();
+    const SessionId session = reach.world.host(server).server.sessionOf(client.id());
+    const bool isConnecting = client.state() == Client::State::Connecting;
+    if (!session || !reach.serving.has(server) || (!isConnecting && client.pending().empty())) return {};
+    std::optional<Clause> found;
+    if (!reach.frozen.has(leader) && reach.linked(server, leader)) {
+        found = obstacleAtLeader(reach, client, session, leader);
+    } else if (mayStillCommit(reach, session, server, leader)) {
+        return {};
+    } else if (isConnecting) {
+        found = clauseOf(ClauseId::SessionNeedsLeader, client.id(), server, leader);
+    } else {
+        found = clauseOf(reach.frozen.has(leader) ? ClauseId::LeaderFrozen : ClauseId::LeaderCutOff, client.id(),
+                         server, leader, std::string(opName(client.pending().front().body->request.op())));
+    }
+    return found && !isBusyBetween(reach, server, leader) ? found : std::nullopt;
+}
+
+}  // namespace
+
+bool lacksAcks(const Reach& reach, ServerId leader, const Outstanding& proposal) {
+    const auto mayAck = [&](ServerId s) {
+        const Replica& replica = reach.replica(s);
+        if (!reach.world.configOf(leader).isVoter(s) || replica.disk().log.refused()) return false;
+        if (replica.leader() != leader) return !replica.serving() && reach.linked(s, leader);  // it may join
+        return reach.passes(s, leader) && (reach.passes(leader, s) || replica.fsyncing());
+    };
+    const AckTally acks = ackTally(reach.world.configOf(leader), proposal.other.get(), proposal.acks);
+    return acks.counted < acks.needed && !any(serversWith(reach.up - proposal.acks, mayAck)) &&
+           !reach.expects([&](const PendingInput& in) {
+               return in.to == ActorId(leader) && std::holds_alternative<Ack>(in.message);
+           });
+}
+
+std::optional<Clause> obstacleOf(const Reach& reach, ClientId id) {
+    const Client& client = reach.client(id);
+    if (reach.isFrozen(id)) return clauseOf(ClauseId::ClientFrozen, id);
+    if (!client.isAlive()) return {};
+    if (client.state() != Client::State::Connected) {
+        const auto serves = [&](ServerId s) {
+            return reach.serving.has(s) || (client.canBeReadOnly() && reach.world.configOf(s).readOnlyMode);
+        };
+        if (!any(serversWith(reach.linkedWith(id, reach.up), serves)) && reach.isStranded(id) &&
+            !reach.expects([&](const PendingInput& in) {
+                return in.to == ActorId(id) && messageType(in.message) == MessageType::ClientConnected;
+            }))
+            return clauseOf(ClauseId::NoServer, id);
+    }
+    if (!client.isLinked()) return {};
+    const ServerId server = client.server();
+    std::optional<Clause> found;
+    if (!reach.linked(id, server)) found = clauseOf(ClauseId::ServerCutOff, id, server);
+    else if (reach.frozen.has(server)) found = clauseOf(ClauseId::ServerFrozen, id, server);
+    else found = obstacleBehindServer(reach, client);
+    return found && !isBusyBetween(reach, id, server) ? found : std::nullopt;
+}
+
+}  // namespace zab

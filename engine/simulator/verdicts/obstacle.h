@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What keeps a client from getting its reply.
+#pragma once
+
+#include "engine/simulator/verdicts/clauses.h"
+#include "engine/simulator/verdicts/reach.h"
+
+#include <optional>
+
+namespace zab {
+
+/// The proposal has every ACK that it can get, and they are no quorum.
+bool lacksAcks(const Reach& reach, ServerId leader, const Outstanding& proposal);
+
+/// Follows the client's connection attempt or open requests to the first thing that only a timeout or a repair can
+/// change. Nothing if there is none, or while a packet of theirs is still in flight.
+std::optional<Clause> obstacleOf(const Reach& reach, ClientId client);
+
+}  // namespace zab

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/verdicts/reach.h"
+
+namespace zab {
+
+ServerSet operator+(ServerSet a, ServerSet b) {
+    b.forEach([&](ServerId s) { a.add(s); });
+    return a;
+}
+
+ServerSet operator+(ServerSet a, ServerId b) {
+    a.add(b);
+    return a;
+}
+
+ServerSet operator-(ServerSet a, ServerSet b) {
+    b.forEach([&](ServerId s) { a.remove(s); });
+    return a;
+}
+
+Reach::Reach(const World& world) : world(world) {
+    for (const MemberConfig& m : world.config().members) {
+        const Life life = world.host(m.id).life;
+        all.add(m.id);
+        if (life == Life::Frozen) frozen.add(m.id);
+        if (life == Life::Up) up.add(m.id);
+        if (life == Life::Up && replica(m.id).serving()) serving.add(m.id);
+    }
+    serving.forEach([&](ServerId s) {
+        if (!leading(s) || !isQuorumFor(s, teamOf(s))) return;
+        if (!workingLeader || leading(s)->epoch > leading(workingLeader)->epoch) workingLeader = s;
+    });
+}
+
+const Learner* Reach::learnerAt(ServerId l, ServerId s) const {
+    const Learning* role = learning(s);
+    if (!role || role->leader != l || !leading(l)) return nullptr;
+    for (const Learner& known : leading(l)->learners)
+        if (known.id == s && known.connection == role->connection) return &known;
+    return nullptr;
+}
+
+bool Reach::passes(ActorId from, ActorId to) const {
+    if (from.isClient() && (host(from.client()).cutUp & ClientHost::lineOf(to)) != 0) return false;
+    if (to.isClient() && (host(to.client()).cutDown & ClientHost::lineOf(from)) != 0) return false;
+    const auto place = [this](ActorId a) { return a.isServer() ? a.server() : host(a.client()).at; };
+    const ServerId a = place(from), b = place(to);
+    return !a || !b || a == b || !world.line(a, b).cut;
+}
+
+ServerSet Reach::linkedWith(ActorId a, ServerSet among) const {
+    return serversWith(among, [&](ServerId s) { return linked(a, s); });
+}
+
+ServerSet Reach::followersOf(ServerId l) const {
+    return serversWith(linkedWith(l, up), [&](ServerId s) {
+        return replica(s).state() == ServerState::Following && replica(s).leader() == l;
+    });
+}
+
+ServerSet Reach::teamOf(ServerId l) const {
+    const auto getsProposals = [&](ServerId s) {
+        return replica(s).phase() >= Phase::Synchronization && learnerAt(l, s);
+    };
+    return serversWith(followersOf(l), getsProposals) + l;
+}
+
+ServerSet Reach::inService() const {
+    if (!workingLeader) return {};
+    return serversWith(linkedWith(workingLeader, serving),
+                       [&](ServerId s) { return s == workingLeader || learnerAt(workingLeader, s); });
+}
+
+ServerSet Reach::candidates() const {
+    return serversWith(up,
+                       [&](ServerId s) { return world.configOf(s).isVoter(s) && isQuorumFor(s, linkedWith(s, up)); });
+}
+
+ServerSet Reach::able() const {
+    const ServerSet leaders = workingLeader ? ServerSet() + workingLeader : candidates();
+    const ServerSet near = serversWith(up, [&](ServerId s) { return any(linkedWith(s, leaders)); });
+    if (!workingLeader) return near;
+    // A server that is LOOKING joins a leader only when a quorum tells it about that leader.
+    return serversWith(near, [&](ServerId s) {
+        return replica(s).state() != ServerState::Looking || isQuorumFor(s, linkedWith(s, near) - (ServerSet() + s));
+    });
+}
+
+bool Reach::isReplaced(ServerId l) const {
+    if (up.has(l) && isQuorumFor(l, teamOf(l))) return false;
+    const auto isSuccessor = [&](ServerId s) {
+        const bool isElected = s != l && leading(s) && !leading(s)->established;
+        return isElected || replica(s).disk().currentEpoch > replica(l).disk().currentEpoch;
+    };
+    return any(serversWith(all, isSuccessor)) ||
+           isQuorumFor(l, serversWith(up, [&](ServerId s) { return replica(s).leader() != l; }));
+}
+
+bool carriesWork(const PendingInput& in) {
+    if (in.kind != InputKind::Packet || isHttp(in)) return false;
+    const MessageType type = messageType(in.message);
+    return type != MessageType::Ping && type != MessageType::ClientPing && type != MessageType::Notification;
+}
+
+}  // namespace zab

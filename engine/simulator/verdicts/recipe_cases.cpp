@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where a client ends up in a recipe, what a lock's resource says to it, and what its lookup finds.
+#include "engine/simulator/verdicts/cases.h"
+
+namespace zab::verdicts {
+namespace {
+
+Clause holdingClause(ClientId client, const RecipePart& part) {
+    if (part.kind == RecipeKind::Barrier || part.kind == RecipeKind::DoubleBarrier)
+        return clauseOf(ClauseId::PassedBarrier, client, part.path);
+    if (part.kind == RecipeKind::Election) return clauseOf(ClauseId::Elected, client, part.path);
+    return clauseOf(isChain(part.kind) ? ClauseId::Holds : ClauseId::TakesPart, client, part.path);
+}
+
+/// What a client believes counts only while the leader still has its znode.
+bool holdsInLine(const RecipePart& part, const Hearing& h) {
+    return part.state == RecipeState::Holding && h.workingLeader &&
+           h.world.host(h.workingLeader).server.tree().find(part.znode);
+}
+
+}  // namespace
+
+void RecipeCase::see(const Event& e, const Hearing& h) {
+    if (!e.actor.isClient() || h.trace.text(e.text) != m_path) return;
+    if (e.actor != ActorId(m_client)) {
+        if (e.kind == EventKind::RecipeAcquired && m_hasReleased && !m_handover && !fields::Acquired{e}.isAgain())
+            m_handover = clauseOf(ClauseId::PassedOn, e.actor, m_path);
+        return;
+    }
+    m_hasReleased = m_hasReleased || e.kind == EventKind::RecipeReleased;
+    const fields::Fencing use{e};
+    if (e.rule == RuleId::FencingNothingHeld) m_use = clauseOf(ClauseId::NoToken, m_client, m_path);
+    if (e.rule == RuleId::FencingNotAsked) m_use = clauseOf(ClauseId::TokenUnchecked, m_client);
+    if (e.rule == RuleId::FencingAccepts) m_use = clauseOf(ClauseId::TokenAccepted, m_client, use.token());
+    if (e.rule == RuleId::FencingRejects)
+        m_use = clauseOf(ClauseId::TokenRejected, m_client, use.token(), use.highest());
+}
+
+Ruling RecipeCase::judge(const Hearing& h) {
+    const Client& client = h.client(m_client);
+    if (m_step == Step::Use && m_use) return Ruling::closed(Topic::Lock, *m_use);
+    if (client.state() == Client::State::Dead)
+        return Ruling::closed(Topic::Lock, clauseOf(ClauseId::Abandoned, m_client));
+    if (h.isFrozen(m_client) && m_done == kNever) {
+        Ruling ruling = Ruling::waiting(h, m_client);
+        ruling.topic = Topic::Lock;
+        return ruling;
+    }
+    if (m_step == Step::Use) return {};
+    const RecipePart* part = client.recipes().find(m_path);
+    if (!part || !client.isAlive()) return Ruling::closed(Topic::Lock, clauseOf(ClauseId::Finished, m_client, m_path));
+    const bool isOver = part->state == RecipeState::Done || part->state == RecipeState::Lost;
+    const bool hasPlace = part->state == RecipeState::Holding || part->state == RecipeState::Waiting;
+    if (m_done == kNever && (isOver || (hasPlace && m_step == Step::Start))) m_done = h.world.now();
+    if (m_done == kNever || (!isOver && !hasPlace)) return Ruling::waiting(h, m_client);
+    return h.isSettling(m_done) ? Ruling() : standing(*part, h);
+}
+
+Ruling RecipeCase::standing(const RecipePart& part, const Hearing& h) const {
+    if (part.state == RecipeState::Holding) return Ruling::closed(Topic::Lock, holdingClause(m_client, part));
+    if (part.state == RecipeState::Lost)
+        return Ruling::closed(Topic::Lock, clauseOf(ClauseId::LostPlace, m_client, m_path));
+    if (part.state == RecipeState::Done) {
+        const bool wasLock = m_hasReleased && isChain(part.kind) && part.kind != RecipeKind::Election;
+        Ruling ruling =
+            Ruling::closed(Topic::Lock, clauseOf(wasLock ? ClauseId::Released : ClauseId::Finished, m_client, m_path));
+        if (m_handover && isChain(part.kind)) ruling.clauses.push_back(*m_handover);
+        return ruling;
+    }
+    Ruling ruling = Ruling::closed(Topic::Lock, clauseOf(ClauseId::Waits, m_client, m_path));
+    for (const auto& host : h.world.clients()) {
+        const RecipePart* other = host->client.recipes().find(m_path);
+        if (!other || !isChain(part.kind) || other->znode.empty()) continue;
+        if (other->znode == part.watches)
+            ruling.clauses.front() = clauseOf(ClauseId::WaitsBehind, m_client, m_path, host->client.id());
+        if (holdsInLine(*other, h)) ruling.clauses.push_back(holdingClause(host->client.id(), *other));
+    }
+    return ruling;
+}
+
+void LookupCase::see(const Event& e, const Hearing&) {
+    if (e.actor != ActorId(m_client)) return;
+    const fields::Lookup lookup{e};
+    if (e.kind == EventKind::LookupStarted && (m_started == kNever || m_started == e.time)) {
+        m_started = e.time;
+        m_open.insert(lookup.number());
+    }
+    if (e.kind != EventKind::LookupDone || m_open.erase(lookup.number()) == 0) return;
+    constexpr const char* kRegistries[] = {"ZooKeeper", "ServiceCache", "Eureka"};
+    static_assert(std::size(kRegistries) == static_cast<std::size_t>(Registry::Count_));
+    m_results.push_back(clauseOf(lookup.hasFound() ? ClauseId::Found : ClauseId::NotFound, m_client,
+                                 std::string(kRegistries[lookup.registry()])));
+}
+
+Ruling LookupCase::judge(const Hearing& h) const {
+    if (m_open.empty() && !m_results.empty()) return {Ruling::State::Closed, Topic::Lookup, m_results};
+    const Client::State state = h.client(m_client).state();
+    if (state == Client::State::Dead || state == Client::State::Closed)
+        return Ruling::closed(Topic::Lookup, clauseOf(ClauseId::Abandoned, m_client));
+    return h.isFrozen(m_client) || h.overdue.us > 0 ? Ruling::waiting(h, m_client) : Ruling();
+}
+
+}  // namespace zab::verdicts

@@ -1,0 +1,447 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks a clause against the trace, the view and copies of the run. It shares no code with the Referee.
+#pragma once
+
+#include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/clauses.h"
+#include "engine/zookeeper/ops/sessions.h"
+
+#include <algorithm>
+#include <functional>
+
+namespace zab::tests {
+
+class ClauseCheck {
+public:
+    ClauseCheck(const Lab& lab, const Verdict& verdict, const Clause& clause)
+        : m_lab(lab), m_trace(lab.trace()), m_view(lab.view()), m_from(verdict.actions.front()), m_clause(clause) {}
+
+    bool isTrue() const {
+        if (m_clause.id < CommittedBy) return ofReply();
+        if (m_clause.id < Connected) return ofWriteOrObstacle();
+        if (m_clause.id < Holds) return ofSession();
+        if (m_clause.id < FirstLeader) return ofRecipe();
+        return m_clause.id < Down ? ofLeader() : ofServers();
+    }
+
+private:
+    using enum ClauseId;
+    using K = EventKind;
+    using Is = std::function<bool(const Event&)>;
+
+    template <class T>
+    const T& get(std::size_t n) const {
+        return std::get<T>(m_clause.values.at(n - 1));
+    }
+    ActorId actor(std::size_t n) const { return get<ActorId>(n); }
+    const std::string& text(std::size_t n) const { return get<std::string>(n); }
+    const ServerView& server(std::size_t n) const { return *serverIn(m_view, actor(n)); }
+    const ClientView& client(std::size_t n = 1) const { return *clientIn(m_view, actor(n)); }
+    const ServerView& leader() const { return *serverIn(m_view, m_lab.world().leader()); }
+    bool isCut(ServerId a, ServerId b) const {
+        return a != b && (m_lab.world().line(a, b).cut || m_lab.world().line(b, a).cut);
+    }
+    bool isCut(const ClientView& c, ServerId s) const {
+        return std::ranges::count(c.cutFrom, s) > 0 || (c.at && isCut(c.at, s));
+    }
+    int count(const std::function<bool(const ServerView&)>& is) const {
+        return static_cast<int>(std::ranges::count_if(m_view.servers, is));
+    }
+    bool each(const std::function<bool(const ServerView&)>& is) const {
+        const ServerSet named = get<ServerSet>(1);
+        return named.count() > 0 &&
+               count([&](const ServerView& s) { return named.has(s.id) && is(s); }) == named.count();
+    }
+
+    /// The newest such event since `from`, by default since the action. No actor means any.
+    const Event* find(K kind, ActorId who, const Is& is = {}, EventId from = kNoEvent) const {
+        for (EventId id = m_trace.size(); id-- > (from == kNoEvent ? m_from : from);) {
+            const Event& e = m_trace.at(id);
+            if (e.kind == kind && (who == ActorId() || e.actor == who) && (!is || is(e))) return &e;
+        }
+        return nullptr;
+    }
+    static Is about(Zxid zxid) {
+        return [zxid](const Event& e) { return fields::Write{e}.zxid() == zxid; };
+    }
+    Is atPath() const {
+        return [this](const Event& e) { return m_trace.text(e.text) == text(2); };
+    }
+    bool replied(ErrorCode error, const Is& is = {}) const {
+        return find(K::ClientReply, actor(1),
+                    [&](const Event& e) { return fields::Call{e}.error() == error && (!is || is(e)); });
+    }
+    Is fromServer() const {
+        return [this](const Event& e) { return e.peer == actor(3) && atPath()(e); };
+    }
+
+    /// The newest such transaction in any log.
+    const Txn* logged(const std::function<bool(const Txn&)>& is) const {
+        const Txn* found = nullptr;
+        for (const ServerView& s : m_view.servers)
+            for (const LogFile& file : m_lab.world().host(s.id).server.replica().disk().log.files())
+                for (std::size_t i = 0; i < file.readable(); ++i)
+                    if (const Txn& txn = *file.records[i]; is(txn) && (!found || txn.zxid > found->zxid)) found = &txn;
+        return found;
+    }
+    bool isInHistory(Zxid zxid) const {
+        return logged(
+            [&](const Txn& txn) { return txn.zxid == zxid && m_lab.checker().wasCommitted(zxid, txn.digest); });
+    }
+    bool wasValue(const Event& reply) const {
+        const Txn* txn = logged([&](const Txn& t) {
+            return t.zxid <= fields::Call{reply}.zxid() && bodyOf(t).path() == text(2) &&
+                   m_lab.checker().wasCommitted(t.zxid, t.digest);
+        });
+        return fromServer()(reply) && txn && bodyOf(*txn).data() == text(4);
+    }
+
+    /// Whether `good` happens before `end` if nothing more is done.
+    bool comes(const Is& good, const Is& end, SimTime within) const {
+        Lab copy = m_lab;
+        for (EventId id = m_trace.size(); copy.stepInput(m_view.now + within);) {
+            for (; id < copy.trace().size(); ++id) {
+                if (good(copy.trace().at(id))) return true;
+                if (end && end(copy.trace().at(id))) return false;
+            }
+        }
+        return false;
+    }
+    bool staysStuck() const {
+        const auto isServed = [this](const Event& e) {
+            return e.actor == actor(1) &&
+                   (e.kind == K::ClientConnected || (e.kind == K::ClientReply && fields::Call{e}.zxid().value > 0));
+        };
+        const auto givesUp = [this](const Event& e) {
+            return e.actor == actor(1) && (e.kind == K::ClientDisconnected || e.kind == K::ClientRefused);
+        };
+        return !comes(isServed, givesUp, sec(5));
+    }
+    bool staysLeaderless() const {
+        return !comes([](const Event& e) { return e.kind == K::LeaderEstablished; }, {}, sec(5));
+    }
+
+    bool ofReply() const {
+        const auto isOp = [](OpCode op) { return [op](const Event& e) { return fields::Call{e}.op() == op; }; };
+        const auto isNamedOp = [this](const Event& e) { return opName(fields::Call{e}.op()) == text(2); };
+        const auto isForClient = [this](const Event& e) { return e.peer == actor(1); };
+        switch (m_clause.id) {
+            case Created:
+            case CreatedEmpty:
+            case Wrote:
+            case Read:
+            case ReadEmpty: return replied(ErrorCode::Ok, [this](const Event& e) { return wasValue(e); });
+            case Deleted:
+            case ReadChildren: return replied(ErrorCode::Ok, fromServer());
+            case Synced:
+                return replied(ErrorCode::Ok, isOp(OpCode::Sync)) &&
+                       find(K::RequestForwarded, actor(2), isOp(OpCode::Sync))->peer == actor(3);
+            case SyncedAtLeader:
+                return replied(ErrorCode::Ok, isOp(OpCode::Sync)) &&
+                       !find(K::RequestForwarded, actor(2), isOp(OpCode::Sync));
+            case Succeeded: return replied(ErrorCode::Ok, isNamedOp);
+            case Stale:
+                return isInHistory(get<Zxid>(2)) && find(K::ReplySent, actor(1), [this](const Event& e) {
+                           return fields::Call{e}.zxid() < get<Zxid>(2);
+                       });
+            case NoParent:
+            case NoZnode: return replied(ErrorCode::NoNode, fromServer());
+            case ZnodeExists: return replied(ErrorCode::NodeExists, fromServer());
+            case HasChildren: return replied(ErrorCode::NotEmpty, fromServer());
+            case EphemeralParent: return replied(ErrorCode::NoChildrenForEphemerals, fromServer());
+            case OtherVersion: return replied(ErrorCode::BadVersion, fromServer());
+            case Rejected: return replied(get<ErrorCode>(3), isNamedOp);
+            case NeverSent:
+                return replied(get<ErrorCode>(2), [this](const Event& reply) {
+                    return !find(K::RequestReceived, {}, [&](const Event& e) {
+                        return fields::Call{e}.session() == fields::Call{reply}.session() &&
+                               fields::Call{e}.xid() == fields::Call{reply}.xid();
+                    });
+                });
+            case NoReply: return replied(get<ErrorCode>(2));
+            case Abandoned: return !client().alive;
+            case WatchesData:
+            case WatchesCreation:
+            case WatchesChildren:
+                return find(K::WatchSet, {}, [&](const Event& e) { return isForClient(e) && atPath()(e); });
+            case Notified:
+                return find(K::WatchFired, {}, [&](const Event& e) {
+                    return isForClient(e) && watchEventName(fields::Watch{{e}}.type()) == text(2);
+                });
+            case ManyNotified:
+                return std::ranges::count_if(m_view.clients, [&](const ClientView& c) {
+                           return find(K::WatchFired, {}, [&](const Event& e) { return e.peer == ActorId(c.id); }) !=
+                                  nullptr;
+                       }) >= get<int>(1);
+            case WatchSpent:
+                return find(
+                    K::WatchFired, {},
+                    [&](const Event& fired) {
+                        return isForClient(fired) &&
+                               find(
+                                   K::TxnApplied, fired.actor,
+                                   [&](const Event& e) { return e.time == fired.time && about(get<Zxid>(2))(e); }, 0);
+                    },
+                    0);
+            default: return false;
+        }
+    }
+
+    bool isUnproposed(const Event& sent) const {
+        return sent.message == MessageType::ClientRequest &&
+               !find(
+                   K::ProposalMade, {},
+                   [&](const Event& e) {
+                       const Event* connected = find(
+                           K::ClientConnected, sent.actor, [&](const Event& c) { return c.id < sent.id; }, 0);
+                       return fields::Proposal{{e}}.xid() == fields::Packet{sent}.xid() &&
+                              fields::Proposal{{e}}.session() == fields::Session{*connected}.session();
+                   },
+                   sent.id);
+    }
+
+    bool ofWriteOrObstacle() const {
+        const auto committed = [this] { return find(K::Committed, {}, about(get<Zxid>(1))); };
+        const auto succeeded = [this](ActorId who) {
+            return find(
+                K::LeaderEstablished, who,
+                [this](const Event& e) { return fields::Established{e}.epoch() > get<Zxid>(1).epoch(); }, 0);
+        };
+        const auto hasTally = [this](const ServerView& s) {
+            return std::ranges::any_of(s.outstanding, [this](const ProposalView& p) {
+                return (m_clause.id != LacksAcks || p.zxid == get<Zxid>(1)) && std::ssize(p.acks) == get<int>(2) &&
+                       p.needed == get<int>(3);
+            });
+        };
+        const auto hasAcked = [this](const ServerView& s) {
+            return get<ServerSet>(2).has(s.id) && find(K::LogAppended, s.id, about(get<Zxid>(1)));
+        };
+        switch (m_clause.id) {
+            case CommittedBy: return committed() && fields::Acks{{*committed()}}.count() == count(hasAcked);
+            case CommittedUntold:
+                return committed() && !find(K::ClientReply, actor(2), [this](const Event& e) {
+                           return isWrite(fields::Call{e}.op()) && fields::Call{e}.zxid() == get<Zxid>(1);
+                       });
+            case Survived: return !committed() && succeeded(actor(2)) && isInHistory(get<Zxid>(1));
+            case SurvivedCommitted: return committed() && succeeded(actor(2)) && isInHistory(get<Zxid>(1));
+            case Lost: return succeeded(actor(2)) && !isInHistory(get<Zxid>(1));
+            case Undecided: return !committed() && !succeeded({});
+            case NotProposed: return find(K::PacketSent, actor(1), [this](const Event& e) { return isUnproposed(e); });
+            case LacksAcks:
+                return count(hasTally) > 0 &&
+                       !comes([this](const Event& e) { return e.kind == K::Committed && about(get<Zxid>(1))(e); }, {},
+                              sec(3));
+            case SessionLacksAcks: return count(hasTally) > 0 && !client().connected && staysStuck();
+            case BehindWrite: return !isInHistory(get<Zxid>(2)) && client().pending.at(0).op == "sync" && staysStuck();
+            case LeaderCutOff:
+                return server(2).leader == server(3).id && isCut(server(2).id, server(3).id) && staysStuck();
+            case LeaderFrozen:
+                return server(2).leader == server(3).id && server(3).life == ServerLife::Frozen && staysStuck();
+            case SessionNeedsLeader: return !client().connected && server(2).leader == server(3).id && staysStuck();
+            case ServerCutOff: return client().server == server(2).id && isCut(client(), server(2).id) && staysStuck();
+            case ServerFrozen:
+                return client().server == server(2).id && server(2).life == ServerLife::Frozen && staysStuck();
+            case NoServer:
+                return count([this](const ServerView& s) {
+                           return s.life == ServerLife::Up && s.serving && !isCut(client(), s.id);
+                       }) == 0 &&
+                       staysStuck();
+            case ClientFrozen: return client().frozen;
+            default: return false;
+        }
+    }
+
+    /// A committed transaction has ended one of the client's sessions and deleted such znodes.
+    bool ended(bool byExpiry, const std::function<bool(const std::vector<std::string>&)>& deleted) const {
+        return logged([&](const Txn& txn) {
+            const auto* close = bodyOf(txn).as<ops::CloseSessionTxn>();
+            const auto isIt = [&](const Event& e) { return fields::Session{e}.session() == txn.session; };
+            return close && deleted(close->paths) && find(K::ClientConnected, actor(1), isIt, 0) &&
+                   isInHistory(txn.zxid) && (byExpiry ? find(K::SessionExpired, {}, isIt, 0) != nullptr : txn.xid != 0);
+        });
+    }
+
+    bool ofSession() const {
+        const auto isThere = [this] { return client().connected && client().server == server(2).id; };
+        const auto areSoMany = [this](const auto& paths) { return std::ssize(paths) == get<int>(2); };
+        const auto isSame = [this](const Event& e) { return fields::Session{e}.session() == client().session; };
+        switch (m_clause.id) {
+            case Connected: return isThere();
+            case ConnectedElsewhere: return isThere() && actor(2) != actor(3);
+            case KeptSession: return isThere() && !find(K::SessionClosed, actor(2), isSame);
+            case LearnedOfExpiry:
+                return find(K::ClientSessionExpired, actor(1), {}, 0) ||
+                       find(
+                           K::Decided, actor(1), [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; },
+                           0);
+            case NoSession: return !client().session;
+            case Expired:
+            case ExpiredWithMany: return ended(true, areSoMany);
+            case ExpiredWithZnode:
+                return ended(true, [this](const auto& paths) { return paths == std::vector{text(2)}; });
+            case ExpiredWithChild:
+                return ended(true, [this](const auto& paths) {
+                    return paths.size() == 1 && paths[0].starts_with(text(2) + "/");
+                });
+            case Closed: return ended(false, areSoMany);
+            case SessionGone:
+                return ended(true, [](const auto&) { return true; }) || ended(false, [](const auto&) { return true; });
+            case CannotExpire:
+                return !comes([](const Event& e) { return e.kind == K::SessionClosed; },
+                              [](const Event& e) { return e.kind == K::LeaderEstablished; }, sec(9));
+            default: return false;
+        }
+    }
+
+    bool ofRecipe() const {
+        const auto part = [this] {
+            const RecipeView* recipe = recipeIn(m_view, text(2));
+            return recipe ? findBy(recipe->parts, actor(1).client(), &RecipePartView::client) : nullptr;
+        };
+        const auto is = [&](RecipeState state) { return part() && part()->state == state; };
+        const auto decided = [this](K kind, RuleId rule) {
+            return find(kind, actor(1), [rule](const Event& e) { return e.rule == rule; });
+        };
+        switch (m_clause.id) {
+            case Holds:
+            case Elected:
+            case PassedBarrier:
+            case TakesPart: return is(RecipeState::Holding);
+            case WaitsBehind: return is(RecipeState::Waiting) && part()->waitsFor == actor(3).client();
+            case Waits: return is(RecipeState::Waiting);
+            case Released: return find(K::RecipeReleased, actor(1), atPath()) && is(RecipeState::Done);
+            case Finished: return !part() || is(RecipeState::Done) || !client().alive || client().expired;
+            case LostPlace: return is(RecipeState::Lost);
+            case PassedOn: return find(K::RecipeAcquired, actor(1), atPath());
+            case StillBelieves:
+                return is(RecipeState::Holding) && (!m_lab.world().leader() || !leader().tree.find(part()->znode));
+            case TokenAccepted: return recipeIn(m_view, "/l")->highestToken == get<Zxid>(2);
+            case TokenRejected:
+                return get<Zxid>(2) < get<Zxid>(3) && recipeIn(m_view, "/l")->highestToken == get<Zxid>(3);
+            case TokenUnchecked: return decided(K::ResourceAnswered, RuleId::FencingNotAsked);
+            case NoToken: return decided(K::Ignored, RuleId::FencingNothingHeld);
+            case Found:
+            case NotFound:
+                return find(K::LookupDone, actor(1),
+                            [this](const Event& e) { return fields::Lookup{e}.hasFound() == (m_clause.id == Found); });
+            default: return false;
+        }
+    }
+
+    int votersBeside(const ServerView& s, bool mustFollow) const {
+        return count([&](const ServerView& o) {
+            return o.life == ServerLife::Up && o.votes() && !isCut(s.id, o.id) &&
+                   (!mustFollow || (o.leader == s.id && o.phase >= Phase::Synchronization));
+        });
+    }
+    bool leads(const ServerView& s) const {
+        return s.life == ServerLife::Up && s.serving && s.id == m_view.leader && votersBeside(s, true) >= s.needed;
+    }
+    /// A stretch of that length without a commit ends after the action.
+    bool hasGap() const {
+        SimTime next = m_view.now;
+        for (EventId id = m_trace.size(); id-- > 0;) {
+            const Event& e = m_trace.at(id);
+            if (next - e.time >= get<SimTime>(1)) return true;
+            if (e.kind == K::Committed && id < m_from) break;
+            if (e.kind == K::Committed) next = e.time;
+        }
+        return false;
+    }
+
+    bool ofLeader() const {
+        const Event* won = find(K::LeaderEstablished, {});
+        const auto ledBefore = [&](ActorId who) {
+            return find(
+                K::LeaderEstablished, who, [&](const Event& e) { return e.id < won->id; }, 0);
+        };
+        const Verdict* before = m_trace.lastVerdict(m_trace.size() - 1);
+        const bool stayed = !won || (before && won->id <= before->event);
+        const auto isUp = [](const ServerView& s) { return s.life == ServerLife::Up; };
+        const auto isMissing = [this](const Event& e) {
+            return fields::Write{e}.zxid() > leader().lastCommitted || !isInHistory(fields::Write{e}.zxid());
+        };
+        switch (m_clause.id) {
+            case FirstLeader: return leads(server(1));
+            case TookOver: return won && leads(server(1)) && ledBefore(actor(2)) && actor(1) != actor(2);
+            case ElectedAgain: return won && leads(server(1)) && ledBefore(actor(1));
+            case StoppedSafely:
+                return hasGap() && !find(K::Committed, {}, isMissing, std::max<EventId>(0, m_from - 2000));
+            case Stopped: return hasGap();
+            case LostCommitted: return !m_lab.checker().violations().empty();
+            case KeepsQuorum:
+                return stayed && leads(server(1)) && votersBeside(server(1), true) == get<int>(2) &&
+                       server(1).needed == get<int>(3);
+            case NoElection:
+            case BackInTime: return stayed && leads(server(1));
+            case NothingRuns: return count(isUp) == 0;
+            case TooFewRun:
+                return count([&](const ServerView& s) { return isUp(s) && s.votes(); }) == get<int>(1) &&
+                       get<int>(2) == m_view.needed && staysLeaderless();
+            case TooFewLinked:
+                return count([&](const ServerView& s) {
+                           return isUp(s) && s.votes() && votersBeside(s, false) > get<int>(1);
+                       }) == 0 &&
+                       get<int>(1) < get<int>(2) && staysLeaderless();
+            case StillNoLeader: return count([this](const ServerView& s) { return leads(s); }) == 0;
+            default: return false;
+        }
+    }
+
+    bool ofServers() const {
+        const auto are = [this](ServerLife life) {
+            return each([life](const ServerView& s) { return s.life == life; });
+        };
+        const auto follows = [this](const ServerView& s) {
+            return s.serving && s.leader == server(2).id && !isCut(s.id, s.leader);
+        };
+        const auto got = [this](const ServerView& s, MessageType type) {
+            return find(K::PacketDelivered, s.id, [type](const Event& e) { return e.message == type; });
+        };
+        const auto joinedBy = [&](MessageType type) {
+            return each([&](const ServerView& s) { return follows(s) && got(s, type); });
+        };
+        const auto isFull = [](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; };
+        switch (m_clause.id) {
+            case Down: return are(ServerLife::Down);
+            case Frozen: return are(ServerLife::Frozen);
+            case RefusedToStart: return are(ServerLife::Refused);
+            case Exited: return are(ServerLife::Exited);
+            case DiskFull: return each([&](const ServerView& s) { return isFull(s) && !s.serving; });
+            case CutOff: return each([this](const ServerView& s) { return isCut(s.id, server(2).id) && !s.serving; });
+            case NotJoined: return each([&](const ServerView& s) { return !follows(s); });
+            case Resumed: return each([&](const ServerView& s) { return follows(s) && !find(K::RoundStarted, s.id); });
+            case Rejoined: return joinedBy(MessageType::UpToDate);
+            case RejoinedByDiff: return joinedBy(MessageType::Diff) && joinedBy(MessageType::Proposal);
+            case RejoinedBySnap: return joinedBy(MessageType::Snap);
+            case Discarded:
+                return !find(K::Committed, {}, about(get<Zxid>(3)), 0) && each([&](const ServerView& s) {
+                    return follows(s) && find(K::LogAppended, s.id, about(get<Zxid>(3)), 0);
+                });
+            case QuorumFsync:
+                return each([this](const ServerView& s) { return s.fsyncLatency == get<SimTime>(2); }) &&
+                       count([this](const ServerView& s) { return s.votes() && s.fsyncLatency <= get<SimTime>(3); }) >=
+                           m_view.needed;
+            case FullUnnoticed: return isFull(server(1));
+            case DiskReplaced:
+                return find(K::DiskWiped, actor(1)) || find(K::DiskRestored, actor(1)) ||
+                       find(K::ZooCfgChanged, actor(1));
+            case DiskLies:
+                return each([this](const ServerView& s) {
+                    return m_lab.world().host(s.id).server.replica().disk().log.lies();
+                });
+            case InEffect: return m_view.lastAction == m_view.now;
+            case StillOpen: return m_view.now - m_view.lastAction >= get<SimTime>(1);
+            default: return false;
+        }
+    }
+
+    const Lab& m_lab;
+    const Trace& m_trace;
+    ClusterView m_view;
+    EventId m_from;
+    const Clause& m_clause;
+};
+
+}  // namespace zab::tests
