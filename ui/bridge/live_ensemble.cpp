@@ -22,7 +22,7 @@ LiveEnsemble::LiveEnsemble() { reset(); }
 
 void LiveEnsemble::reset() {
     m_waitedUs = 0;
-    m_lines = std::string("title \"") + kTitle + "\"\nservers 5\nstart all\n";
+    m_lines = std::string("title \"") + kTitle + "\"\nservers 5\nextendedTypesEnabled true\nstart all\n";
     const Script script = sandboxScript(m_lines);
     m_lab = std::make_unique<Lab>(script.scenario, false);
     m_lab->execute(std::get<Command>(script.statements.front().what));

@@ -2,7 +2,9 @@
 #include "ui/plans/contest_plan.h"
 
 #include "engine/script/language/script.h"
+#include "engine/script/language/script.h"
 #include "engine/zookeeper/tree/paths.h"
+#include "ui/plans/side_plan.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/recipe_table.h"
@@ -69,11 +71,24 @@ private:
     bool isConnected(int client) const {
         return std::any_of(m_view.clients.begin(), m_view.clients.end(), [&](const ClientView& c) { return c.id.value == client && c.connected; });
     }
+    /// During a partition, each client needs a side, and so a server.
+    void connectRange(int first, int end) {
+        if (sideAround(m_view, ServerId{1}).size() >= m_view.servers.size()) {
+            m_lines << clients(first, end - first) + QStringLiteral(" connect");
+            return;
+        }
+        const std::vector<ServerId> side = sideAround(m_view, m_view.leader ? m_view.leader : ServerId{1});
+        for (int c = first; c < end; ++c) {
+            const ClientView* known = clientIn(m_view, ClientId{c});
+            const ServerId server = known && known->at ? known->at : side[static_cast<std::size_t>(c) % side.size()];
+            m_lines << QString::fromStdString(formatCommand(connectionTo(m_view, ClientId{c}, server), m_view.myIds));
+        }
+    }
     void connectThem(int first, int count) {
         for (int c = first; c < first + count;) {
             int end = c;
             while (end < first + count && !isConnected(end) && !m_connecting.contains(end)) m_connecting << end++;
-            if (end > c) m_lines << clients(c, end - c) + QStringLiteral(" connect");
+            if (end > c) connectRange(c, end);
             c = std::max(end, c + 1);
         }
     }

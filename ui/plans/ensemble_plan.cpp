@@ -30,6 +30,7 @@ Script EnsemblePlan::script() const {
     QString text;
     QTextStream out(&text);
     out << "title \"" << QT_TRANSLATE_NOOP("Lesson", "Custom ensemble") << "\"\nservers " << servers;
+    out << "\nextendedTypesEnabled true";  // for TTL znodes
     if (observers > 0) out << "\nobservers";
     for (int s = voters + 1; s <= servers; ++s) out << " S" << s;
     for (int s = 1; s <= servers && disks != Disks::Empty; ++s)

@@ -2,6 +2,7 @@
 #include "ui/plans/request_plan.h"
 
 #include "engine/zookeeper/tree/paths.h"
+#include "ui/plans/side_plan.h"
 
 #include <algorithm>
 
@@ -19,9 +20,9 @@ const RecipeView* lastLock(const ClusterView& view) {
 }
 
 bool isUsable(const ClientView& client, const ClusterView& view) {
-    const bool isServed =
-        client.connected && view.servers.at(static_cast<std::size_t>(client.server.value - 1)).serving;
-    return isServed && client.alive && !isRealClient(client.id) && !client.frozen && client.cutFrom.empty();
+    if (!RequestPlanner::takesCalls(client) || !client.connected || view.traffic.has(client.id)) return false;
+    const bool isCutOff = !client.cutFrom.empty() || !areLinked(view, homeServer(client), client.server);
+    return view.servers.at(static_cast<std::size_t>(client.server.value - 1)).serving && !client.frozen && !isCutOff;
 }
 
 }  // namespace
@@ -42,25 +43,50 @@ ConnectClient RequestPlanner::connectNew(ServerId server) {
                           s.sessions + std::ranges::count_if(m_connects, isHere));
     };
     if (!server) server = std::ranges::min_element(m_view.servers, {}, cost)->id;
-    const ConnectClient connect{{newClient(m_view).value + static_cast<int>(m_connects.size())}, server, {}};
+    const ConnectClient connect =
+        connectionTo(m_view, {newClient(m_view).value + static_cast<int>(m_connects.size())}, server);
     m_connects.emplace_back(connect);
     return connect;
 }
 
+bool RequestPlanner::takesCalls(const ClientView& client) {
+    return client.alive && !client.expired && !isRealClient(client.id);
+}
+
+ServerId RequestPlanner::selectedServer() const {
+    const ServerView* server = serverIn(m_view, m_at);
+    return server && isRunning(*server) ? server->id : ServerId();
+}
+
+ClientId RequestPlanner::selectedClient() const {
+    const ClientView* client = clientIn(m_view, m_at);
+    return client && takesCalls(*client) ? client->id : ClientId();
+}
+
 ClientId RequestPlanner::client(const std::vector<ClientId>& taken, bool followsSelection) {
-    const ActorId at = followsSelection ? m_at : ActorId();
     const auto isFree = [&taken](ClientId id) { return std::ranges::count(taken, id) == 0; };
-    if (at.isClient() && !isRealClient(at.client()) && isFree(at.client())) return at.client();
-    const bool serves =
-        at.isServer() && m_view.servers.at(static_cast<std::size_t>(at.value - 1)).life == ServerLife::Up;
+    if (followsSelection && selectedClient() && isFree(selectedClient())) return selectedClient();
+    const ServerId server = followsSelection ? selectedServer() : ServerId();
     for (const ClientView& c : m_view.clients) {
-        const bool isAtRightServer =
-            serves ? c.server == at.server()
-                   : isUsable(c, m_view) &&
-                         m_view.servers.at(static_cast<std::size_t>(c.server.value - 1)).leader == m_view.leader;
-        if (isUsable(c, m_view) && isFree(c.id) && isAtRightServer) return c.id;
+        if (!isUsable(c, m_view) || !isFree(c.id)) continue;
+        const ServerView& own = m_view.servers.at(static_cast<std::size_t>(c.server.value - 1));
+        if (server ? own.id == server : own.leader == m_view.leader) return c.id;
     }
-    return connectNew(serves ? at.server() : ServerId()).client;
+    // If a client on that side is looking for a server, a new one would do no better.
+    for (const ClientView& c : m_view.clients)
+        if (server && c.at && areLinked(m_view, c.at, server) && !c.connected && !c.cut && !c.frozen && takesCalls(c) &&
+            isFree(c.id) && !m_view.traffic.has(c.id))
+            return c.id;
+    return connectNew(server).client;
+}
+
+ClientId RequestPlanner::watcher(const std::string& path) {
+    if (selectedClient()) return selectedClient();
+    std::vector<ClientId> taken{client({}, false)};
+    const auto isWatched = [&path](const std::string& znode) { return znode == path || parentPath(znode) == path; };
+    for (const ClientView& c : m_view.clients)
+        if (std::ranges::any_of(tree().ephemeralsOf(c.session), isWatched)) taken.push_back(c.id);
+    return client(taken, true);
 }
 
 const DataTree& RequestPlanner::tree() const {
@@ -89,9 +115,19 @@ RequestPlan RequestPlanner::read(const std::string& path, const std::string& dat
 }
 
 RequestPlan RequestPlanner::watch(const std::string& path, const std::string& dataIfMissing) {
-    const ClientId by = m_at.isClient() ? client({}, true) : client({client({}, false)}, true);
+    const ClientId by = watcher(path);
     ensure(by, path, dataIfMissing);
     return {{m_connects, m_creates}, ClientCall{by, Request(OpCode::Exists, path, true)}};
+}
+
+RequestPlan RequestPlanner::call(const Request& request) {
+    const ClientId by = request.watch() ? watcher(request.path()) : client({}, true);
+    return {{m_connects}, ClientCall{by, request}};
+}
+
+RequestPlan RequestPlanner::callByNewClient(const Request& request) {
+    const ClientId by = connectNew(selectedServer()).client;
+    return {{m_connects}, ClientCall{by, request}};
 }
 
 RequestPlan RequestPlanner::lock() {
@@ -108,7 +144,7 @@ RequestPlan RequestPlanner::lock() {
     }
     std::vector<std::vector<Command>> starts;
     for (std::size_t left = inLine.empty() ? kFirstLine : 1; left > 0; --left) {
-        inLine.push_back(client(inLine, false));
+        inLine.push_back(client(inLine, starts.empty()));
         starts.push_back({StartRecipe{inLine.back(), options}});
     }
     const Command last = starts.back().front();

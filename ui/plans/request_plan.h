@@ -26,13 +26,23 @@ public:
     /// One more client asks for the newest lock. A new lock gets a holder and a waiter first, so that there is a line.
     RequestPlan lock();
     RequestPlan addClient();
+    /// Exactly this request: nothing is created for it.
+    RequestPlan call(const Request& request);
+    RequestPlan callByNewClient(const Request& request);
 
     /// The holder of the newest lock releases it; nothing if no lock is held.
     static std::optional<Command> release(const ClusterView& view);
     /// The id for one more simulated client.
     static ClientId newClient(const ClusterView& view);
+    /// It is simulated, and neither it nor its session has ended.
+    static bool takesCalls(const ClientView& client);
 
 private:
+    /// 0 if none is selected, or if it has crashed.
+    ServerId selectedServer() const;
+    ClientId selectedClient() const;
+    /// Neither the writer nor the owner of a watched ephemeral znode, whose crash the watcher is there to see.
+    ClientId watcher(const std::string& path);
     /// A connected client that is not one of `taken`; a new one if there is none.
     ClientId client(const std::vector<ClientId>& taken, bool followsSelection);
     ConnectClient connectNew(ServerId server);

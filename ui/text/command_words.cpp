@@ -169,9 +169,7 @@ struct Sentence {
     }
     QString operator()(const HealAll&) const { return CommandText::tr("We heal all links."); }
     QString operator()(const Partition& c) const {
-        QStringList sides;
-        for (const auto& side : c.sides) sides << names(side, ids);
-        return CommandText::tr("We partition the network: %1.").arg(sides.join(QStringLiteral(" | ")));
+        return CommandText::tr("We partition the network: %1.").arg(partitionWords(c, ids));
     }
     QString operator()(const SetLink& c) const {
         const auto percent = [](std::int64_t ppm) { return static_cast<double>(ppm) / 10000; };
@@ -395,6 +393,13 @@ struct UserAction {
         return c.isOn ? CommandText::tr("traffic started") : CommandText::tr("traffic stopped");
     }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
+    QString operator()(const DropPacket&) const { return CommandText::tr("packet dropped"); }
+    QString operator()(const DelayPacket&) const { return CommandText::tr("packet delayed"); }
+    QString operator()(const DuplicatePacket&) const { return CommandText::tr("packet duplicated"); }
+    QString operator()(const DeliverNext&) const { return CommandText::tr("packet delivered first"); }
+    QString operator()(const DropInput& c) const {
+        return CommandText::tr("%1 to %2 dropped").arg(messageText(c.input.message), actorText(c.input.to, ids));
+    }
     template <class Other>
     QString operator()(const Other&) const {
         return {};
@@ -419,6 +424,20 @@ QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids) {
     return CommandText::tr("We crash %1.").arg(names(servers, ids));
 }
 
+QString partitionWords(const Partition& partition, const MyIds& ids) {
+    constexpr std::size_t kMostClientsNamed = 5;
+    QStringList sides;
+    for (std::size_t side = 0; side < partition.sides.size(); ++side) {
+        QStringList members;
+        for (const ServerId server : partition.sides[side]) members << actorText(server, ids);
+        const std::vector<ClientId> clients = partition.clientsOn(side);
+        for (std::size_t i = 0; i < clients.size() && i <= kMostClientsNamed; ++i)
+            members << (i < kMostClientsNamed ? actorText(clients[i]) : QString(QChar(0x2026)));
+        sides << members.join(CommandText::tr(", ", "between the names of servers"));
+    }
+    return sides.join(QStringLiteral(" | "));
+}
+
 Doer doerOf(const Command* command) { return command ? std::visit(DoerOf{}, *command) : Doer::Lecturer; }
 
 QString commandSentence(const Command* command, const MyIds& ids) {
@@ -435,7 +454,7 @@ QString lineWords(const std::string& line) {
 }
 
 QString actionWords(const std::shared_ptr<const Command>& command, const std::string& line, const MyIds& ids) {
-    constexpr qsizetype kLongest = 20;
+    constexpr qsizetype kLongest = 28;
     QString words = command ? commandWords(*command, ids) : QString();
     if (words.isEmpty()) words = QString::fromStdString(line);
     return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;

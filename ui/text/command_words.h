@@ -26,6 +26,8 @@ Doer doerOf(const Command* command);
 QString commandSentence(const Command* command, const MyIds& ids);
 /// For several servers that crash at the same instant.
 QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids);
+/// "S1, S2, C1 | S3"
+QString partitionWords(const Partition& partition, const MyIds& ids);
 /// Two or three words: "S5 crashed". Empty for rare commands.
 QString commandWords(const Command& command, const MyIds& ids);
 /// The same for a button, which shows the beginning of the line for a rare command.

@@ -13,6 +13,19 @@ BranchInfo::UserAction asUserAction(const LoggedCommand& logged) {
     return {logged.step, logged.line, std::make_shared<const Command>(logged.command), logged.time};
 }
 
+/// A dropped packet's number tells the user nothing, so the name has the command that says what the packet was.
+LoggedCommand withPacketNamed(LoggedCommand logged, const Lab& lab) {
+    if (!std::holds_alternative<DropPacket>(logged.command)) return logged;
+    const Trace& trace = lab.trace();
+    const Event* drop = trace.lastMoment(EventKind::Command, trace.size());
+    while (drop && trace.text(drop->text) != logged.line) drop = trace.lastMoment(EventKind::Command, drop->id);
+    if (!drop || !trace.has(drop->id + 1)) return logged;
+    const Event& lost = trace.at(drop->id + 1);
+    logged.command = DropInput{{InputKind::Packet, lost.message, {}, lost.actor, lost.peer}};
+    logged.line = formatCommand(logged.command, lab.scenario().ensemble.myIds);
+    return logged;
+}
+
 void addToName(BranchInfo& info, const LoggedCommand& logged) {
     const auto* sent = std::get_if<RealSend>(&logged.command);  // a ping is nobody's action
     if (!sent || sent->xid != kPingXid || info.deeds.empty()) info.deeds.push_back(asUserAction(logged));
@@ -42,7 +55,7 @@ void Branches::noteCommand() {
     Branch& branch = m_all.at(m_shownId);
     const LoggedCommand& logged = shown().lab.commands().back();
     notePath(branch.info, &logged.command);
-    addToName(branch.info, logged);
+    addToName(branch.info, withPacketNamed(logged, shown().lab));
     m_undone.clear();
     if (logged.command.isOfRealClient()) return;
     std::vector<TakenAction> all = *branch.actions;
@@ -107,7 +120,7 @@ void Branches::cutOff(Branch& branch) {
     const std::int64_t firstOwn = info.deeds.empty() ? end.step : info.deeds.front().step;
     info.deeds.clear();
     info.path.clear();
-    for (const LoggedCommand& logged : commandsFromStep(lab, firstOwn)) addToName(info, logged);
+    for (const LoggedCommand& logged : commandsFromStep(lab, firstOwn)) addToName(info, withPacketNamed(logged, lab));
     for (const TakenAction& action : *branch.actions) notePath(info, action.last.command.get());
     for (auto& each : m_all) {
         BranchInfo& other = each.second.info;

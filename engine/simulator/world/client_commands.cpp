@@ -25,10 +25,10 @@ Phrase ClientCommands::operator()(const ConnectClient& c) {
 
 void ClientCommands::moveToSideOf(ClientId client, ServerId server) {
     m_w.joinSide(client, {server}, m_trace, m_command);
-    m_w.leaveHealedSides(m_trace, m_command);
-    if ((host(client).cutUp | host(client).cutDown) == 0) return;
+    const std::uint32_t all = ClientHost::allLines(m_w.config().serverCount());
+    if ((host(client).cutUp & host(client).cutDown) != all) return;   // else it was on a side of its own
     note(EventKind::ClientHealed, client, {});
-    m_w.healClient(client, ClientHost::allLines(m_w.config().serverCount()), m_trace);
+    m_w.healClient(client, all, m_trace);
 }
 
 Phrase ClientCommands::operator()(const ClientCall& c) {

@@ -328,7 +328,7 @@ private:
                 if (servers.empty()) {
                     note(EventKind::ClientCut, client, {});
                     m_w.cutClient(client, all, all, m_trace);
-                } else if (std::ranges::all_of(servers, [this](ServerId s) { return m_w.hasCutLink(s); })) {
+                } else {
                     m_w.joinSide(client, servers, m_trace, m_command);
                 }
             }

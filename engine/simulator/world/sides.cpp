@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A client on one side of a partition stands beside a server of that side, until that server's links are healed.
+// A client on one side of a partition stands beside a server of that side, until the partition is healed.
 #include "engine/simulator/world/world.h"
 
 #include <algorithm>
@@ -7,13 +7,19 @@
 
 namespace zab {
 
-bool World::hasCutLink(ServerId server) const {
-    return std::ranges::any_of(config().members, [&](const MemberConfig& other) {
-        return line(server, other.id).cut || line(other.id, server).cut;
-    });
+// A link that works in one direction still joins its two ends, as in the views.
+bool World::isPartitioned() const {
+    std::vector<ServerId> reached{ServerId{1}};
+    for (std::size_t i = 0; i < reached.size(); ++i)
+        for (const MemberConfig& other : config().members) {
+            const bool isCut = line(reached[i], other.id).cut && line(other.id, reached[i]).cut;
+            if (!isCut && std::ranges::count(reached, other.id) == 0) reached.push_back(other.id);
+        }
+    return std::ssize(reached) < config().serverCount();
 }
 
 void World::joinSide(ClientId client, const std::vector<ServerId>& side, Trace& trace, EventId cause) {
+    if (!isPartitioned()) return;
     ClientHost& h = editClient(client);
     // Partitions add up, so the client must not get past an earlier one.
     const ServerId present = h.at ? h.at : h.client.server();
@@ -28,7 +34,7 @@ void World::leaveHealedSides(Trace& trace, EventId cause) {
     for (int i = 1; i <= std::ssize(m_clients); ++i) {
         const ClientHost& h = *m_clients[static_cast<std::size_t>(i - 1)];
         const std::optional<ServerId> home = h.atWhenHealed;
-        if (!home || hasCutLink(h.at)) continue;
+        if (!home || isPartitioned()) continue;
         editClient(ClientId{i}).atWhenHealed.reset();
         standAt(ClientId{i}, *home, trace, cause);
     }

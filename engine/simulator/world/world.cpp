@@ -403,7 +403,8 @@ void World::dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, 
 
 // The views draw a leader's packet in its FIFO queue until it arrives. The end of a connection is the kernel's, and stays.
 void World::dropQueued(ServerId server, Trace& trace, EventId cause) {
-    if (host(server).server.replica().state() != ServerState::Leading) return;
+    const ServerState state = host(server).server.replica().state();
+    if (state == ServerState::Following || state == ServerState::Observing) return;   // one that is LOOKING may have just led
     const auto isQueued = [server](const PendingInput& in) {
         const bool isForLearner = in.from == ActorId(server) && in.to.isServer() && in.connection != 0 && !isHttp(in);
         return in.kind == InputKind::Packet && isForLearner && !std::holds_alternative<Disconnect>(in.message);

@@ -218,7 +218,7 @@ private:
     void breakConnection(const PendingInput& dropped, EventId cause, Trace& trace);
     void standAt(ClientId client, ServerId server, Trace& trace, EventId cause);
     // Clients in a partition (sides.cpp)
-    bool hasCutLink(ServerId server) const;
+    bool isPartitioned() const;
     void joinSide(ClientId client, const std::vector<ServerId>& side, Trace& trace, EventId cause);
     void leaveHealedSides(Trace& trace, EventId cause);
     // Services (services.cpp)

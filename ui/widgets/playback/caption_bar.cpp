@@ -94,6 +94,11 @@ QString CaptionBar::currentCaption() const {
     return clocks.isEmpty() ? ComparisonWords::mainDifference(feed) : clocks;
 }
 
+void CaptionBar::setPrompt(const QString& prompt) {
+    m_prompt = prompt;
+    refresh();
+}
+
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
     const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents) !=
@@ -111,7 +116,7 @@ void CaptionBar::refresh() {
     const bool keepsRoom = m_presents && m_options && !layout.options && m_shell.mode.state().followsLesson;
     const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
     m_caption->setFixedHeight(m_textPixels * (m_presents ? 13 : 16) / 5 + kept);
-    const QString text = currentCaption();
+    const QString text = m_prompt.isEmpty() ? currentCaption() : m_prompt;
     const bool isNew = std::exchange(m_text, text) != text;
     if (isNew || isResized) fitCaption();
     if (isNew) emit captionChanged(text);

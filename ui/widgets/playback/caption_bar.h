@@ -24,6 +24,8 @@ public:
     void setOutcome(const QString& outcome);
     /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
+    /// Says how to finish a gesture, in place of the caption. Empty: none.
+    void setPrompt(const QString& prompt);
 
 signals:
     void captionChanged(const QString& caption);
@@ -45,6 +47,7 @@ private:
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
     FrameButton *m_speed, *m_drawer;
+    QString m_prompt;
     int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
     bool m_presents = false;
 };

@@ -5,11 +5,13 @@
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/recipes/cap_panel.h"
+#include "ui/widgets/recipes/recipe_form.h"
 #include "ui/widgets/recipes/recipe_panel.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 
+#include <QBoxLayout>
 #include <QMenu>
 
 #include <algorithm>
@@ -51,6 +53,42 @@ void connectLocksView(Shell& shell, RecipePanel& panel) {
                      });
 }
 
+// The form is made each time, because its suggestions depend on the run.
+void addRecipeForm(Shell& shell, RecipePanel& panel) {
+    static constexpr const char* kId = "new-recipe";
+    auto* drawer = new QWidget;
+    (new QVBoxLayout(drawer))->setContentsMargins({});
+    shell.addPanel({.id = kId,
+                    .title = [] { return RecipeForm::tr("Start a recipe"); },
+                    .area = PanelSpec::Area::Side,
+                    .widget = drawer});
+    const auto close = [&shell] { shell.hide(kId); };
+    const auto start = [&shell, &panel](const ContestPlan& plan) {
+        shell.hide(kId);
+        if (!shell.isShown("all")) shell.show("locks");
+        shell.frame.focusView();
+        panel.startContest(plan);
+    };
+    QObject::connect(&panel, &RecipePanel::formRequested, drawer, [&shell] { shell.show(kId); });
+    QObject::connect(&shell.bench.appearance, &Appearance::languageChanged, drawer, close);
+    QObject::connect(&shell.bench.client, &LabClient::runOpened, drawer, close);
+    const auto follow = [&shell, &panel, drawer, close, start] {
+        const QLayoutItem* shown = drawer->layout()->itemAt(0);
+        if (shell.isShown(kId) == (shown != nullptr)) return;
+        if (shown) {
+            shown->widget()->deleteLater();
+            return drawer->layout()->removeWidget(shown->widget());
+        }
+        auto* form = new RecipeForm(shell.bench, recipeIn(*shell.bench.feed.view(), panel.path()));
+        drawer->layout()->addWidget(form);
+        QObject::connect(form, &RecipeForm::chosen, drawer, start);
+        QObject::connect(form, &RecipeForm::canceled, drawer, close);
+        form->show();
+        form->setFocus();
+    };
+    QObject::connect(&shell, &Shell::refreshed, drawer, follow);
+}
+
 void addLocksView(Shell& shell) {
     auto* panel = new RecipePanel(shell.bench);
     shell.addPanel({.id = "recipes", .title = QT_TRANSLATE_NOOP("Shell", "Recipes"), .rank = 7, .widget = panel});
@@ -59,10 +97,8 @@ void addLocksView(Shell& shell) {
          .label = QT_TRANSLATE_NOOP("Shell", "Start a recipe…"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Has clients run a recipe, such as a lock, election, barrier, or queue"),
          .menu = {"tools", 30}},
-        [&shell, panel] {
-            shell.show("locks");
-            panel->openContest();
-        });
+        [panel] { emit panel->formRequested(); });
+    addRecipeForm(shell, *panel);
     shell.actions.add(
         {.id = "recipe.find",
          .label = QT_TRANSLATE_NOOP("Shell", "Go to the related waiting client"),

@@ -9,7 +9,6 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"
-#include "ui/widgets/recipes/contest_dialog.h"
 #include "ui/widgets/recipes/recipe_comparison.h"
 #include "ui/widgets/recipes/recipe_futures.h"
 #include "ui/widgets/recipes/recipe_plots.h"
@@ -69,7 +68,7 @@ void RecipePanel::buildHead(QHBoxLayout& head) {
     m_contest->setObjectName(QStringLiteral("contest"));
     m_contest->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_contest->setProperty("plain", true);
-    connect(m_contest, &QToolButton::clicked, this, &RecipePanel::openContest);
+    connect(m_contest, &QToolButton::clicked, this, &RecipePanel::formRequested);
     head.addWidget(m_contest);
     auto* menu = new QMenu(this);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { m_acts.fill(*menu); });
@@ -222,13 +221,6 @@ void RecipePanel::startContest(const ContestPlan& plan) {
         if (isRun && plan.goOn && &l == &lines.last()) m_acts.runFast(l, kContestPace);
         else m_acts.run(l, isRun);
     }
-}
-
-void RecipePanel::openContest() {
-    auto* dialog = new ContestDialog(m_bench, recipe(), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &ContestDialog::chosen, this, &RecipePanel::startContest);
-    dialog->open();
 }
 
 // --- look -------------------------------------------------------------------------------------------------------------

@@ -37,12 +37,11 @@ public:
     ClientId subject() const;
     /// Fills the menu with what can be done to that recipe and to that client in it; 0 = to its holder.
     void fillMenu(QMenu& menu, const std::string& path, ClientId client);
-    /// Asks for a plan, and starts it.
-    void openContest();
     /// Carries out the lines of the plan.
     void startContest(const ContestPlan& plan);
 
 signals:
+    void formRequested();
     /// A line was not understood.
     void problem(const QString& sentence);
 

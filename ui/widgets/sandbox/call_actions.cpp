@@ -9,11 +9,13 @@
 #include "ui/text/event_text.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/controls/room_font.h"
-#include "ui/widgets/sandbox/call_dialog.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/sandbox/request_editor.h"
 #include "ui/widgets/sandbox/requests.h"
+#include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
 
+#include <QBoxLayout>
 #include <QMenu>
 #include <QShortcut>
 
@@ -24,22 +26,54 @@ namespace {
 
 struct CallEntry {
     OpCode op;
-    const char *icon, *key, *text, *atZnode;
+    const char *icon, *key, *text, *atZnode, *verb, *tip;
 };
 constexpr CallEntry kCallEntries[] = {
     {OpCode::Create, "duplicate", "", QT_TRANSLATE_NOOP("zab::CallActions", "Create…"),
-     QT_TRANSLATE_NOOP("zab::CallActions", "Create a child of %1…")},
+     QT_TRANSLATE_NOOP("zab::CallActions", "Add a child to %1…"), QT_TRANSLATE_NOOP("zab::CallActions", "Create"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Adds a persistent, ephemeral, sequential, container, or TTL child znode")},
     {OpCode::SetData, "disk", "W", QT_TRANSLATE_NOOP("zab::CallActions", "Write…"),
-     QT_TRANSLATE_NOOP("zab::CallActions", "Write to %1…")},
+     QT_TRANSLATE_NOOP("zab::CallActions", "Edit %1…"), QT_TRANSLATE_NOOP("zab::CallActions", "Write"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Edits the value of a znode (setData)")},
     {OpCode::GetData, "tree", "R", QT_TRANSLATE_NOOP("zab::CallActions", "Read…"),
-     QT_TRANSLATE_NOOP("zab::CallActions", "Read %1")},
-    {OpCode::Exists, "observer", "", QT_TRANSLATE_NOOP("zab::CallActions", "Watch…"),
-     QT_TRANSLATE_NOOP("zab::CallActions", "Watch %1")},
+     QT_TRANSLATE_NOOP("zab::CallActions", "Read %1"), QT_TRANSLATE_NOOP("zab::CallActions", "Read"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Reads the value of a znode from the client's own server (getData)")},
+    {OpCode::Exists, "observer", "", QT_TRANSLATE_NOOP("zab::CallActions", "Watch data…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Watch the data of %1"), QT_TRANSLATE_NOOP("zab::CallActions", "Watch data"),
+     QT_TRANSLATE_NOOP("zab::CallActions",
+                       "Sets a data watch, which fires when the znode is created, changed, or deleted (exists)")},
+    {OpCode::GetChildren, "observer", "", QT_TRANSLATE_NOOP("zab::CallActions", "Watch children…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Watch the children of %1"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Watch children"),
+     QT_TRANSLATE_NOOP("zab::CallActions",
+                       "Sets a child watch, which fires when a child is created or deleted (getChildren)")},
     {OpCode::Delete, "drop", "", QT_TRANSLATE_NOOP("zab::CallActions", "Delete…"),
-     QT_TRANSLATE_NOOP("zab::CallActions", "Delete %1")},
-    {OpCode::Sync, "deliver", "", QT_TRANSLATE_NOOP("zab::CallActions", "Sync…"),
-     QT_TRANSLATE_NOOP("zab::CallActions", "Sync %1")},
+     QT_TRANSLATE_NOOP("zab::CallActions", "Delete %1"), QT_TRANSLATE_NOOP("zab::CallActions", "Delete"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Removes a znode that has no children")},
+    {OpCode::Sync, "deliver", "", QT_TRANSLATE_NOOP("zab::CallActions", "Sync"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Sync %1"), QT_TRANSLATE_NOOP("zab::CallActions", "Sync"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Makes the client's server catch up with the leader before the next read")},
 };
+
+const CallEntry& callEntry(OpCode op) { return *std::ranges::find(kCallEntries, op, &CallEntry::op); }
+
+/// The newest request that a client was told to make and that fits; nullptr if there is no recent one.
+const Request* lastRequest(const Trace& trace, const std::function<bool(const Request&)>& fits) {
+    constexpr int kMostCommands = 1000;
+    const Event* e = trace.lastMoment(EventKind::Command, trace.size());
+    for (int left = kMostCommands; e && left > 0; --left, e = trace.lastMoment(e->kind, e->id))
+        if (const auto* call = std::get_if<ClientCall>(trace.command(*e)); call && fits(call->request))
+            return &call->request;
+    return nullptr;
+}
+
+/// That of the actor's server, or else the newest one.
+const DataTree& treeSeenBy(const ClusterView& view, ActorId actor) {
+    const ClientView* client = clientIn(view, actor);
+    const ServerId own = client ? client->server : actor.server();
+    const auto rank = [own](const ServerView& s) { return std::tuple(isRunning(s), s.id == own, s.lastProcessed); };
+    return std::ranges::max_element(view.servers, {}, rank)->tree;
+}
 
 QString pathInMenu(const std::string& path) {
     return shortNames(QString::fromStdString(path)).replace(QLatin1Char('&'), QLatin1String("&&"));
@@ -68,32 +102,46 @@ std::string freeChildOf(const DataTree& tree, std::string_view parent) {
 
 }  // namespace
 
-CallActions::CallActions(Shell& shell, Requests& requests)
-    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests) {
-    const Workbench& bench = shell.bench;
+CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender)
+    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests), m_sender(sender) {
     for (const CallEntry& entry : kCallEntries)
         shell.actions.add({.id = "client." + std::string(opName(entry.op)),
                            .label = [&entry] { return tr(entry.text); },
+                           .tip = [&entry] { return tr(entry.tip); },
                            .keys = entry.key,
                            .menu = {"client"}},
-                          [this, op = entry.op] { ask(selected(), op, op == OpCode::Delete ? "" : m_znode); });
-    connect(&bench.lens, &Lens::changed, this, [this] {
-        const Selection& s = m_bench.lens.selection();
-        m_znode = s.kind == Selection::Kind::Znode ? s.path : std::string();
-        if (!m_znode.empty()) m_path = m_znode;
-    });
-    connect(&bench.client, &LabClient::runOpened, this, [this] {
-        const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
-        m_path = shown.empty() ? "/a" : shown.front();
-    });
+                          [this, op = entry.op] {
+                              const ActorId actor = selected() == ActorId() ? m_bench.lens.treeServer() : selected();
+                              ask(actor, op, op == OpCode::Delete ? "" : selectedZnode());
+                          });
 }
 
-std::string CallActions::offeredValue() const { return tr("value %1").arg(m_writes + 1).toStdString(); }
+ActorId CallActions::selected() const {
+    const Selection& s = m_bench.lens.selection();
+    if (s.client) return s.client;
+    return s.kind == Selection::Kind::Link ? ServerId() : s.server;
+}
 
-std::string CallActions::takeValue() {
-    std::string value = offeredValue();
-    ++m_writes;
-    return value;
+std::string CallActions::selectedZnode() const {
+    const Selection& s = m_bench.lens.selection();
+    return s.kind == Selection::Kind::Znode ? s.path : std::string();
+}
+
+// The path and the value come from the run, so that they are the same after Undo and in a reopened file.
+std::string CallActions::path() const {
+    if (!selectedZnode().empty()) return selectedZnode();
+    const auto namesZnode = [](const Request& r) { return r.path().size() > 1 && !isSequential(r.mode()); };
+    if (const Request* last = lastRequest(m_bench.feed.trace(), namesZnode)) return last->path();
+    const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
+    return shown.empty() ? "/a" : shown.front();
+}
+
+std::string CallActions::offeredValue() const {
+    const auto numberIn = [](const Request& r) -> qint64 {
+        return QString::fromStdString(r.data()).section(QLatin1Char(' '), 1).toInt();
+    };
+    const Request* last = lastRequest(m_bench.feed.trace(), [&](const Request& r) { return numberIn(r) > 0; });
+    return tr("value %1").arg(last ? numberIn(*last) + 1 : 1).toStdString();
 }
 
 void CallActions::fillFor(QMenu* menu, ActorId actor) {
@@ -101,7 +149,7 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
     if (actor.isServer()) {
         fillForServer(menu, actor.server());
     } else if (!isRealClient(actor.client())) {  // a real one takes orders from its program alone
-        addCalls(menu, actor, m_znode);
+        addCalls(menu, actor, {});
         addLocks(menu, actor.client());
     }
     for (QAction* action : menu->actions()) action->setEnabled(takesCalls(*m_bench.feed.view(), actor));
@@ -125,12 +173,45 @@ void CallActions::fillForZnodeOn(QMenu* menu, ServerId server, const std::string
 
 void CallActions::edit(ServerId server, const std::string& path) {
     constexpr std::size_t kLongestEdited = 4096;  // a line edit would cut a long value without saying so
-    const DataTree* tree = treeOn(*m_bench.feed.view(), server);
-    if (!tree) return;
-    const Znode* znode = tree->find(path);
+    const Znode* znode = treeSeenBy(*m_bench.feed.view(), server).find(path);
     const bool isEditable = znode && !znode->data.empty() && znode->data.size() <= kLongestEdited;
-    openDialog(server, znode ? OpCode::SetData : OpCode::Create, path, isEditable ? znode->data : offeredValue(),
-               *tree);
+    const std::string data = isEditable ? znode->data : offeredValue();
+    openEditor(server, Request(znode ? OpCode::SetData : OpCode::Create, path, false, data), path);
+}
+
+void CallActions::showButtons(const HitTarget& card) {
+    const ClusterView& view = *m_bench.feed.view();
+    const ClientView* client = card.kind == HitKind::Client ? clientIn(view, card.client) : nullptr;
+    const DataTree* tree = card.kind == HitKind::Value ? treeOn(view, card.server) : nullptr;
+    if (!(client && RequestPlanner::takesCalls(*client)) && !(tree && tree->find(card.path))) return;
+    if (m_buttons) m_buttons->dismiss();
+    auto* box = new CardPopover(m_shell, card, CardPopover::Place::Beside);
+    m_buttons = box;
+    auto* row = new QHBoxLayout(box);
+    row->setContentsMargins(4, 4, 4, 4);
+    row->setSpacing(4);
+    const ActorId actor = client ? ActorId(card.client) : ActorId(card.server);
+    const auto add = [&](OpCode op, const std::string& znode, const QString& text = {}) {
+        auto* button = new FrameButton;
+        button->setObjectName(QString::fromStdString("card." + std::string(opName(op))));
+        button->setText(text.isEmpty() ? tr(znode.empty() ? callEntry(op).text : callEntry(op).verb) : text);
+        button->setToolTip(tr(callEntry(op).tip));
+        connect(button, &QAbstractButton::clicked, this, [this, actor, op, znode] { ask(actor, op, znode); });
+        row->addWidget(button);
+    };
+    if (client) {
+        add(OpCode::GetData, path());
+        for (const OpCode op : {OpCode::Sync, OpCode::SetData, OpCode::Create}) add(op, {});
+    } else {
+        add(OpCode::Create, card.path, tr("Add child"));
+        add(OpCode::SetData, card.path, tr("Edit"));
+        for (const OpCode op : {OpCode::Exists, OpCode::GetChildren}) add(op, card.path);
+        if (!isSpecialPath(card.path)) add(OpCode::Delete, card.path);
+    }
+    connect(&m_bench.lens, &Lens::changed, box, [this, box, selection = m_bench.lens.selection()] {
+        if (m_bench.lens.selection() != selection) box->dismiss();
+    });
+    box->open();
 }
 
 void CallActions::fillForServer(QMenu* menu, ServerId server) {
@@ -143,9 +224,8 @@ void CallActions::fillForServer(QMenu* menu, ServerId server) {
                     action->trigger();
                 });
     };
-    add("client", tr("Connect a client here"), Qt::Key_C, [this, server] {
-        m_requests.send({ConnectClient{newClient(), server, {}}});
-    });
+    add("client", tr("Connect a client here"), Qt::Key_C,
+        [this, server] { m_requests.send({RequestPlanner(*m_bench.feed.view(), server).addClient().request}); });
     add("disk", tr("Write through %1…").arg(actorText(server, m_bench.feed.myIds())), Qt::Key_W,
         [this, server] { ask(server, OpCode::SetData, {}); });
     add("tree", tr("Read from %1…").arg(actorText(server, m_bench.feed.myIds())), Qt::Key_R,
@@ -184,51 +264,52 @@ void CallActions::addLocks(QMenu* menu, ClientId client) {
     add(tr("Request lock %1").arg(pathInMenu(options.path)), StartRecipe{client, options});
 }
 
-ActorId CallActions::selected() const {
-    const Selection& s = m_bench.lens.selection();
-    if (s.client) return s.client;
-    return s.server ? s.server : m_bench.lens.treeServer();
-}
-
-ClientId CallActions::newClient() const { return RequestPlanner::newClient(*m_bench.feed.view()); }
-
-ClientId CallActions::clientFor(ActorId actor) const {
-    if (actor.isClient()) return actor.client();
-    for (const ClientView& c : m_bench.feed.view()->clients)
-        if (c.connected && !isRealClient(c.id) && c.server == actor.server() && !c.frozen && c.cutFrom.empty())
-            return c.id;
-    return newClient();
-}
-
 void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     const ClusterView& view = *m_bench.feed.view();
-    const ClientView* client = clientIn(view, actor.client());
-    const auto server = static_cast<std::size_t>(std::max(1, client ? client->server.value : actor.value));
-    if (server > view.servers.size()) return;
-    const DataTree& tree = view.servers[server - 1].tree;
-    const bool writes = op == OpCode::Create || op == OpCode::SetData;
-    if (!writes && !znode.empty()) return call(actor, Request(op, znode, op == OpCode::Exists));
-    const std::string& there = znode.empty() ? m_path : znode;
-    openDialog(actor, op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there,
-               writes ? offeredValue() : std::string(), tree);
+    if (view.servers.empty()) return;
+    if (op == OpCode::SetData && !znode.empty()) return edit(actor.server(), znode);
+    const DataTree& tree = treeSeenBy(view, actor);
+    std::string there = znode.empty() ? path() : znode;
+    if (op == OpCode::Create) there = freeChildOf(tree, znode.empty() ? "/" : znode);
+    if (op == OpCode::GetChildren && znode.empty() && there != "/" && tree.children(there).empty())
+        there = std::string(parentPath(there));
+    const Request request(op, there, op == OpCode::Exists || op == OpCode::GetChildren, offeredValue());
+    // A sync is about the whole server, whatever its path is.
+    if (op == OpCode::Create || (znode.empty() && op != OpCode::Sync)) return openEditor(actor, request, znode);
+    if (actor.isServer() && !znode.empty()) stayInTree();
+    call(actor, request);
 }
 
-void CallActions::openDialog(ActorId actor, OpCode op, const std::string& path, const std::string& data,
-                             const DataTree& tree) {
-    auto* dialog = new CallDialog(clientFor(actor), op, path, &m_shell.window);
-    dialog->offer(data, tree, m_shell.actions.action("client.plays"));
-    setRoomFont(*dialog, m_bench.appearance.theme(), m_shell.window);
-    connect(dialog, &CallDialog::chosen, this,
-            [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });
-    dialog->open();
+void CallActions::openEditor(ActorId actor, const Request& request, const std::string& znode) {
+    for (CardPopover* open : {m_buttons.data(), m_editor.data()})
+        if (open) open->dismiss();
+    m_shell.mode.set(&WindowState::isHome, false);
+    const ClusterView& view = *m_bench.feed.view();
+    HitTarget card{.kind = HitKind::Value, .server = actor.server(), .client = actor.client(), .path = znode};
+    if (znode.empty()) card.kind = actor.isClient() ? HitKind::Client : HitKind::Server;
+    const RequestEditor::Draft draft{request, tr(callEntry(request.op()).verb),
+                                     std::get<ClientCall>(RequestPlanner(view, actor).call(request).request).client,
+                                     request.op() == OpCode::SetData && !znode.empty()};
+    auto* editor = new RequestEditor(m_shell, card, draft, treeSeenBy(view, actor));
+    m_editor = editor;
+    connect(editor, &RequestEditor::accepted, this, [this, editor, actor, znode](const Request& chosen) {
+        if (!znode.empty()) stayInTree();
+        if (!isCreate(chosen.op())) return call(actor, chosen);
+        if (editor->creator()) call(editor->creator(), chosen);
+        else m_sender.send(RequestPlanner(*m_bench.feed.view(), actor).callByNewClient(chosen));
+        if (!znode.empty()) m_bench.lens.select({});  // Write and Watch now mean the new znode, not its parent
+    });
+    editor->begin();
 }
 
 void CallActions::call(ActorId actor, const Request& request) {
-    m_path = request.path();
-    if (!request.data().empty()) ++m_writes;
-    const ClientId client = clientFor(actor);
-    if (client == newClient()) m_requests.prepare({ConnectClient{client, actor.server(), {}}});
-    m_requests.send({ClientCall{client, request}});
+    m_sender.send(RequestPlanner(*m_bench.feed.view(), actor).call(request));
+}
+
+// Auto would follow the write to the Writes view, away from the znode that the user is editing.
+void CallActions::stayInTree() {
+    const std::string tree(viewName(ViewKind::Tree));
+    if (m_shell.mode.layout().view == tree) m_shell.mode.set(&WindowState::chosenView, tree);
 }
 
 }  // namespace zab

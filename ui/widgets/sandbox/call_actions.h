@@ -3,16 +3,19 @@
 #pragma once
 
 #include "engine/simulator/world/command.h"
+#include "ui/scene/shapes.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>
+#include <QPointer>
 
 class QMenu;
 
 namespace zab {
 
-class DataTree;
+class CardPopover;
 class Requests;
+class SecondTry;
 class Shell;
 
 /// From the menu bar, a request acts on the selection, or else at the server whose tree is shown.
@@ -20,7 +23,7 @@ class Shell;
 class CallActions : public QObject {
     Q_OBJECT
 public:
-    CallActions(Shell& shell, Requests& requests);
+    CallActions(Shell& shell, Requests& requests, SecondTry& sender);
 
     /// Adds the requests of that server or client.
     void fillFor(QMenu* menu, ActorId actor);
@@ -30,31 +33,34 @@ public:
     void fillForZnodeOn(QMenu* menu, ServerId server, const std::string& path);
     /// Asks for a new value, beginning with the present one. A missing znode is created.
     void edit(ServerId server, const std::string& path);
+    /// Shows the usual requests of a znode or a client as buttons at its card.
+    void showButtons(const HitTarget& card);
 
+    /// The selected client, or the server that is selected or has the selected thing; else none.
+    ActorId selected() const;
     /// The selected znode, or that of the last request.
-    const std::string& path() const { return m_path; }
+    std::string path() const;
     /// Each write is offered its own data, so that a mouse is enough.
     std::string offeredValue() const;
-    std::string takeValue();
 
 private:
+    /// Empty if none is selected.
+    std::string selectedZnode() const;
     void fillForServer(QMenu* menu, ServerId server);
     void addCalls(QMenu* menu, ActorId actor, const std::string& znode);
     void addLocks(QMenu* menu, ClientId client);
-    ActorId selected() const;
-    ClientId newClient() const;
-    ClientId clientFor(ActorId actor) const;
     /// Asks for what `znode`, which may be empty, does not tell.
     void ask(ActorId actor, OpCode op, const std::string& znode);
-    void openDialog(ActorId actor, OpCode op, const std::string& path, const std::string& data, const DataTree& tree);
+    /// At the card of `znode`, or else at that of the actor.
+    void openEditor(ActorId actor, const Request& request, const std::string& znode);
     void call(ActorId actor, const Request& request);
+    void stayInTree();
 
     Shell& m_shell;
     Workbench m_bench;
     Requests& m_requests;
-    std::string m_znode;  ///< the selected one; empty: none
-    std::string m_path = "/a";
-    int m_writes = 0;
+    SecondTry& m_sender;
+    QPointer<CardPopover> m_buttons, m_editor;
 };
 
 }  // namespace zab

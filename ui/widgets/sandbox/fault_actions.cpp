@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/fault_actions.h"
 
+#include "ui/plans/side_plan.h"
+#include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
-#include "ui/widgets/sandbox/sides_dialog.h"
+#include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -26,6 +28,7 @@ FaultActions::FaultActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     shell.actions.addMenu({"faults", QT_TRANSLATE_NOOP("Shell", "Faults"), {"simulate", 20}});
     addServerFaults();
     addLinkFaults();
+    addPartition();
     addPacketFaults();
 }
 
@@ -35,7 +38,7 @@ void FaultActions::addServerFaults() {
         m_shell.actions.add(std::move(spec), [this, mustRun, make] { onServer(mustRun, make); });
     };
     add({"fault.crash", QT_TRANSLATE_NOOP("Shell", "Crash a server"),
-         QT_TRANSLATE_NOOP("Shell", "Unsynced writes are lost"), "Ctrl+K"},
+         QT_TRANSLATE_NOOP("Shell", "Unsynced writes and queued packets are lost"), "Ctrl+K"},
         true, [](const ServerView& s) { return powerOff(s.id); });
     add({"fault.crashKeep", QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes")}, true,
         [](const ServerView& s) { return CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true}; });
@@ -54,12 +57,27 @@ void FaultActions::addServerFaults() {
 
 void FaultActions::addLinkFaults() {
     Actions& actions = m_shell.actions;
-    StageView& stage = m_shell.part<TwinStages>().stage();
     actions.add({.id = "fault.cut",
                  .label = QT_TRANSLATE_NOOP("Shell", "Cut or heal a link"),
                  .keys = "Ctrl+L",
                  .menu = {"faults", 10}},
                 [this] { cutLink(); });
+    const auto isAnyCut = [this] {
+        const ClusterView& view = *m_shell.bench.feed.view();
+        return std::ranges::any_of(view.links, isCutAnyWay) ||
+               std::ranges::any_of(view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
+    };
+    actions.add({.id = "fault.heal",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Heal all links"),
+                 .keys = "Ctrl+H",
+                 .menu = {"faults", 13},
+                 .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), isAnyCut}},
+                [this] { m_shell.bench.client.execute(HealAll{}); });
+}
+
+void FaultActions::addPartition() {
+    Actions& actions = m_shell.actions;
+    StageView& stage = m_shell.part<TwinStages>().stage();
     actions.add({.id = "fault.partition",
                  .label = QT_TRANSLATE_NOOP("Shell", "Partition"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Drag a line between the servers to split them"),
@@ -74,43 +92,42 @@ void FaultActions::addLinkFaults() {
     connect(&m_shell.mode, &WindowMode::changed, this, [this, &stage] {
         if (stage.partitionMode() && !m_shell.isShown(kDefaultView)) stage.setPartitionMode(false);
     });
-    connect(&stage, &StageView::partitionModeChanged, this, [this, &stage, chosen = std::string()](bool on) mutable {
+    connect(&stage, &StageView::partitionModeChanged, this, [this, chosen = std::string()](bool on) mutable {
         // The line is drawn in the Overview. Afterward, the view is chosen as it was before.
         if (on) chosen = m_shell.mode.state().chosenView;
         if (on) m_shell.show(kDefaultView);
         else if (chosen.empty() && m_shell.isShown(kDefaultView)) m_shell.mode.set(&WindowState::chosenView, {});
-        const auto choose = [this, &stage] {
-            stage.setPartitionMode(false);
-            m_shell.actions.action("fault.sides").trigger();
-        };
-        m_shell.messages.post({.owner = "partition",
-                               .text = on ? tr("Drag a line between the servers to split the network.") : QString(),
-                               .offers = {{tr("Choose sides instead…"), choose}}});
-        m_shell.actions.refresh();
+        promptForSides();
     });
+    connect(&stage, &StageView::sidesPicked, this, &FaultActions::promptForSides);
+    // The prompt must not hide the caption of whatever the user does instead.
+    connect(&m_shell.bench.client, &LabClient::asked, &stage, [&stage] { stage.setPartitionMode(false); });
     actions.add({.id = "fault.sides",
                  .label = QT_TRANSLATE_NOOP("Shell", "Partition by choosing sides…"),
                  .keys = "Ctrl+Shift+P",
                  .menu = {"faults", 12}},
-                [this] {
-                    auto* dialog = new SidesDialog(static_cast<int>(m_shell.bench.feed.view()->servers.size()),
-                                                   m_shell.bench.feed.myIds(), &m_shell.window);
-                    dialog->setAttribute(Qt::WA_DeleteOnClose);
-                    connect(dialog, &SidesDialog::chosen, this,
-                            [this](const Partition& sides) { m_shell.bench.client.execute(sides); });
-                    dialog->open();
-                });
-    const auto isAnyCut = [this] {
-        const ClusterView& view = *m_shell.bench.feed.view();
-        return std::ranges::any_of(view.links, isCutAnyWay) ||
-               std::ranges::any_of(view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
-    };
-    actions.add({.id = "fault.heal",
-                 .label = QT_TRANSLATE_NOOP("Shell", "Heal all links"),
-                 .keys = "Ctrl+H",
-                 .menu = {"faults", 13},
-                 .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), isAnyCut}},
-                [this] { m_shell.bench.client.execute(HealAll{}); });
+                [&stage] { stage.pickSides(); });
+    const auto hasSides = [&stage] { return stage.pickedSides().has_value(); };
+    actions.add({.id = "fault.split",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Cut off"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Cuts the marked servers and clients off from the others"),
+                 .button = {ButtonPlace::Bar::Strip, 30, {}, hasSides},
+                 .isEnabled = hasSides,
+                 .isSearchable = false},
+                [&stage] { stage.splitPicked(); });
+}
+
+void FaultActions::promptForSides() {
+    const StageView& stage = m_shell.part<TwinStages>().stage();
+    QString prompt;
+    if (const std::optional<Partition> sides = stage.pickedSides())
+        prompt =
+            tr("%1. Press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.")
+                .arg(partitionWords(*sides, m_shell.bench.feed.myIds()));
+    else if (stage.partitionMode())
+        prompt = tr("Drag a line to split the network, or click the servers and clients of one side.");
+    m_shell.part<CaptionBar>().setPrompt(prompt);
+    m_shell.refresh();
 }
 
 void FaultActions::addPacketFaults() {
@@ -173,7 +190,7 @@ void FaultActions::askForLink() {
         const auto add = [this, links](const QString& text, const Command& command) {
             links->addAction(text, this, [this, command] { m_shell.bench.client.execute(command); });
         };
-        add(tr("Cut all"), CutLink{server.id, ServerId{}, false});
+        add(tr("Cut all"), isolationOf(view, server.id));
         add(tr("Heal all"), HealLink{server.id, ServerId{}});
         links->addSeparator();
         for (const LinkView& link : view.links) {

@@ -23,6 +23,8 @@ public:
 private:
     void addServerFaults();
     void addLinkFaults();
+    void addPartition();
+    void promptForSides();
     void addPacketFaults();
     void onServer(bool mustRun, const std::function<Command(const ServerView&)>& make);
     void cutLink();

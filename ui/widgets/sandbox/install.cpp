@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does to an ensemble: requests, faults, set-up and real clients.
+#include "ui/plans/side_plan.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/sandbox/call_actions.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
@@ -8,6 +9,7 @@
 #include "ui/widgets/sandbox/quick_actions.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/seal_dialog.h"
+#include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/sandbox/traffic_action.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -18,27 +20,26 @@
 namespace zab {
 namespace {
 
-void connectView(Shell& shell, CallActions& calls) {
+void connectView(Shell& shell, Requests& requests, CallActions& calls) {
     StageView& stage = shell.part<TwinStages>().stage();
-    // Auto would follow the write to the Writes view, away from the znode that the user is editing.
-    const auto stayInTree = [&shell] {
-        const std::string tree(viewName(ViewKind::Tree));
-        if (shell.mode.layout().view == tree) shell.mode.set(&WindowState::chosenView, tree);
-    };
     QObject::connect(&stage, &StageView::menuBegun, &calls, &CallActions::fillFor);
-    QObject::connect(&stage, &StageView::partMenuBegun, &calls,
-                     [&calls, stayInTree](QMenu* menu, const HitTarget& target) {
-                         if (target.kind != HitKind::Value) return;
-                         calls.fillForZnodeOn(menu, target.server, target.path);
-                         QObject::connect(menu, &QMenu::triggered, &calls, stayInTree);
-                     });
+    QObject::connect(&stage, &StageView::partMenuBegun, &calls, [&calls](QMenu* menu, const HitTarget& target) {
+        if (target.kind == HitKind::Value) calls.fillForZnodeOn(menu, target.server, target.path);
+    });
+    QObject::connect(&stage, &StageView::inspectRequested, &calls, [&shell, &calls](const HitTarget& target) {
+        if (!shell.progress().can.takesCommands || !shell.mode.layout().actionStrip) return;
+        calls.showButtons(target.kind == HitKind::Answer ? HitTarget{.kind = HitKind::Client, .client = target.client}
+                                                         : target);
+    });
     QObject::connect(&stage, &StageView::targetDoubleClicked, &calls,
-                     [&shell, &stage, &calls, stayInTree](const HitTarget& target) {
+                     [&shell, &stage, &calls](const HitTarget& target) {
                          if (!shell.progress().can.takesCommands) return;
                          if (target.kind == HitKind::Client) stage.openClient(target.client);
-                         if (target.kind != HitKind::Value) return;
-                         stayInTree();
-                         calls.edit(target.server, target.path);
+                         if (target.kind == HitKind::Value) calls.edit(target.server, target.path);
+                     });
+    QObject::connect(&stage, &StageView::clientDropped, &requests,
+                     [&shell, &requests](ClientId client, ServerId server) {
+                         requests.send({connectionTo(*shell.bench.feed.view(), client, server)});
                      });
 }
 
@@ -47,10 +48,11 @@ void connectView(Shell& shell, CallActions& calls) {
 void installSandbox(Shell& shell) {
     shell.actions.addMenu({"client", QT_TRANSLATE_NOOP("Shell", "Choose a request"), {"simulate", 16}});
     auto* requests = new Requests(shell);
-    auto* calls = new CallActions(shell, *requests);
-    connectView(shell, *calls);
+    auto* sender = new SecondTry(shell, *requests);
+    auto* calls = new CallActions(shell, *requests, *sender);
+    connectView(shell, *requests, *calls);
     QObject::connect(&shell.part<TreePanel>(), &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
-    new QuickActions(shell, *requests, *calls);
+    new QuickActions(shell, *sender, *calls);
     new FaultActions(shell);
     addTrafficAction(shell);
 

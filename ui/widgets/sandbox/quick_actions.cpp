@@ -2,10 +2,8 @@
 #include "ui/widgets/sandbox/quick_actions.h"
 
 #include "ui/widgets/sandbox/call_actions.h"
-#include "ui/widgets/sandbox/requests.h"
+#include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
-#include "ui/widgets/stage/stage_view.h"
-#include "ui/widgets/stage/twin_stages.h"
 
 namespace zab {
 namespace {
@@ -15,8 +13,8 @@ ButtonPlace stripButton(int rank) { return {ButtonPlace::Bar::Strip, rank}; }
 
 }  // namespace
 
-QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
-    : QObject(&shell), m_shell(shell), m_requests(requests), m_calls(calls) {
+QuickActions::QuickActions(Shell& shell, SecondTry& sender, CallActions& calls)
+    : QObject(&shell), m_shell(shell), m_sender(sender), m_calls(calls) {
     Actions& actions = shell.actions;
     actions.add(
         {.id = "write",
@@ -25,7 +23,9 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
          .keys = "Shift+W",
          .menu = {"simulate", 10},
          .button = stripButton(1)},
-        [this] { run([this](RequestPlanner planner) { return planner.write(m_calls.path(), m_calls.takeValue()); }); });
+        [this] {
+            run([this](RequestPlanner planner) { return planner.write(m_calls.path(), m_calls.offeredValue()); });
+        });
     actions.add(
         {.id = "read",
          .label = QT_TRANSLATE_NOOP("Shell", "Read"),
@@ -36,19 +36,15 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
         [this] {
             run([this](RequestPlanner planner) { return planner.read(m_calls.path(), m_calls.offeredValue()); });
         });
-    actions.add({.id = "watch",
-                 .label = QT_TRANSLATE_NOOP("Shell", "Watch"),
-                 .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to trigger it."),
-                 .menu = {"simulate", 12},
-                 .button = stripButton(3)},
-                [this] {
-                    run([this](RequestPlanner planner) {
-                        RequestPlan plan = planner.watch(m_calls.path(), m_calls.offeredValue());
-                        m_shell.part<TwinStages>().stage().openClient(
-                            std::get<ClientCall>(plan.request).client);  // the Tree view shows its watch
-                        return plan;
-                    });
-                });
+    actions.add(
+        {.id = "watch",
+         .label = QT_TRANSLATE_NOOP("Shell", "Watch"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to trigger it."),
+         .menu = {"simulate", 12},
+         .button = stripButton(3)},
+        [this] {
+            run([this](RequestPlanner planner) { return planner.watch(m_calls.path(), m_calls.offeredValue()); });
+        });
     addLockActions();
     actions.add({.id = "client.add",
                  .label = QT_TRANSLATE_NOOP("Shell", "Add client"),
@@ -61,7 +57,9 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
     connect(
         &shell.bench.feed, &TraceFeed::batchArrived, this,
         [this] {
-            if (m_waiting && !m_shell.bench.feed.waits()) start(std::exchange(m_waiting, nullptr));
+            if (!m_waiting || m_shell.bench.feed.waits()) return;
+            m_shell.bench.client.resumeAction(m_action);
+            start(std::exchange(m_waiting, nullptr));
         },
         Qt::QueuedConnection);
 }
@@ -74,7 +72,8 @@ void QuickActions::addLockActions() {
                          .button = stripButton(4)},
                         [this] {
                             run([this](RequestPlanner planner) {
-                                if (!m_shell.isShown("locks")) m_shell.mode.set(&WindowState::chosenView, {});
+                                if (!m_shell.isShown("locks") && !m_shell.isShown("all"))
+                                    m_shell.mode.set(&WindowState::chosenView, {});
                                 return planner.lock();
                             });
                         });
@@ -86,31 +85,26 @@ void QuickActions::addLockActions() {
                          .button = {ButtonPlace::Bar::Strip, 20, {}, [release] { return release().has_value(); }},
                          .isEnabled = [release] { return release().has_value(); }},
                         [this, release] {
-                            if (const std::optional<Command> command = release()) m_requests.send({*command});
+                            if (const std::optional<Command> command = release()) m_sender.send({{}, *command});
                         });
 }
 
 // A request needs a leader. If there is none, an election that can succeed is skipped first.
 void QuickActions::run(const Plan& plan) {
     const ClusterView& view = *m_shell.bench.feed.view();
-    if (m_shell.progress().playing) m_shell.bench.client.post(Pause{});
-    if (!view.leader) {
+    if (m_shell.progress().playing && !view.traffic.isOn) m_shell.bench.client.post(Pause{});
+    if (!view.leader && !view.traffic.isOn) {
         RunUntil election;
         election.time = msec(600);
         m_shell.bench.client.runAtOnce({0, {}, election});
     }
+    m_action = m_shell.bench.client.currentAction();
     if (m_shell.bench.feed.waits()) m_waiting = plan;
     else start(plan);
 }
 
 void QuickActions::start(const Plan& plan) {
-    const Selection& selected = m_shell.bench.lens.selection();
-    const ActorId at = selected.kind == Selection::Kind::Client
-                           ? ActorId(selected.client)
-                           : ActorId(selected.kind == Selection::Kind::Server ? selected.server : ServerId());
-    const RequestPlan planned = plan(RequestPlanner(*m_shell.bench.feed.view(), at));
-    for (const std::vector<Command>& commands : planned.preparation) m_requests.prepare(commands);
-    m_requests.send({planned.request});
+    m_sender.send(plan(RequestPlanner(*m_shell.bench.feed.view(), m_calls.selected())));
 }
 
 }  // namespace zab

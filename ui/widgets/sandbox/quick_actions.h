@@ -11,13 +11,13 @@
 namespace zab {
 
 class CallActions;
-class Requests;
+class SecondTry;
 class Shell;
 
 class QuickActions : public QObject {
     Q_OBJECT
 public:
-    QuickActions(Shell& shell, Requests& requests, CallActions& calls);
+    QuickActions(Shell& shell, SecondTry& sender, CallActions& calls);
 
 private:
     using Plan = std::function<RequestPlan(RequestPlanner)>;
@@ -26,9 +26,10 @@ private:
     void start(const Plan& plan);
 
     Shell& m_shell;
-    Requests& m_requests;
+    SecondTry& m_sender;
     CallActions& m_calls;
-    Plan m_waiting;  ///< until the engine has caught up with earlier clicks
+    Plan m_waiting;              ///< until the engine has caught up with earlier clicks
+    std::uint64_t m_action = 0;  ///< of that click, for Undo
 };
 
 }  // namespace zab

@@ -60,15 +60,6 @@ std::size_t StageView::Private::paneAt(QPointF point) const {
     return pane;
 }
 
-std::map<ServerId, QRectF> StageView::Private::cards() const {
-    const QRectF pane = paneOf(paneAt(pressAt));
-    std::map<ServerId, QRectF> found;
-    for (const ShapeGroup& thing : scene.things)
-        if (thing.target.kind == HitKind::Server && pane.contains(thing.bounds.center()))
-            found.emplace(thing.target.server, thing.bounds);
-    return found;
-}
-
 // --- Pointing and clicking -------------------------------------------------------------------------------------------
 
 void StageView::Private::hover(QPointF at) {
@@ -129,6 +120,9 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
             d->drag = Private::Drag::Pan;
             d->grabOffset = tree->first + d->pressAt;
             setCursor(Qt::ClosedHandCursor);
+        } else if (d->canDragClient()) {
+            d->drag = Private::Drag::Client;
+            setCursor(Qt::ClosedHandCursor);
         } else if (d->pressed && d->pressed.kind != HitKind::Link && !d->partitioning) {
             if (d->pressed.kind != HitKind::Server || d->kinds[pane] != ViewKind::Overview) return;
             d->drag = Private::Drag::Server;
@@ -152,6 +146,8 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
     d->build(Private::Built::Picture);
     const Private::Drag drag = std::exchange(d->drag, Private::Drag::None);
     if (drag == Private::Drag::Line) return d->finishLine();
+    if (drag == Private::Drag::Client) return d->dropClient(e->position());
+    if (drag == Private::Drag::Pressed && d->partitioning) return d->switchSide(d->cardAt(e->position()));
     if (drag == Private::Drag::Pan) return d->hover(e->position());
     if (drag == Private::Drag::Server) {
         emit serversMoved();
@@ -166,6 +162,7 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
 // The first click may have opened the details drawer and moved the thing, so the thing of that click counts.
 void StageView::mouseDoubleClickEvent(QMouseEvent* e) {
     if (e->button() != Qt::LeftButton) return;
+    if (d->partitioning) return mousePressEvent(e);
     if (d->pressed) return emit targetDoubleClicked(HitTarget(d->pressed));
     if (!treePanAt(scene(), e->position())) return;
     set(&StageOptions::treePan, std::nullopt);
@@ -211,27 +208,6 @@ void StageView::wheelEvent(QWheelEvent* e) {
     set(&StageOptions::treeZoom, zoom);
     set(&StageOptions::treePan, std::nullopt);  // the rows have another height now
     d->startMotion(false);
-}
-
-// --- Drawing a partition ---------------------------------------------------------------------------------------------
-
-void StageView::Private::sides(const QLineF& line, std::vector<ServerId>& left, std::vector<ServerId>& right) const {
-    const QPointF v = line.p2() - line.p1();
-    for (const auto& [id, card] : cards()) {
-        const QPointF w = card.center() - line.p1();
-        (v.x() * w.y() - v.y() * w.x() < 0 ? left : right).push_back(id);
-    }
-}
-
-void StageView::Private::finishLine() {
-    constexpr double kSlip = 40;  // a slip of the hand cuts nothing
-    std::vector<ServerId> left, right;
-    if (cut.length() > kSlip) sides(cut, left, right);
-    cut = QLineF();
-    q->update();
-    q->setPartitionMode(false);
-    const bool hasAll = left.size() + right.size() == view->servers.size();  // a view may fold some servers
-    if (hasAll && !left.empty() && !right.empty()) emit q->commandRequested(Partition{{left, right}});
 }
 
 }  // namespace zab

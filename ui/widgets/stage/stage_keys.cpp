@@ -16,6 +16,7 @@ std::vector<const ShapeGroup*> StageView::Private::stops() const {
     for (const ShapeGroup& thing : scene.things) {
         const HitKind kind = thing.target.kind;
         if (thing.name.isEmpty() || kind == HitKind::None || kind == HitKind::Stage || kind == HitKind::Power) continue;
+        if (partitioning && kind != HitKind::Server && kind != HitKind::Client) continue;
         if (scene.find(thing.target) == &thing) found.push_back(&thing);  // a split may show it twice
     }
     std::ranges::stable_sort(found, {}, [](const ShapeGroup* thing) {
@@ -74,7 +75,7 @@ void StageView::Private::moveFocus(QPointF direction) {
 bool StageView::focusNextPrevChild(bool next) { return d->moveFocus(next) || QWidget::focusNextPrevChild(next); }
 
 bool StageView::Private::escape() {
-    if (drag == Drag::Line || partitioning) {
+    if (drag == Drag::Line || drag == Drag::Client || partitioning) {
         drag = Drag::None;
         q->setPartitionMode(false);
     } else if (keyboard && options.selected) {
@@ -89,7 +90,10 @@ bool StageView::Private::escape() {
 
 void StageView::keyPressEvent(QKeyEvent* e) {
     if (e->key() == Qt::Key_Escape && d->escape()) return;
+    if (d->partitioning && (e->key() == Qt::Key_Return || e->key() == Qt::Key_Enter)) return splitPicked();
     if (!d->keyboard || !d->options.selected) return QWidget::keyPressEvent(e);
+    if (const HitTarget& card = d->options.selected; d->partitioning && e->key() == Qt::Key_Space)
+        return d->switchSide(card.client ? ActorId(card.client) : ActorId(card.server));
     switch (e->key()) {
         case Qt::Key_Left: return d->moveFocus(QPointF(-1, 0));
         case Qt::Key_Right: return d->moveFocus(QPointF(1, 0));

@@ -98,7 +98,7 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
     emit q->menuBegun(menu, s.id);
     if (up) {
-        add(menu, "crash", StageView::tr("Crash %1").arg(id), powerOff(s.id))->setStatusTip(StageView::tr("Unsynced writes are lost"));
+        add(menu, "crash", StageView::tr("Crash %1").arg(id), powerOff(s.id))->setStatusTip(StageView::tr("Unsynced writes and queued packets are lost"));
         add(menu, "crash-keep", StageView::tr("Crash %1, keep unsynced writes").arg(id), CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true})
             ->setStatusTip(StageView::tr("Unsynced writes survive the crash"));
         if (s.life == ServerLife::Frozen) add(menu, "thaw", StageView::tr("Thaw %1").arg(id), FreezeServer{s.id, false});
@@ -118,7 +118,7 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     }
     fillFilesMenu(menu, s);
     fillZooCfgMenu(menu, s);
-    add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), CutLink{s.id, {}, false});
+    add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), isolationOf(*view, s.id));
     add(menu, "heal", StageView::tr("Heal all of %1's links").arg(id), HealLink{s.id, {}});
     if (options.moved.count(s.id.value)) {
         menu->addSeparator();
@@ -181,7 +181,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Co-located with"));
     beside->menuAction()->setStatusTip(StageView::tr("If the chosen server is cut off from another server, the client cannot reach that server either"));
     for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id, view->myIds), StandAt{client, s.id}, it->at == s.id);
-    addTick(beside, StageView::tr("None (not affected by partitions)"), StandAt{client, {}}, !it->at);
+    addTick(beside, StageView::tr("None"), StandAt{client, {}}, !it->at);
     if (!it->cut) add(menu, "scissors", StageView::tr("Cut its network connection"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Neither side is notified: the client and the servers just stop hearing from each other"));
     if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network connection"), HealLink{client, {}});
     add(menu, "timeout", StageView::tr("Expire session"), ExpireSession{{.client = client}})->setEnabled(it->lastSession && !it->expired);
@@ -189,7 +189,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     add(menu, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(it->alive && !it->expired);
     if (isRealClient(client)) return;   // the rest is up to its program
     QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
-    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id, view->myIds), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
+    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id, view->myIds), connectionTo(*view, client, s.id), it->connected && it->server == s.id);
     QMenu* callback = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Callback duration"));
     for (const std::int64_t us : withPresent({0, 100000, 1000000, 5000000, 30000000}, it->callbackTime.us))
         addTick(callback, us == 0 ? StageView::tr("Instant") : durationWord(usec(us)), SetCallbackTime{client, usec(us)}, it->callbackTime.us == us);

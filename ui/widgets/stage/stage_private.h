@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/paint/frame_painter.h"
+#include "ui/plans/side_plan.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/step_motion.h"
 
@@ -32,8 +33,9 @@ struct StageView::Private {
     QCustomPlot* chart = nullptr;  ///< made when it is first shown
     QTimer chartTimer{q};
 
-    enum class Drag : std::uint8_t { None, Pressed, Server, Line, Pan } drag = Drag::None;
+    enum class Drag : std::uint8_t { None, Pressed, Server, Client, Line, Pan } drag = Drag::None;
     bool partitioning = false;  ///< the next drag draws a partition line
+    SplitOff picked;            ///< the cards that have been clicked while partitioning
     HitTarget pressed;
     QPointF pressAt, grabOffset;
     QLineF cut;
@@ -48,7 +50,6 @@ struct StageView::Private {
     bool flows() const { return isAnimated && view && view->playing && view->traffic.isOn; }
     void showChartSoon();
     void showChart();
-    void paintCut(QPainter& painter) const;
     void paintFocus(QPainter& painter) const;
 
     const ServerView* server(ServerId id) const;
@@ -57,16 +58,24 @@ struct StageView::Private {
     /// Which of `kinds` is at that point, and where it is.
     std::size_t paneAt(QPointF point) const;
     QRectF paneOf(std::size_t pane) const;
-    /// The cards of the servers in the view where the mouse was pressed.
-    std::map<ServerId, QRectF> cards() const;
     void hover(QPointF at);
     /// Does what a click on the thing does.
     void press(ShapeGroup thing);
     /// Selects it for the whole window.
     void choose(const HitTarget& target);
-    void sides(const QLineF& line, std::vector<ServerId>& left, std::vector<ServerId>& right) const;
-    void finishLine();
     void panTree(QPointF pan);
+
+    // Dragging a client, and choosing the sides of a partition (stage_gestures.cpp)
+    /// The cards of the servers and clients in the view at that point.
+    std::map<ActorId, QRectF> cards(QPointF point) const;
+    ActorId cardAt(QPointF point) const;
+    bool canDragClient() const;
+    void dropClient(QPointF at);
+    SplitOff sidesOfLine() const;
+    void finishLine();
+    void switchSide(ActorId actor);
+    void paintDraggedClient(QPainter& painter) const;
+    void paintSides(QPainter& painter) const;
 
     /// What Tab walks through.
     std::vector<const ShapeGroup*> stops() const;

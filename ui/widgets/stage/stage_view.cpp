@@ -107,6 +107,9 @@ HitTarget StageView::selection() const { return d->options.selected; }
 void StageView::setPartitionMode(bool on) {
     if (d->partitioning == on) return;
     d->partitioning = on;
+    d->picked.clear();
+    d->pressAt = {};
+    if (!on && std::exchange(d->keyboard, false)) d->choose({});  // the arrow keys step again
     if (!on && d->drag == Private::Drag::Line) d->drag = Private::Drag::None;
     setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
     update();
@@ -151,38 +154,9 @@ void StageView::paintEvent(QPaintEvent*) {
     else if (d->motion.isRunning()) d->painter.paint(p, d->motion.frame(d->scene), ground);
     else d->painter.paint(p, d->scene, ground);
     p.setRenderHint(QPainter::Antialiasing);
-    d->paintCut(p);
+    d->paintSides(p);
+    d->paintDraggedClient(p);
     d->paintFocus(p);
-}
-
-void StageView::Private::paintCut(QPainter& p) const {
-    if (drag != Drag::Line && !partitioning) return;
-    const QColor ink = theme.color(Ink::Down);
-    if (drag == Drag::Line && cut.length() > 2) {
-        std::vector<ServerId> left, right;
-        sides(cut, left, right);
-        QLineF whole = cut;  // the line cuts the whole view, not only where it was dragged
-        const double far = q->width() + q->height();
-        const QPointF u = (cut.p2() - cut.p1()) / cut.length();
-        whole.setPoints(cut.p1() - u * far, cut.p2() + u * far);
-        QColor thin = ink;
-        thin.setAlpha(120);
-        p.setPen(QPen(thin, 1.5, Qt::DashLine));
-        p.drawLine(whole);
-        p.setPen(QPen(ink, 3.5, Qt::SolidLine, Qt::RoundCap));
-        p.drawLine(cut);
-        p.setBrush(Qt::NoBrush);
-        for (const auto& [id, card] : cards()) {
-            const bool isLeft = std::find(left.begin(), left.end(), id) != left.end();
-            p.setPen(QPen(theme.color(isLeft ? Ink::Accent : Ink::Down), 3, isLeft ? Qt::SolidLine : Qt::DashLine));
-            p.drawRoundedRect(card.adjusted(-6, -6, 6, 6), 12, 12);
-        }
-    }
-    if (partitioning && drag != Drag::Line) {
-        p.setPen(QPen(ink, 2, Qt::DashLine));
-        p.setBrush(Qt::NoBrush);
-        p.drawRect(QRectF(q->rect()).adjusted(2, 2, -2, -2));
-    }
 }
 
 void StageView::Private::paintFocus(QPainter& p) const {
@@ -232,7 +206,7 @@ bool StageView::event(QEvent* e) {
         // While the frame is on an object, arrows and Enter belong to it and not to the run.
         const int k = static_cast<QKeyEvent*>(e)->key();
         if (k == Qt::Key_Left || k == Qt::Key_Right || k == Qt::Key_Up || k == Qt::Key_Down || k == Qt::Key_Return ||
-            k == Qt::Key_Enter || k == Qt::Key_Escape) {
+            k == Qt::Key_Enter || k == Qt::Key_Escape || (k == Qt::Key_Space && d->partitioning)) {
             e->accept();
             return true;
         }

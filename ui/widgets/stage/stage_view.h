@@ -50,9 +50,14 @@ public:
     /// What the rest of the window has selected; emits nothing.
     void setSelection(const HitTarget& target);
     HitTarget selection() const;
-    /// The next drag draws a partition line, wherever it starts.
+    /// The next drag draws a partition line, wherever it starts, and a click moves a card to the other side.
     void setPartitionMode(bool on);
     bool partitionMode() const;
+    /// Partition mode for the keyboard. A minority is picked at first.
+    void pickSides();
+    /// Nothing until the picked cards make two sides.
+    std::optional<Partition> pickedSides() const;
+    void splitPicked();
 
     /// The picture after the motion, with the names and states of its things.
     const StageScene& scene() const;
@@ -76,6 +81,8 @@ signals:
     void buttonPressed(const zab::HitTarget& target);
     void targetDoubleClicked(const zab::HitTarget& target);
     void partitionModeChanged(bool on);
+    void sidesPicked();
+    void clientDropped(zab::ClientId client, zab::ServerId server);
     /// The pointer is over this thing now; none when it leaves.
     void pointedAt(const zab::HitTarget& target);
     /// The menu of a server, a client or the background is still empty, so what is added now comes first.

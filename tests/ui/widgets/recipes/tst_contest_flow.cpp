@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Contests through the real window: every recipe is started by the dialog, its acts are tried, and whoever dies stands in line until its session is over.
+// Contests through the real window: every recipe is started by the form, its acts are tried, and whoever dies stands in line until its session is over.
 #include "tests/ui/widgets/recipes/recipe_window.h"
 #include "tests/waiting.h"
 #include "ui/text/recipe_words.h"
-#include "ui/widgets/recipes/contest_dialog.h"
+#include "ui/widgets/recipes/recipe_form.h"
 
 #include <QAction>
 #include <QComboBox>
-#include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -24,17 +23,17 @@ private slots:
     void init() { makeWindow({1600, 1000}); }
     void cleanup() { dropWindow(); }
     void aContestIsStarted();
-    void everyRecipeIsStartedByTheDialog_data();
-    void everyRecipeIsStartedByTheDialog();
-    void theDialogSaysWhatIsWrong();
+    void everyRecipeIsStartedByTheForm_data();
+    void everyRecipeIsStartedByTheForm();
+    void theFormSaysWhatIsWrong();
     void theDeadStandInLine();
     void theFirstRecipeComesToTheFront();
     void theEmptyCapViewStartsARunWithEureka();
 
 private:
-    ContestDialog* openDialog();
+    RecipeForm* openForm();
     template <typename Field>
-    Field* field(const QDialog* dialog, const char* name) const;
+    Field* field(const QWidget* form, const char* name) const;
 };
 
 void TestContestFlow::aContestIsStarted() {
@@ -54,39 +53,39 @@ void TestContestFlow::aContestIsStarted() {
     QCOMPARE(panel().path(), std::string("/locks/many"));
 }
 
-/// The dialog as a person finds it: the button, the fields by their names, Start.
-ContestDialog* TestContestFlow::openDialog() {
+/// The form as a person finds it: the button, the fields by their names, Start.
+RecipeForm* TestContestFlow::openForm() {
     QTest::mouseClick(m_window->findChild<QToolButton*>(QStringLiteral("contest")), Qt::LeftButton);
-    ContestDialog* dialog = nullptr;
-    [&] { QTRY_VERIFY((dialog = m_window->findChild<ContestDialog*>()) != nullptr && dialog->isVisible()); }();
-    return dialog;
+    RecipeForm* form = nullptr;
+    [&] { QTRY_VERIFY((form = m_window->findChild<RecipeForm*>()) != nullptr && form->isVisible()); }();
+    return form;
 }
 
 template <typename Field>
-Field* TestContestFlow::field(const QDialog* dialog, const char* name) const {
-    for (Field* f : dialog->findChildren<Field*>())
+Field* TestContestFlow::field(const QWidget* form, const char* name) const {
+    for (Field* f : form->findChildren<Field*>())
         if (f->accessibleName() == QLatin1String(name) && f->isVisible()) return f;
     return nullptr;
 }
 
-void TestContestFlow::everyRecipeIsStartedByTheDialog_data() {
+void TestContestFlow::everyRecipeIsStartedByTheForm_data() {
     QTest::addColumn<int>("kind");
     QTest::addColumn<QString>("path");
     QTest::addColumn<QStringList>("fields");
     QTest::addColumn<int>("holding");
-    const QStringList lock{"Waiting clients watch", "Znodes", "Check for the znode after a lost reply (protected)", "Hold for", "Turns per client", "Contenders"};
+    const QStringList lock{"Waiters watch", "Znodes", "Find the znode after a lost reply", "Hold for", "Turns per client", "Contenders"};
     QTest::newRow("lock") << int(RecipeKind::Lock) << "/locks/a" << lock << 1;
-    QTest::newRow("read/write lock") << int(RecipeKind::ReadWriteLock) << "/locks/table" << (lock.mid(1) << "Readers before each writer") << -1;   // as they come: one writer or some readers
+    QTest::newRow("read/write lock") << int(RecipeKind::ReadWriteLock) << "/locks/table" << (lock.mid(1) << "Readers per writer") << -1;   // as they come: one writer or some readers
     QTest::newRow("election") << int(RecipeKind::Election) << "/election" << lock.mid(1) << 1;
     QTest::newRow("barrier") << int(RecipeKind::Barrier) << "/barrier" << QStringList{"First client sets the barrier", "Clients"} << 0;
-    QTest::newRow("double barrier") << int(RecipeKind::DoubleBarrier) << "/room" << QStringList{"Clients needed to start", "Clients"} << 4;
+    QTest::newRow("double barrier") << int(RecipeKind::DoubleBarrier) << "/room" << QStringList{"Clients needed", "Clients"} << 4;
     QTest::newRow("queue") << int(RecipeKind::Queue) << "/queue" << QStringList{"Producers", "Items per producer", "Items per consumer", "Znodes"} << 0;
     QTest::newRow("group") << int(RecipeKind::Group) << "/group" << QStringList{"Name", "Members"} << 4;
     QTest::newRow("configuration") << int(RecipeKind::Config) << "/config" << QStringList{"Initial data", "First client creates the znode"} << 4;
     QTest::newRow("service") << int(RecipeKind::Service) << "/services/orders" << QStringList{"Service providers", "Address"} << 4;
 }
 
-void TestContestFlow::everyRecipeIsStartedByTheDialog() {
+void TestContestFlow::everyRecipeIsStartedByTheForm() {
     QFETCH(int, kind);
     QFETCH(QString, path);
     QFETCH(QStringList, fields);
@@ -94,12 +93,12 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
     open("start-all-at-once.lab", 20);
     QVERIFY(view().leader);
     QSignalSpy problems(&panel(), &RecipePanel::problem);
-    ContestDialog* dialog = openDialog();
-    field<QComboBox>(dialog, "Recipe")->setCurrentIndex(kind);
-    for (const QString& name : fields) QVERIFY2(field<QWidget>(dialog, qPrintable(name)), qPrintable(name));
-    if (kind != int(RecipeKind::Lock)) QVERIFY(!field<QWidget>(dialog, "Waiting clients watch"));
-    QCOMPARE(field<QLineEdit>(dialog, "Path")->text(), path);
-    QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
+    RecipeForm* form = openForm();
+    field<QComboBox>(form, "Recipe")->setCurrentIndex(kind);
+    for (const QString& name : fields) QVERIFY2(field<QWidget>(form, qPrintable(name)), qPrintable(name));
+    if (kind != int(RecipeKind::Lock)) QVERIFY(!field<QWidget>(form, "Waiters watch"));
+    QCOMPARE(field<QLineEdit>(form, "Path")->text(), path);
+    QTest::mouseClick(button("recipe.begin"), Qt::LeftButton);
     restUntilDrawn();
     QCOMPARE(problems.count(), 0);
     QCOMPARE(panel().path(), path.toStdString());
@@ -128,14 +127,14 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
     QCOMPARE(problems.count(), 0);
 }
 
-void TestContestFlow::theDialogSaysWhatIsWrong() {
+void TestContestFlow::theFormSaysWhatIsWrong() {
     open("lock-chain-and-herd.lab", 2);
-    ContestDialog* dialog = openDialog();
-    QPushButton* start = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
-    const auto problem = [&] { return dialog->findChild<QLabel*>(QStringLiteral("problem"))->text(); };
+    RecipeForm* form = openForm();
+    QAbstractButton* start = button("recipe.begin");
+    const auto problem = [&] { return form->findChild<QLabel*>(QStringLiteral("problem"))->text(); };
     // It suggests more of what is looked at: further clients at the same path.
-    auto* path = field<QLineEdit>(dialog, "Path");
-    auto* first = field<QSpinBox>(dialog, "First client");
+    auto* path = field<QLineEdit>(form, "Path");
+    auto* first = field<QSpinBox>(form, "First client");
     QCOMPARE(path->text(), QString::fromStdString(kChain));
     QCOMPARE(first->value(), 9);
     QVERIFY2(start->isEnabled() && problem().isEmpty(), qPrintable(problem()));
@@ -148,7 +147,7 @@ void TestContestFlow::theDialogSaysWhatIsWrong() {
         QVERIFY2(start->isEnabled() == fine && problem().isEmpty() == fine, wrong);
     }
     path->setText(QString::fromStdString(kChain));
-    field<QComboBox>(dialog, "Recipe")->setCurrentIndex(int(RecipeKind::Queue));
+    field<QComboBox>(form, "Recipe")->setCurrentIndex(int(RecipeKind::Queue));
     path->setText(QString::fromStdString(kChain));
     QVERIFY2(problem().contains(QStringLiteral("Another recipe (")) && problem().contains(QStringLiteral("is already using /locks/chain")), qPrintable(problem()));
     path->setText(QStringLiteral("/elsewhere"));

@@ -7,7 +7,7 @@
 #include "ui/text/event_text.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/recipes/contest_dialog.h"
+#include "ui/widgets/recipes/recipe_form.h"
 #include "ui/widgets/recipes/recipe_comparison.h"
 #include "ui/widgets/recipes/recipe_panel.h"
 #include "ui/widgets/recipes/recipe_plots.h"

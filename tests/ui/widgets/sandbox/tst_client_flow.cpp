@@ -7,14 +7,12 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/views/tree/tree_view.h"
-#include "ui/widgets/sandbox/call_dialog.h"
+#include "ui/widgets/sandbox/request_editor.h"
 #include "ui/widgets/shell/documents.h"
 
 #include <QApplication>
-#include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QMenu>
-#include <QPushButton>
 #include <QtTest>
 
 #include <algorithm>
@@ -172,25 +170,24 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     };
     // Nothing is selected: the path is asked for, and one that no client library takes is not.
     choose(QStringLiteral("Read…"));
-    auto* dialog = m_window->findChild<CallDialog*>();
-    QVERIFY(dialog);
-    auto* path = dialog->findChild<QLineEdit*>();
-    auto* ok = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
+    auto* editor = m_window->findChild<RequestEditor*>();
+    QVERIFY(editor);
+    auto* path = editor->findChild<QLineEdit*>();
+    auto* ok = button("request.send");
     path->setText(QStringLiteral("a"));
     QVERIFY(!ok->isEnabled());
     path->setText(QStringLiteral("/b"));
     ok->click();
     QTRY_VERIFY(asked(OpCode::GetData, "/b"));
-    QTRY_VERIFY(!m_window->findChild<CallDialog*>());
+    QTRY_VERIFY(!m_window->findChild<RequestEditor*>());
     // The path of before stands there; a write asks for the data too.
     choose(QStringLiteral("Write…"));
-    dialog = m_window->findChild<CallDialog*>();
-    QVERIFY(dialog);
-    const auto fields = dialog->findChildren<QLineEdit*>();
-    QCOMPARE(fields.size(), 2);
+    editor = m_window->findChild<RequestEditor*>();
+    QVERIFY(editor);
+    const auto fields = editor->findChildren<QLineEdit*>();
     QCOMPARE(fields[0]->text(), QStringLiteral("/b"));
     fields[1]->setText(QStringLiteral("by hand"));
-    dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok)->click();
+    button("request.send")->click();
     QTRY_VERIFY(asked(OpCode::SetData, "/b"));
     m_window->client().runStatement(std::get<Statement>(parseLine("run 30s", m_window->client().scenario())));
     rest();
@@ -202,9 +199,9 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     // A selected znode is meant: nothing is asked.
     m_window->lens().select(Selection::ofZnode({1}, "/a"));
     rest();
-    choose(QStringLiteral("Sync /a"));
+    choose(QStringLiteral("Sync"));
     QTRY_VERIFY(asked(OpCode::Sync, "/a"));
-    QVERIFY(!m_window->findChild<CallDialog*>());
+    QVERIFY(!m_window->findChild<RequestEditor*>());
 }
 
 void TestClientFlow::standsBesideByTheMenu() {
@@ -272,13 +269,13 @@ void TestClientFlow::aDoubleClickEditsAValue() {
     const QPoint middle = znode("/b")->bounds.center().toPoint();
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, middle);
     QTest::mouseDClick(&stage(), Qt::LeftButton, {}, middle);
-    auto* dialog = m_window->findChild<CallDialog*>();
-    QVERIFY(dialog);
-    const auto fields = dialog->findChildren<QLineEdit*>();
+    auto* editor = m_window->findChild<RequestEditor*>();
+    QVERIFY(editor);
+    const auto fields = editor->findChildren<QLineEdit*>();
     QCOMPARE(fields[0]->text(), QStringLiteral("/b"));
     QCOMPARE(fields[1]->text(), QStringLiteral("1"));
     fields[1]->setText(QStringLiteral("by hand"));
-    dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok)->click();
+    button("request.send")->click();
     rest();
     give("run 1s");
     QTRY_COMPARE(m_window->feed().view()->servers[2].tree.find("/b")->data, std::string("by hand"));
@@ -290,7 +287,7 @@ void TestClientFlow::theMenuOfAZnodeActsOnIt() {
     const std::unique_ptr<QMenu> menu(stage().menuFor(znode("/b")->target));
     QMap<QString, QAction*> entries;
     for (QAction* action : menu->actions()) entries[action->text()] = action;
-    for (const char* text : {"Write to /b…", "Create a child of /b…", "Watch /b", "Delete /b"})
+    for (const char* text : {"Edit /b…", "Add a child to /b…", "Watch the data of /b", "Watch the children of /b", "Delete /b"})
         QVERIFY2(entries.contains(QString::fromUtf8(text)), text);
     entries[QStringLiteral("Delete /b")]->trigger();
     rest();

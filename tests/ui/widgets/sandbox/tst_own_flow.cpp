@@ -7,11 +7,9 @@
 #include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
-#include "ui/widgets/sandbox/call_dialog.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
+#include "ui/widgets/sandbox/request_editor.h"
 
-#include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QMenu>
 #include <QPushButton>
 
@@ -112,8 +110,8 @@ private slots:
     void anAnswerBelongsToItsMoment() {
         buildThree();
         const ClusterView before = view();
+        trigger("client.plays");
         press(Qt::Key_R);
-        part<CallDialog>().findChildren<QCheckBox*>().last()->click();
         confirm("/zookeeper");
         QCOMPARE(view().now, before.now);
         m_window->client().stepForward(StepSize::Event);
@@ -135,13 +133,13 @@ private slots:
 
     void aZnodeHasItsMenu() {
         buildThree();
-        atZnode("/t-1-1", "Create a child");
+        atZnode("/t-1-1", "Add a child");
         confirm();
         atZnode("/t-1-1", "Delete");
         QVERIFY(answer().contains("has children"));
         atZnode("/t-1-1/a", "Watch");
         atZnode("/t-1-1/a", "Delete");
-        QCOMPARE(answer(), "C1 deleted /t-1-1/a through S1. C1's watch fired: NodeDeleted.");
+        QCOMPARE(answer(), "C1 deleted /t-1-1/a through S1. C3's watch fired: NodeDeleted.");
     }
 
     void aTypedRunEndsBeforeTheNextLine() {
@@ -255,11 +253,8 @@ private:
         clickEntry(text);
     }
     void confirm(const char* path = nullptr) {
-        auto* dialog = m_window->findChild<CallDialog*>();
-        QVERIFY(dialog);
-        if (path) dialog->findChild<QLineEdit*>()->setText(path);
-        QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
-        activate();
+        if (path) part<RequestEditor>().findChild<QLineEdit*>("request.path")->setText(path);
+        click("request.send");
     }
     /// Takes the first result, or the last.
     void find(const char* words, bool last = false) {

@@ -1,61 +1,61 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/recipes/contest_dialog.h"
+#include "ui/widgets/recipes/recipe_form.h"
 
 #include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/recipe_table.h"
+#include "ui/widgets/controls/frame_button.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPushButton>
+#include <QScrollArea>
 #include <QSpinBox>
 #include <QVBoxLayout>
 
 namespace zab {
 namespace {
 
-constexpr int kShownLines = 4;
-constexpr int kUsualClients = 4;   ///< the Locks view shows them all, in full
+constexpr int kUsualClients = 4;  ///< the Locks view shows them all, in full
 
 }  // namespace
 
-ContestDialog::ContestDialog(const Workbench& bench, const RecipeView* shown, QWidget* parent)
-    : QDialog(parent), m_bench(bench), m_form(new QFormLayout), m_kind(new QComboBox), m_watches(new QComboBox), m_library(new QComboBox), m_path(new QLineEdit),
-      m_text(new QLineEdit), m_first(number(1, kMostOwnClients, 1)), m_count(number(1, kMostOwnClients, kUsualClients)), m_readers(number(0, 50, 3)), m_givers(number(0, kMostOwnClients, 1)),
-      m_elements(number(1, 20, 3)), m_needed(number(1, kMostOwnClients, kUsualClients)), m_hold(number(0, 3600000, 0)), m_turns(number(1, 1000, 1)), m_protected(new QCheckBox),
-      m_prepare(new QCheckBox), m_goOn(new QCheckBox), m_countLabel(new QLabel), m_giversLabel(new QLabel), m_turnsLabel(new QLabel), m_textLabel(new QLabel),
-      m_lines(new QLabel), m_problem(new QLabel), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)) {
-    setWindowTitle(tr("Start a recipe"));
+RecipeForm::RecipeForm(const Workbench& bench, const RecipeView* shown, QWidget* parent)
+    : QWidget(parent),
+      m_bench(bench),
+      m_form(new QFormLayout),
+      m_kind(new QComboBox),
+      m_watches(new QComboBox),
+      m_library(new QComboBox),
+      m_path(new QLineEdit),
+      m_text(new QLineEdit),
+      m_first(number(1, kMostOwnClients, 1)),
+      m_count(number(1, kMostOwnClients, kUsualClients)),
+      m_readers(number(0, 50, 3)),
+      m_givers(number(0, kMostOwnClients, 1)),
+      m_elements(number(1, 20, 3)),
+      m_needed(number(1, kMostOwnClients, kUsualClients)),
+      m_hold(number(0, 3600000, 0)),
+      m_turns(number(1, 1000, 1)),
+      m_protected(new QCheckBox),
+      m_prepare(new QCheckBox),
+      m_goOn(new QCheckBox),
+      m_countLabel(new QLabel),
+      m_giversLabel(new QLabel),
+      m_turnsLabel(new QLabel),
+      m_textLabel(new QLabel),
+      m_problem(new QLabel),
+      m_start((new FrameButton)->asPrimary()) {
+    setAccessibleName(tr("Start a recipe"));
     addRows();
-    auto* column = new QVBoxLayout(this);
-    column->addLayout(m_form);
-    m_lines->setObjectName(QStringLiteral("soft"));
-    m_lines->setTextFormat(Qt::PlainText);
-    m_lines->setWordWrap(true);
-    m_lines->setMinimumHeight(m_lines->fontMetrics().lineSpacing() * (kShownLines + 1));
-    m_lines->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    m_problem->setObjectName(QStringLiteral("problem"));
-    m_problem->setTextFormat(Qt::PlainText);
-    m_problem->setWordWrap(true);
-    m_problem->setMinimumHeight(m_problem->fontMetrics().lineSpacing() * 2);
-    m_problem->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    column->addWidget(m_lines);
-    column->addWidget(m_problem);
-    column->addStretch(1);
-    column->addWidget(m_buttons);
-    m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Start"));
+    arrange();
+    setFocusProxy(m_kind);
     m_goOn->setChecked(!m_bench.feed.progress().playing);
-    connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_buttons, &QDialogButtonBox::accepted, this, [this] {
-        emit chosen(plan());
-        accept();
-    });
     follow();
     if (shown) {
         m_kind->setCurrentIndex(static_cast<int>(shown->kind));
@@ -64,17 +64,58 @@ ContestDialog::ContestDialog(const Workbench& bench, const RecipeView* shown, QW
         m_watches->setCurrentIndex(shown->naive ? 1 : 0);
     }
     takeKind();
-    setMinimumWidth(fontMetrics().averageCharWidth() * 72);
 }
 
-QSpinBox* ContestDialog::number(int from, int to, int value) {
+void RecipeForm::arrange() {
+    auto* title = new QLabel(accessibleName());
+    title->setObjectName(QStringLiteral("title"));
+    FrameButton* cancel = FrameButton::closer();
+    auto* head = new QHBoxLayout;
+    head->addWidget(title, 1);
+    head->addWidget(cancel);
+
+    auto* rows = new QWidget;
+    rows->setObjectName(QStringLiteral("rows"));
+    rows->setLayout(m_form);
+    m_form->setContentsMargins({});
+    m_form->setVerticalSpacing(10);
+    m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    auto* scroll = new QScrollArea;
+    scroll->setStyleSheet(QStringLiteral("QScrollArea, QScrollArea > QWidget, #rows { background: transparent; }"));
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidgetResizable(true);
+    scroll->setWidget(rows);
+
+    m_problem->setObjectName(QStringLiteral("problem"));
+    m_problem->setTextFormat(Qt::PlainText);
+    m_problem->setWordWrap(true);
+    m_start->setObjectName(QStringLiteral("recipe.begin"));
+    m_start->setText(tr("Start"));
+    m_start->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 6, 12, 12);
+    column->addLayout(head);
+    column->addWidget(scroll, 1);
+    column->addWidget(m_problem);
+    column->addWidget(m_start);
+    connect(cancel, &QAbstractButton::clicked, this, &RecipeForm::canceled);
+    connect(m_start, &QAbstractButton::clicked, this, [this] { emit chosen(plan()); });
+}
+
+void RecipeForm::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) m_start->click();
+    else QWidget::keyPressEvent(event);
+}
+
+QSpinBox* RecipeForm::number(int from, int to, int value) {
     auto* box = new QSpinBox;
     box->setRange(from, to);
     box->setValue(value);
     return box;
 }
 
-void ContestDialog::addRows() {
+void RecipeForm::addRows() {
     for (const RecipeRow& recipe : kRecipeRows) m_kind->addItem(tr(recipeSpec(recipe.kind).title));
     m_watches->addItems({tr("the previous client"), tr("the holder (naive)")});
     m_library->addItems({tr("Curator style"), tr("kazoo style")});
@@ -82,10 +123,10 @@ void ContestDialog::addRows() {
     m_hold->setSuffix(tr(" ms"));
     m_hold->setSpecialValueText(tr("until told to release"));
     m_hold->setSingleStep(50);
-    m_protected->setText(tr("Check for the znode after a lost reply (protected)"));
+    m_protected->setText(tr("Find the znode after a lost reply"));
     m_protected->setChecked(true);
     m_prepare->setChecked(true);
-    m_goOn->setText(tr("Fast-forward until all clients have made a request"));
+    m_goOn->setText(tr("Fast-forward through the start"));
     auto* who = new QHBoxLayout;
     who->addWidget(m_count, 1);
     auto* from = new QLabel(tr("from"));
@@ -102,41 +143,44 @@ void ContestDialog::addRows() {
     m_first->setAccessibleName(tr("First client"));
     m_form->addRow(m_giversLabel, m_givers);
     row(tr("Items per producer"), m_elements);
-    row(tr("Waiting clients watch"), m_watches);
-    row(tr("Readers before each writer"), m_readers);
-    row(tr("Clients needed to start"), m_needed);
+    row(tr("Waiters watch"), m_watches);
+    row(tr("Readers per writer"), m_readers);
+    row(tr("Clients needed"), m_needed);
     m_form->addRow(m_textLabel, m_text);
     row(tr("Znodes"), m_library);
-    m_form->addRow(tr("On create"), m_protected);
+    m_form->addRow(m_protected);
     row(tr("Hold for"), m_hold);
     m_form->addRow(m_turnsLabel, m_turns);
-    m_form->addRow(tr("Before start"), m_prepare);
-    m_form->addRow(tr("After start"), m_goOn);
+    m_form->addRow(m_prepare);
+    m_form->addRow(m_goOn);
     for (QCheckBox* box : {m_protected, m_prepare, m_goOn}) box->setAccessibleName(box->text());
 }
 
-void ContestDialog::follow() {
-    for (QSpinBox* box : {m_first, m_count, m_readers, m_givers, m_elements, m_needed, m_hold, m_turns}) connect(box, &QSpinBox::valueChanged, this, &ContestDialog::check);
-    for (QCheckBox* box : {m_protected, m_prepare, m_goOn}) connect(box, &QCheckBox::toggled, this, &ContestDialog::check);
-    for (QComboBox* box : {m_watches, m_library}) connect(box, &QComboBox::currentIndexChanged, this, &ContestDialog::check);
+void RecipeForm::follow() {
+    for (QSpinBox* box : {m_first, m_count, m_readers, m_givers, m_elements, m_needed, m_hold, m_turns})
+        connect(box, &QSpinBox::valueChanged, this, &RecipeForm::check);
+    for (QCheckBox* box : {m_protected, m_prepare, m_goOn}) connect(box, &QCheckBox::toggled, this, &RecipeForm::check);
+    for (QComboBox* box : {m_watches, m_library})
+        connect(box, &QComboBox::currentIndexChanged, this, &RecipeForm::check);
     connect(m_path, &QLineEdit::textChanged, this, [this] { joinThoseThere(); });
-    for (QLineEdit* line : {m_path, m_text}) connect(line, &QLineEdit::textChanged, this, &ContestDialog::check);
+    for (QLineEdit* line : {m_path, m_text}) connect(line, &QLineEdit::textChanged, this, &RecipeForm::check);
     connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
         m_ownPath = false;
         takeKind();
     });
     connect(m_path, &QLineEdit::textEdited, this, [this] { m_ownPath = true; });
     connect(m_first, &QSpinBox::valueChanged, this, [this] { m_ownFirst = m_ownFirst || m_first->hasFocus(); });
-    connect(&m_bench.feed, &TraceFeed::viewChanged, this, &ContestDialog::check);   // the run may go on behind it
+    connect(&m_bench.feed, &TraceFeed::viewChanged, this, &RecipeForm::check);  // the run may go on behind it
 }
 
 /// Only with the names of those who stand in line there will they wait for them.
-void ContestDialog::joinThoseThere() {
-    if (const auto theirs = libraryAt(plan().path.toStdString(), *m_bench.feed.view())) m_library->setCurrentIndex(theirs == RecipeLibrary::Kazoo ? 1 : 0);
+void RecipeForm::joinThoseThere() {
+    if (const auto theirs = libraryAt(plan().path.toStdString(), *m_bench.feed.view()))
+        m_library->setCurrentIndex(theirs == RecipeLibrary::Kazoo ? 1 : 0);
 }
 
 /// Only what this recipe can be told is asked for.
-void ContestDialog::takeKind() {
+void RecipeForm::takeKind() {
     const auto kind = static_cast<RecipeKind>(m_kind->currentIndex());
     const ClusterView& view = *m_bench.feed.view();
     if (!m_ownPath) m_path->setText(usualPath(kind, view));
@@ -161,7 +205,9 @@ void ContestDialog::takeKind() {
     m_turnsLabel->setText(queue ? tr("Items per consumer") : tr("Turns per client"));
     m_textLabel->setText(config ? tr("Initial data") : service ? tr("Address") : tr("Name"));
     m_text->setText(config ? QStringLiteral("timeout=30") : QString());
-    m_text->setPlaceholderText(config ? QString() : service ? tr("each client's own host") : tr("each client's own name"));
+    m_text->setPlaceholderText(config    ? QString()
+                               : service ? tr("each client's own host")
+                                         : tr("each client's own name"));
     m_prepare->setText(barrier ? tr("First client sets the barrier") : tr("First client creates the znode"));
     m_prepare->setAccessibleName(m_prepare->text());
     m_count->setAccessibleName(m_countLabel->text());
@@ -171,10 +217,9 @@ void ContestDialog::takeKind() {
     if (service) m_givers->setValue(std::max(1, m_count->value() / 2));
     else if (queue) m_givers->setValue(1);
     check();
-    adjustSize();
 }
 
-ContestPlan ContestDialog::plan() const {
+ContestPlan RecipeForm::plan() const {
     ContestPlan p;
     p.kind = static_cast<RecipeKind>(m_kind->currentIndex());
     p.path = QString::fromStdString(typedPath(m_path->text().toStdString()));
@@ -195,19 +240,16 @@ ContestPlan ContestDialog::plan() const {
     return p;
 }
 
-void ContestDialog::check() {
+void RecipeForm::check() {
     m_count->setMaximum(kMostOwnClients - m_first->value() + 1);
     m_givers->setMaximum(m_count->value());
     m_turns->setEnabled(m_hold->value() > 0 || !isChain(plan().kind));
     m_text->setEnabled(m_kind->currentIndex() != static_cast<int>(RecipeKind::Config) || m_prepare->isChecked());
     const ClusterView& view = *m_bench.feed.view();
     const ContestPlan wanted = plan();
-    QStringList lines = contestLines(wanted, view);
-    if (lines.size() > kShownLines) lines = lines.mid(0, kShownLines) << QStringLiteral("…");
-    m_lines->setText(lines.join(QLatin1Char('\n')));
     const QString problem = contestProblem(wanted, view, m_bench.client.scenario());
     m_problem->setText(problem.isEmpty() ? contestWarning(wanted, view) : problem);
-    m_buttons->button(QDialogButtonBox::Ok)->setEnabled(problem.isEmpty());
+    m_start->setEnabled(problem.isEmpty());
 }
 
 }  // namespace zab

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sends a planned request. If a cut link dooms it only because of its timing, offers to try it at a better time.
+#pragma once
+
+#include "ui/plans/request_plan.h"
+
+#include <QObject>
+
+namespace zab {
+
+class Requests;
+class Shell;
+
+class SecondTry : public QObject {
+    Q_OBJECT
+public:
+    SecondTry(Shell& shell, Requests& requests);
+
+    void send(const RequestPlan& plan);
+
+private:
+    void offer(const RequestPlan& plan);
+    /// Plays the user's actions again in a new branch, with the client connected before the event `cut`.
+    void connectBefore(EventId cut, EventId end, ConnectClient connect, const RequestPlan& plan);
+    void skipToLeader();
+
+    Shell& m_shell;
+    Requests& m_requests;
+    std::optional<ClientCall> m_retry;  ///< waits for a leader on its client's side
+    SimTime m_retryDeadline;
+    std::uint64_t m_action = 0;  ///< of that click, for Undo
+};
+
+}  // namespace zab
