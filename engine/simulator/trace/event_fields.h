@@ -174,13 +174,6 @@ struct Acquired {
     bool isAgain() const { return e.args[4] != 0; }
 };
 
-/// ResourceAnswered.
-struct Fencing {
-    const Event& e;
-    Zxid token() const { return {e.args[0]}; }
-    Zxid highest() const { return {e.args[1]}; }
-};
-
 /// All kinds with the trait Lookup have the number; LookupStarted and LookupDone have the registry.
 struct Lookup {
     const Event& e;
