@@ -162,7 +162,8 @@ std::optional<Command> RequestPlanner::release(const ClusterView& view) {
     if (holder == lock->parts.end())  // a holder that has lost its connection
         holder = std::ranges::find(lock->parts, RecipeState::Unsure, &RecipePartView::state);
     if (holder == lock->parts.end()) return std::nullopt;
-    if (isRealClient(holder->client)) return std::nullopt;  // only its program can release it
+    if (isRealClient(holder->client)) return std::nullopt;      // only its program can release it
+    if (view.traffic.has(holder->client)) return std::nullopt;  // it is about to release it by itself
     return LeaveRecipe{holder->client, RecipeEnd::Release, lock->path};
 }
 

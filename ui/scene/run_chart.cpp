@@ -109,15 +109,18 @@ std::vector<ChartLabel> chartLabelsOf(const ChartMarks& marks, double width,
         if (needed + gap <= right - left && place({text, (left + right - needed) / 2, needed, true})) continue;
         if (!place({text, right + gap, needed, true})) place({text, left - gap - needed, needed, true});
     }
-    // Faults that follow each other closely share a label, so that none is left without a name.
     for (auto fault = marks.faults.begin(); fault != marks.faults.end();) {
         const double x = xOf(fault->time);
-        QStringList texts{fault->text};
-        for (++fault; fault != marks.faults.end() && x - widthOf(listText(texts)) - 2 * gap < xOf(fault->time); ++fault)
-            if (texts.size() < 4) texts.prepend(texts.size() < 3 ? fault->text : QString(QChar(u'…')));
-        for (const QString& text : {listText(texts), texts.back()}) {
+        const auto isOlderWithin = [&](double room) {
+            return fault != marks.faults.end() && x - xOf(fault->time) < room;
+        };
+        QStringList texts;  // lines that stand close together share a label
+        for (; isOlderWithin(5 * gap); ++fault) texts.prepend(fault->text);
+        for (const QString& text :
+             {listText(texts), QStringLiteral("%1 +%2").arg(texts.back()).arg(texts.size() - 1)}) {
             const double needed = widthOf(text);
-            if (place({text, x - gap - needed, needed}) || place({text, x + gap, needed})) break;
+            const ChartLabel before{text, x - gap - needed, needed}, after{text, x + gap, needed};
+            if (isOlderWithin(needed + gap) ? place(after) || place(before) : place(before) || place(after)) break;
         }
     }
     return labels;

@@ -22,14 +22,14 @@ Request TrafficJob::nextConfig() {
 }
 
 std::vector<Request> TrafficJob::takeCalls(SimTime now, SessionId session, bool watchesWorkers) {
-    constexpr SimTime kTick = msec(350);
+    constexpr SimTime kTick = msec(300);  // PROPOSALs and COMMITs then take turns in the queues
     constexpr int kMostOpenWrites = 4;
     const bool isWorker = m_number > 0;
     if (std::exchange(m_session, session) != session) {
         m_hasZnode = m_hasZnode && !isWorker;
         m_awaitsReply = false;
         m_openWrites = 0;
-        m_restsUntil = now;
+        m_restsUntil = now + msec(1500) * m_number;  // the first client creates /workers
     }
     std::vector<Request> calls;
     if (now >= m_nextTick) {

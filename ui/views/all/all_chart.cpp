@@ -4,11 +4,10 @@
 #include "ui/views/all/all_parts.h"
 #include "ui/views/all/all_view.h"
 #include "ui/views/kit/alerts.h"
+#include "ui/views/kit/marks.h"
 
 namespace zab {
 namespace {
-
-constexpr QLatin1String kAllChartKey("all chart");
 
 void drawRunChart(Canvas& canvas, const RunChart& chart, const QRectF& area) {
     const QRectF plot = area - RunChart::kMargins;
@@ -18,7 +17,6 @@ void drawRunChart(Canvas& canvas, const RunChart& chart, const QRectF& area) {
                        plot.bottom() - value / chart.top * plot.height());
     };
     const Tone band{canvas.tinted(Ink::Looking).fill, {}, canvas.color(Ink::Text)};
-    canvas.begin({});
     for (const ChartMarks::Gap& outage : marks.outages)
         canvas.box({at(outage.from, chart.top), at(outage.to, 0)}, band, Edge::Thin, 0);
     canvas.line({plot.bottomLeft(), plot.bottomRight()}, canvas.color(Ink::LineStrong), Edge::Thin);
@@ -26,7 +24,7 @@ void drawRunChart(Canvas& canvas, const RunChart& chart, const QRectF& area) {
         canvas.text({area.left() - 0.9, at(0, value).y() - 0.5, RunChart::kMargins.left() + 0.4, 1},
                     {chartValueText(value)}, softType(canvas, TextSize::Small, Qt::AlignRight));
     for (const auto& [time, text] : chartTimeTicks(marks.from, marks.to, RunChart::kTimeTicks))
-        canvas.text({at(time, 0).x() - 2.5, plot.bottom() + 0.4, 5, 1}, {text, {}},
+        canvas.text({at(time, 0).x() - 2.5, plot.bottom() + 0.5, 5, 1}, {text, {}},
                     softType(canvas, TextSize::Small, Qt::AlignHCenter));
     for (QPolygonF line : chart.lines) {
         for (QPointF& point : line) point = at(point.x(), point.y());
@@ -56,7 +54,7 @@ QString runChartWords(const ChartMarks& marks) {
 
 const ShapeGroup* chartIn(const StageScene& scene) {
     const auto found =
-        std::ranges::find_if(scene.things, [](const ShapeGroup& thing) { return thing.key.startsWith(kAllChartKey); });
+        std::ranges::find_if(scene.things, [](const ShapeGroup& thing) { return thing.key.startsWith(kChartKey); });
     return found == scene.things.end() ? nullptr : &*found;
 }
 
@@ -86,7 +84,7 @@ void drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     }
     drawBadge(canvas, in, line);
     const QRectF room = area.adjusted(0, 1.8, 0, 0);
-    canvas.begin(kAllChartKey, {}, room);
+    canvas.begin(kChartKey, {}, room);
     if (in.options.hasChartWidget && !canvas.hasWords()) return;
     const RunChart chart = runChartOf(in.cluster, in.trace, measure);
     if (canvas.hasWords()) canvas.describe(title, runChartWords(chart.marks));

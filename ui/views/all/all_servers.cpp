@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scene/stage_words.h"
 #include "ui/text/event_text.h"
-#include "ui/text/verdict_words.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/kit/ballot_box.h"
 #include "ui/views/kit/candidates.h"
-#include "ui/views/kit/countdown.h"
 #include "ui/views/kit/folded_servers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/writes/writes_facts.h"
@@ -29,7 +27,7 @@ public:
             drawServerCard(m_canvas, m_in, server, cell(m_cards, i));
             if (isElecting(server)) drawBallots(server, cell(m_lanes, i));
             else if (isLeading(server)) drawLeaderNote(server, cell(m_lanes, i));
-            else if (isRunning(server)) drawQueue(server, cell(m_lanes, i));
+            else if (isRunning(server)) drawQueue(server, cell(m_cards, i), cell(m_lanes, i));
         }
         if (!m_folded.empty())
             drawFoldedServers(
@@ -63,7 +61,7 @@ private:
         m_ackPitch = std::max(3.6, m_canvas.widthOf(longest, {TextSize::Small, FontRole::Mono}) + 0.6);
         m_ackColumns = isWide ? 4 : isNarrow ? 2 : 3;
         const double acks = m_ackPitch * static_cast<double>(m_ackColumns);
-        m_votes = take(isWide ? 8.2 : isNarrow ? 3.1 : 3.9, 0.4);
+        m_votes = take(isWide ? 8.2 : isNarrow ? 3.1 : 3.9, isWide ? 0.9 : 0.4);
         m_cards = take(isNarrow ? 7 : 12.4, 1.7);
         m_lanes = take(m_area.right() - acks - 0.6 - left, 0.6);
         m_acks = take(acks, 0);
@@ -153,7 +151,7 @@ private:
         drawTally(m_canvas, m_in, server, *box, rest);
     }
 
-    void drawQueue(const ServerView& server, const QRectF& lane) {
+    void drawQueue(const ServerView& server, const QRectF& card, const QRectF& lane) {
         const LinkView* link = linkBetween(m_in.cluster, server.leader, server.id);
         if (!link) return;
         const QPointF from(lane.left(), lane.center().y()), to(m_cards.right() + 0.15, from.y());
@@ -166,21 +164,12 @@ private:
         const QueueLane cells{lane.adjusted(0.2, margin, -0.2, -margin), false, {lane.right() - 3, from.y()}, from};
         const QRectF rest = drawQueueCells(m_canvas, m_in, messagesBetween(m_in, server.leader, server.id), cells,
                                            keyOf("all more", server.id.value));
-        if (rest.width() > 11) drawTimeout(server, rest.adjusted(0.4, 0, -0.4, 0));
-    }
-
-    bool drawTimeout(const ServerView& server, const QRectF& room) {
-        const Countdown* timeout = shownCountdown(m_in, server.id);
-        if (!timeout) return false;
-        m_canvas.begin(keyOf("all timeout", server.id.value), {}, room);
-        drawCountdown(m_canvas, room, {countdownText(*timeout, m_in.cluster.now, m_in.cluster.myIds), {}},
-                      static_cast<double>((timeout->deadline - m_in.cluster.now).us) /
-                          static_cast<double>((timeout->deadline - timeout->start).us));
-        return true;
+        drawCountdownOn(m_canvas, m_in, server.id, card, rest.width() > 11 ? rest.adjusted(0.4, 0, -0.4, 0) : QRectF());
     }
 
     void drawLeaderNote(const ServerView& leader, const QRectF& room) {
-        if (drawTimeout(leader, room) || leader.phase == Phase::Broadcast || leader.life != ServerLife::Up) return;
+        if (shownCountdown(m_in, leader.id)) return drawCountdownOn(m_canvas, m_in, leader.id, room, room);
+        if (leader.phase == Phase::Broadcast || leader.life != ServerLife::Up) return;
         m_canvas.begin({});
         m_canvas.text(room,
                       {leader.phase == Phase::Synchronization ? ViewText::tr("synchronizes its followers")

@@ -81,7 +81,8 @@ void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& r
     if (std::ranges::none_of(scene.things, &ShapeGroup::isFocus)) return;
     for (ShapeGroup& thing : scene.things) {
         if (!thing.isFocus) {
-            if (thing.target.kind != HitKind::Property && !thing.command) dimThing(thing, theme);
+            if (thing.target.kind != HitKind::Property && !thing.command && thing.key != kChartKey)
+                dimThing(thing, theme);
             continue;
         }
         if (thing.shapes.empty() || thing.shapes.front().kind != ShapeKind::Rect || thing.bounds.isEmpty()) continue;

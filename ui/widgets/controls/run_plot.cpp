@@ -18,7 +18,7 @@ void showRunPlotAxes(QCustomPlot& plot, const ChartMarks& marks, double top, int
     static_cast<QCPAxisTickerText&>(*plot.xAxis->ticker()).setTicks(times);
     static_cast<QCPAxisTickerText&>(*plot.yAxis->ticker()).setTicks(values);
     plot.xAxis->setRange(marks.from, marks.to);
-    plot.yAxis->setRange(-top / 50, top);  // a line at 0 stays whole
+    plot.yAxis->setRange(-top / 50, top * 1.02);  // a line at either end stays whole
     for (const auto phase : {QCPLayoutElement::upPreparation, QCPLayoutElement::upMargins, QCPLayoutElement::upLayout})
         plot.plotLayout()->update(phase);  // the labels need the plot's new width
 }
@@ -96,6 +96,7 @@ void showRunChart(QCustomPlot& plot, const RunChart& chart, const Theme& theme, 
     plot.xAxis->setTickLabelPadding(2);
     plot.xAxis->setBasePen(QPen(theme.color(Ink::LineStrong), 1));
     plot.yAxis->setBasePen(Qt::NoPen);
+    plot.yAxis->setTickPen(Qt::NoPen);
     plot.axisRect()->setAutoMargins(QCP::msNone);
     plot.axisRect()->setMargins((RunChart::kMargins * em).toMargins());
     QVector<QCPGraphData> points;

@@ -74,12 +74,12 @@ private slots:
         const QString labels = labelsOf(chart()), length = outageText(outage.to - outage.from);
         QVERIFY2(labels.contains("S5 crashed") && labels.contains(length), qPrintable(labels));
         clickOn({HitKind::Toggle});
-        QCOMPARE(chart().yAxis->range().upper, 600.0);
+        QCOMPARE(chart().yAxis->tickVectorLabels(), QStringList({"0", "300", "600"}));
         click("undo");
         QCOMPARE(labelsOf(chart()), QString());
         trigger("redo");
         QCOMPARE(labelsOf(chart()), labels);
-        showView("plots");
+        press(Qt::Key_O, Qt::AltModifier);
         for (const QCustomPlot* plot : m_window->findChild<PlotPanel*>()->findChildren<QCustomPlot*>())
             QVERIFY2(labelsOf(*plot).contains("S5 crashed") && labelsOf(*plot).contains(length),
                      qPrintable(labelsOf(*plot)));
