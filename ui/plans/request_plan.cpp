@@ -55,7 +55,9 @@ bool RequestPlanner::takesCalls(const ClientView& client) {
 
 ServerId RequestPlanner::selectedServer() const {
     const ServerView* server = serverIn(m_view, m_at);
-    return server && isRunning(*server) ? server->id : ServerId();
+    const bool takesRequests =
+        server && (server->life == ServerLife::Up || (isRunning(*server) && server->sessions > 0));
+    return takesRequests ? server->id : ServerId();
 }
 
 ClientId RequestPlanner::selectedClient() const {

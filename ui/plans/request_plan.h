@@ -38,7 +38,7 @@ public:
     static bool takesCalls(const ClientView& client);
 
 private:
-    /// 0 if none is selected, or if it has crashed.
+    /// 0 if none is selected, or if no request can be sent through it.
     ServerId selectedServer() const;
     ClientId selectedClient() const;
     /// Neither the writer nor the owner of a watched ephemeral znode, whose crash the watcher is there to see.

@@ -12,6 +12,7 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 #include <QBoxLayout>
+#include <QFrame>
 #include <QMenu>
 
 #include <algorithm>
@@ -56,7 +57,8 @@ void connectLocksView(Shell& shell, RecipePanel& panel) {
 // The form is made each time, because its suggestions depend on the run.
 void addRecipeForm(Shell& shell, RecipePanel& panel) {
     static constexpr const char* kId = "new-recipe";
-    auto* drawer = new QWidget;
+    auto* drawer = new QFrame;
+    drawer->setObjectName(QStringLiteral("surface"));
     (new QVBoxLayout(drawer))->setContentsMargins({});
     shell.addPanel({.id = kId,
                     .title = [] { return RecipeForm::tr("Start a recipe"); },

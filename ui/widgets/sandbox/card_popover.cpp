@@ -77,10 +77,11 @@ void CardPopover::moveWithinView(QPoint topLeft) { move(m_stage.mapTo(parentWidg
 void CardPopover::moveToCard() {
     constexpr int kGap = 10;
     constexpr double kForbidden = 1e9;
-    adjustSize();
     const StageScene& scene = m_stage.scene();
     const ShapeGroup* drawn = m_card ? scene.find(m_card) : nullptr;
     const QRect card = drawn ? drawn->bounds.toRect() : m_stage.rect();
+    if (drawn && m_place == Place::Over) setMinimumSize(sizeHint().expandedTo(card.size() + QSize(4, 4)));
+    adjustSize();
     const QPoint centered = card.center() - rect().center();
     if (drawn && m_place == Place::Over) return moveWithinView({card.left() - 2, centered.y()});
     std::vector<QPoint> places;

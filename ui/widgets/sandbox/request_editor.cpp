@@ -87,6 +87,8 @@ void RequestEditor::addFields(QBoxLayout& row, const Draft& draft) {
     for (QLineEdit* field : {m_path, m_data}) {
         field->setPlaceholderText(field->accessibleName());
         field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+        field->setStyleSheet(QStringLiteral("QLineEdit { font-size: %1px; }").arg(em * 5 / 4));
+        field->setMaximumHeight(3 * em);
         row.addWidget(field);
     }
     m_path->setHidden(draft.isPathFixed);

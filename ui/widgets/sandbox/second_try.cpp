@@ -13,6 +13,11 @@ namespace {
 
 constexpr const char* kSecondTry = "second try";
 
+template <class Action>
+concept NamesPacket = requires(Action action) {
+    action.sequence;
+};
+
 Statement letPass(SimTime duration) {
     RunUntil run;
     run.time = duration;
@@ -36,6 +41,8 @@ EventId recentCutOf(const Trace& trace, ServerId server) {
     for (const Event* e = trace.lastMoment(EventKind::Command, trace.size()); e; e = trace.lastMoment(e->kind, e->id)) {
         const Command* command = trace.command(*e);
         if (!command || std::get_if<HealAll>(command) || std::get_if<HealLink>(command)) break;
+        // A packet has another number in a replay.
+        if (std::visit([](const auto& one) { return NamesPacket<decltype(one)>; }, *command)) break;
         const auto* link = std::get_if<CutLink>(command);
         if (std::get_if<Partition>(command) || (link && (link->a.server() == server || link->b.server() == server)))
             cut = e->id;
@@ -82,7 +89,7 @@ void SecondTry::offer(const RequestPlan& plan) {
     const ServerView* server = serverIn(view, connect.server);
     if (!server || !server->serving || commitsThrough(view, server->id)) return;
     const QString name = actorText(server->id, view.myIds);
-    UserMessage message{kSecondTry, {}};
+    UserMessage message{.owner = kSecondTry, .text = {}, .takesRoom = true};
     if (isWrite(call->request.op()) && reachesQuorum(view, server->id) && !reachesQuorum(view, server->leader)) {
         message.text = tr("%1's side has not elected its own leader yet.").arg(name);
         message.offers.push_back({tr("Write again after the election"), [this, retry = *call] {

@@ -11,9 +11,13 @@ namespace zab {
 namespace {
 
 void outlineCard(QPainter& painter, const QRectF& card, const QColor& color, bool isChosen) {
-    QColor tint = color;
-    tint.setAlpha(isChosen ? 45 : 0);
-    painter.setBrush(tint);
+    painter.setBrush(Qt::NoBrush);
+    if (isChosen) {
+        QColor halo = color;
+        halo.setAlpha(70);
+        painter.setPen(QPen(halo, 10));
+        painter.drawRoundedRect(card.adjusted(-8, -8, 8, 8), 16, 16);
+    }
     painter.setPen(QPen(color, isChosen ? 3.5 : 1.5, isChosen ? Qt::SolidLine : Qt::DashLine));
     painter.drawRoundedRect(card.adjusted(-3, -3, 3, 3), 12, 12);
 }

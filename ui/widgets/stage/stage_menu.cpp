@@ -118,7 +118,8 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     }
     fillFilesMenu(menu, s);
     fillZooCfgMenu(menu, s);
-    add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), isolationOf(*view, s.id));
+    QAction* isolate = add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), isolationOf(*view, s.id));
+    QObject::connect(isolate, &QAction::triggered, q, [this] { choose({}); });   // the right click did not choose it for the next Write
     add(menu, "heal", StageView::tr("Heal all of %1's links").arg(id), HealLink{s.id, {}});
     if (options.moved.count(s.id.value)) {
         menu->addSeparator();

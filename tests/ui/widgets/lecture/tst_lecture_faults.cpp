@@ -131,6 +131,12 @@ private slots:
         QVERIFY(!button("fault.split") && !caption().contains("Enter"));
     }
 
+    void oneUndoRemovesAPartitionWithItsClients() {
+        cutOffTheLeaderWithAClient();
+        press(Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(client(2).connected && !client(2).at && !button("fault.heal"));
+    }
+
     void sidesAreChosenByKeys() {
         click("write");
         press(Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
@@ -143,7 +149,6 @@ private slots:
     void aReaderThatCameTooLateIsConnectedBeforeTheCut() {
         click("write");
         chooseFromMenu(serverCard(2), "Cut S2 off");
-        clickOn(clientCard(1));
         click("write");
         clickOn(serverCard(2));
         click("read");
