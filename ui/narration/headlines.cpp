@@ -32,8 +32,7 @@ QString writtenZxid(const Event& e) { return operandText(fields::Write{e}.zxid()
 QString watchTypeOf(const Event& e) { return codeText(fields::Watch{e}.type(), OperandType::Watch); }
 
 QString pathOfEvent(const Event& e, const Trace& trace, const Naming& naming) {
-    const QString path = QString::fromStdString(trace.text(e.text));
-    return naming.isShort ? shortNames(path) : path;
+    return naming.isShort ? spokenPath(trace.text(e.text)) : QString::fromStdString(trace.text(e.text));
 }
 
 QString MilestoneText::ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids) {

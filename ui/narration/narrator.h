@@ -31,6 +31,9 @@ constexpr int kProtocolStep = 58;
 /// From this importance on an event changes what a server or a client is or knows.
 constexpr int kChangeOfState = 60;
 
+/// A path for large type, without the random id with which Curator and kazoo begin a name: "/l/lock-0000000002".
+QString spokenPath(const std::string& path);
+
 constexpr std::size_t kMostActionsTold = 20;  ///< more than an ensemble has servers
 
 /// It speaks the current language and has no state of its own. The trace outlives it.

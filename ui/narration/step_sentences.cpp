@@ -172,6 +172,9 @@ QString StepText::ofWrite() const {
             return m_event.rule == RuleId::ReadLocal
                        ? tr("%1 replied from its own tree, without asking any other server.").arg(m_who)
                        : QString();
+        case StepTopic::Proposed:
+            if (m_event.rule != RuleId::RequestFails) return {};
+            return tr("%1 rejected the request. Even so, the request gets a zxid and is logged.").arg(m_who);
         case StepTopic::FirstReceived: return tr("%1 was the first follower to receive PROPOSAL %2.").arg(m_who, write);
         case StepTopic::Received: return tr("%1 received PROPOSAL %2, too.").arg(m_who, write);
         case StepTopic::Acked: return tr("%1 logged write %2 and sent an ACK.").arg(m_who, write);
@@ -187,7 +190,7 @@ QString StepText::ofWrite() const {
 }
 
 QString StepText::ofClients(const Naming& naming) const {
-    const QString path = shortNames(QString::fromStdString(m_trace.text(m_event.text)));
+    const QString path = spokenPath(m_trace.text(m_event.text));
     const auto notification = [&] {
         const auto type = static_cast<std::int64_t>(fields::Watch{{m_event}}.type());
         return (operandText(type, OperandType::Watch) + QLatin1Char(' ') + path).trimmed();
@@ -232,6 +235,11 @@ QString Narrator::stepSentence(const StepSubject& step) const {
     const Event* event = m_trace.find(step.event);
     if (!event) return {};
     const Naming naming = namingAt(step.event, true);
+    if (const fields::Tally tally{*event}; step.isDetail && event->kind == EventKind::VoteTallied)
+        return StepText::tr("%1 counted the votes for %2: %3 so far, %4 needed.")
+            .arg(actorText(event->actor, m_trace), actorText(tally.candidate(), m_trace))
+            .arg(tally.votes())
+            .arg(tally.needed());
     QString own;
     if (!step.isDetail && m_trace.has(step.event)) {
         const StepText text(step, m_trace);

@@ -277,7 +277,8 @@ SimTime Playback::limitOfCountdowns(std::int64_t passedUs) const {
 bool Playback::pausesAtVerdict() const {
     if (!can().hasScript || m_goal || m_branches.both()) return false;
     const auto& [lab, player] = m_branches.shown();
-    const Verdict* verdict = lab.trace().verdictAt(lab.trace().size() - 1);
+    if (lab.subject().verdict == kNoEvent || !lab.isAtStepEnd(StepSize::Milestone)) return false;
+    const Verdict* verdict = lab.trace().verdictAt(lab.subject().verdict);
     if (!verdict || !player.atEnd() || player.narrates()) return false;
     const bool goesOn = hasSteadyLoad(lab.world()) || std::ranges::any_of(lab.world().clients(), [](const auto& host) {
                             return host->client.isReal();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where one press of a key comes to rest: forward and back at the same places.
+#include "engine/core/base/one_of.h"
 #include "engine/script/player/script_player.h"
 #include "engine/simulator/lab/step_topics.h"
 
@@ -28,12 +29,13 @@ bool isShownIn(ViewKind view, const StepSubject& step, const Command* command) {
     if (step.topic == Action) return view != ViewKind::Election || !std::get_if<ConnectClient>(command);
     switch (view) {
         case ViewKind::Election: return step.isOfElection;
-        case ViewKind::Writes: return isAny({Serve, Read, Proposed, Received, Acked, Committed, Applied, Reply});
+        case ViewKind::Writes:
+            return isAny({Serve, Read, Proposed, FirstReceived, Received, Acked, Committed, Applied, Reply});
         case ViewKind::Logs: return isAny({Wait, Synchronize, CatchUp, Serve, Proposed, Committed});
         case ViewKind::Tree:
             return isAny({Serve, Expiry, SessionEnd, Committed, WatchFired, Notified, Callback, Reply});
         case ViewKind::Locks: return isAny({Expiry, Recipe, WatchFired});
-        case ViewKind::Cap: return isAny({Notice, Serve, Expiry});
+        case ViewKind::Cap: return isAny({Notice, Serve});
         default: return isAny({Notice, Wait, Join, Serve, Expiry, Committed, Reply});
     }
 }
@@ -99,9 +101,10 @@ bool ScriptPlayer::isAtStop(StepSize size) const {
     if (!stopsAtKeyMoments(size) || !narrates()) return true;
     const StepSubject& step = m_lab->subject();
     if (step.end != m_lab->step()) return false;  // only a verdict, and a lesson draws its own conclusions
-    if (step.topic == StepTopic::Action && commandFollows()) return false;
     const std::optional<ViewKind> view = chosenView();
     const LoggedCommand* last = commandAt(m_lab->step() - 1);
+    const bool isFault = last && isOneOf<CrashServer, CrashClient, Partition, CutLink, HealAll>(last->command);
+    if (step.topic == StepTopic::Action && !isFault && commandFollows()) return false;
     return !view || isShownIn(*view, step, last ? &last->command : nullptr);
 }
 

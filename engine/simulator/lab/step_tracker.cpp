@@ -43,7 +43,7 @@ void StepTracker::observe(const Input& in) {
     if (std::get_if<Say>(in.command)) {
         tellOpenGroups();
         m_subject.isOver = true;
-        m_subject.verdict = kNoEvent;
+        m_subject.verdict = m_heldVerdict = kNoEvent;
         return;
     }
     for (EventId id = in.first; id < in.trace.size(); ++id) {
@@ -60,7 +60,7 @@ void StepTracker::observe(const Input& in) {
     }
     if (!m_groups.empty()) endDueGroup(in);
     if (in.trace.size() == in.first) return;
-    if (const Verdict* verdict = in.trace.verdictAt(in.trace.size() - 1)) takeVerdict(*verdict, in);
+    lookForVerdict(in);
     if (in.world.now() >= m_countdownLook && m_wasRoutine) lookAtCountdowns(in);
 }
 
@@ -85,9 +85,17 @@ void StepTracker::add(const StepPart& part, const Event& e, const Input& in) {
 void StepTracker::endDueGroup(const Input& in) {
     const auto isDue = [&](const Group& group) { return group.end <= in.world.events(); };
     std::erase_if(m_groups, [&](const Group& group) { return group.isTold && isDue(group); });
+    // A quorum that forms while votes are still changing may not last.
+    const auto changing =
+        std::ranges::find(m_groups, StepTopic::Compare, [](const Group& group) { return group.part.topic; });
+    for (Group& group : m_groups) {
+        if (changing == m_groups.end() || group.part.topic != StepTopic::Quorum) continue;
+        group.end = std::max(group.end, changing->end);
+        if (isDue(*changing) && group.part.key != fields::Vote{changing->event}.candidate().value) group.isTold = true;
+    }
     Group* best = nullptr;
     for (Group& group : m_groups)
-        if (isDue(group) && (!best || group.part.topic < best->part.topic)) best = &group;
+        if (isDue(group) && !group.isTold && (!best || group.part.topic < best->part.topic)) best = &group;
     if (!best) return;
     endStep(*best, in);
     best->isTold = true;
@@ -139,11 +147,12 @@ void StepTracker::advanceElection(const Group& group) {
 void StepTracker::lookAtCountdowns(const Input& in) {
     if (in.world.now() - m_endTime < sec(1)) return;
     m_countdownLook = kNever;
-    if (m_subject.verdict != kNoEvent) return;
+    if (m_subject.verdict != kNoEvent || m_heldVerdict != kNoEvent) return;
     const std::vector<Countdown> running = countdownsOf(in.world);
     if (running.empty()) return;
     const auto ofServer = std::ranges::find_if(running, [](const Countdown& one) { return one.owner.isServer(); });
     const Countdown& shown = ofServer == running.end() ? running.front() : *ofServer;
+    if (shown.deadline - in.world.now() < sec(1)) return;
     Group group{{StepTopic::Countdown}, in.trace.at(in.first), {}, in.first};
     for (const Countdown& one : running)
         if (one.kind == shown.kind && one.peer == shown.peer) group.actors.push_back(one.owner);
@@ -157,17 +166,27 @@ void StepTracker::tellOpenGroups() {
         if (!std::exchange(group.isTold, true)) advanceElection(group);
 }
 
+// That no quorum can form is known before the first vote arrives. It is told after the class has seen the votes.
+void StepTracker::lookForVerdict(const Input& in) {
+    const bool isVoting =
+        isElecting() && m_subject.election.stage < ElectionStage::Quorum && in.world.now() - m_endTime < sec(1);
+    const Verdict* verdict = in.trace.verdictAt(in.trace.size() - 1);
+    if (verdict && isVoting && !verdict->isStuck && !verdict->actor.isClient()) {
+        m_heldVerdict = verdict->event;
+        return;
+    }
+    if (!verdict && !isVoting && m_heldVerdict != kNoEvent)
+        verdict = in.trace.verdictAt(std::exchange(m_heldVerdict, kNoEvent));
+    if (verdict) takeVerdict(*verdict, in);
+}
+
 void StepTracker::takeVerdict(const Verdict& verdict, const Input& in) {
     m_subject.verdict = verdict.event;
     m_lastEnd = in.step;
     m_ofLoad.end = 0;
     m_wasRoutine = false;
     m_isSettled = verdict.isLast && !verdict.isStuck;
-    if (m_isSettled) tellOpenGroups();
-    if (m_isSettled && isElecting() && m_subject.election.stage < ElectionStage::Quorum) {
-        m_subject.election.stage = ElectionStage::Quorum;
-        m_subject.election.isStalled = true;
-    }
+    if (m_isSettled && !(isElecting() && verdict.actor.isClient())) tellOpenGroups();
     if (m_subject.end == in.step) return;
     m_subject.isOver = true;
     if (viewOfWholeRun(in.world) || isElecting()) return;

@@ -71,12 +71,14 @@ private:
     void advanceElection(const Group& group);
     void lookAtCountdowns(const Input& in);
     void tellOpenGroups();
+    void lookForVerdict(const Input& in);
     void takeVerdict(const Verdict& verdict, const Input& in);
     ViewKind viewOf(const Group& group, const Input& in) const;
 
     StepSubject m_subject, m_ofLoad;
     std::vector<Group> m_groups;
     std::int64_t m_lastEnd = 0;
+    EventId m_heldVerdict = kNoEvent;
     EventId m_nextFirst = 0;
     SimTime m_endTime;
     SimTime m_countdownLook = kNever;  ///< when to look for a timeout that the last action has started

@@ -2,6 +2,7 @@
 // Which events are worth a step: those that follow from an action and say something new.
 #include "engine/simulator/lab/step_tracker.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/reach.h"
 #include "engine/simulator/world/world.h"
 
 namespace zab {
@@ -12,11 +13,18 @@ const Client* clientOfPart(ActorId actor, const World& world) {
     return number > 0 && number <= world.clients().size() ? &world.clients()[number - 1]->client : nullptr;
 }
 
+/// A server that can reach a working leader may still get old votes first, but they decide nothing.
+bool isAboutToJoin(ActorId server, const World& world) {
+    const Reach reach(world);
+    return reach.workingLeader && reach.linked(server, reach.workingLeader);
+}
+
 }  // namespace
 
 void StepTracker::beginAction(const Event& e, const Input& in) {
     m_told.clear();
     m_isSettled = false;
+    m_heldVerdict = kNoEvent;
     m_countdownLook = e.time + sec(1);
     const auto follow = [this](ClientId client, const Request& request) {
         m_callers.insert(client);
@@ -50,16 +58,20 @@ bool StepTracker::isNewInElection(const StepPart& part, const Event& e, const In
     switch (part.topic) {
         case Notice:
             ++attempts;
-            if (replica.isObserver() && !in.world.leader()) return false;
+            if (replica.isObserver() && (attempts > 1 || !in.world.leader())) return false;
             return !isElecting() || election.stage > ElectionStage::Compare ||
                    e.time - m_endTime > togetherSpan(in.world);
         case Stall:
             // Under traffic, the timer fires while the votes are still in flight.
             if (e.time - m_endTime < togetherSpan(in.world) * 2 || replica.isObserver()) return false;
             return isElecting() && election.stage < ElectionStage::Quorum;
-        case Quorum: return !replica.isObserver() && !(isOfThisOne && election.stage >= ElectionStage::Quorum);
+        case NewRound:
+        case Compare: return !isAboutToJoin(part.actor, in.world);
+        case Quorum:
+            return !replica.isObserver() && !isAboutToJoin(part.actor, in.world) &&
+                   !(isOfThisOne && election.stage >= ElectionStage::Quorum);
         case Join: return !(isOfThisOne && election.stage >= ElectionStage::Quorum);
-        case Wait: return !(isOfThisOne && election.stage >= ElectionStage::Wait);
+        case Wait: return !replica.isObserver() && !(isOfThisOne && election.stage >= ElectionStage::Wait);
         case CatchUp:
             return election.isJoin || e.kind == EventKind::LogTruncated || e.kind == EventKind::SnapshotLoaded;
         case Serve: attempts = 0; return true;
@@ -125,7 +137,10 @@ bool StepTracker::isNewOfClient(const StepPart& part, const Event& e, const Inpu
     const bool isOfElection = isElecting() || !in.world.leader();
     const bool hasRecipe = !client->recipes().empty();
     switch (part.topic) {
-        case Connection: return !isOfElection && !m_isSettled && isFirstSinceAction(part);
+        case Connection:
+            if (e.kind == EventKind::ClientConnected && m_subject.topic == Serve) return false;
+            if (e.kind == EventKind::ClientDisconnected && m_callers.contains(client->id())) return false;  // see Reply
+            return !isOfElection && !m_isSettled && isFirstSinceAction(part);
         case WatchFired: return hasRecipe || hasSteadyLoad(in.world) ? isFirstSinceAction(part) : true;
         case Notified: return !hasRecipe && (!hasSteadyLoad(in.world) || isFirstSinceAction(part));
         case Callback: return !hasRecipe && e.time - m_endTime > togetherSpan(in.world) && isFirstSinceAction(part);
@@ -145,7 +160,10 @@ StepTracker::Worth StepTracker::worthOf(StepPart& part, const Event& e, const In
         case Alarm:
             return stepIf(e.kind == EventKind::FaultInjected ||
                           isFirstSinceAction({Alarm, e.kind == EventKind::Decided ? ActorId() : e.actor, part.key}));
-        case Expiry: m_told.clear(); return Worth::Step;
+        case Expiry:
+            if (e.actor.server() != Reach(in.world).workingLeader) return Worth::Routine;  // it will never commit
+            m_told.clear();
+            return Worth::Step;
         case SessionEnd: return stepIf(!isElecting() && !m_isSettled);
         case Registry: return stepIf(isFirstSinceAction({Registry, {}, part.key}));
         case Read:

@@ -76,6 +76,7 @@ private slots:
             give(line);
         stepTo(EventKind::WatchFired, StepSize::OfLocks);
         QVERIFY(caption(StepSize::OfLocks).contains("C2") && !caption(StepSize::OfLocks).contains("0x"));
+        QVERIFY(!caption(StepSize::OfLocks).contains("_c_"));
         stepTo(EventKind::RecipeAcquired, StepSize::OfLocks);
         const QString handover = caption(StepSize::OfLocks);
         expectBadgeAfter("run 3s");

@@ -82,7 +82,7 @@ private slots:
 
     void withoutAQuorumTheElectionStallsUntilAServerReturns() {
         open("crash S3 S4 S5");
-        QVERIFY(stepTo({}).size() <= 5);
+        QVERIFY(stepTo({}) == (Topics{Notice, VoteForSelf, Compare, Stall}) && subject().verdict != kNoEvent);
         QVERIFY(subject().election.isStalled && subject().election.stage == ElectionStage::Quorum);
         m_run->player.execute(StartServers{{ServerId{3}}});
         QVERIFY(reaches(Serve));
@@ -101,7 +101,7 @@ private slots:
 
     void aLateServerJoinsWithoutAnElection() {
         open("crash S5\nrun 1s\nstart S5");
-        QVERIFY(stepTo(Serve) == (Topics{Join, Synchronize, Serve}));
+        QVERIFY(stepTo(Serve) == (Topics{Join, Synchronize, CatchUp, Serve}));
         QVERIFY(subject().actors == servers({5}) && subject().election.candidate == ServerId{4});
         QVERIFY(!subject().election.hasPassed(ElectionStage::Wait));
     }
@@ -133,6 +133,15 @@ private slots:
         QCOMPARE(inFlight(MessageType::Commit), 4);
         QVERIFY(next() && subject().actors == servers({1, 2, 3, 4}));
         QVERIFY(stepTo({}) == Topics{Reply});
+    }
+
+    void aQuorumThatDoesNotLastIsNoStep() {
+        open(std::string(kClients) + "C1 create /a");
+        QVERIFY(reaches(FirstReceived));
+        const ServerId newest = subject().actors.front().server();
+        m_run->player.execute(powerOff(ServerId{5}));
+        QVERIFY(stepTo(Quorum) == (Topics{Notice, VoteForSelf, Compare, Quorum}));
+        QVERIFY(subject().election.candidate == newest);
     }
 
     void aFaultLeavesTheViewAlone() {

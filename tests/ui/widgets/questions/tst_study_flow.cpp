@@ -59,6 +59,18 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), &stage());
     }
 
+    void nextAfterARightAnswerDoesNotSkipTheDemonstration() {
+        toTheQuestion();
+        trigger("study");
+        run().setPacing({Pacing::Mode::VirtualTime, 0.001});
+        action("question.option2").trigger();
+        action("run.next").trigger();
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, tests::kHangMs));
+        QVERIFY(progress().playing && !poll().isRevealed() && study().words().startsWith("Watch"));
+        trigger("run.next");
+        QVERIFY(poll().isRevealed());
+    }
+
     void whilePresentingNothingWaitsAndNothingIsKept() {
         trigger("study");
         trigger("present");
