@@ -13,6 +13,7 @@
 #include "ui/text/fault_words.h"
 #include "ui/text/kind_texts.h"
 #include "ui/text/property_words.h"
+#include "ui/text/recipe_words.h"
 #include "ui/text/real_words.h"
 
 #include <QCoreApplication>
@@ -49,7 +50,9 @@ QStringList arguments(const Event& e, std::span<const Operand> operands, const M
     QStringList out;
     for (std::size_t i = 0; i < operands.size() && i < e.args.size(); ++i) {
         const bool isNamed = naming.session && operands[i].type == OperandType::Session;
-        out << (isNamed ? naming.session(SessionId{e.args[i]}) : operandText(e.args[i], operands[i].type, ids));
+        const bool isToken = operands[i].name == "token" || operands[i].name == "highest";
+        if (isToken && naming.isShort) out << tokenWord(Zxid{e.args[i]});
+        else out << (isNamed ? naming.session(SessionId{e.args[i]}) : operandText(e.args[i], operands[i].type, ids));
     }
     return out;
 }

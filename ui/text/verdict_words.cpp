@@ -37,7 +37,7 @@ struct ClauseValueText {
     QString operator()(int number) const { return QString::number(number); }
     QString operator()(ErrorCode error) const { return QString::fromUtf8(errorName(error)); }
     QString operator()(SimTime time) const {
-        return id == ClauseId::QuorumFsync ? durationText(time) : outageText(time);
+        return id == ClauseId::QuorumFsync || id == ClauseId::Fsync ? durationText(time) : outageText(time);
     }
     QString operator()(Zxid zxid) const {
         const bool isToken = id == ClauseId::TokenAccepted || id == ClauseId::TokenRejected;

@@ -35,7 +35,7 @@ struct Verdict {
     ActorId actor = {};    ///< whom the first clause is about, if anyone
     Zxid zxid = {};        ///< the write that it is about, if any
     bool isStuck = false;  ///< a request cannot go on; another verdict follows when it ends
-    bool isLast = false;   ///< no newer action is still playing out
+    bool isLast = false;   ///< no newer action is still playing out, or a repair has freed a request
     bool operator==(const Verdict&) const = default;
 };
 

@@ -54,6 +54,7 @@ void CallCase::see(const Event& e, const Hearing& h) {
                 break;
             m_zxid = fields::Write{e}.zxid();
             m_proposer = e.actor.server();
+            if (const TxnRef txn = h.proposed(e)) m_txnError = bodyOf(*txn).error();
             if (m_zxid.epoch() < h.record.epoch) m_successor = h.record.leader;
             break;
         case EventKind::AckCounted:
@@ -168,14 +169,15 @@ Ruling CallCase::judge(const Hearing& h) {
         m_wasStuck = m_wasStuck || ruling.isStuck;
         return ruling;
     }
-    if (m_session && isWrite(m_request.op()) && h.isSettling(m_ended)) return {};
+    if (m_session && (isWrite(m_request.op()) || m_wasStuck) && h.isSettling(m_ended)) return {};
     if (!m_answer) return judgeUnanswered(h);
     const bool isOfTree = m_request.watch() || isGetChildren(m_request.op());
     Ruling ruling = Ruling::closed(isOfTree ? Topic::Znode : Topic::Write, *m_answer);
     if (m_stale) ruling.clauses.push_back(*m_stale);
     m_fired.addTo(ruling);
     addSpentWatch(ruling, h);
-    if (m_isCommitted && m_error == ErrorCode::Ok && (m_wasStuck || h.inService() != h.all))
+    if (ruling.clauses.size() == 1 && m_isCommitted && m_error == ErrorCode::Ok &&
+        (m_wasStuck || h.inService() != h.all))
         ruling.clauses.push_back(clauseOf(ClauseId::CommittedBy, m_zxid, m_acks));
     return ruling;
 }
@@ -189,6 +191,8 @@ Ruling CallCase::judgeUnanswered(const Hearing& h) const {
     if (h.isUnsettled) return {};  // the fault and the write that it hit get one verdict
     // The request may still wait behind a cut, or in a frozen server's socket.
     if (!m_proposer) return Ruling::parked(Topic::Write, clauseOf(ClauseId::NotProposed, m_client));
+    if (m_txnError != ErrorCode::Ok)  // it has a zxid, but changes nothing even if it survives
+        return Ruling::closed(Topic::Write, clauseOf(ClauseId::FailedUntold, m_client, m_txnError));
     if (m_successor) {
         const ClauseId kept = m_isCommitted ? ClauseId::SurvivedCommitted : ClauseId::Survived;
         return Ruling::closed(Topic::Recovery, clauseOf(m_isInherited ? kept : ClauseId::Lost, m_zxid, m_successor));

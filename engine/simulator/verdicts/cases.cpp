@@ -16,39 +16,41 @@ ClientId lastClientOf(const auto& command) { return std::max(command.client, com
 struct CaseOpener {
     const Hearing& h;
 
-    static AnyCase inEffect() { return SettingCase{clauseOf(ClauseId::InEffect)}; }
     ServerSet oneOrAll(ServerId s) const { return s ? ServerSet() + s : h.all; }
 
-    AnyCase operator()(const ClientCall& c) const { return c.request.op() == OpCode::Auth ? inEffect() : CallCase(c); }
-    AnyCase operator()(const ConnectClient& c) const { return ConnectCase(h.client(lastClientOf(c)), c.server); }
-    AnyCase operator()(const CloseClient& c) const { return SessionCase(lastClientOf(c), h); }
-    AnyCase operator()(const CrashClient& c) const { return SessionCase(lastClientOf(c), h); }
-    AnyCase operator()(const FreezeClient& c) const { return SessionCase(c.client, h); }
-    AnyCase operator()(const StartRecipe& c) const {
+    MaybeCase operator()(const ClientCall& c) const {
+        return c.request.op() == OpCode::Auth ? MaybeCase() : CallCase(c);
+    }
+    MaybeCase operator()(const ConnectClient& c) const { return ConnectCase(h.client(lastClientOf(c)), c.server); }
+    MaybeCase operator()(const CloseClient& c) const { return SessionCase(lastClientOf(c), h); }
+    MaybeCase operator()(const CrashClient& c) const { return SessionCase(lastClientOf(c), h); }
+    MaybeCase operator()(const FreezeClient& c) const { return SessionCase(c.client, h); }
+    MaybeCase operator()(const StartRecipe& c) const {
         return RecipeCase(RecipeCase::Step::Start, lastClientOf(c), c.options.path);
     }
-    AnyCase operator()(const LeaveRecipe& c) const {
+    MaybeCase operator()(const LeaveRecipe& c) const {
         return RecipeCase(RecipeCase::Step::Leave, lastClientOf(c), c.path);
     }
-    AnyCase operator()(const UseResource& c) const {
+    MaybeCase operator()(const UseResource& c) const {
         return RecipeCase(RecipeCase::Step::Use, lastClientOf(c), c.path);
     }
-    AnyCase operator()(const LookupService& c) const { return c.every.us < 0 ? LookupCase(c.client) : inEffect(); }
-    AnyCase operator()(const WipeDisk& c) const { return SettingCase{clauseOf(ClauseId::DiskReplaced, c.server)}; }
-    AnyCase operator()(const RestoreDisk& c) const { return SettingCase{clauseOf(ClauseId::DiskReplaced, c.server)}; }
-    AnyCase operator()(const ChangeZooCfg& c) const {
+    MaybeCase operator()(const LookupService& c) const { return c.every.us < 0 ? LookupCase(c.client) : MaybeCase(); }
+    MaybeCase operator()(const WipeDisk& c) const { return SettingCase{clauseOf(ClauseId::DiskReplaced, c.server)}; }
+    MaybeCase operator()(const RestoreDisk& c) const { return SettingCase{clauseOf(ClauseId::DiskReplaced, c.server)}; }
+    MaybeCase operator()(const ChangeZooCfg& c) const {
         return SettingCase{clauseOf(ClauseId::DiskReplaced, c.servers.front())};
     }
-    AnyCase operator()(const SetLying& c) const {
-        return c.lies ? SettingCase{clauseOf(ClauseId::DiskLies, oneOrAll(c.server))} : inEffect();
+    MaybeCase operator()(const SetLying& c) const {
+        return c.lies ? SettingCase{clauseOf(ClauseId::DiskLies, oneOrAll(c.server))} : MaybeCase();
     }
-    AnyCase operator()(const FillDisk& c) const {
+    MaybeCase operator()(const FillDisk& c) const {
         if (c.full && c.server) return SettingCase{clauseOf(ClauseId::FullUnnoticed, c.server)};
         return FaultCase(h);
     }
 
-    AnyCase operator()(const SetFsync& c) const {
-        if (!h.workingLeader || c.part == DiskPart::DataDir) return inEffect();
+    MaybeCase operator()(const SetFsync& c) const {
+        if (!h.workingLeader || c.part == DiskPart::DataDir)
+            return SettingCase{clauseOf(ClauseId::Fsync, oneOrAll(c.server), c.latency)};
         const auto fsyncOf = [&](ServerId s) { return h.world.host(s).dataLogDir.fsync; };
         const ServerSet team = h.teamOf(h.workingLeader);
         SimTime fastest = kNever;
@@ -60,7 +62,7 @@ struct CaseOpener {
     }
 
     template <class C>
-    AnyCase operator()([[maybe_unused]] const C& c) const {
+    MaybeCase operator()([[maybe_unused]] const C& c) const {
         if constexpr (kIsAmong<C, CutLink, HealLink>) {
             if (const ClientId client = std::max(c.a.client(), c.b.client())) return SessionCase(client, h);
             return FaultCase(h);
@@ -68,7 +70,7 @@ struct CaseOpener {
             for (const auto& host : h.world.clients())
                 if (c.who.client ? host->client.id() == c.who.client : host->client.lastSession() == c.who.session)
                     return SessionCase(host->client.id(), h);
-            return inEffect();
+            return MaybeCase();
         } else if constexpr (kIsAmong<C, StartServers, CrashServer, FreezeServer, ForceTimeout, Partition, HealAll,
                                       SetLink, DropPacket, DropInput, DelayPacket, DuplicatePacket, DuplicateInput>) {
             return FaultCase(h);
@@ -76,7 +78,7 @@ struct CaseOpener {
             static_assert(kIsAmong<C, CopyDisk, SetClock, SetProcessorTime, ClientLoad, SetCallbackTime, StandAt,
                                    RefuseConnections, DelayClient, RequestFault, SetTraffic, Say, Demand, DeliverNext,
                                    DeliverInput, PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
-            return inEffect();
+            return MaybeCase();
         }
     }
 };
@@ -90,7 +92,7 @@ bool isAction(const Command& command) {
     return !command.isOfRealClient() && !std::visit(onlyNarratesOrSteps, command);
 }
 
-AnyCase caseOf(const Command& action, const Hearing& h) { return std::visit(CaseOpener{h}, action); }
+MaybeCase caseOf(const Command& action, const Hearing& h) { return std::visit(CaseOpener{h}, action); }
 
 bool Hearing::isSettling(SimTime time) const {
     const SimTime end = time + msec(30) + world.scenario().network.latency * 10 +
@@ -110,7 +112,11 @@ TxnRef Hearing::proposed(const Event& e) const {
 }
 
 Ruling Ruling::waiting(const Hearing& h, ClientId client) {
-    const std::optional<Clause> obstacle = obstacleOf(h, client);
+    std::optional<Clause> obstacle = obstacleOf(h, client);
+    const bool electionKeepsFailing = !h.isUnsettled && !any(h.serving) && any(h.candidates());
+    if (electionKeepsFailing && !h.isFrozen(client) && !h.client(client).canBeReadOnly() &&
+        h.client(client).state() != Client::State::Connected)
+        obstacle = clauseOf(ClauseId::NoServer, client);
     const bool needsRepair = obstacle && (obstacle->id == ClauseId::ClientFrozen || obstacle->id == ClauseId::NoServer);
     if (needsRepair) return {State::Parked, Topic::Ensemble, {*obstacle}, true};
     if (h.overdue.us > 0) return closed(Topic::Ensemble, clauseOf(ClauseId::StillOpen, h.overdue, client));

@@ -93,7 +93,7 @@ private:
     SessionId m_session;  ///< set when the request is sent
     ServerId m_server, m_serversLeader;
     SimTime m_ended = kNever;  ///< when the client stopped waiting
-    ErrorCode m_error = ErrorCode::Ok;
+    ErrorCode m_error = ErrorCode::Ok, m_txnError = ErrorCode::Ok;
     std::optional<Clause> m_answer, m_stale;
 
     Zxid m_zxid;
@@ -120,7 +120,8 @@ private:
 /// A client has crashed, closed, frozen, thawed or been cut off. Does its session last?
 class SessionCase {
 public:
-    SessionCase(ClientId client, const Hearing& h);
+    /// By default, the session that the client has, or had when its process ended.
+    SessionCase(ClientId client, const Hearing& h, SessionId session = {});
     bool isSame(const SessionCase& other) const { return m_client == other.m_client && m_session == other.m_session; }
     void see(const Event& e, const Hearing& h);
     Ruling judge(const Hearing& h);
@@ -181,7 +182,7 @@ private:
     struct Recovery {
         SyncMode mode = SyncMode::None;
         bool wasBehind = false;
-        Zxid surplus{};  ///< its last write, if that was never committed
+        Zxid surplus{};  ///< its first write that was never committed
     };
     void seeSync(const Event& e, const Hearing& h);
     bool haveServersSettled(const Hearing& h) const;
@@ -191,6 +192,7 @@ private:
     void addClients(Ruling& ruling, const Hearing& h) const;
 
     ServerId m_leader;  ///< before the first fault
+    ServerId m_winner;  ///< whom a server has last decided for
     ServerSet m_before, m_away, m_touched;
     SimTime m_since, m_lastFault, m_settled = kNever;
     EventId m_faultEnd = 0;  ///< the events of the last fault's own step end here
@@ -209,9 +211,11 @@ struct SettingCase {
 };
 
 using AnyCase = std::variant<FaultCase, CallCase, ConnectCase, SessionCase, RecipeCase, LookupCase, SettingCase>;
+using MaybeCase = std::optional<AnyCase>;
 
 /// False for a lesson's captions, a real client's packets, and commands that only choose the next input.
 bool isAction(const Command& command);
-AnyCase caseOf(const Command& action, const Hearing& h);
+/// Nothing for a setting that has no outcome of its own, such as the speed of a clock.
+MaybeCase caseOf(const Command& action, const Hearing& h);
 
 }  // namespace zab::verdicts

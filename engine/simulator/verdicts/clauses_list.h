@@ -48,6 +48,7 @@ ZAB_CLAUSE(SurvivedCommitted,
 ZAB_CLAUSE(Lost, QT_TRANSLATE_NOOP("Verdict", "Write %1 was lost, because %2 won the election without it."))
 ZAB_CLAUSE(Undecided,
            QT_TRANSLATE_NOOP("Verdict", "Write %1 is undecided: it survives only if the next leader has it."))
+ZAB_CLAUSE(FailedUntold, QT_TRANSLATE_NOOP("Verdict", "%1 got no reply. Its write had failed anyway (%2)."))
 ZAB_CLAUSE(NotProposed, QT_TRANSLATE_NOOP("Verdict", "%1 got no reply, and no leader has proposed its write."))
 
 // What a request waits for
@@ -93,7 +94,7 @@ ZAB_CLAUSE(TakesPart, QT_TRANSLATE_NOOP("Verdict", "%1 now takes part in %2."))
 ZAB_CLAUSE(Released, QT_TRANSLATE_NOOP("Verdict", "%1 released the lock %2."))
 ZAB_CLAUSE(Finished, QT_TRANSLATE_NOOP("Verdict", "%1 is done with %2."))
 ZAB_CLAUSE(LostPlace, QT_TRANSLATE_NOOP("Verdict", "%1 lost its place at %2."))
-ZAB_CLAUSE(PassedOn, QT_TRANSLATE_NOOP("Verdict", "%2 passed to %1."))
+ZAB_CLAUSE(PassedOn, QT_TRANSLATE_NOOP("Verdict", "%1 was next in line and got %2."))
 ZAB_CLAUSE(StillBelieves, QT_TRANSLATE_NOOP("Verdict", "%1 still thinks that it holds %2."))
 ZAB_CLAUSE(TokenAccepted,
            QT_TRANSLATE_NOOP("Verdict", "The resource accepted %1's write: it has seen no token newer than %2."))
@@ -108,6 +109,9 @@ ZAB_CLAUSE(FirstLeader, QT_TRANSLATE_NOOP("Verdict", "%1 is the leader, and the 
 ZAB_CLAUSE(TookOver, QT_TRANSLATE_NOOP("Verdict", "%1 took over from %2."))
 ZAB_CLAUSE(ElectedAgain, QT_TRANSLATE_NOOP("Verdict", "%1 was elected again."))
 ZAB_CLAUSE(StoppedSafely, QT_TRANSLATE_NOOP("Verdict", "Writes stopped for %1, and no committed write was lost."))
+ZAB_CLAUSE(StoppedInSlowMotion,
+           QT_TRANSLATE_NOOP("Verdict",
+                             "Writes stopped for %1 on this slowed network, and no committed write was lost."))
 ZAB_CLAUSE(Stopped, QT_TRANSLATE_NOOP("Verdict", "Writes stopped for %1."))
 ZAB_CLAUSE(LostCommitted, QT_TRANSLATE_NOOP("Verdict", "Write %1 was lost, even though it had been committed."))
 ZAB_CLAUSE(KeepsQuorum, QT_TRANSLATE_NOOP("Verdict", "%1 still has a quorum (voters: %2 working, %3 needed)."))
@@ -124,6 +128,9 @@ ZAB_CLAUSE(TooFewLinked,
                              "No leader can be elected: the largest side has %1 voters, and a quorum needs %2."),
            QT_TRANSLATE_NOOP("Verdict",
                              "No leader can be elected: the largest side has %1 voter, and a quorum needs %2."))
+ZAB_CLAUSE(WinnerCutOff,
+           QT_TRANSLATE_NOOP("Verdict",
+                             "The election keeps failing: the votes go to %1, but %1 cannot reach a quorum."))
 ZAB_CLAUSE(StillNoLeader, QT_TRANSLATE_NOOP("Verdict", "After %1, there is still no leader with a quorum."))
 
 // Servers that left or returned
@@ -141,17 +148,18 @@ ZAB_CLAUSE(Rejoined, QT_TRANSLATE_NOOP("Verdict", "%1 synchronized with %2 and s
            QT_TRANSLATE_NOOP("Verdict", "%1 synchronized with %2 and serves clients again."))
 ZAB_CLAUSE(RejoinedByDiff, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and got the missing writes in a DIFF."))
 ZAB_CLAUSE(RejoinedBySnap, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and got a full snapshot."))
-ZAB_CLAUSE(Discarded, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and discarded write %3, which was never committed."))
+ZAB_CLAUSE(Discarded,
+           QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and discarded all uncommitted writes, starting with %3."))
 
 // Disks and settings
 ZAB_CLAUSE(QuorumFsync,
            QT_TRANSLATE_NOOP("Verdict",
                              "An fsync on %1 now takes %2. A write waits only for the fastest quorum of disks: %3."))
+ZAB_CLAUSE(Fsync, QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 now takes %2."))
 ZAB_CLAUSE(FullUnnoticed,
            QT_TRANSLATE_NOOP("Verdict", "%1's disk is full. The server finds out when it next writes there."))
 ZAB_CLAUSE(DiskReplaced,
            QT_TRANSLATE_NOOP("Verdict", "%1's files have changed. That matters when the server next starts."))
 ZAB_CLAUSE(DiskLies,
            QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 no longer stores anything. That matters only after a crash."))
-ZAB_CLAUSE(InEffect, QT_TRANSLATE_NOOP("Verdict", "The change is in effect from now on."))
 ZAB_CLAUSE(StillOpen, QT_TRANSLATE_NOOP("Verdict", "After %1, %2 is still waiting."))

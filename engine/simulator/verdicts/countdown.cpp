@@ -66,9 +66,9 @@ private:
     bool isSilent(ServerId from, ServerId to, ConnectionId connection, SimTime deadline) const {
         if (const SimTime next = nextPacket(from, to, connection); next != kNever) return next > deadline;
         if (!passes(from, to) || frozen.has(from)) return true;
-        if (nextPacket(to, from, connection) < deadline) return false;  // it gets a reply, or a reset
+        if (passes(to, from))
+            return false;  // even a peer that has vanished resets the connection when it gets a packet
         if (!learnerAt(from, to) && !learnerAt(to, from)) return true;
-        if (passes(to, from)) return false;
         // Behind a one-way cut, a leader's pings pass until TCP misses its acknowledgments. A learner only replies.
         return (learning(from) && !replica(from).fsyncing()) ||
                std::ranges::any_of(world.line(to, from).held, [&](const PendingInput& in) {
@@ -134,6 +134,7 @@ private:
             if (endsBy(server, deadline) || (passes(leader, server) && endsBy(leader, deadline)))
                 return;  // it hangs up
         }
+        if (!isConnected && timerDue(c.id(), TimerKind::ClientRecipe) < deadline) return;  // Curator may give up first
         if (nextPacket(server, c.id(), c.connection()) > deadline)
             add(Kind::GivesUpOnServer, c.id(), server, c.lastHeard(), deadline);
     }

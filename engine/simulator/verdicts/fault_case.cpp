@@ -11,8 +11,9 @@ namespace {
 /// A server that has taken a role this often without a new fault is going in circles.
 constexpr int kMostAttempts = 8;
 
-Clause whyNoLeader(const Hearing& h, SimTime waited) {
+Clause whyNoLeader(const Hearing& h, ServerId winner, SimTime waited) {
     if (!any(h.up)) return clauseOf(ClauseId::NothingRuns);
+    if (any(h.candidates()) && (h.up - h.candidates()).has(winner)) return clauseOf(ClauseId::WinnerCutOff, winner);
     if (any(h.candidates())) return clauseOf(ClauseId::StillNoLeader, waited);
     const EnsembleConfig& config = h.world.configOf(firstOf(h.up));
     const ServerSet running = votersOf(config, h.up);
@@ -43,6 +44,19 @@ void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
     if (!h.workingLeader) return;
     take(ClauseId::CutOff, [&](ServerId s) { return !h.linked(s, h.workingLeader) && !h.serving.has(s); });
     take(ClauseId::NotJoined, [](ServerId) { return true; });
+}
+
+/// The start of the run of uncommitted writes with which the log ends; 0 if there is none.
+Zxid firstUncommitted(const TxnLog& log, const SafetyChecker& checker) {
+    Zxid first;
+    for (auto file = log.files().rbegin(); file != log.files().rend(); ++file) {
+        for (std::size_t i = file->readable(); i-- > 0;) {
+            const Txn& txn = *file->records[i];
+            if (checker.wasCommitted(txn.zxid, txn.digest) || txn.zxid.epoch() != log.last().epoch()) return first;
+            first = txn.zxid;
+        }
+    }
+    return first;
 }
 
 bool isOnOpenConnection(const PendingInput& in, const Hearing& h) {
@@ -80,7 +94,9 @@ void FaultCase::see(const Event& e, const Hearing& h) {
         case EventKind::ServerFrozen:
         case EventKind::ServerThawed: m_touched.add(e.actor.server()); break;
         case EventKind::StateChanged:
-            if (fields::State{e}.state() != ServerState::Looking) ++m_attempts[e.actor.server()];
+            if (fields::State{e}.state() == ServerState::Looking) break;
+            ++m_attempts[e.actor.server()];
+            m_winner = fields::State{e}.leader();
             break;
         case EventKind::LeaderEstablished:
             m_hasElected = true;
@@ -98,13 +114,10 @@ void FaultCase::see(const Event& e, const Hearing& h) {
 void FaultCase::seeSync(const Event& e, const Hearing& h) {
     const fields::Sync sync{e};
     Recovery recovery{sync.mode(), sync.peerLast() < sync.maxCommitted()};
-    const std::vector<LogFile>& files = h.replica(e.peer.server()).disk().log.files();
-    if (!files.empty() && files.back().readable() > 0 && sync.mode() != SyncMode::Diff) {
-        const Txn& last = *files.back().records[files.back().readable() - 1];
-        if (last.zxid == sync.peerLast() && last.zxid.epoch() < h.record.epoch &&
-            h.input.checker.violations().empty() && !h.input.checker.wasCommitted(last.zxid, last.digest))
-            recovery.surplus = last.zxid;
-    }
+    const TxnLog& log = h.replica(e.peer.server()).disk().log;
+    if (sync.mode() != SyncMode::Diff && log.last() == sync.peerLast() && log.last().epoch() < h.record.epoch &&
+        h.input.checker.violations().empty())
+        recovery.surplus = firstUncommitted(log, h.input.checker);
     m_recoveries[e.peer.server()] = recovery;
 }
 
@@ -124,6 +137,7 @@ bool FaultCase::haveServersSettled(const Hearing& h) const {
 bool FaultCase::awaitsClients(const Hearing& h) const {
     if (!h.workingLeader || h.world.now() > m_settled + h.world.scenario().clientTimeout * 2) return false;
     if (h.input.outageTo == kNever) return true;  // under traffic, it ends with the first commit
+    if (!m_hasElected && h.isSettling(m_settled)) return true;
     const ServerSet open = h.inService();
     return std::ranges::any_of(h.world.clients(), [&](const auto& host) {
         const Client& c = host->client;
@@ -141,11 +155,11 @@ void FaultCase::addFailover(Ruling& ruling, const Hearing& h) const {
                                                 : clauseOf(ClauseId::TookOver, leader, m_leader));
     if (m_lostCommit.value != 0) return ruling.clauses.push_back(clauseOf(ClauseId::LostCommitted, m_lostCommit));
     if (h.input.outageTo == kNever || h.input.outageTo < m_since) return;
+    const ClauseId safely = h.world.traffic().isOn ? ClauseId::StoppedInSlowMotion : ClauseId::StoppedSafely;
     const bool isSafe = std::ranges::none_of(h.input.checker.violations(), [](const ViolationFound& v) {
         return propertyGroup(v.property) == PropertyGroup::Ensemble;
     });
-    ruling.clauses.push_back(
-        clauseOf(isSafe ? ClauseId::StoppedSafely : ClauseId::Stopped, h.input.outageTo - h.input.outageFrom));
+    ruling.clauses.push_back(clauseOf(isSafe ? safely : ClauseId::Stopped, h.input.outageTo - h.input.outageFrom));
 }
 
 void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
@@ -188,10 +202,11 @@ Ruling FaultCase::judge(const Hearing& h) {
 
     Ruling ruling{Ruling::State::Closed};
     const ServerId leader = h.workingLeader;
-    const ServerSet absent = serversWith(out, [&](ServerId s) { return m_before.has(s) || m_touched.has(s); });
+    const ServerSet absent =
+        serversWith(out, [&](ServerId s) { return m_before.has(s) || m_touched.has(s) || m_attempts.contains(s); });
     if (!leader || m_hasElected) {
         if (leader) addFailover(ruling, h);
-        else ruling.clauses.push_back(whyNoLeader(h, h.world.now() - m_lastFault));
+        else ruling.clauses.push_back(whyNoLeader(h, m_winner, h.world.now() - m_lastFault));
         addAbsent(ruling, h,
                   serversWith(absent - h.frozen, [&](ServerId s) { return h.world.host(s).life != Life::Down; }));
     } else {

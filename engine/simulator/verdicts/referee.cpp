@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/referee.h"
 
+#include "engine/core/base/one_of.h"
 #include "engine/simulator/verdicts/cases.h"
 
 #include <algorithm>
@@ -15,10 +16,12 @@ struct Docket {
         verdicts::Ruling::State state = verdicts::Ruling::State::Playing;
         std::optional<Clause> told = {};  ///< what a verdict has last said of it
         EventId toldAfter = kNoEvent;     ///< the newest action at that time
+        bool wasStuck = false;
     };
     std::vector<Entry> entries;  ///< a FaultCase is the first
     verdicts::Record record;
-    EventId lastAction = kNoEvent;
+    EventId lastFault = kNoEvent, lastAction = kNoEvent;
+    bool isRepair = false;  ///< the last action may free a stuck request, which is then what the user waits for
     SimTime waitsSince;
 };
 
@@ -55,6 +58,7 @@ void openCase(Docket& docket, AnyCase matter, EventId action) {
     std::vector<Docket::Entry>& entries = docket.entries;
     const auto* fault = std::get_if<FaultCase>(&matter);
     const auto* session = std::get_if<SessionCase>(&matter);
+    if (fault) docket.lastFault = action;
     for (Docket::Entry& entry : entries) {
         auto* openFault = std::get_if<FaultCase>(&entry.matter);
         const auto* openSession = std::get_if<SessionCase>(&entry.matter);
@@ -80,7 +84,24 @@ void followStranded(Docket& docket, const Hearing& h, EventId action) {
     for (const auto& host : h.world.clients()) {
         const Client& c = host->client;
         if (!any(h.linkedWith(c.id(), able)) && !tree.ephemeralsOf(c.lastSession()).empty())
-            openCase(docket, SessionCase(c.id(), h), action);
+            openCase(docket, SessionCase(c.id(), h, c.lastSession()), action);
+    }
+}
+
+/// A session can also expire as a side effect, such as when its client sits on a follower that is cut off.
+void followExpiry(Docket& docket, const Event& e, const Hearing& h) {
+    const SessionId session = fields::Session{e}.session();
+    if (e.actor != ActorId(h.workingLeader) ||
+        h.world.host(h.workingLeader).server.tree().ephemeralsOf(session).empty())
+        return;
+    for (const auto& host : h.world.clients()) {
+        if (host->client.lastSession() != session || host->client.isReal()) continue;
+        const SessionCase matter(host->client.id(), h, session);
+        const bool isOpen = std::ranges::any_of(docket.entries, [&](const Docket::Entry& entry) {
+            const auto* open = std::get_if<SessionCase>(&entry.matter);
+            return open && open->isSame(matter);
+        });
+        if (!isOpen) openCase(docket, matter, docket.lastFault);
     }
 }
 
@@ -104,6 +125,7 @@ void hearEvent(Docket& docket, const Event& e, Hearing& h) {
     const bool leaves = e.kind == EventKind::StateChanged && h.record.inService.has(e.actor.server());
     if ((leaves || e.kind == EventKind::ServerExited || e.kind == EventKind::LeaderEstablished) && !hasFault(docket))
         openCase(docket, FaultCase(h), docket.lastAction);
+    if (e.kind == EventKind::SessionExpired) followExpiry(docket, e, h);
     bool isUnclaimed = e.kind == EventKind::ClientRequest;
     for (Docket::Entry& entry : docket.entries) {
         if (auto* call = std::get_if<CallCase>(&entry.matter); call && isUnclaimed) isUnclaimed = !call->claims(e, h);
@@ -155,6 +177,8 @@ Verdict judgeAll(Docket& docket, Hearing& h) {
             entry.state == Ruling::State::Playing && ruling.state == Ruling::State::Parked && rulings.empty();
         entry.state = ruling.state;
         if (!endsWait && !isNews(entry, ruling, docket.lastAction)) continue;
+        verdict.isLast = verdict.isLast || (entry.wasStuck && ruling.state == Ruling::State::Closed && docket.isRepair);
+        entry.wasStuck = ruling.isStuck;
         entry.told = ruling.clauses.front();
         entry.toldAfter = docket.lastAction;
         verdict.actions.insert(verdict.actions.end(), entry.actions.begin(), entry.actions.end());
@@ -165,7 +189,7 @@ Verdict judgeAll(Docket& docket, Hearing& h) {
     if (fault != kNoEvent && !hasFault(docket)) followStranded(docket, h, fault);
     compose(verdict, rulings);
     std::ranges::sort(verdict.actions);
-    verdict.isLast = std::ranges::none_of(docket.entries, [&](const Docket::Entry& entry) {
+    verdict.isLast |= std::ranges::none_of(docket.entries, [&](const Docket::Entry& entry) {
         return entry.state == Ruling::State::Playing && std::ranges::max(entry.actions) > verdict.actions.back();
     });
     return verdict;
@@ -189,7 +213,7 @@ void Referee::observe(const RefereeInput& input, Trace& trace) {
         if (e.kind == EventKind::Committed)
             docket.record.committed = std::max(docket.record.committed, fields::Write{e}.zxid());
         isStirred = isStirred || changesRoles(e.kind);
-        isHeard = isHeard || (wakesCases(e.kind) && !docket.entries.empty()) ||
+        isHeard = isHeard || e.kind == EventKind::SessionExpired || (wakesCases(e.kind) && !docket.entries.empty()) ||
                   (e.kind == EventKind::WatchFired && !docket.record.watches.empty());
     }
     if (!isStirred && !isHeard) return;
@@ -201,7 +225,8 @@ void Referee::observe(const RefereeInput& input, Trace& trace) {
     if (acts) {
         m_lastAction = now;
         docket.lastAction = input.first;
-        openCase(docket, caseOf(*input.command, h), input.first);
+        docket.isRepair = isOneOf<HealAll, HealLink, FreezeClient, FreezeServer>(*input.command);
+        if (MaybeCase matter = caseOf(*input.command, h)) openCase(docket, std::move(*matter), input.first);
     }
     for (EventId id = first; id < trace.size(); ++id) hearEvent(docket, trace.at(id), h);
     if (Verdict verdict = judgeAll(docket, h); !verdict.clauses.empty()) trace.addVerdict(std::move(verdict));

@@ -31,8 +31,12 @@ Ruling ConnectCase::judge(const Hearing& h) const {
     return closed(client.session() == m_session ? ClauseId::KeptSession : ClauseId::Connected, client.server());
 }
 
-SessionCase::SessionCase(ClientId client, const Hearing& h)
-    : m_client(client), m_session(h.client(client).lastSession()), m_since(h.world.now()) {}
+SessionCase::SessionCase(ClientId client, const Hearing& h, SessionId session)
+    : m_client(client), m_session(session), m_since(h.world.now()) {
+    const Client& c = h.client(client);
+    if (!session && c.state() != Client::State::Expired)
+        m_session = c.isAlive() && !c.isReal() ? c.session() : c.lastSession();
+}
 
 void SessionCase::see(const Event& e, const Hearing& h) {
     if (e.kind == EventKind::Command) m_since = e.time;

@@ -81,11 +81,6 @@ ZAB_CAPTION(WantedIsFrozen, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, 
 ZAB_CAPTION(WantedIsCutOff, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1 but cannot reach it."),
             QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1 but cannot reach it."))
 ZAB_CAPTION(ElectedWaits, QT_TRANSLATE_NOOP("Caption", "%1 was elected but does not have enough followers."))
-ZAB_CAPTION(ElectedAsks, QT_TRANSLATE_NOOP("Caption", "%1 is waiting for a quorum to accept its new epoch."))
-ZAB_CAPTION(ElectedPrepares, QT_TRANSLATE_NOOP("Caption", "%1 was elected and is bringing its followers up to date."))
-ZAB_CAPTION(ElectionLastWait,
-            QT_TRANSLATE_NOOP("Caption", "A quorum voted for %1 and is waiting for any better votes."))
-ZAB_CAPTION(ElectionAhead, QT_TRANSLATE_NOOP("Caption", "%1 is ahead, with votes from %2 of %3."))
 ZAB_CAPTION(ElectionSilent, QT_TRANSLATE_NOOP("Caption", "No votes are in flight. The servers are waiting to retry."))
 ZAB_CAPTION(ElectionOpen, QT_TRANSLATE_NOOP("Caption", "%1 are looking for a leader."),
             QT_TRANSLATE_NOOP("Caption", "%1 is looking for a leader."))

@@ -56,10 +56,11 @@ Said noLeaderNoEnd(const Facts& f) {
     return {};
 }
 
+// A simulated client's write gets a verdict instead.
 Said doneWithoutAnswer(const Facts& f) {
     const CommittedLog& done = f.replica(f.leader->id).committedLog();
     for (const ClientView& c : f.view.clients) {
-        const Event* reply = lostReply(f, f.client(c.id));
+        const Event* reply = isRealClient(c.id) ? lostReply(f, f.client(c.id)) : nullptr;
         for (std::size_t back = 1; reply && back <= std::min<std::size_t>(done.size(), Facts::kLookBack); ++back) {
             const Txn& txn = *done[done.size() - back];
             if (txn.session == fields::Call{*reply}.session() && txn.xid == fields::Call{*reply}.xid() &&

@@ -28,15 +28,6 @@ bool countsHeads(const Facts& f) {
     return std::ranges::all_of(f.config->members, [](const MemberConfig& m) { return m.group == 0; });
 }
 
-ServerSet electedWithQuorum(const Facts& f, Phase phase) {
-    return f.those(f.elected,
-                   [&](const ServerView& s) { return s.phase == phase && f.hasQuorum(f.followersOf(s.id) + s.id); });
-}
-
-ServerSet votesFor(const Facts& f, ServerId candidate) {
-    return f.those(f.looking, [&](const ServerView& s) { return f.voters.has(s.id) && s.vote.leader == candidate; });
-}
-
 bool anyFinalizes(const Facts& f, ServerSet among) {
     return any(f.those(among, [](const ServerView& s) { return s.finalizing; }));
 }
@@ -106,27 +97,6 @@ Said electedWaits(const Facts& f) {
     return tellOfFirst(CaptionId::ElectedWaits, f.those(f.elected, [&](const ServerView& s) {
         return f.lacksQuorum(f.followersOf(s.id) + s.id);
     }));
-}
-
-Said electedAsks(const Facts& f) { return tellOfFirst(CaptionId::ElectedAsks, electedWithQuorum(f, Phase::Discovery)); }
-Said electedPrepares(const Facts& f) {
-    return tellOfFirst(CaptionId::ElectedPrepares, electedWithQuorum(f, Phase::Synchronization));
-}
-
-Said electionLastWait(const Facts& f) {
-    const auto wins = [&](const ServerView& s) {
-        return f.hasQuorum(votesFor(f, s.id)) && anyFinalizes(f, votesFor(f, s.id));
-    };
-    return tellOfFirst(CaptionId::ElectionLastWait, f.those(f.voters, wins));
-}
-
-Said electionAhead(const Facts& f) {
-    if (anyFinalizes(f, f.looking)) return {};
-    int most = 2;
-    f.voters.forEach([&](ServerId s) { most = std::max(most, votesFor(f, s).count()); });
-    const ServerSet ahead = f.those(f.voters, [&](const ServerView& s) { return votesFor(f, s.id).count() == most; });
-    if (ahead.count() != 1) return {};
-    return tell(CaptionId::ElectionAhead, firstOf(ahead), most, f.voterCount());
 }
 
 Said electionSilent(const Facts& f) {

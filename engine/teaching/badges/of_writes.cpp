@@ -43,8 +43,12 @@ Said slowDiskMatters(const Facts& f) {
                        : tell(CaptionId::SlowDisksMatter, allOf(slow));
 }
 
+// Every write waits for ACKs. It is a condition only when that takes longer than on a healthy network.
 Said writeWaits(const Facts& f) {
+    const SimTime usual = msec(20) + (f.world.traffic().isOn ? f.world.traffic().delay * 3 : SimTime());
     if (f.leader->outstanding.empty()) return {};
+    const SimTime now = f.world.host(f.leader->id).clock.at(f.view.now);
+    if (now - f.leading(f.leader->id)->outstanding.front().since < usual) return {};
     const ProposalView& oldest = f.leader->outstanding.front();
     const ServerSet acks = setOf(oldest.acks);
     if (!f.lacksQuorum(acks) || f.config->standalone()) return {};
@@ -62,7 +66,8 @@ Said writeLeftBehind(const Facts& f) {
 bool isAboutToCatchUp(const Facts& f, const ServerView& server) {
     return std::ranges::any_of(f.view.packets, [&](const PacketView& p) {
         return (p.type == MessageType::Commit || p.type == MessageType::Inform) && p.to == ActorId(server.id) &&
-               !p.held && p.due - f.view.now < msec(100);
+               !p.held &&
+               p.due - f.view.now < msec(100) + (f.world.traffic().isOn ? f.world.traffic().delay : SimTime());
     });
 }
 

@@ -27,10 +27,6 @@ ZAB_SITUATION(electedOutOfReach, "elected-out-of-reach", NobodyElected, 300)
 
 // An election goes on
 ZAB_SITUATION(electedWaits, "elected-waits", NoCrown, 500)
-ZAB_SITUATION(electedAsks, "elected-asks", NoCrown, 500)
-ZAB_SITUATION(electedPrepares, "elected-prepares", NoCrown, 500)
-ZAB_SITUATION(electionLastWait, "election-last-wait", Election, 500)
-ZAB_SITUATION(electionAhead, "election-ahead", Election, 1000)
 ZAB_SITUATION(electionSilent, "election-silent", Election, 500)
 
 // Locks of clients

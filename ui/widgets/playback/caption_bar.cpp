@@ -80,12 +80,7 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
 
 void CaptionBar::setOptions(QWidget* options) { m_row->layout()->addWidget(m_options = options); }
 
-void CaptionBar::setOutcome(const QString& outcome) {
-    if (std::exchange(m_outcome, outcome) != outcome) refresh();
-}
-
 QString CaptionBar::currentCaption() const {
-    if (!m_outcome.isEmpty()) return m_outcome;
     const TraceFeed& feed = m_shell.bench.feed;
     if (!feed.progress().comparison)
         return stepCaptionOf(feed.trace(), *feed.view(), feed.progress(),

@@ -20,8 +20,6 @@ public:
     CaptionBar(Shell& shell, const RunActions& run);
 
     QString caption() const { return m_text; }
-    /// The outcome of the user's request, in place of what the run tells. Empty: none.
-    void setOutcome(const QString& outcome);
     /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
     /// Says how to finish a gesture, in place of the caption. Empty: none.
@@ -42,7 +40,7 @@ private:
 
     Shell& m_shell;
     const RunActions& m_run;
-    QString m_text, m_outcome;
+    QString m_text;
     QLabel *m_caption, *m_clock;
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;

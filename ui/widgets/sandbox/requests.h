@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends what the user asks of a client, plays it at the user's speed, and says what came of it.
+// Sends what the user asks of a client, and plays it to its verdict.
 #pragma once
 
-#include "ui/plans/pending_request.h"
+#include "engine/simulator/world/command.h"
 
 #include <QObject>
+
+#include <optional>
 
 namespace zab {
 
 class Shell;
+struct Verdict;
 
 class Requests : public QObject {
     Q_OBJECT
@@ -17,22 +20,18 @@ public:
 
     /// Sends the commands and skips to where they are done, so that only the request that follows is played.
     void prepare(const std::vector<Command>& commands);
-    /// Sends the commands and reports on the last one (see PendingRequest).
+    /// Sends the commands and follows the last one.
     void send(const std::vector<Command>& commands);
 
 private:
     void follow();
-    void report();
+    void offerRemedy(const Verdict& verdict);
     void dismiss();
-    void skipToReply();
 
     Shell& m_shell;
-    std::optional<PendingRequest> m_pendingRequest;
-    bool m_isSent = false;       ///< the engine has the commands
-    bool m_isTakenOver = false;  ///< the user has paused or stepped since
-    bool m_pausesAfter = false;  ///< play ends when the request is done
-    bool m_startedPlay = false, m_skips = false;
-    SimTime m_sentAt, m_unansweredAt;
+    std::optional<Command> m_request;
+    EventId m_action = kNoEvent;  ///< its Command event, once the engine has carried it out
+    bool m_plays = false;         ///< play is for this request alone, and the user has not taken over
 };
 
 }  // namespace zab

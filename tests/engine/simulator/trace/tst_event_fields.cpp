@@ -117,6 +117,8 @@ private slots:
              {of(K::WatchFired), of(K::ClientWatchEvent), of(K::CallbackStarted), of(K::CallbackEnded)})
             QCOMPARE(names<Watch>(e, &Watch::session, &Watch::type), "session type");
         QCOMPARE(names<Acquired>(of(K::RecipeAcquired), &Acquired::isAgain), "again");
+        using fields::Fencing;
+        QCOMPARE(names<Fencing>(of(R::FencingRejects), &Fencing::token, &Fencing::highest), "token highest");
     }
 
     void lookups() {
@@ -134,6 +136,7 @@ private slots:
         for (const Event& e : {of(K::PacketSent), of(K::PacketDelivered, MessageType::Notification),
                                of(R::PacketDropped), of(R::PacketSenderGone)})
             QCOMPARE(names<Packet>(e, &Packet::number), "packet");
+        QCOMPARE(names<Packet>(of(K::PacketSent, MessageType::ClientRequest), &Packet::xid), "xid");
         QCOMPARE(names<Timer>(of(K::TimerFired), &Timer::kind), "timer");
     }
 };

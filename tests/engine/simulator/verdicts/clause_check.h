@@ -227,6 +227,10 @@ private:
             case SurvivedCommitted: return committed() && succeeded(actor(2)) && isInHistory(get<Zxid>(1));
             case Lost: return succeeded(actor(2)) && !isInHistory(get<Zxid>(1));
             case Undecided: return !committed() && !succeeded({});
+            case FailedUntold:
+                return find(K::Decided, {}, [](const Event& e) {
+                    return e.rule == RuleId::RequestFails || e.rule == RuleId::SessionMovedRefused;
+                });
             case NotProposed: return find(K::PacketSent, actor(1), [this](const Event& e) { return isUnproposed(e); });
             case LacksAcks:
                 return count(hasTally) > 0 &&
@@ -275,7 +279,7 @@ private:
                        find(
                            K::Decided, actor(1), [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; },
                            0);
-            case NoSession: return !client().session;
+            case NoSession: return !client().session || client().expired;
             case Expired:
             case ExpiredWithMany: return ended(true, areSoMany);
             case ExpiredWithZnode:
@@ -366,6 +370,7 @@ private:
             case FirstLeader: return leads(server(1));
             case TookOver: return won && leads(server(1)) && ledBefore(actor(2)) && actor(1) != actor(2);
             case ElectedAgain: return won && leads(server(1)) && ledBefore(actor(1));
+            case StoppedInSlowMotion:
             case StoppedSafely:
                 return hasGap() && !find(K::Committed, {}, isMissing, std::max<EventId>(0, m_from - 2000));
             case Stopped: return hasGap();
@@ -384,6 +389,7 @@ private:
                            return isUp(s) && s.votes() && votersBeside(s, false) > get<int>(1);
                        }) == 0 &&
                        get<int>(1) < get<int>(2) && staysLeaderless();
+            case WinnerCutOff: return votersBeside(server(1), false) < server(1).needed && staysLeaderless();
             case StillNoLeader: return count([this](const ServerView& s) { return leads(s); }) == 0;
             default: return false;
         }
@@ -423,6 +429,7 @@ private:
                 return each([this](const ServerView& s) { return s.fsyncLatency == get<SimTime>(2); }) &&
                        count([this](const ServerView& s) { return s.votes() && s.fsyncLatency <= get<SimTime>(3); }) >=
                            m_view.needed;
+            case Fsync: return each([this](const ServerView& s) { return s.fsyncLatency == get<SimTime>(2); });
             case FullUnnoticed: return isFull(server(1));
             case DiskReplaced:
                 return find(K::DiskWiped, actor(1)) || find(K::DiskRestored, actor(1)) ||
@@ -431,7 +438,6 @@ private:
                 return each([this](const ServerView& s) {
                     return m_lab.world().host(s.id).server.replica().disk().log.lies();
                 });
-            case InEffect: return m_view.lastAction == m_view.now;
             case StillOpen: return m_view.now - m_view.lastAction >= get<SimTime>(1);
             default: return false;
         }

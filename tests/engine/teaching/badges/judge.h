@@ -88,9 +88,6 @@ private:
         const int crowns = count([&](ServerId s) { return crowned(s); });
         const int working = count([&](ServerId s) { return up(s) && config().isVoter(s); });
         const auto follows = [&](ServerId s) { return up(s) && replica(s).leader() == server(0); };
-        const auto votes = [&](ServerId s) {
-            return looks(s) && config().isVoter(s) && std::get<Looking>(replica(s).role()).proposal.leader == server(0);
-        };
         const auto isNear = [&](ServerId s) { return follows(s) && !cut(s, server(0)); };
         switch (m_said.id) {
             case VotersDiffer:
@@ -119,11 +116,6 @@ private:
                                   quorum([&](ServerId s) { return up(s) && !cut(a, s); });
                        }) == 0;
             case ElectedWaits: return follows(server(0)) && crowns == 0 && !quorum(isNear);
-            case ElectedAsks: return quorum(isNear) && replica(server(0)).phase() == Phase::Discovery;
-            case ElectedPrepares:
-                return quorum(isNear) && crowns == 0 && std::get<Leading>(replica(server(0)).role()).epochAcked;
-            case ElectionLastWait: return quorum(votes);
-            case ElectionAhead: return count(votes) == number(1);
             case ElectionSilent: return crowns == 0;
             case ElectionOpen: return each(0, [&](ServerId s) { return looks(s); });
             case OneMoreFailure: return working == number(0) && working == config().voterCount() / 2 + 1;

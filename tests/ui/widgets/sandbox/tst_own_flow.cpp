@@ -77,34 +77,32 @@ private slots:
         buildThree();
         choose(ClientId{1}, "Request lock");
         choose(ClientId{2}, "Request lock");
-        QCOMPARE(answer(), "The lock on /lock was granted to C1. Waiting: C2.");
+        QCOMPARE(caption(), "C2 is in line for /lock and watches C1's znode. C1 holds the lock /lock.");
         choose(ClientId{1}, "Release lock");
-        QCOMPARE(answer(), "The lock on /lock was granted to C2. Waiting: nobody.");
+        QCOMPARE(caption(), "C1 released the lock /lock. C2 was next in line and got /lock.");
     }
 
     void aWriteConnectsAClientAndOffersToCreate() {
         buildThree();
         choose(ServerId{3}, "Write through S3");
         confirm("/x/y");
-        QCOMPARE(answer(), "S3 told C3 that /x/y does not exist (NONODE).");
+        QCOMPARE(caption(), "S3 told C3 that /x/y does not exist (NONODE).");
         press(Qt::Key_Return, Qt::ControlModifier);
-        QCOMPARE(answer(), "C3 created /x/y with the value “value 1” through S3.");
+        QVERIFY2(caption().startsWith("C3 created /x/y with the value “value 1” through S3."), qPrintable(caption()));
         m_window->client().execute(CutLink{ServerId{1}, {}});
         choose(ClientId{2}, "Write");
         confirm();
-        QCOMPARE(answer(), "C2 wrote “value 2” to /x/y through S2.");
+        QVERIFY2(caption().startsWith("C2 wrote “value 2” to /x/y through S2."), qPrintable(caption()));
         choose(ServerId{1}, "Read from S1");
         confirm();
-        QCOMPARE(answer(), "C1 read /x/y from S1: “value 1”.");
-        trigger("client.plays");  // off, or the run would play on until the client gives up
+        QVERIFY2(caption().startsWith("C1 read /x/y from S1: “value 1”. That is stale"), qPrintable(caption()));
         choose(ClientId{1}, "Write");
         confirm();
-        QCOMPARE(answer(), "C1 is still waiting for a reply to its setData request for /x/y.");
-        clickText("Skip to the reply");
-        QVERIFY2(answer().contains("cannot tell"), qPrintable(answer()));
-        trigger("client.plays");
+        QCOMPARE(caption(), "C1's setData request is stuck: S1 cannot reach its leader, S3.");
+        click("run.play");
+        QVERIFY2(caption().contains("no leader has proposed its write"), qPrintable(caption()));
         choose(ServerId{2}, "Connect a client");
-        QCOMPARE(answer(), "C4 is connected to S2.");
+        QCOMPARE(caption(), "C4 is connected to S2.");
     }
 
     void anAnswerBelongsToItsMoment() {
@@ -116,15 +114,15 @@ private slots:
         QCOMPARE(view().now, before.now);
         m_window->client().stepForward(StepSize::Event);
         rest();
-        QVERIFY2(answer().contains("still waiting for a reply"), qPrintable(answer()));
-        clickText("Skip to the reply");
-        QCOMPARE(answer(), "C1 read /zookeeper from S1: no data.");
+        QVERIFY2(!caption().contains("no data"), qPrintable(caption()));
+        click("run.play");
+        QCOMPARE(caption(), "C1 read /zookeeper from S1: no data.");
         m_window->client().seek(before.step + 1);
         rest();
-        QVERIFY2(!answer().contains("no data"), qPrintable(answer()));  // the reply has not come yet
+        QVERIFY2(!caption().contains("no data"), qPrintable(caption()));  // the reply has not come yet
         press(Qt::Key_R);
         confirm("/zookeeper");
-        QVERIFY2(answer().contains("still waiting for a reply"), qPrintable(answer()));
+        QVERIFY2(caption().contains("/zookeeper"), qPrintable(caption()));
         m_window->client().seek(before.step);
         rest();
         QCOMPARE(message("request"), "");
@@ -136,10 +134,10 @@ private slots:
         atZnode("/t-1-1", "Add a child");
         confirm();
         atZnode("/t-1-1", "Delete");
-        QVERIFY(answer().contains("has children"));
+        QVERIFY(caption().contains("has children"));
         atZnode("/t-1-1/a", "Watch");
         atZnode("/t-1-1/a", "Delete");
-        QCOMPARE(answer(), "C1 deleted /t-1-1/a through S1. C3's watch fired: NodeDeleted.");
+        QCOMPARE(caption(), "C1 deleted /t-1-1/a through S1. C3's watch fired: NodeDeleted.");
     }
 
     void aTypedRunEndsBeforeTheNextLine() {
@@ -207,7 +205,6 @@ private slots:
 
 private:
     /// An outcome is the caption, unless it comes with an offer.
-    QString answer() const { return message("request").isEmpty() ? caption() : message("request"); }
     /// No window manager does it after a dialog.
     void activate() {
         rest();

@@ -8,7 +8,8 @@ class TestQuickActions : public WindowFixture {
     Q_OBJECT
 
     void expectAnswer(const char* pattern) {
-        const QRegularExpression whole(QRegularExpression::anchoredPattern(QString::fromUtf8(pattern)));
+        const QRegularExpression whole(
+            QRegularExpression::anchoredPattern(QString::fromUtf8(pattern) + "( Write \\S+ was committed with .*)?"));
         QVERIFY2(whole.match(caption()).hasMatch(), qPrintable(caption()));
         QVERIFY(!QApplication::activeModalWidget());
         for (const UserMessage& shown : shell().messages.all())
@@ -82,13 +83,15 @@ private slots:
         for (int server = 1; server <= 3; ++server) clickPower(server);
         playAtFullSpeed();
         click("write");
-        expectAnswer("C1 could not connect to a server, so its request was never sent .*");
+        expectAnswer("C1 cannot connect: it reaches no server that has a leader\\.");
+        click("run.play");
+        expectAnswer("C1 had no connection, so its request was never sent .*");
     }
 
     void lockHasAHolderAndALine() {
         crashLeaderIfAsked();
         click("lock");
-        expectAnswer("The lock on /lock was granted to C1\\. Waiting: C2, C3\\.");
+        expectAnswer("C3 is in line for /lock and watches C2's znode\\. C1 holds the lock /lock\\.");
         QVERIFY(shell().isShown("locks"));
         QCOMPARE(holder(), ClientId{1});
         QCOMPARE(inLock(RecipeState::Waiting), 2);
@@ -102,7 +105,7 @@ private slots:
         shell().show("locks");
         rest();
         click("release");
-        expectAnswer("The lock on /lock was granted to C2\\. Waiting: C3\\.");
+        expectAnswer("C1 released the lock /lock\\. C2 was next in line and got /lock\\.");
         QCOMPARE(holder(), ClientId{2});
     }
 

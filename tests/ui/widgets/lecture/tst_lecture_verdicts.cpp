@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Stale reads, stuck requests and failing lock holders end in the right caption, through the real window.
+#include "tests/ui/widgets/lecture/lecture_fixture.h"
+
+using namespace zab;
+
+class TestLectureVerdicts : public LectureFixture {
+    Q_OBJECT
+
+    static HitTarget lockCard(int id) { return {.kind = HitKind::RecipePart, .client = ClientId{id}}; }
+    void expectCaption(const QString& pattern) {
+        QVERIFY2(caption().contains(QRegularExpression(pattern)), qPrintable(caption()));
+    }
+    void leaveAReaderBehind() {
+        click("write");
+        chooseFromMenu(serverCard(2), "Connect a client here");
+        chooseFromMenu(serverCard(2), "Cut S2 off");
+        clickOn(clientCard(1));
+        click("write");
+        clickOn(clientCard(2));
+    }
+
+private slots:
+    void init() { openSandbox(); }
+    void cleanup() { dropWindow(); }
+
+    void aReadIsStaleAndASyncWaitsForTheHeal() {
+        leaveAReaderBehind();
+        click("read");
+        QCOMPARE(caption(),
+                 "C2 read /a from S2: “value 1”. That is stale: S2 replied from its own tree, which lacked write 1.4.");
+        chooseFromMenu(clientCard(2), "Sync");
+        QCOMPARE(caption(), "C2's sync request is stuck: S2 cannot reach its leader, S5.");
+        QVERIFY(client(2).connected && countdownIn(view(), ClientId{2}) && countdownIn(view(), ServerId{2}));
+        click("fault.heal");
+        click("run.play");
+        expectCaption("^C2's sync returned: S2 has caught up with S5\\.");
+        clickOn(clientCard(2));
+        click("read");
+        QCOMPARE(caption(), "C2 read /a from S2: “value 2”.");
+    }
+
+    void aReaderThatComesAfterTheCutIsToldWhyItWaits() {
+        click("write");
+        chooseFromMenu(serverCard(2), "Cut S2 off");
+        clickOn(serverCard(2));
+        click("read");
+        QCOMPARE(caption(), "C2 cannot connect yet: a session needs the leader, and S2 gets no reply from S5.");
+    }
+
+    void aCrashedHolderKeepsTheLockUntilItsSessionExpires() {
+        click("lock");
+        clickClientPower(1);
+        QVERIFY(countdownIn(view(), ClientId{1}));
+        const SimTime deadline = countdownIn(view(), ClientId{1})->deadline;
+        click("run.play");
+        const QString verdict =
+            "C1's session expired, so its znode under /lock was deleted. C2 was next in line and got /lock.";
+        QCOMPARE(caption(), verdict);
+        QVERIFY(view().now > deadline && view().now < deadline + msec(100));
+        click("run.back");
+        QVERIFY(caption() != verdict);
+        click("run.next");
+        QCOMPARE(caption(), verdict);
+    }
+
+    void aFrozenHolderIsFencedOff() {
+        click("lock");
+        chooseFromMenu(lockCard(1), "Freeze");
+        click("run.play");
+        expectCaption("C2 was next in line and got /lock\\. C1 still thinks that it holds /lock\\.$");
+        chooseFromMenu(lockCard(2), "C2 writes to the resource with its token");
+        click("run.play");
+        expectCaption("^The resource accepted C2's write");
+        chooseFromMenu(lockCard(1), "C1 writes to the resource with its token");
+        QCOMPARE(caption(), "C1 is frozen, so its request waits until it thaws.");
+        chooseFromMenu(lockCard(1), "Thaw");
+        click("run.play");
+        expectCaption("^The resource rejected C1's write: token 1:\\d\\d is older than 1:\\d\\d\\.");
+    }
+
+    void aWriteInTheMinorityIsStuckThenLostThenDiscarded() {
+        click("write");
+        chooseFromMenu(serverCard(5), "Connect a client here");
+        drawPartition({serverCard(4), serverCard(5), clientCard(2)});
+        clickOn(clientCard(2));
+        click("write");
+        QCOMPARE(caption(), "Write 1.4 is stuck: it has 2 ACKs and needs 3.");
+        click("run.play");
+        expectCaption("^Write 1\\.4 was lost, because S3 won the election without it\\. S3 took over from S5\\.");
+        click("fault.heal");
+        click("run.play");
+        expectCaption("^S4 and S5 joined S3 and discarded all uncommitted writes, starting with 1\\.4");
+    }
+
+    void aWriteThatOneFollowerGotSurvives() {
+        click("write");
+        click("write");
+        const auto oneHasIt = [this] {
+            return std::ranges::count(view().packets, MessageType::Proposal, &PacketView::type) == 3;
+        };
+        QVERIFY(clickUntil("run.back", oneHasIt));
+        clickPower(5);
+        click("run.play");
+        expectCaption(
+            QString("^Write 1\\.3 survived, because S%1 had it and won the election\\. S%1 took over from S5\\. "
+                    "Writes stopped for \\d+ ms, and no committed write was lost\\.$")
+                .arg(view().leader.value));
+    }
+
+    void aSpentWatchIsNamed() {
+        for (const char* name : {"write", "watch", "write", "write"}) click(name);
+        expectCaption("C2 was not notified: its watch fired at write 1\\.4, and a watch fires only once\\.$");
+    }
+};
+
+QTEST_MAIN(TestLectureVerdicts)
+#include "tst_lecture_verdicts.moc"
