@@ -127,7 +127,7 @@ void addZnodes(RecipeView& v, const World& world, const std::map<SessionId, Clie
 ClientId formerOwnerOf(const std::string& znode, const RecipeObserver::Tally* tally) {
     const std::int64_t number = sequenceNumber(znode);
     if (!tally || number < 0) return {};
-    const auto found = std::ranges::find_if(tally->members, [number](const auto& m) { return m.second.isInLine && m.second.number == number; });
+    const auto found = std::ranges::find_if(tally->members, [number](const auto& m) { return m.second.created != kNoEvent && m.second.number == number; });
     return found == tally->members.end() ? ClientId{} : found->first;
 }
 

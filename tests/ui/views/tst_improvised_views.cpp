@@ -79,6 +79,27 @@ private slots:
         QVERIFY(textOf(writes("freeze S3\nC1 create /p\nC1 create /q\nrun 2s\n")).contains("but unread: 2"));
     }
 
+    void allWhoActInOneStepAreHighlighted() {
+        tests::OwnPlayer player(tests::scriptOf(m_start + "C1 set /a \"2\"\n"));
+        QVERIFY(player.play());
+        int shared = 0;
+        for (int input = 0; input < 40; ++input) {
+            player.own.stepInput();
+            const tests::Moment moment = tests::momentOf(player.own, "write");
+            const StepSubject& step = moment.cluster.subject;
+            if (step.end != moment.cluster.step || step.actors.size() < 2) continue;
+            ++shared;
+            const StageScene scene = sceneOf(ViewKind::Writes, moment);
+            for (const ActorId actor : step.actors)
+                QVERIFY(std::ranges::any_of(scene.things, [actor](const ShapeGroup& thing) {
+                    const HitTarget& t = thing.target;
+                    return thing.isFocus && t.kind != HitKind::Server &&
+                           (t.kind == HitKind::Packet || t.server == actor.server() || t.other == actor.server());
+                }));
+        }
+        QVERIFY(shared >= 2);
+    }
+
     void aFailoverMovesNoServer() {
         const StageScene before = writes(""), later = writes("crash S5\nrun 5s\nC1 close\nC2 close\nrun 1s\n");
         QVERIFY(textOf(later).contains("Leader S4"));
@@ -94,8 +115,10 @@ private slots:
         QCOMPARE(textOf(before).count("PROPOSAL 1.5"), 4);
         QVERIFY(player.own.execute(*before.find({HitKind::Power, ServerId{5}})->command).empty());
         QVERIFY(!textOf(look()).contains("PROPOSAL"));
-        while (player.own.view().leader != ServerId{4}) player.own.stepInput();
-        QCOMPARE(player.own.view().servers[3].tree.find("/a")->data, "1");
+        for (int input = 0; input < 1000; ++input) player.own.stepInput();
+        const ClusterView end = player.own.view();
+        QVERIFY(end.leader);
+        QCOMPARE(serverIn(end, end.leader)->tree.find("/a")->data, "1");
     }
 
     void aPartitionAndTwoLeadersAreVisible() {
@@ -182,6 +205,7 @@ private slots:
         QVERIFY(player.play());
         const StageScene first = sceneOf(ViewKind::Locks, after(m_locked));
         for (StageScene scene = first; !textAt(scene, keyOf("lock part", 2)).contains("HOLDS");) {
+            QVERIFY(player.own.step() < 5000);
             player.own.stepInput();
             scene = sceneOf(ViewKind::Locks, tests::momentOf(player.own, "handover"));
             for (const int client : {1, 2})

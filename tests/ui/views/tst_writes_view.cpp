@@ -2,6 +2,7 @@
 // The Writes view over random runs: it can be read, and its queues and ACK counters are the engine's.
 #include "tests/ui/views/view_fixture.h"
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/parts.h"
 
 using namespace zab;
 
@@ -206,4 +207,3 @@ private slots:
 
 QTEST_MAIN(TestWritesView)
 #include "tst_writes_view.moc"
-#include "ui/views/kit/parts.h"

@@ -73,7 +73,7 @@ Zxid focusedZxid(const ViewInput& in, ServerId server) {
         (e.message == MessageType::Proposal || e.message == MessageType::Commit || e.message == MessageType::Inform);
     const bool counts = e.kind == EventKind::ProposalMade || e.kind == EventKind::AckCounted ||
                         e.kind == EventKind::Committed || e.rule == RuleId::AckAlreadyCommitted;
-    return arrives || counts ? fields::Write{e}.zxid() : Zxid();
+    return arrives || counts || e.kind == EventKind::TxnApplied ? fields::Write{e}.zxid() : Zxid();
 }
 
 void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
@@ -97,7 +97,10 @@ void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     if (!isCounted && !isLate)
         return canvas.circle(center, radius, {canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), {}},
                              Edge::Dashed);
-    if (focusedZxid(in, leader.id) == proposal.zxid && in.focus->peer == ActorId(voter)) canvas.focus();
+    if (focusedZxid(in, leader.id) == proposal.zxid &&
+        (in.focus->peer == ActorId(voter) ||
+         (in.focus->kind == EventKind::AckCounted && in.cluster.subject.has(voter))))
+        canvas.focus();
     drawAckCheck(canvas, center, radius, isLate);
 }
 

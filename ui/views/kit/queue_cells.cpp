@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/queue_cells.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
@@ -43,7 +44,10 @@ void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet
 }  // namespace
 
 bool isFocusedMessage(const ViewInput& in, const PacketView& packet) {
-    if (!in.isFocus(packet.from) || packet.event < in.focus->id) return false;
+    if (!in.isFocus(packet.from)) return false;
+    if (in.focus->kind == EventKind::PacketSent && in.focus->message == MessageType::Ack)
+        return packet.type == MessageType::Ack && packet.zxid == fields::Write{*in.focus}.zxid();
+    if (packet.event < in.focus->id) return false;
     return packet.event == in.focus->id || in.focus->rule == RuleId::WriteForwarded ||
            in.focus->rule == RuleId::ReadLocal;
 }

@@ -101,7 +101,8 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
     drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid),
                    state == EntryState::NotCommitted && (entry.neverCommits || entry.zxid < in.cluster.committed));
-    const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned && in.focus->peer == ActorId(server.id);
+    const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned &&
+                           (in.focus->peer == ActorId(server.id) || in.cluster.subject.has(server.id));
     if ((in.isFocus(server.id) && focusedEntryOf(in) == entry.zxid) || (isPlanned && entry.doomed)) canvas.focus();
 }
 

@@ -115,7 +115,8 @@ void drawNotification(Canvas& canvas, const ViewInput& in, const TreeNotificatio
                             packetState(*packet, in.cluster.now, in.cluster.myIds));
     canvas.travels(way.front(), card->socketPort());
     canvas.box(pill, canvas.solid(Ink::Looking, Ink::OnLooking), Edge::Thin, pill.height() / 2);
-    if (in.focus && in.focus->kind == EventKind::WatchFired && in.focus->peer == packet->to) canvas.focus();
+    if (in.focus && in.focus->kind == EventKind::WatchFired && (in.focus->peer == packet->to || in.isFocus(packet->to)))
+        canvas.focus();
     if (text.isEmpty()) canvas.icon(pill.center(), 1.1, "observer", canvas.color(Ink::OnLooking));
     else canvas.text(pill, {text}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }

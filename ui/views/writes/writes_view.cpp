@@ -22,14 +22,15 @@ struct WritesLayout {
     }
 };
 
-WritesLayout writesLayoutOf(const QRectF& area, std::size_t rows) {
+WritesLayout writesLayoutOf(const Canvas& canvas, const QRectF& area, std::size_t rows) {
     WritesLayout layout;
     const auto count = static_cast<double>(rows);
     const double each = area.height() / count, gap = each >= 8 ? 0.7 : each >= 4.5 ? 0.35 : 0.18;
     layout.pitch = std::min(14.0, (area.height() + gap) / count);
     layout.rowHeight = layout.pitch - gap;
     const double width = area.width(), acks = std::clamp(width * 0.2, 10.4, 18.0);
-    const double clients = width >= 74 ? 15.4 : 11.4;
+    const double longestReply = canvas.widthOf(QStringLiteral("CONNECTIONLOSS"), {TextSize::Small, FontRole::Strong});
+    const double clients = width >= 74 ? 15.6 : std::max(11.4, longestReply + 2.3);
     // A low card has its log beside its name, if the queues can spare the room.
     const bool isLow = layout.rowHeight < kStackedCardHeight;
     const double servers = width < 54 ? 8.4 : isLow && width >= 66 ? std::min(24.0, width * 0.295) : width * 0.22;
@@ -166,7 +167,7 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const ClientSeats seats = clientSeats(in);
     const WriteRows rows = writeRowsOf(in, leader, seats, area.height() - footer);
     const double height = area.height() - footer - (rows.folded.empty() ? 0 : kFoldedHeight + 0.3);
-    const WritesLayout layout = writesLayoutOf(lineOf(area, 0, height), rows.shown.size());
+    const WritesLayout layout = writesLayoutOf(canvas, lineOf(area, 0, height), rows.shown.size());
     const LogWindow window = logWindowOf(canvas, in, leader, layout.rows(layout.servers, 0).size());
 
     for (const LeaderSpan& span : leaderSpans(in, leader, rows.shown))
