@@ -43,9 +43,12 @@ QString countdownCaption(const ClusterView& view) {
 QString subjectCaption(const Trace& trace, const ClusterView& view) {
     const StepSubject& step = view.subject;
     const Verdict* verdict = step.verdict == kNoEvent ? nullptr : trace.verdictAt(step.verdict);
-    return verdict                              ? verdictText(*verdict, trace.myIds())
-           : step.topic == StepTopic::Countdown ? countdownCaption(view)
-                                                : Narrator(trace).stepSentence(step);
+    if (!verdict)
+        return step.topic == StepTopic::Countdown ? countdownCaption(view) : Narrator(trace).stepSentence(step);
+    QString outcome = verdictText(*verdict, trace.myIds());
+    // An action that is decided at once has had no caption of its own.
+    const bool isAtOnce = step.topic == StepTopic::Action && !step.isOver;
+    return isAtOnce ? paragraphText({Narrator(trace).stepSentence(step), outcome}) : std::move(outcome);
 }
 
 QString observedCaption(const Trace& trace, StepSize size) {

@@ -21,6 +21,8 @@ public:
     Playback& operator=(const Playback&) = delete;
 
     bool isPlaying() const { return std::holds_alternative<Playing>(m_state); }
+    /// Play is waiting for a caption to be read.
+    bool isReading() const { return isPlaying() && m_clock() < std::get<Playing>(m_state).holdUntilUs; }
     bool hasFailed() const { return std::holds_alternative<Failed>(m_state); }
     /// The user's `run until` line that play is heading for; empty if there is none.
     std::string goal() const { return m_goal.value_or(std::string()); }

@@ -293,7 +293,9 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
     for (Phrase& note : its.player.takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
     batch.progress = progressOf(branch);
     const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();
-    if (!lessonSpeaks) batch.progress.caption = captioner.update(its.lab, *batch.view, m_playback.isPlaying(), m_lastHandOverUs);
+    // Where play rests at a step, the badge comes with the caption, as it does after Next.
+    const bool isMoving = m_playback.isPlaying() && !m_playback.isReading();
+    if (!lessonSpeaks) batch.progress.caption = captioner.update(its.lab, *batch.view, isMoving, m_lastHandOverUs);
     batch.answered = m_answered;
     return batch;
 }

@@ -156,7 +156,7 @@ private slots:
         QVERIFY(textOf(scene).contains("snapshot up to 2.2"));
     }
 
-    void nextStopsAtEachCopyWhichComesFromTheLeadersRow() {
+    void theCopiesOfADiffAreOneStepAndComeFromTheLeadersRow() {
         QStringList arrivals;
         for (const tests::Moment& moment : stepsOfRecovery("short-absence-diff")) {
             const StageScene scene = sceneOf(ViewKind::Logs, moment);
@@ -167,7 +167,7 @@ private slots:
             entry.server = moment.cluster.leader;
             QVERIFY(copy && copy->isFocus);
             QVERIFY(scene.find(entry)->bounds.contains(copy->route.p1()));
-            arrivals << zxidWord(entry.zxid);
+            for (const LogCell& cell : received) arrivals << zxidWord(cell.zxid);
         }
         QCOMPARE(arrivals, (QStringList{"1.3", "1.4", "1.5"}));
     }
