@@ -67,7 +67,7 @@ private slots:
         QVERIFY(!badge() || badge()->id != CaptionId::OldReads);
         stepTo(EventKind::ClientReply, StepSize::OfWrites);
         expectBadgeAfter("run 3s");
-        QVERIFY2(caption(StepSize::Milestone).contains("create /a"), qPrintable(caption(StepSize::Milestone)));
+        QVERIFY2(caption(StepSize::Milestone).contains("created /a"), qPrintable(caption(StepSize::Milestone)));
     }
 
     void aLockIsReleased() {
@@ -85,9 +85,8 @@ private slots:
 
     void theLeaderIsCutOff() {
         give("partition S1 S2 S3 | S4 S5");
-        const QString partition = caption(StepSize::Milestone);
         expectBadgeAfter("run 1s");
-        QCOMPARE(caption(StepSize::Milestone), partition);
+        QVERIFY(caption(StepSize::Milestone).startsWith("S1, S2, and S3 stopped hearing from S5"));
         stepTo(EventKind::LeaderEstablished, StepSize::Milestone);
         expectBadgeAfter("run 3s");
     }

@@ -39,10 +39,15 @@ void drawChoiceOnCard(Canvas& canvas, const ViewInput& in, const ServerView& ser
                     softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 
-void drawHistoryOnCard(Canvas& canvas, const ServerView& server, const QRectF& line) {
+void drawHistoryOnCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& line) {
     if (!server.known.hasZxid || !server.known.hasEpoch) return;
     const bool isLooking = isRunning(server) && server.state == ServerState::Looking;
-    const QString zxid = zxidWord(isLooking ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot));
+    // A snapshot carries the leader's own zxid, such as 1.0, which is in no log. Its receiver must not look ahead.
+    const bool hasSentIt = server.serving && server.state == ServerState::Leading &&
+                           server.lastProcessed > server.lastLogged &&
+                           findBy(in.cluster.servers, server.lastProcessed, &ServerView::diskSnapshot);
+    const QString zxid =
+        zxidWord(isLooking || hasSentIt ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot));
     canvas.text(
         line,
         {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxid), ViewText::tr("zxid %1").arg(zxid), {}});
@@ -61,14 +66,14 @@ void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server,
         const QRectF first = hasTwoLines ? lineOf(room, -0.1, 1.3) : lineOf(card, card.height() - 0.25, 0.5, 0.6);
         const QRectF last = hasTwoLines ? room.adjusted(0, 1.25, 0, 0.05) : room;
         if (!isRunning(server)) {
-            if (hasLine) drawHistoryOnCard(canvas, server, hasTwoLines ? first : last);
+            if (hasLine) drawHistoryOnCard(canvas, in, server, hasTwoLines ? first : last);
             if (hasTwoLines && !in.cluster.isReal()) canvas.text(last, {ViewText::tr("on disk"), {}});
             return;
         }
         if (shownCountdown(in, server.id)) return drawCountdownOn(canvas, in, server.id, card, room);
         const bool waits = server.finalizing && server.finalizeWait.us > 0 && server.life == ServerLife::Up;
         if (waits && !server.observer && !isQuestionOpen(in)) drawWaitForBetterVote(canvas, in, server, first);
-        else if (hasTwoLines) drawHistoryOnCard(canvas, server, first);
+        else if (hasTwoLines) drawHistoryOnCard(canvas, in, server, first);
         if (hasLine) drawChoiceOnCard(canvas, in, server, last);
     });
 }
