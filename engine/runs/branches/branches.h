@@ -49,6 +49,8 @@ public:
     Phrase execute(const Command& command, bool continues = false);
     /// The same for time that a person is about to let pass in a script that tells something.
     void leaveLesson();
+    /// The same before time is skipped, so that no action that lies ahead happens unseen.
+    void leaveActionsAhead();
     /// A branch of the shown one that plays this script, up to its first text.
     void addTrial(Script script);
     /// A branch that leaves originOfSequel() and goes on with these statements, up to the first text among them.

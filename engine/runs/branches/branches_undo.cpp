@@ -51,6 +51,13 @@ std::vector<TakenAction> actionsOfOlderFile(const Lab& lab, const BranchInfo& in
 
 void Branches::beginAction() { m_begun.emplace(m_shownId, placeOf(shown())); }
 
+void Branches::leaveActionsAhead() {
+    if (actions()->empty() || actions()->back().last.step < shown().lab.step()) return;
+    fork();
+    shown().player.forgetFuture();
+    if (m_both) pairUp();
+}
+
 void Branches::noteCommand() {
     Branch& branch = m_all.at(m_shownId);
     const LoggedCommand& logged = shown().lab.commands().back();

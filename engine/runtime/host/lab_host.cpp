@@ -187,6 +187,7 @@ void LabHost::carryOutRequest(const RunStatement& r) {
     enterAction(r.action);
     if (!std::holds_alternative<Expect>(r.statement.what)) {   // time that passes otherwise changes the story, too
         m_branches.leaveLesson();
+        if (r.atOnce && r.action != 0) m_branches.leaveActionsAhead();
         attach();
     }
     if (const auto* until = std::get_if<RunUntil>(&r.statement.what); until && !r.atOnce) return m_playback.playUntil(*until, r.statement.source, r.pace);

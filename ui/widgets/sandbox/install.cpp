@@ -46,6 +46,7 @@ void connectView(Shell& shell, Requests& requests, CallActions& calls) {
 }  // namespace
 
 void installSandbox(Shell& shell) {
+    shell.actions.addMenu({"clients", QT_TRANSLATE_NOOP("Shell", "Clients"), {"simulate", 10}});
     shell.actions.addMenu({"client", QT_TRANSLATE_NOOP("Shell", "Choose a request"), {"simulate", 16}});
     auto* requests = new Requests(shell);
     auto* sender = new SecondTry(shell, *requests);

@@ -21,7 +21,7 @@ QuickActions::QuickActions(Shell& shell, SecondTry& sender, CallActions& calls)
          .label = QT_TRANSLATE_NOOP("Shell", "Write"),
          .tip = QT_TRANSLATE_NOOP("Shell", "A client writes a new value"),
          .keys = "Shift+W",
-         .menu = {"simulate", 10},
+         .menu = {"clients", 10},
          .button = stripButton(1)},
         [this] {
             run([this](RequestPlanner planner) { return planner.write(m_calls.path(), m_calls.offeredValue()); });
@@ -31,7 +31,7 @@ QuickActions::QuickActions(Shell& shell, SecondTry& sender, CallActions& calls)
          .label = QT_TRANSLATE_NOOP("Shell", "Read"),
          .tip = QT_TRANSLATE_NOOP("Shell", "A client reads from the server it is connected to"),
          .keys = "Shift+R",
-         .menu = {"simulate", 11},
+         .menu = {"clients", 11},
          .button = stripButton(2)},
         [this] {
             run([this](RequestPlanner planner) { return planner.read(m_calls.path(), m_calls.offeredValue()); });
@@ -40,7 +40,7 @@ QuickActions::QuickActions(Shell& shell, SecondTry& sender, CallActions& calls)
         {.id = "watch",
          .label = QT_TRANSLATE_NOOP("Shell", "Watch"),
          .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to trigger it."),
-         .menu = {"simulate", 12},
+         .menu = {"clients", 12},
          .button = stripButton(3)},
         [this] {
             run([this](RequestPlanner planner) { return planner.watch(m_calls.path(), m_calls.offeredValue()); });
@@ -50,7 +50,7 @@ QuickActions::QuickActions(Shell& shell, SecondTry& sender, CallActions& calls)
                  .label = QT_TRANSLATE_NOOP("Shell", "Add client"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Connects another client"),
                  .keys = "C",
-                 .menu = {"simulate", 15},
+                 .menu = {"clients", 15},
                  .button = stripButton(6)},
                 [this] { run([](RequestPlanner planner) { return planner.addClient(); }); });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] { m_waiting = nullptr; });
@@ -68,7 +68,7 @@ void QuickActions::addLockActions() {
     m_shell.actions.add({.id = "lock",
                          .label = QT_TRANSLATE_NOOP("Shell", "Lock"),
                          .tip = QT_TRANSLATE_NOOP("Shell", "Another client requests the lock"),
-                         .menu = {"simulate", 13},
+                         .menu = {"clients", 13},
                          .button = stripButton(4)},
                         [this] {
                             run([this](RequestPlanner planner) {
@@ -81,7 +81,7 @@ void QuickActions::addLockActions() {
     m_shell.actions.add({.id = "release",
                          .label = QT_TRANSLATE_NOOP("Shell", "Release"),
                          .tip = QT_TRANSLATE_NOOP("Shell", "The holder releases the lock"),
-                         .menu = {"simulate", 14},
+                         .menu = {"clients", 14},
                          .button = {ButtonPlace::Bar::Strip, 20, {}, [release] { return release().has_value(); }},
                          .isEnabled = [release] { return release().has_value(); }},
                         [this, release] {
