@@ -27,7 +27,7 @@ void addDetails(Shell& shell) {
     shell.actions.add({.id = "details",
                        .label = QT_TRANSLATE_NOOP("Shell", "Details"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Explains the state of the selected item"),
-                       .menu = {"view", 20},
+                       .menu = {"view.panels", -10},
                        .button = {ButtonPlace::Bar::Top, 20},
                        .isChecked = isOpen},
                       [isOpen, setOpen] { setOpen(!isOpen()); });

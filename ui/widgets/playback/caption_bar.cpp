@@ -127,7 +127,7 @@ void CaptionBar::arrange() {
     m_drawer->setVisible(!m_presents);
     auto* scrubber = findChild<Scrubber*>();
     scrubber->setFixedHeight(m_controlPixels * 12 / 5);
-    scrubber->setMinimumWidth(m_controlPixels * 6);
+    scrubber->setMinimumWidth(m_controlPixels * (m_presents ? 13 : 6));
     QFont digits = m_shell.bench.appearance.theme().font(FontRole::Mono);
     digits.setPixelSize(m_presents ? std::min(m_textPixels, 2 * m_controlPixels) : m_textPixels * 8 / 7);
     m_clock->setStyleSheet(QStringLiteral("QLabel#clock { font-family: '%1'; font-size: %2px; }")
@@ -137,6 +137,7 @@ void CaptionBar::arrange() {
     if (!m_options) return;
     if (m_presents) column->insertWidget(1, m_options);
     else m_row->layout()->addWidget(m_options);
+    m_options->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setTextPixels(*m_options, m_textPixels);
     m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
 }

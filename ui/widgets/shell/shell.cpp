@@ -29,7 +29,7 @@ Shell::Shell(const Workbench& workbench, QMainWindow& mainWindow)
       actions(mainWindow),
       documents(workbench),
       frame(*new Frame(mainWindow, workbench.appearance, mode, actions, messages)) {
-    actions.addMenu({"view.panels", QT_TRANSLATE_NOOP("Shell", "Bottom drawer"), {"view", 21}});
+    actions.addMenu({"view.panels", QT_TRANSLATE_NOOP("Shell", "Panels"), {"view", 21}});
     connectRun();
     connectDocuments();
 }

@@ -43,6 +43,30 @@ private slots:
         QCOMPARE(state(), after);
     }
 
+    void undoUnderTrafficPausesBeforeTheCrash() {
+        QTest::mouseClick(button("traffic"), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(server(5).tree.find("/config"), tests::kHangMs);
+        QTest::mouseClick(&stage(), Qt::LeftButton, {}, pointOn({HitKind::Power, ServerId{5}}));
+        QTRY_VERIFY_WITH_TIMEOUT(view().leader && view().leader != ServerId{5}, tests::kHangMs);
+        const SimTime crash = view().lastAction;
+        click("undo");
+        QCOMPARE(view().now, crash);
+        QVERIFY(view().leader == ServerId{5} && button("traffic")->isChecked());
+        click("undo");
+        QVERIFY(view().clients.empty() && !button("traffic")->isChecked());
+    }
+
+    void aWriteInThePastRepeatsNoLaterAction() {
+        clickPower(5);
+        const QString before = state();
+        clickPower(1);
+        click("run.back");
+        click("write");
+        QVERIFY(server(1).tree.find("/a") && server(1).life == ServerLife::Up);
+        click("undo");
+        QCOMPARE(state(), before);
+    }
+
     void theSliderWarnsOfAnActionAhead() {
         clickPower(2);
         click("run.back");
