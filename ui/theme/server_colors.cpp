@@ -8,7 +8,7 @@ namespace zab {
 
 // The first five also differ in lightness, which keeps them apart for color-blind viewers.
 QColor candidateColor(ServerId candidate, bool isDark) {
-    constexpr std::array<QRgb, 15> kOnLight{0x8C510A, 0x0B6070, 0xC92A62, 0x6A2590, 0x2563EB,
+    constexpr std::array<QRgb, 15> kOnLight{0x8C510A, 0x0B6070, 0xCF2A4E, 0x6A2590, 0x2563EB,
                                             0x3F7D20, 0x1E2A5A, 0xC2410C, 0x5C1A1B, 0xB01FB8,
                                             0x14452F, 0x6B6B00, 0x3B1FC4, 0x7A5C6E, 0x007F66};
     constexpr std::array<QRgb, 15> kOnDark{0xD9A05B, 0x7FE3E0, 0xF56E96, 0xD9B3FA, 0x5B93FF,

@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(partOf(scene, "ranking"), "S2 S3 S1");
         QCOMPARE(partOf(scene, "field"), "1. epoch 1 1 1 equal 2. zxid 1.7 1.6 1.6 decides 3. myid 2 3 1 not needed");
         QVERIFY(partOf(scene, "handled").startsWith("S2 · 1.7"));
-        const StageScene byId = sceneAt(stepsAfter("without vote-order\n" + script), ElectionStage::Compare);
+        const StageScene byId = sceneAt(stepsAfter("without vote-order\n" + script), ElectionStage::Wait);
         QCOMPARE(partOf(byId, "field"), "1. epoch 1 1 1 equal 2. zxid 1.6 1.7 1.6 ignored 3. myid 3 2 1 decides");
     }
 
@@ -126,6 +126,13 @@ private slots:
         for (const StepSize size : {StepSize::Milestone, StepSize::Vote})
             for (const tests::Moment& step : stepsAfter("servers 4\nobservers S4\nstart all\n", size))
                 QVERIFY2(!(partOf(step, "election heading") + partOf(step, "ranking")).contains("S4"), whereIs(step));
+    }
+
+    void anOpenQuestionHidesTheRanking() {
+        tests::Moments moments;
+        tests::addTextsOfFile(moments, QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/03-round-and-epoch.lab"));
+        QVERIFY(partOf(moments.at(0), "field").contains("decides"));
+        QCOMPARE(partOf(moments.at(2), "election heading") + partOf(moments.at(2), "field"), "Round 2");
     }
 
     void rowsNameServersWithLongIds() {
@@ -198,7 +205,8 @@ private slots:
                 QVERIFY2(QPointF::dotProduct(shaft[2] - shaft[0], way) > 0, whereIs(moment));
                 QVERIFY2(textOf(*vote).isEmpty(), whereIs(moment));
                 if (packet->stale || !serverIn(moment.cluster, packet->from)->votes()) continue;
-                QVERIFY2(vote->shapes.front().fill == candidateColor(packet->voteLeader, false), whereIs(moment));
+                QVERIFY2(vote->shapes.front().fill.rgb() == candidateColor(packet->voteLeader, false).rgb(),
+                         whereIs(moment));
                 ++votes;
             }
         }

@@ -111,7 +111,12 @@ bool canVoteNow(const ServerView* server) { return server && server->life == Ser
 const Event* handledVote(const ViewInput& in) {
     if (in.cluster.isReal())
         return in.focus && isVoteArrival(*in.focus) && in.focus->peer.isServer() ? in.focus : nullptr;
-    return in.focus ? arrivalBefore(in, *in.focus) : nullptr;
+    if (in.focus) return arrivalBefore(in, *in.focus);
+    // A lesson's caption tells of the step before it.
+    const EventId told = in.trace.size() - 2;
+    if (!in.trace.has(told) || in.trace.at(told + 1).kind != EventKind::Say) return nullptr;
+    const Event& e = in.trace.at(told);
+    return e.time == in.cluster.now && !isLessonText(e.kind) ? arrivalBefore(in, e) : nullptr;
 }
 
 bool isReplyWithLeader(const Event& vote) { return fields::Vote{vote}.state() != ServerState::Looking; }
@@ -134,7 +139,7 @@ std::vector<const Event*> decisiveVotes(const ViewInput& in) {
     std::vector<const Event*> arrivals;
     const Event* handled = handledVote(in);
     if (!handled || isOfObserver(in, *handled)) return arrivals;
-    if (in.cluster.isReal() || in.cluster.subject.isDetail) return {handled};
+    if (in.cluster.isReal() || in.cluster.subject.isDetail || !in.focus) return {handled};
     for (EventId id = in.trace.size() - 1; id >= std::max(in.oldestEvent(), in.cluster.subject.first); --id) {
         const Event& e = in.trace.at(id);
         if (e.kind != in.focus->kind || e.rule != in.focus->rule || !in.isFocus(e.actor) || isOfObserver(in, e))

@@ -55,7 +55,8 @@ void drawPanelTable(Canvas& canvas, const ViewInput& in, const ElectionPanel& pa
     const bool hasLabels = std::ranges::any_of(panel.rows, [](const auto& row) { return !row.label.isEmpty(); });
     const double names = std::clamp(table.width() - (hasLabels ? 14 : 25), 3.2, 8.0);
     if (panel.decision != kNoEvent) {
-        canvas.begin(keyOf("comparison"), {.kind = HitKind::Decision, .event = panel.decision}, table);
+        canvas.begin(keyOf("comparison"), {.kind = HitKind::Decision, .event = panel.decision},
+                     table.adjusted(-0.2, 0.2, 0, 0));
         canvas.describe(panel.title, panel.remark);
     }
     canvas.begin(keyOf("ranking"));

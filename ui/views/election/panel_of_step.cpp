@@ -112,6 +112,8 @@ ElectionPanel observedPanel(const ViewInput& in) {
         panel.title = ViewText::tr("looking for a leader");
         panel.round = std::max(panel.round.value_or(server.round), server.round);
     }
+    panel.note =
+        ViewText::tr("When a server receives a vote that differs from its own, this shows which wins and why.");
     std::optional<ElectionPanel> pair = pairwisePanel(in);
     if (!pair) return panel;
     if (!panel.round) pair->remark = std::exchange(pair->title, panel.title), pair->round.reset();

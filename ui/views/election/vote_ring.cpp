@@ -94,7 +94,8 @@ QString voteWords(const ServerView& server, const MyIds& ids) {
     if (server.state == ServerState::Leading)
         return server.life == ServerLife::Frozen ? ViewText::tr("was elected") : ViewText::tr("elected");
     if (server.state != ServerState::Looking) return ViewText::tr("follows %1").arg(serverWord(server.leader, ids));
-    if (server.observer || !server.vote.leader) return ViewText::tr("has no vote");
+    if (server.observer) return StageText::tr("observer");
+    if (!server.vote.leader) return ViewText::tr("has no vote");
     return ViewText::tr("votes for %1").arg(serverWord(server.vote.leader, ids));
 }
 
@@ -104,8 +105,8 @@ std::optional<Ring> voteRingIn(const ViewInput& in, const QRectF& area) {
     ServerIds ids;
     for (const ServerView& server : in.cluster.servers) ids.push_back(server.id);
     for (const QSizeF card : kCards)
-        if (Ring ring(ids, area, card);
-            area.width() > card.width() && areRingCardsApart(ring, ids.size() <= 5 ? 1 : 0.3))
+        if (Ring ring(ids, lineOf(area, 0, std::min(area.height(), 1.5 * area.width())), card);
+            area.width() > card.width() && areRingCardsApart(ring, ids.size() <= 5 && card.width() > 8 ? 1 : 0.3))
             return ring;
     return std::nullopt;
 }

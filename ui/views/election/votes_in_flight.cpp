@@ -5,6 +5,8 @@
 #include "ui/views/election/election_facts.h"
 #include "ui/views/kit/candidates.h"
 
+#include <set>
+
 namespace zab {
 namespace {
 
@@ -51,9 +53,8 @@ QLineF wayOfArrival(const Ring& ring, const Event& arrival) {
     return ring.wayBetween(arrival.peer.server(), arrival.actor.server());
 }
 
-/// On its arrow, or nearer to the middle of the ring if it `mayLeaveArrow`. False if there is no room.
-bool labelDecisiveVote(Canvas& canvas, const Event& arrival, const Ring& ring, bool mayLeaveArrow, VotePlaces& places,
-                       const MyIds& ids) {
+/// On its arrow, or nearer to the middle of the ring. False if there is no room.
+bool labelDecisiveVote(Canvas& canvas, const Event& arrival, const Ring& ring, VotePlaces& places, const MyIds& ids) {
     const QLineF way = wayOfArrival(ring, arrival), inward(way.center(), ring.center());
     const VoteView vote = voteOfEvent(arrival);
     const QString name = serverWord(vote.leader, ids);
@@ -61,8 +62,7 @@ bool labelDecisiveVote(Canvas& canvas, const Event& arrival, const Ring& ring, b
                                                      : name + QStringLiteral(" · ") + zxidWord(vote.zxid);
     QRectF pill = votePillFor(canvas, words);
     if (const auto along = places.take(way, 0.5, 1, pill)) pill.translate(way.pointAt(*along));
-    else if (const auto aside = mayLeaveArrow ? places.take(inward, 0, 1, pill) : std::nullopt)
-        pill.translate(inward.pointAt(*aside));
+    else if (const auto aside = places.take(inward, 0, 1, pill)) pill.translate(inward.pointAt(*aside));
     else return false;
     canvas.begin(keyOf("handled", arrival.id), {.kind = HitKind::Decision, .event = arrival.id}, pill);
     canvas.describe(words, ViewText::tr("from %1 to %2")
@@ -85,9 +85,12 @@ bool drawDecisiveVotes(Canvas& canvas, const ViewInput& in, const Ring& ring, Vo
                      candidateTone(canvas, voteOfEvent(*arrival).leader).fill, Edge::Bold);
         places.reserve(rectAroundOrigin(2.4, 2.4).translated(way.p2()));
     }
-    bool hasLabel = false;
-    for (const Event* arrival : arrivals)
-        hasLabel = labelDecisiveVote(canvas, *arrival, ring, !hasLabel, places, in.cluster.myIds) || hasLabel;
+    std::set<ServerId> labeled;  // the color tells that the other arrows carry the same vote
+    for (const Event* arrival : arrivals) {
+        const ServerId candidate = voteOfEvent(*arrival).leader;
+        if (!labeled.contains(candidate) && labelDecisiveVote(canvas, *arrival, ring, places, in.cluster.myIds))
+            labeled.insert(candidate);
+    }
     return !arrivals.empty();
 }
 
@@ -99,7 +102,7 @@ double drawFlyingVote(Canvas& canvas, const ViewInput& in, const PacketView& pac
                       bool isFaint, VotePlaces& places) {
     const QPointF along = directionOfVote(way);
     const double share = std::min(limit, 0.25 + 0.5 * shareOfWay(packet, in.cluster.now));
-    Tone tone = toneOf(canvas, packet.type);
+    Tone tone = canvas.tinted(Ink::Sync);  // a solid color would stand for a candidate
     if (isOfRecovery(packet)) {
         const QString words = QString::fromUtf8(messageName(packet.type));
         const QRectF pill = votePillFor(canvas, words);
@@ -107,7 +110,7 @@ double drawFlyingVote(Canvas& canvas, const ViewInput& in, const PacketView& pac
             const QRectF place = pill.translated(way.pointAt(*at));
             beginMessage(canvas, in, packet, place);
             canvas.travels(way.p1(), way.p2());
-            canvas.box(place, tone, Edge::Thin, kVotePillHeight / 2);
+            canvas.box(place, tone, Edge::Normal, kVotePillHeight / 2);
             canvas.text(place, {words}, kVotePillType);
             return *at;
         }
@@ -122,6 +125,7 @@ double drawFlyingVote(Canvas& canvas, const ViewInput& in, const PacketView& pac
     if (!free) return limit;
     const QPointF center = lane.pointAt(*free), across(-along.y() * 0.4, along.x() * 0.4);
     const double size = isFaint ? 0.6 : 1;
+    if (isFaint) tone.edge.setAlpha(110);
     beginMessage(canvas, in, packet, spot.translated(center));
     canvas.travels(way.p1(), way.p2());
     canvas.polygon({center - along * 0.3 * size, center + (across - along * 0.55) * size, center + along * 0.6 * size,

@@ -83,12 +83,17 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
     if (!isThere)
         return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), {}}, Edge::Dashed, 0.35);
     Tone tone = candidateTone(canvas, vote->vote.leader);
+    // Once a quorum stands, the server records no more votes. Those that lost fade, so that the box has one color.
+    const bool hasLost = vote->vote.leader != box.choice && (server.finalizing || server.state != ServerState::Looking);
+    if (hasLost)
+        tone = {mixed(canvas.color(Ink::Surface), tone.fill, 0.1), canvas.color(Ink::Line),
+                canvas.color(Ink::TextSoft)};
     if (box.isPast) tone = {canvas.color(Ink::Raised), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
     canvas.box(cell, tone, Edge::Thin, 0.35);
     if (isNew) canvas.focus();
     canvas.text(cell, {candidate, shortIdWord(vote->vote.leader, in.cluster.myIds), {}},
-                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body, box.isPast ? FontRole::Body : FontRole::Strong,
-                 Qt::AlignHCenter});
+                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body,
+                 box.isPast || hasLost ? FontRole::Body : FontRole::Strong, Qt::AlignHCenter});
 }
 
 void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box,

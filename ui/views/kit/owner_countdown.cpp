@@ -21,7 +21,8 @@ void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const Q
     const QString time = countdownWord(left < sec(1) ? left : sec((left.us + 999'999) / 1'000'000));
     canvas.begin(keyOf("countdown", owner.server().value, owner.client().value), {}, card);
     canvas.describe(words);
-    if (room.height() >= 1 && room.width() >= 2) return drawCountdown(canvas, room, {words, time, {}}, share);
+    if (room.height() >= 1 && room.width() >= 2)
+        return drawCountdown(canvas, room, {words, ViewText::tr("timeout in %1").arg(time), time, {}}, share);
     drawCountdown(canvas, lineOf(card, card.height() - 0.25, 0.45, 0.5), {QString()}, share);
 }
 

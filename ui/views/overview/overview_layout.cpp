@@ -128,7 +128,9 @@ bool placeCardsOfSide(Cards& all, const SidePlace& side, const CardFormat& forma
         else room.setRight(room.right() - forClients);
     }
     Cards cards = cardsInRing(side.servers, room, format.size);
-    bool fits = count <= kMostInRing && (count != 2 || isOnlySide) && areApart(cards, room, format.channel());
+    // A tight ring is better than rows, which would move every server when the drawer opens.
+    const double gap = isOnlySide && count <= 5 ? 0.4 : format.channel();
+    bool fits = count <= kMostInRing && (count != 2 || isOnlySide) && areApart(cards, room, gap);
     if (!fits) {
         cards = cardsInRows(side.servers, room, format);
         fits = areApart(cards, room, format.isTiny() ? 0.3 : 0.8) &&
