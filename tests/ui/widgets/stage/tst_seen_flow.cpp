@@ -49,7 +49,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
       {"pizza..one", "^C1.*CONNECTIONLOSS"},
       {"^S2.*create /cola.not committed"}}},
     {"10-two-crowns",
-     {{"^S3.*LEADING.*epoch 1", "^S2.*LEADING.*epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
+     {{"^S3.*LEADING.*epoch 1", "^S2.*LEADING.*epoch 2"}, {"^S3.*/tea[^/]*not committed", "^S2.*no /tea./milk"}}},
     {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT.1.5"}, {"^C2.*read “10”"}}},
     {"12-never-back", {{"^C2.*zxid 1.5", "^S1.*zxid 1.4"}, {"^C3.*zxid 1.4"}}},
     {"13-sessions", {{"here.*ephemeral · C1", "^C1.*CONNECTED to S3"}, {"^C1.*CONNECTED to S1"}}},
