@@ -121,13 +121,15 @@ void RecipeForm::addRows() {
     m_library->addItems({tr("Curator style"), tr("kazoo style")});
     m_first->setPrefix(QStringLiteral("C"));
     m_hold->setSuffix(tr(" ms"));
-    m_hold->setSpecialValueText(tr("until told to release"));
+    m_hold->setSpecialValueText(tr("until released"));
     m_hold->setSingleStep(50);
     m_protected->setText(tr("Find the znode after a lost reply"));
     m_protected->setChecked(true);
     m_prepare->setChecked(true);
     m_goOn->setText(tr("Fast-forward through the start"));
-    auto* who = new QHBoxLayout;
+    auto* clients = new QWidget;  // a form that wraps its rows gives a bare layout no height
+    auto* who = new QHBoxLayout(clients);
+    who->setContentsMargins({});
     who->addWidget(m_count, 1);
     auto* from = new QLabel(tr("from"));
     from->setBuddy(m_first);
@@ -139,7 +141,7 @@ void RecipeForm::addRows() {
     };
     row(tr("Recipe"), m_kind);
     row(tr("Path"), m_path);
-    m_form->addRow(m_countLabel, who);
+    m_form->addRow(m_countLabel, clients);
     m_first->setAccessibleName(tr("First client"));
     m_form->addRow(m_giversLabel, m_givers);
     row(tr("Items per producer"), m_elements);

@@ -77,6 +77,7 @@ void CardPopover::moveWithinView(QPoint topLeft) { move(m_stage.mapTo(parentWidg
 void CardPopover::moveToCard() {
     constexpr int kGap = 10;
     constexpr double kForbidden = 1e9;
+    setMaximumWidth(std::max(minimumSizeHint().width(), m_stage.width() - kGap));
     const StageScene& scene = m_stage.scene();
     const ShapeGroup* drawn = m_card ? scene.find(m_card) : nullptr;
     const QRect card = drawn ? drawn->bounds.toRect() : m_stage.rect();

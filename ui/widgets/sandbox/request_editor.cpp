@@ -77,7 +77,6 @@ void RequestEditor::addFields(QBoxLayout& row, const Draft& draft) {
     m_data->setAccessibleName(tr("Value"));
     ensurePolished();
     const int em = fontInfo().pixelSize();
-    m_path->setMinimumWidth(14 * em);
     if (draft.isPathFixed) {
         auto* name = new QLabel(fontMetrics().elidedText(shortNames(m_path->text()), Qt::ElideLeft, 14 * em));
         name->setObjectName(QStringLiteral("title"));
@@ -89,7 +88,8 @@ void RequestEditor::addFields(QBoxLayout& row, const Draft& draft) {
         field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
         field->setStyleSheet(QStringLiteral("QLineEdit { font-size: %1px; }").arg(em * 5 / 4));
         field->setMaximumHeight(3 * em);
-        row.addWidget(field);
+        field->setMinimumWidth(6 * em);
+        row.addWidget(field, field == m_path ? 3 : 2);
     }
     m_path->setHidden(draft.isPathFixed);
     m_data->setHidden(!isCreate(m_first.op()) && m_first.op() != OpCode::SetData);

@@ -70,6 +70,7 @@ private slots:
         const auto document = std::get<Document>(parseDocument(formatDocument(mine.document()), "saved.lab"));
         reopened.load(document);
         QVERIFY(reopened.playSaved(document, never).empty());
+        shared.open(after(""));
         QVERIFY(shared.replayScriptOf(std::get<SharedMoment>(unpacked(packed(mine.moment({})), {})), never));
         for (const Branches* copy : {&reopened, &shared})
             QCOMPARE(copy->shown().lab.trace().digest(), mine.shown().lab.trace().digest());

@@ -178,6 +178,7 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     QVERIFY(!ok->isEnabled());
     path->setText(QStringLiteral("/b"));
     ok->click();
+    rest();
     QTRY_VERIFY(asked(OpCode::GetData, "/b"));
     QTRY_VERIFY(!m_window->findChild<RequestEditor*>());
     // The path of before stands there; a write asks for the data too.
