@@ -25,6 +25,10 @@ struct CaseOpener {
     MaybeCase operator()(const CloseClient& c) const { return SessionCase(lastClientOf(c), h); }
     MaybeCase operator()(const CrashClient& c) const { return SessionCase(lastClientOf(c), h); }
     MaybeCase operator()(const FreezeClient& c) const { return SessionCase(c.client, h); }
+    MaybeCase operator()(const SetTraffic& c) const {
+        const ClientId first = h.world.traffic().first;
+        return c.isOn || !first ? MaybeCase() : SessionCase(ClientId{first.value + Traffic::kClients - 1}, h);
+    }
     MaybeCase operator()(const StartRecipe& c) const {
         return RecipeCase(RecipeCase::Step::Start, lastClientOf(c), c.options.path);
     }
@@ -76,7 +80,7 @@ struct CaseOpener {
             return FaultCase(h);
         } else {
             static_assert(kIsAmong<C, CopyDisk, SetClock, SetProcessorTime, ClientLoad, SetCallbackTime, StandAt,
-                                   RefuseConnections, DelayClient, RequestFault, SetTraffic, Say, Demand, DeliverNext,
+                                   RefuseConnections, DelayClient, RequestFault, Say, Demand, DeliverNext,
                                    DeliverInput, PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
             return MaybeCase();
         }

@@ -31,6 +31,8 @@ std::vector<Request> TrafficJob::takeCalls(SimTime now, SessionId session, bool 
         m_openWrites = 0;
         m_restsUntil = now + msec(1500) * m_number;  // the first client creates /workers
     }
+    // If a worker left right after it has reconnected, a class would think that the failover had deleted its znode.
+    if (isWorker && m_hasZnode && now > m_nextTick) m_restsUntil = std::max(m_restsUntil, now + sec(4 + m_number));
     std::vector<Request> calls;
     if (now >= m_nextTick) {
         m_nextTick = now + kTick;

@@ -126,7 +126,9 @@ void PlotPanel::take(const PlotSample& sample) {
     m_newest = time;
     add(Queue, 0, time, static_cast<double>(sample.queuedPackets));
     add(Outstanding, 0, time, static_cast<double>(sample.outstandingProposals));
-    if (sample.commitLatency.us) add(Latency, 0, time, static_cast<double>(sample.commitLatency.us) / 1e3);
+    const auto isOut = [&sample](const Outage& outage) { return sample.time > outage.from && sample.time < outage.to; };
+    if (std::ranges::any_of(m_bench.feed.view()->commits.outages, isOut)) add(Latency, 0, time, qQNaN());
+    else if (sample.commitLatency.us) add(Latency, 0, time, static_cast<double>(sample.commitLatency.us) / 1e3);
     for (std::size_t s = 0; s < sample.lag.size(); ++s) add(Lag, static_cast<int>(s), time, sample.lag[s] < 0 ? qQNaN() : static_cast<double>(sample.lag[s]));
 }
 
@@ -173,7 +175,7 @@ void PlotPanel::replot() {
             const QCPRange range = p->graph(g)->getValueRange(found, QCP::sdBoth, QCPRange(marks.from, marks.to));
             if (found) top = std::max(top, range.upper);
         }
-        showChartMarks(*p, marks, chartTopFor(top * 1.05), p->width() > 20 * p->axisRect()->margins().top() ? 6 : 4, m_bench.appearance.theme());
+        showChartMarks(*p, marks, chartTopFor(top * 1.05), p->width() > 14 * p->axisRect()->margins().top() ? 6 : 4, m_bench.appearance.theme());
         p->replot(QCustomPlot::rpQueuedReplot);
     }
 }
