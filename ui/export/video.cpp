@@ -2,6 +2,7 @@
 #include "ui/export/video.h"
 
 #include "engine/core/files/files.h"
+#include "engine/runs/playback/pacing.h"
 #include "ui/paint/stage_painter.h"
 #include "ui/theme/few_colors.h"
 #include "ui/views/kit/motion.h"

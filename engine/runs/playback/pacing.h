@@ -6,6 +6,9 @@
 
 namespace zab {
 
+/// Simulated seconds per second of Play at normal speed, while there is traffic.
+inline constexpr double kTrafficSpeed = 0.5;
+
 struct Pacing {
     enum class Mode : std::uint8_t {
         VirtualTime,  ///< rate = virtual seconds per second

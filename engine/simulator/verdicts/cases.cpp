@@ -80,8 +80,8 @@ struct CaseOpener {
             return FaultCase(h);
         } else {
             static_assert(kIsAmong<C, CopyDisk, SetClock, SetProcessorTime, ClientLoad, SetCallbackTime, StandAt,
-                                   RefuseConnections, DelayClient, RequestFault, Say, Demand, DeliverNext,
-                                   DeliverInput, PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
+                                   RefuseConnections, DelayClient, RequestFault, Say, Demand, DeliverNext, DeliverInput,
+                                   PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
             return MaybeCase();
         }
     }

@@ -18,7 +18,4 @@ struct Traffic {
     }
 };
 
-/// Simulated seconds per second of Play at normal speed, while there is traffic.
-inline constexpr double kTrafficSpeed = 0.5;
-
 }  // namespace zab

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runs/playback/pacing.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/event_text.h"
 #include "ui/views/all/all_parts.h"

@@ -48,6 +48,7 @@ private slots:
     void oneClickMovesEverythingAndFaultsDoNotPauseIt() {
         startTraffic();
         QVERIFY(button("traffic")->isChecked());
+        QVERIFY2(caption().contains("keep writing"), qPrintable(caption()));
         QVERIFY(stage().kinds() == std::vector{ViewKind::All});
         for (const HitKind kind : {HitKind::Packet, HitKind::AckLamp, HitKind::Value, HitKind::Client})
             QVERIFY(playsUntil([&] { return drawn({kind}) != nullptr; }));
@@ -78,6 +79,13 @@ private slots:
         click("undo");
         QCOMPARE(labelsOf(chart()), QString());
         trigger("redo");
+        QCOMPARE(labelsOf(chart()), labels);
+        const QTemporaryDir folder;
+        shell().documents.save(folder.filePath("traffic.lab"));
+        rest();
+        QVERIFY(shell().documents.open(folder.filePath("traffic.lab")));
+        rest();
+        QVERIFY(button("traffic")->isChecked());
         QCOMPARE(labelsOf(chart()), labels);
         press(Qt::Key_O, Qt::AltModifier);
         for (const QCustomPlot* plot : m_window->findChild<PlotPanel*>()->findChildren<QCustomPlot*>())
