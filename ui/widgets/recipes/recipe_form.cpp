@@ -79,7 +79,9 @@ void RecipeForm::arrange() {
     rows->setLayout(m_form);
     m_form->setContentsMargins({});
     m_form->setVerticalSpacing(10);
-    m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    // Fields shrink instead of wrapping, because Qt 6.4 misplaces wrapped rows in a form that has hidden ones.
+    for (QWidget* field : std::initializer_list<QWidget*>{m_kind, m_watches, m_library, m_count, m_first})
+        field->setMinimumWidth(3 * fontMetrics().height());
     auto* scroll = new QScrollArea;
     scroll->setStyleSheet(QStringLiteral("QScrollArea, QScrollArea > QWidget, #rows { background: transparent; }"));
     scroll->setFrameShape(QFrame::NoFrame);
@@ -127,9 +129,7 @@ void RecipeForm::addRows() {
     m_protected->setChecked(true);
     m_prepare->setChecked(true);
     m_goOn->setText(tr("Fast-forward through the start"));
-    auto* clients = new QWidget;  // a form that wraps its rows gives a bare layout no height
-    auto* who = new QHBoxLayout(clients);
-    who->setContentsMargins({});
+    auto* who = new QHBoxLayout;
     who->addWidget(m_count, 1);
     auto* from = new QLabel(tr("from"));
     from->setBuddy(m_first);
@@ -141,7 +141,7 @@ void RecipeForm::addRows() {
     };
     row(tr("Recipe"), m_kind);
     row(tr("Path"), m_path);
-    m_form->addRow(m_countLabel, clients);
+    m_form->addRow(m_countLabel, who);
     m_first->setAccessibleName(tr("First client"));
     m_form->addRow(m_giversLabel, m_givers);
     row(tr("Items per producer"), m_elements);
