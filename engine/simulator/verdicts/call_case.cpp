@@ -165,6 +165,7 @@ void CallCase::addSpentWatch(Ruling& ruling, const Hearing& h) const {
 Ruling CallCase::judge(const Hearing& h) {
     if (m_ended == kNever && h.client(m_client).state() == Client::State::Dead) m_ended = h.world.now();
     if (m_ended == kNever) {
+        if (m_session && h.client(m_client).cleansUp() && !h.isFrozen(m_client)) return {};  // it is about to fail
         Ruling ruling = Ruling::waiting(h, m_client);
         m_wasStuck = m_wasStuck || ruling.isStuck;
         return ruling;

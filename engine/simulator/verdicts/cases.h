@@ -133,6 +133,7 @@ private:
     ClientId m_client;
     SessionId m_session;
     SimTime m_since, m_ended = kNever;
+    bool m_clientKnows = false;  ///< that the session is over
     TxnRef m_close;
     std::optional<Clause> m_handover;
     FiredWatches m_fired;

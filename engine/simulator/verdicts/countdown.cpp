@@ -19,11 +19,12 @@ public:
             if (const Leading* role = leading(s)) role->established ? ofLeader(s, *role) : ofElected(s);
         });
         const ServerSet open = able();
+        const bool expiresSessions = hasLastingLeader();
         for (const auto& h : world.clients()) {
             const Client& c = h->client;
             if (c.isLinked() && !h->frozen && !c.isReal() && !c.recipes().kazoo()) ofConnection(c);
             const bool isGone = h->frozen || (!c.isAlive() && !c.isReal()) || !any(linkedWith(c.id(), open));
-            if (isGone && workingLeader && !endsBy(workingLeader, kNever)) ofSession(c);
+            if (isGone && expiresSessions) ofSession(c);
         }
         std::ranges::stable_sort(m_found, {}, &Countdown::deadline);
         return std::move(m_found);
@@ -69,11 +70,10 @@ private:
         if (passes(to, from))
             return false;  // even a peer that has vanished resets the connection when it gets a packet
         if (!learnerAt(from, to) && !learnerAt(to, from)) return true;
-        // Behind a one-way cut, a leader's pings pass until TCP misses its acknowledgments. A learner only replies.
-        return (learning(from) && !replica(from).fsyncing()) ||
-               std::ranges::any_of(world.line(to, from).held, [&](const PendingInput& in) {
-                   return in.from == ActorId(from) && in.connection == connection;
-               });
+        // Behind a one-way cut, packets pass until TCP misses their acknowledgments.
+        return std::ranges::any_of(world.line(to, from).held, [&](const PendingInput& in) {
+            return in.from == ActorId(from) && in.connection == connection;
+        });
     }
 
     void ofLearner(ServerId s, const Learning& role) {
@@ -96,30 +96,49 @@ private:
             add(Kind::StopsWaiting, s, {}, due - world.configOf(s).initTimeout(), due);
     }
 
-    // A leader counts its followers once per tick, as in Replica::leaderTick. All times here are by its own clock.
-    void ofLeader(ServerId s, const Leading& role) {
+    bool hasFullLog(ServerId s) const { return replica(s).disk().dataLogDirFull; }
+
+    /// By the leader's own clock.
+    SimTime dropsAt(ServerId leader, const Learner& l) const {
+        const EnsembleConfig& config = world.configOf(leader);
+        return l.lastHeard + (l.stage == Learner::Stage::Forwarding ? config.syncTimeout() : config.initTimeout());
+    }
+
+    /// The first tick at which it counts no quorum, as in Replica::leaderTick, if only `heard` keep replying.
+    SimTime stepsDownAt(ServerId s, const Leading& role, ServerSet heard) const {
         const EnsembleConfig& config = world.configOf(s);
         const Host::Clock& clock = world.host(s).clock;
         const SimTime due = timerDue(s, TimerKind::LeaderTick), half = usec(config.tickTime.us / 2);
-        if (due == kNever || !config.variants.holds(Seal::LeaderNeedsQuorum)) return;
-        const auto dropsAt = [&](const Learner& l) {
-            return l.lastHeard + (l.stage == Learner::Stage::Forwarding ? config.syncTimeout() : config.initTimeout());
-        };
-        ServerSet heard = linkedWith(s, up - serving) + s;  // these may join in time
-        for (const Learner& l : role.learners)
-            if (!isSilent(l.id, s, l.connection, clock.when(dropsAt(l)))) heard.add(l.id);
-        if (isQuorum(config, heard)) return;
+        if (due == kNever || isQuorum(config, heard)) return kNever;
         SimTime time = clock.at(due) + (role.halfTick ? SimTime() : half);
         for (std::int64_t tick = role.tick + 1;; ++tick, time += half * 2) {
             ServerSet counted = heard;
-            SimTime start = time - config.tickTime;
             for (const Learner& l : role.learners) {
                 const bool owesAck = l.tracked.zxid.value != 0 && time - half - l.tracked.since >= config.syncTimeout();
-                if (tick <= l.deadlineTick && time <= dropsAt(l) && !owesAck) counted.add(l.id);
-                if (!heard.has(l.id)) start = std::min(start, l.lastHeard);
+                if (tick <= l.deadlineTick && time <= dropsAt(s, l) && !owesAck) counted.add(l.id);
             }
-            if (!isQuorum(config, counted)) return add(Kind::StepsDown, s, {}, clock.when(start), clock.when(time));
+            if (!isQuorum(config, counted)) return clock.when(time);
         }
+    }
+
+    void ofLeader(ServerId s, const Leading& role) {
+        const EnsembleConfig& config = world.configOf(s);
+        if (!config.variants.holds(Seal::LeaderNeedsQuorum) || hasFullLog(s)) return;
+        ServerSet sure = ServerSet() + s, possible = linkedWith(s, up - serving);  // these may join in time
+        for (const Learner& l : role.learners) {
+            if (isSilent(l.id, s, l.connection, world.host(s).clock.when(dropsAt(s, l)))) continue;
+            (teamOf(s).has(l.id) ? sure : possible).add(l.id);
+        }
+        const SimTime deadline = stepsDownAt(s, role, sure);
+        if (deadline != kNever && deadline == stepsDownAt(s, role, sure + possible))
+            add(Kind::StepsDown, s, {}, deadline - config.syncTimeout() - config.tickTime, deadline);
+    }
+
+    /// A new leader would give every session a full timeout.
+    bool hasLastingLeader() const {
+        if (!workingLeader || hasFullLog(workingLeader) || endsBy(workingLeader, kNever)) return false;
+        const auto stays = [&](ServerId s) { return !hasFullLog(s) && !endsBy(s, kNever); };
+        return isQuorumFor(workingLeader, serversWith(teamOf(workingLeader), stays));
     }
 
     // A ping waits behind the session's open write, so a stuck request silences the connection as a cut does.
@@ -167,6 +186,9 @@ private:
         const SessionId session = c.lastSession();
         if (!leader.server.canExpire(session)) return;
         const auto touches = [&](const PendingInput& in) {
+            if (const auto* carried = std::get_if<Forwarded>(&in.message);
+                carried && carried->type == MessageType::Revalidate)
+                return static_cast<const Revalidation&>(*carried->body).session == session;
             return in.kind == InputKind::Packet && in.from == ActorId(c.id()) && inService().has(in.to.server()) &&
                    !isHttp(in) && !std::holds_alternative<Disconnect>(in.message);
         };

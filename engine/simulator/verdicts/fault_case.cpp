@@ -11,6 +11,10 @@ namespace {
 /// A server that has taken a role this often without a new fault is going in circles.
 constexpr int kMostAttempts = 8;
 
+bool hasFullDisk(const Hearing& h, ServerId s) {
+    return h.replica(s).disk().dataDirFull || h.replica(s).disk().dataLogDirFull;
+}
+
 Clause whyNoLeader(const Hearing& h, ServerId winner, SimTime waited) {
     if (!any(h.up)) return clauseOf(ClauseId::NothingRuns);
     if (any(h.candidates()) && (h.up - h.candidates()).has(winner)) return clauseOf(ClauseId::WinnerCutOff, winner);
@@ -37,9 +41,7 @@ void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
     take(ClauseId::Down, is(Life::Down));
     take(ClauseId::Frozen, is(Life::Frozen));
     take(ClauseId::RefusedToStart, is(Life::Refused));
-    take(ClauseId::DiskFull, [&](ServerId s) {
-        return !h.serving.has(s) && (h.replica(s).disk().dataDirFull || h.replica(s).disk().dataLogDirFull);
-    });
+    take(ClauseId::DiskFull, [&](ServerId s) { return !h.serving.has(s) && hasFullDisk(h, s); });
     take(ClauseId::Exited, is(Life::Exited));
     if (!h.workingLeader) return;
     take(ClauseId::CutOff, [&](ServerId s) { return !h.linked(s, h.workingLeader) && !h.serving.has(s); });
@@ -124,8 +126,9 @@ void FaultCase::seeSync(const Event& e, const Hearing& h) {
 bool FaultCase::haveServersSettled(const Hearing& h) const {
     ServerSet circling;
     for (const auto& [server, attempts] : m_attempts)
-        if (attempts > kMostAttempts) circling.add(server);
-    if (!h.workingLeader && any(circling) && !any(h.serving)) return true;
+        if (attempts > (hasFullDisk(h, server) ? 2 : kMostAttempts)) circling.add(server);
+    const auto needsThem = [&](ServerId s) { return !h.isQuorumFor(s, h.linkedWith(s, h.up - circling)); };
+    if (any(circling) && !any(h.serving) && serversWith(h.up, needsThem) == h.up) return true;
     if (any(h.serving + h.able() - h.inService() - circling) || (!h.workingLeader && any(h.serving))) return false;
     // A closed connection, what a heal has released, and what a thawed server finds waiting may still change things.
     return !h.expects([&](const PendingInput& in) {
@@ -135,7 +138,11 @@ bool FaultCase::haveServersSettled(const Hearing& h) const {
 }
 
 bool FaultCase::awaitsClients(const Hearing& h) const {
-    if (!h.workingLeader || h.world.now() > m_settled + h.world.scenario().clientTimeout * 2) return false;
+    const auto isAboutToFail = [](const auto& host) {
+        return !host->frozen && host->client.cleansUp() && !host->client.pending().empty();
+    };
+    if (!h.workingLeader) return std::ranges::any_of(h.world.clients(), isAboutToFail);
+    if (h.world.now() > m_settled + h.world.scenario().clientTimeout * 2) return false;
     if (h.input.outageTo == kNever) return true;  // under traffic, it ends with the first commit
     if (!m_hasElected && h.isSettling(m_settled)) return true;
     const ServerSet open = h.inService();

@@ -40,6 +40,8 @@ SessionCase::SessionCase(ClientId client, const Hearing& h, SessionId session)
 
 void SessionCase::see(const Event& e, const Hearing& h) {
     if (e.kind == EventKind::Command) m_since = e.time;
+    if (e.kind == EventKind::ClientSessionExpired || e.rule == RuleId::CuratorEndsSession)
+        m_clientKnows = m_clientKnows || e.actor == ActorId(m_client);
     if (e.kind == EventKind::ProposalMade && fields::Proposal{{e}}.session() == m_session && m_ended == kNever) {
         const TxnRef txn = h.proposed(e);
         // A deposed leader expires sessions too, but cannot commit that.
@@ -88,12 +90,10 @@ Clause SessionCase::ending() const {
 Ruling SessionCase::judgeEnded(const Hearing& h) const {
     const Client& client = h.client(m_client);
     if (!m_close) {  // it ended before the action, so what is left to see is whether the client finds out
-        const bool knows =
-            client.state() == Client::State::Expired || (client.isAlive() && client.session() != m_session);
         const bool cannotAsk = !client.isAlive() || client.isReal() || h.isFrozen(m_client) || h.isStranded(m_client);
-        if (!knows && !cannotAsk && h.overdue.us == 0) return {};
+        if (!m_clientKnows && !cannotAsk && client.session() == m_session && h.overdue.us == 0) return {};
         return Ruling::closed(client.recipes().empty() ? Topic::Ensemble : Topic::Lock,
-                              clauseOf(knows ? ClauseId::LearnedOfExpiry : ClauseId::SessionGone, m_client));
+                              clauseOf(m_clientKnows ? ClauseId::LearnedOfExpiry : ClauseId::SessionGone, m_client));
     }
     if (h.isSettling(m_ended)) return {};
     Ruling ruling = Ruling::closed(ephemeralsClosedBy(*m_close).empty() ? Topic::Ensemble : Topic::Znode, ending());

@@ -26,7 +26,8 @@ private slots:
             "Write 1.3 was lost, because S2 won the election without it. *");
         row("C1 create /a;run 5ms;crash S3", "C1 got no reply. Its write had failed anyway (NODEEXISTS). *");
         row("C1 delete /a;run 5ms;crash S3 keep drop-queued;crash S2", "Write 1.3 is undecided: *");
-        row("crash S2;C1 delete /a;run 1s;crash S1;crash S3;wipe S1;start S1 S2", "After * there is still no leader *");
+        row("crash S2;C1 delete /a;run 1s;crash S1;crash S3;wipe S1;start S1 S2",
+            "S2 took over from S3. Write 1.3 was lost, even though it had been committed.");
         row("fsync all lies;C1 delete /a;run 1s;crash S1;crash S2;crash S3;start all",
             "* Write 1.3 was lost, even though it had been committed.*");
         row("C1 create /w1 ephemeral;run 1s;C1 crash", "C1's session expired, so /w1 was deleted.");
@@ -36,7 +37,7 @@ private slots:
         row("C1 set /a \"x\" version 7", "S1 told C1 that /a has a different version (BADVERSION).");
         row("C1 set /a \"%1<b>\"", "C1 wrote “%1<b>” to /a through S1.");
         row("fsync S2 1s", "An fsync on S2 now takes 1 s. A write waits only for the fastest quorum of disks: 5 ms.");
-        row("fill S2;C1 delete /a;run 30s", "S2 cannot serve clients with a full disk. S3 still has a quorum *");
+        row("fill S2;C1 delete /a;run 13s", "S2 cannot serve clients with a full disk. S3 still has a quorum *");
         row("C1 provide /s \"a:80\";C2 connect S2;run 1s;C2 lookup /s",
             "C2 found a working instance through ZooKeeper.");
     }

@@ -114,7 +114,8 @@ private:
                    (e.kind == K::ClientConnected || (e.kind == K::ClientReply && fields::Call{e}.zxid().value > 0));
         };
         const auto givesUp = [this](const Event& e) {
-            return e.actor == actor(1) && (e.kind == K::ClientDisconnected || e.kind == K::ClientRefused);
+            return e.actor == actor(1) && (e.kind == K::ClientDisconnected || e.kind == K::ClientRefused ||
+                                           e.rule == RuleId::CuratorEndsSession);
         };
         return !comes(isServed, givesUp, sec(5));
     }
