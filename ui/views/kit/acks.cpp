@@ -95,7 +95,7 @@ void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
             : isLate  ? ViewText::tr("arrived after the commit")
                       : ViewText::tr("not counted"));
     if (!isCounted && !isLate)
-        return canvas.circle(center, radius, {canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), {}},
+        return canvas.circle(center, radius, {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), {}},
                              Edge::Dashed);
     if (focusedZxid(in, leader.id) == proposal.zxid &&
         (in.focus->peer == ActorId(voter) ||

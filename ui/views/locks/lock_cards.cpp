@@ -115,18 +115,18 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     const double margin = isLow || card.width() < 10 ? 0.35 : 0.6;
     const QRectF head = lineOf(card, 0.1, card.height() < 6.2 ? 2 : 2.5, margin + 0.1);
     const double buttonHeight = isLow ? 1.5 : 1.9;
-    const QRectF button = lineOf(card, card.height() - margin - buttonHeight, buttonHeight, margin);
+    QRectF button = lineOf(card, card.height() - margin - buttonHeight, buttonHeight, margin);
     QRectF plate = lineOf(card, head.bottom() - card.top(), 0, margin);
     const double aboveButton = button.top() - margin * 0.7;
     plate.setBottom(in.options.powerButtons ? aboveButton : button.bottom());
-    // A countdown takes the place of the button if the client has none, and else a line of the plate.
+    // A countdown takes the place of the button if the client has none, and else shares its line.
     QRectF forCountdown;
     if (shownCountdown(in, client.id) && !(obeys && client.alive) && aboveButton - plate.top() >= 1.2) {
         forCountdown = button;
         plate.setBottom(aboveButton);
-    } else if (shownCountdown(in, client.id) && plate.height() >= 2.6) {
-        plate.setBottom(plate.bottom() - 1.25);
-        forCountdown = lineOf(plate, plate.height() + 0.2, 1.2);
+    } else if (shownCountdown(in, client.id) && obeys && button.width() >= 9) {
+        forCountdown = button.adjusted(0, 0, -6, 0);
+        button.setLeft(button.right() - 5.6);
     }
 
     canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);

@@ -329,7 +329,9 @@ std::pair<QString, QString> lastReplyWords(const ClientView& client) {
     const QString call =
         (QString::fromStdString(std::string(opName(answer.op))) + ' ' + shortPathWord(answer.path)).trimmed();
     QString result = QString::fromStdString(std::string(errorName(answer.error)));
-    if (answer.error == ErrorCode::Ok && !answer.value.empty()) result = quotedData(answer.value, 16);
+    // The beginning of a long name, such as a lock's random id, says nothing.
+    const bool hasLongName = isGetChildren(answer.op) && std::min(answer.value.find(','), answer.value.size()) > 16;
+    if (answer.error == ErrorCode::Ok && !answer.value.empty() && !hasLongName) result = quotedData(answer.value, 16);
     return {call, result};
 }
 

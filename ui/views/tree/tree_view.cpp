@@ -160,7 +160,7 @@ TreeSideWidths treeSideWidthsOf(const ViewInput& in, double width) {
     const double folded = std::clamp(width * 0.23, 12.5, 18.0),
                  lane = std::clamp((width - 50) * 0.35, kLeastLane, 11.0);
     if (!requestedClient(in)) return {folded, folded + lane - kLeastLane, folded + lane};
-    const double open = std::clamp(width * 0.4, kLeastThreadsWidth, 30.0);
+    const double open = std::clamp(width * 0.42, kLeastThreadsWidth, 31.0);
     return {folded, open, open + lane};
 }
 

@@ -64,10 +64,11 @@ void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     const TextSize size = box.width() >= 16.5 ? TextSize::Body : TextSize::Small;
     const Type verdict{size, FontRole::Strong, Qt::AlignRight,
                        canvas.color(counter.isCommitted ? Ink::LeadingText : Ink::LookingText)};
-    const double taken = canvas.text(bottom, {state}, verdict);
-    const QString full = ViewText::tr("%1, %2 needed").arg(count).arg(proposal.needed);
-    canvas.text(bottom.adjusted(0, 0, -taken - 0.4, 0), {proposal.lists.empty() ? full : count, count, {}},
-                {size, FontRole::Strong});
+    const QString full = proposal.lists.empty() ? ViewText::tr("%1, %2 needed").arg(count).arg(proposal.needed) : count;
+    // Of a write that waits, the count says more than its state.
+    const double kept = counter.isCommitted ? 0 : canvas.widthOf(full, verdict) + 0.45;
+    const double taken = canvas.text(bottom.adjusted(kept, 0, 0, 0), {state, {}}, verdict);
+    canvas.text(bottom.adjusted(0, 0, taken > 0 ? -taken - 0.4 : 0.2, 0), {full, count, {}}, {size, FontRole::Strong});
     drawAckLamps(canvas, in, leader, counter, lineOf(box, 1.8, 3.05, 0.2));
 }
 
@@ -98,10 +99,18 @@ void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& lead
         return;
     }
     const QRectF title = lineOf(area, 0, kTitle - 0.3, 0.2);
+    if (counters.empty()) {  // a low panel has room only for the count of the oldest write
+        const ProposalView& oldest = leader.outstanding.front();
+        const QString count = ViewText::tr("%1: %2").arg(zxidWord(oldest.zxid), ackCountWords(oldest));
+        const QString full = ViewText::tr("%1, %2 needed").arg(count).arg(oldest.needed);
+        canvas.text(title, {oldest.lists.empty() ? full : count, count, {}}, {TextSize::Body, FontRole::Strong});
+        return;
+    }
     const double used = canvas.text(title, {ViewText::tr("ACKs")}, {TextSize::Body, FontRole::Strong});
     const QString remark = hidden > 0 ? ViewText::tr("%n more writes", nullptr, hiddenWrites(leader, hidden))
                                       : ViewText::tr("a commit needs %1 of %2").arg(leader.needed).arg(leader.voters);
-    canvas.text(title.adjusted(used + 0.5, 0, 0, 0), {remark, {}}, softType(canvas));
+    canvas.text(title.adjusted(used + 0.5, 0, 0, 0),
+                {remark, hidden > 0 ? QString() : ViewText::tr("%1 needed").arg(leader.needed), {}}, softType(canvas));
     QRectF box = lineOf(area, kTitle, kCounterHeight);
     for (const AckCounter& counter : counters) {
         drawCounter(canvas, in, leader, counter, box);

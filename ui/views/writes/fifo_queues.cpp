@@ -48,7 +48,7 @@ void drawConnection(Canvas& canvas, const QRectF& area, const QueueRow& row, Ser
     canvas.box(area.adjusted(0.2, 0, -0.2, 0), queueBandTone(canvas), Edge::Thin, 0.4);
     canvas.box(row.pipe, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, 0);
     for (const double y : {row.pipe.top(), row.pipe.bottom()})
-        canvas.line({{row.pipe.left(), y}, {row.pipe.right(), y}}, canvas.color(Ink::TextSoft), Edge::Thin);
+        canvas.line({{row.pipe.left(), y}, {row.pipe.right(), y}}, canvas.color(Ink::LineStrong), Edge::Thin);
 }
 
 /// `free` is what the messages have left of the row.

@@ -49,6 +49,8 @@ void drawWriter(Canvas& canvas, const ViewInput& in, const ClientView& client, s
     const bool hasCall = client.alive && !client.lastCall.empty(),
                countsDown = shownCountdown(in, client.id) != nullptr;
     QString state = writerStateOf(client);
+    if (!client.connected && canvas.widthOf(state, {TextSize::Small, FontRole::Strong}) > card.width() - 5.4)
+        state = ViewText::tr("offline");
     if (state.isEmpty() && hidden > 0) state = ViewText::tr("+%1 more").arg(hidden);
     if (state.isEmpty() && hasCall && card.height() < 3.4) state = clientAnswerWords(client);
     QRectF forCountdown;

@@ -33,7 +33,8 @@ WritesLayout writesLayoutOf(const Canvas& canvas, const QRectF& area, std::size_
     const double clients = width >= 74 ? 15.6 : std::max(11.4, longestReply + 2.3);
     // A low card has its log beside its name, if the queues can spare the room.
     const bool isLow = layout.rowHeight < kStackedCardHeight;
-    const double servers = width < 54 ? 8.4 : isLow && width >= 66 ? std::min(24.0, width * 0.295) : width * 0.22;
+    double servers = width < 54 ? 8.4 : std::max(std::min(16.0, width * 0.24), width * 0.195);
+    if (isLow && width >= 56) servers = std::clamp(width * 0.295, 19.1, 24.0);
     layout.acks = {area.topLeft(), QSizeF(acks, area.height())};
     layout.clients = area.adjusted(width - clients, 0, 0, 0);
     layout.servers = {layout.clients.left() - servers, area.top(), servers, area.height()};
@@ -47,7 +48,7 @@ void drawLeaderArm(Canvas& canvas, const ViewInput& in, const ServerView& leader
     const QRectF arm = lineOf(row, (row.height() - height) / 2, height, -0.3);
     canvas.begin(keyOf("leader arm", leader.id.value), {}, arm);
     canvas.box(arm, toneOf(canvas, leader), Edge::Normal, 0);
-    if (isLeading(leader))
+    if (leader.life == ServerLife::Up && isLeading(leader) && leader.serving)
         canvas.text(
             arm.adjusted(0.8, 0, -0.8, 0),
             {ViewText::tr("%1 fills the queues and counts the ACKs").arg(serverWord(leader.id, in.cluster.myIds)), {}},

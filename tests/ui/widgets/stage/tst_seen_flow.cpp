@@ -35,14 +35,14 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 
 /// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
 const QMap<QString, QList<QStringList>> kNeeded{
-    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*/app = hello.*1 ACK, 3 needed", "^S4.*1.3"}}},
+    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1 ACK, 3 needed.*/app = hello", "^S4.*1.3"}}},
     {"01-largest-id", {{"^S1.*zxid 0.0.*votes for.S1.*1 for S1, 2 needed"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
     {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^-.*snapshot up to 2.2"}}},
     {"03-round-and-epoch", {{"^-.*Round 2", "^S2.*zxid 1.2", "^S3.*zxid 1.5"}}},
     {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.1.5"}}},
     {"05-majority-of-disks", {{"^-.*S1.*slow disk: 2 s"}, {"^-.*slow disk: 2 s.*slow disk: 2 s"}}},
     {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}, {"^-.*FIFO queue for S1.link cut"}}},
-    {"07-fourth-server", {{"^-.*S1.*slow disk: 1 s.*S2.*slow disk: 1 s"}}},
+    {"07-fourth-server", {{"^-.*slow disk: 1 s.*slow disk: 1 s"}}},
     {"08-committed-survives", {{"^S1.*create /paid", "^S2.*cut off from S3(?!.*/paid)"}}},
     {"09-no-answer",
      {{"^S1.*1.2.no /pizza", "^S3.*1 ACK, 2 needed", "^-.*ACK 1.2.*ACK 1.2"},
@@ -52,7 +52,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
      {{"^S3.*LEADING.*epoch 1", "^S2.*LEADING.*epoch 2"}, {"^S3.*/tea[^/]*not committed", "^S2.*no /tea./milk"}}},
     {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT.1.5"}, {"^C2.*read “10”"}}},
     {"12-never-back", {{"^C2.*zxid 1.5", "^S1.*zxid 1.4"}, {"^C3.*zxid 1.4"}}},
-    {"13-sessions", {{"here.*ephemeral · C1", "^C1.*CONNECTED to S3"}, {"^C1.*CONNECTED to S1"}}},
+    {"13-sessions", {{"here.*ephemeral · C1", "^C1.*(to|on) S3"}, {"^C1.*(to|on) S1"}}},
     {"14-watch-once", {{"^-.*C2 on S2", "^C2.*/price → .10"}, {"price..20", "^C2.*/price → .10.*NodeDataChanged"}}},
     {"15-two-threads", {{"^C1.*busy.*NodeDataChanged /a"}, {"^C1.*NodeDataChanged /a.NodeDataChanged /b"}}},
     {"16-lock-chain", {{"^C1.*HOLDS", "^C4.*waiting, #3"}}},
@@ -68,6 +68,19 @@ class TestSeenFlow : public WindowFixture {
 private slots:
     void initTestCase() { makeWindow(); }
     void cleanupTestCase() { dropWindow(); }
+
+    void aButtonShowsAndHidesTheThreadsOfAClient() {
+        play(kServing);
+        shell().show("tree");
+        rest();
+        for (const std::string button : {"show threads", "hide threads"}) {
+            const ShapeGroup* arrow =
+                stage().scene().find({.kind = HitKind::Button, .client = ClientId{1}, .path = button});
+            QVERIFY(arrow);
+            QTest::mouseClick(&stage(), Qt::LeftButton, {}, arrow->bounds.center().toPoint());
+            QCOMPARE(writtenIn(stage().scene()).contains("EventThread"), button == "show threads");
+        }
+    }
 
     void aStaleReadIsSeenAtClientAndServers() {
         play("show /price\n" + kServing);
