@@ -107,6 +107,7 @@ void CaptionBar::refresh() {
     m_speed->setAccessibleDescription(m_speed->toolTip());
 
     showClock();
+    findChild<Scrubber*>()->setMinimumWidth(m_shell.mode.state().size.width() / 9);
     // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
     const bool keepsRoom = m_presents && m_options && !layout.options && m_shell.mode.state().followsLesson;
     const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
@@ -125,9 +126,7 @@ void CaptionBar::arrange() {
     setTextPixels(*m_row, m_controlPixels);
     m_row->setFixedHeight(m_controlPixels * (m_presents ? 12 : 16) / 5);
     m_drawer->setVisible(!m_presents);
-    auto* scrubber = findChild<Scrubber*>();
-    scrubber->setFixedHeight(m_controlPixels * 12 / 5);
-    scrubber->setMinimumWidth(m_controlPixels * (m_presents ? 13 : 6));
+    findChild<Scrubber*>()->setFixedHeight(m_controlPixels * 12 / 5);
     QFont digits = m_shell.bench.appearance.theme().font(FontRole::Mono);
     digits.setPixelSize(m_presents ? std::min(m_textPixels, 2 * m_controlPixels) : m_textPixels * 8 / 7);
     m_clock->setStyleSheet(QStringLiteral("QLabel#clock { font-family: '%1'; font-size: %2px; }")

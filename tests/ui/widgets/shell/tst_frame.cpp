@@ -202,6 +202,27 @@ private slots:
         QVERIFY(part<CaptionBar>().height() <= size.height() / 8);
     }
 
+    void whilePresentingTheMouseChoosesAndSplitsViews() {
+        goTo("sandbox");
+        const auto choose = [this](const char* name, int entry) {
+            QTimer poll;  // the menu of a button runs an event loop of its own
+            connect(&poll, &QTimer::timeout, this, [entry] {
+                if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget()))
+                    QTest::mouseClick(menu, Qt::LeftButton, {},
+                                      menu->actionGeometry(menu->actions().at(entry)).center());
+            });
+            poll.start();
+            click(name);
+        };
+        present({1024, 768});
+        choose("viewList", 1);
+        QVERIFY(shell().isShown("election"));
+        m_window->resize(1920, 1080);
+        rest();
+        choose("view.split", 2);
+        QCOMPARE(stage().kinds().size(), 4U);
+    }
+
     void theTopBarFits_data() { addSizes(); }
     void theTopBarFits() {
         QFETCH(QSize, size);
