@@ -26,8 +26,7 @@ struct CaseOpener {
     MaybeCase operator()(const CrashClient& c) const { return SessionCase(lastClientOf(c), h); }
     MaybeCase operator()(const FreezeClient& c) const { return SessionCase(c.client, h); }
     MaybeCase operator()(const SetTraffic& c) const {
-        const ClientId first = h.world.traffic().first;
-        return c.isOn || !first ? MaybeCase() : SessionCase(ClientId{first.value + Traffic::kClients - 1}, h);
+        return c.isOn || !h.world.traffic().first ? MaybeCase() : TrafficEndCase{h.world.now()};
     }
     MaybeCase operator()(const StartRecipe& c) const {
         return RecipeCase(RecipeCase::Step::Start, lastClientOf(c), c.options.path);
@@ -97,6 +96,18 @@ bool isAction(const Command& command) {
 }
 
 MaybeCase caseOf(const Command& action, const Hearing& h) { return std::visit(CaseOpener{h}, action); }
+
+Ruling TrafficEndCase::judge(const Hearing& h) const {
+    int closed = 0;
+    for (int i = 0; i < Traffic::kClients; ++i) {
+        const Client& client = h.client(ClientId{h.world.traffic().first.value + i});
+        closed += client.answered() == OpCode::CloseSession && client.lastReply().error == ErrorCode::Ok ? 1 : 0;
+    }
+    if (h.world.traffic().isOn) return Ruling::closed(Topic::Ensemble, clauseOf(ClauseId::TrafficResumed));
+    const bool isBusy = closed < Traffic::kClients || h.expects([](const PendingInput& in) { return carriesWork(in); });
+    if (isBusy && h.world.now() < since + sec(1) && h.overdue.us == 0) return {};
+    return Ruling::closed(Topic::Ensemble, clauseOf(ClauseId::TrafficStopped, closed, Traffic::kClients));
+}
 
 bool Hearing::isSettling(SimTime time) const {
     const SimTime end = time + msec(30) + world.scenario().network.latency * 10 +

@@ -211,7 +211,15 @@ struct SettingCase {
     Clause clause;
 };
 
-using AnyCase = std::variant<FaultCase, CallCase, ConnectCase, SessionCase, RecipeCase, LookupCase, SettingCase>;
+/// Until the clients of the traffic have closed their sessions, or have had enough time for it.
+struct TrafficEndCase {
+    void see(const Event&, const Hearing&) {}
+    Ruling judge(const Hearing& h) const;
+    SimTime since;
+};
+
+using AnyCase =
+    std::variant<FaultCase, CallCase, ConnectCase, SessionCase, RecipeCase, LookupCase, SettingCase, TrafficEndCase>;
 using MaybeCase = std::optional<AnyCase>;
 
 /// False for a lesson's captions, a real client's packets, and commands that only choose the next input.

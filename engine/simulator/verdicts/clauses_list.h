@@ -80,6 +80,8 @@ ZAB_CLAUSE(ExpiredWithZnode, QT_TRANSLATE_NOOP("Verdict", "%1's session expired,
 ZAB_CLAUSE(ExpiredWithChild, QT_TRANSLATE_NOOP("Verdict", "%1's session expired, so its znode under %2 was deleted."))
 ZAB_CLAUSE(ExpiredWithMany,
            QT_TRANSLATE_NOOP("Verdict", "%1's session expired, so its %2 ephemeral znodes were deleted."))
+ZAB_CLAUSE(TrafficStopped, QT_TRANSLATE_NOOP("Verdict", "The traffic has stopped. Sessions closed: %1 of %2."))
+ZAB_CLAUSE(TrafficResumed, QT_TRANSLATE_NOOP("Verdict", "The traffic has started again."))
 ZAB_CLAUSE(Closed, QT_TRANSLATE_NOOP("Verdict", "%1 closed its session. Ephemeral znodes deleted: %2."))
 ZAB_CLAUSE(SessionGone, QT_TRANSLATE_NOOP("Verdict", "%1's session has already ended."))
 ZAB_CLAUSE(CannotExpire, QT_TRANSLATE_NOOP("Verdict", "%1's session cannot expire until a leader has a quorum."))

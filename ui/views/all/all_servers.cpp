@@ -143,6 +143,8 @@ private:
     }
 
     void drawBallots(const ServerView& server, const QRectF& lane) {
+        if (const LinkView* link = m_leader ? linkBetween(m_in.cluster, m_leader->id, server.id) : nullptr)
+            drawScissors(m_canvas, m_in, *link, {(m_cards.right() + lane.left()) / 2, lane.center().y()});
         const std::optional<BallotBox> box = ballotBoxOf(m_in, server);
         if (!box) return;
         for (const ServerId from : server.counts)

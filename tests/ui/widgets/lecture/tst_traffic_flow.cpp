@@ -62,6 +62,7 @@ private slots:
         QVERIFY(stage().kinds() == std::vector{ViewKind::All});
         click("traffic");
         QVERIFY(!view().traffic.isOn && !button("traffic")->isChecked());
+        QVERIFY2(caption().contains("The traffic has stopped."), qPrintable(caption()));
     }
 
     void theChartsFollowTheRun() {
