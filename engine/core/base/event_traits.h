@@ -22,7 +22,6 @@ namespace trait {
 enum Tag : std::uint32_t {
     Noise = 1U << 0U,        ///< faint in lists, and no step ends at it
     Kept = 1U << 1U,         ///< rare, and never forgotten in a run of hours
-    Attempt = 1U << 2U,      ///< somebody tries again, and no view changes for it
     Outcome = 1U << 3U,      ///< a key moment that no shortening leaves out
     Refusal = 1U << 4U,      ///< a key moment that weighs as much as an error
     PerClient = 1U << 5U,    ///< a key moment at each client, where a step ends only at the first
@@ -64,13 +63,13 @@ inline constexpr std::array<Row, kKinds> kRows{{
     {EventKind::ServerExited, 85, News::OnceEach, Kept | Outcome | Fault | OnAxis | OnLane | OnScrubber, "crash"},
     {EventKind::ServerFrozen, 62, News::Never, Kept | Fault | OnAxis | OnLane, "freeze"},
     {EventKind::ServerThawed, 62, News::Never, Kept | OnAxis, "thaw"},
-    {EventKind::PacketSent, kOrdinary, News::Never, Attempt},
-    {EventKind::PacketDelivered, 40, News::Never, Attempt},
-    {EventKind::PacketLost, 40, News::Never, Attempt},
-    {EventKind::PacketRetransmitted, kOrdinary, News::Never, Attempt},
-    {EventKind::ConnectionOpened, kOrdinary, News::Never, Attempt},
-    {EventKind::ConnectionRefused, kOrdinary, News::Never, Attempt},
-    {EventKind::ConnectionClosed, kOrdinary, News::Never, Attempt},
+    {EventKind::PacketSent},
+    {EventKind::PacketDelivered, 40},
+    {EventKind::PacketLost, 40},
+    {EventKind::PacketRetransmitted},
+    {EventKind::ConnectionOpened},
+    {EventKind::ConnectionRefused},
+    {EventKind::ConnectionClosed},
     {EventKind::LinkCut, 62, News::Never, Kept | Fault | OnAxis | OnLane | OnScrubber, "scissors"},
     {EventKind::LinkHealed, 62, News::Never, Kept | OnAxis | OnLane, "heal"},
     {EventKind::TimerFired, kOrdinary, News::Never, Noise},
@@ -88,8 +87,8 @@ inline constexpr std::array<Row, kKinds> kRows{{
     {EventKind::RoundStarted},
     {EventKind::RoundJumped, 65, News::Once},
     {EventKind::VoteChanged, 65, News::Once},
-    {EventKind::VoteRecorded, kOrdinary, News::Never, Attempt},
-    {EventKind::VoteTallied, kOrdinary, News::Never, Attempt},
+    {EventKind::VoteRecorded},
+    {EventKind::VoteTallied},
     {EventKind::LeaderElected, 80, News::Once},
     {EventKind::PhaseChanged, 60, News::Never, Status},
     {EventKind::EpochDecided, 75},
@@ -111,9 +110,9 @@ inline constexpr std::array<Row, kKinds> kRows{{
     {EventKind::ReplySent},
     {EventKind::WatchFired},
     {EventKind::WatchSet},
-    {EventKind::ClientConnecting, kOrdinary, News::Never, Attempt},
+    {EventKind::ClientConnecting},
     {EventKind::ClientConnected, 71, News::Once, PerClient | Answer},
-    {EventKind::ClientRefused, 70, News::Once, Attempt | Answer},
+    {EventKind::ClientRefused, 70, News::Once, Answer},
     {EventKind::ClientDisconnected, 71, News::Once, PerClient},
     {EventKind::ClientRequest, kOrdinary, News::Always},
     {EventKind::ClientReply, 70, News::OfAnswers, Answer},
@@ -138,8 +137,8 @@ inline constexpr std::array<Row, kKinds> kRows{{
     {EventKind::RecipeLearned, 72, News::Once, PerClient},
     {EventKind::ResourceRequested},
     {EventKind::ResourceAnswered, 80, News::OnceEach, PerClient},
-    {EventKind::Decided, 55, News::Never, Attempt},
-    {EventKind::Ignored, 55, News::Never, Attempt},
+    {EventKind::Decided, 55},
+    {EventKind::Ignored, 55},
     {EventKind::ClientStands},
     {EventKind::ServiceProvided, kOrdinary, News::Never, PathFirst},
     {EventKind::ServiceEnded, kOrdinary, News::Never, PathFirst},
