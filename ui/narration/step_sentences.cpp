@@ -168,10 +168,13 @@ QString StepText::ofWrite() const {
     switch (m_step.topic) {
         case StepTopic::Forwarded:
             return tr("%1 forwarded the request to the leader, %2.").arg(m_who, name(m_event.peer));
-        case StepTopic::Read:
-            return m_event.rule == RuleId::ReadLocal
-                       ? tr("%1 replied from its own tree, without asking any other server.").arg(m_who)
-                       : QString();
+        case StepTopic::Read: {
+            const Event* request =
+                newest(m_step.first, [](const Event& e) { return e.message == MessageType::ClientRequest; });
+            if (!request || m_event.rule != RuleId::ReadLocal) return {};
+            return tr("%1 replied to %2 from its own tree, without asking any other server.")
+                .arg(m_who, name(request->peer));
+        }
         case StepTopic::Proposed:
             if (m_event.rule != RuleId::RequestFails) return {};
             return tr("%1 rejected the request. Even so, the request gets a zxid and is logged.").arg(m_who);
