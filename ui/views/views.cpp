@@ -9,6 +9,7 @@
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/fault_mark.h"
+#include "ui/views/kit/lost_messages.h"
 #include "ui/views/kit/marks.h"
 #include "ui/views/locks/locks_view.h"
 #include "ui/views/logs/logs_view.h"
@@ -95,6 +96,7 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
     else if (!cluster.servers.empty())
         specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area, !specOf(kind).placesBadge));
     if (!specOf(kind).placesBadge) drawBadgeWithoutRow(canvas, in, area);
+    markLostMessages(canvas, in);
     StageScene scene = canvas.finish();
     addMarks(scene, in, theme);
     addFaultMark(scene, in, theme);

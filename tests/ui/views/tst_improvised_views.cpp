@@ -115,6 +115,9 @@ private slots:
         QCOMPARE(textOf(before).count("PROPOSAL 1.5"), 4);
         QVERIFY(player.own.execute(*before.find({HitKind::Power, ServerId{5}})->command).empty());
         QVERIFY(!textOf(look()).contains("PROPOSAL"));
+        QCOMPARE(textOf(look()).count("lost in the crash: 1"), 4);
+        for (const ShapeGroup* cell : thingsOf(before, HitKind::Packet))  // none is seen to arrive
+            QCOMPARE(boundsOf(sceneBetween(before, look(), 0.4), cell->key), cell->bounds);
         for (int input = 0; input < 1000; ++input) player.own.stepInput();
         const ClusterView end = player.own.view();
         QVERIFY(end.leader);

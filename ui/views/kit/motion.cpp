@@ -2,6 +2,7 @@
 #include "ui/views/kit/motion.h"
 
 #include "ui/views/kit/canvas.h"
+#include "ui/views/kit/lost_messages.h"
 
 #include <QHash>
 
@@ -86,7 +87,10 @@ StageScene sceneBetween(const StageScene& before, const StageScene& after, doubl
         else if (other)
             scene.things.push_back(thingBetween(hasLanded ? *other : thing, hasLanded ? thing : *other, time));
         else if (hasLanded) scene.things.push_back(partlyAbsent(thing, thing.route.p1(), 1 - eased(time, kLanding, 1)));
-        else scene.things.push_back(partlyAbsent(thing, thing.route.p2(), eased(time, 0, kLanding)));
+        else
+            scene.things.push_back(
+                partlyAbsent(thing, others.contains(keyOfLoss(thing.key)) ? thing.bounds.center() : thing.route.p2(),
+                             eased(time, 0, kLanding)));
     }
     return scene;
 }

@@ -203,7 +203,9 @@ TreeLayout layOutTree(const Canvas& canvas, const ViewInput& in, const ServerVie
     layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows));
     for (const OutlineItem& item : layout.outline.items)
         layout.watches.push_back(item.isRest ? WatchesOnZnode() : watchesOn(in.cluster, spent, item.path));
-    for (const ZnodeStyle& style : znodeStylesAt(options.treeZoom))
+    // Under traffic, the size that fits would change with every znode that comes or goes.
+    const int zoom = options.treeZoom == 0 && in.cluster.traffic.isOn ? 1 : options.treeZoom;
+    for (const ZnodeStyle& style : znodeStylesAt(zoom))
         if (placeZnodes(canvas, layout, style, area.size())) break;
     const bool fits = layout.extent.width() <= area.width() + 0.01 && layout.extent.height() <= area.height() + 0.01;
     layout.window = area.adjusted(0, 0, 0, fits ? 0 : -kPanHintHeight);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/fifo_queues.h"
 
+#include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/lost_messages.h"
 #include "ui/views/writes/server_contents.h"
 #include "ui/views/writes/writes_facts.h"
 
@@ -22,10 +24,16 @@ QueueRow queueRowOf(const QRectF& area) {
             lineOf(inside, title + pipe + pad, back).adjusted(1.1, 0, 1.8, 0)};
 }
 
-/// Why the messages are still there, in a long and a short wording.
-std::pair<QString, QString> queueRemark(const ServerView& leader, const ServerView& learner, const LinkView& link,
-                                        const std::vector<const PacketView*>& out,
+/// Why the messages are still there, or gone, in a long and a short wording.
+std::pair<QString, QString> queueRemark(const ViewInput& in, const ServerView& leader, const ServerView& learner,
+                                        const LinkView& link, const std::vector<const PacketView*>& out,
                                         const std::vector<const PacketView*>& returning) {
+    const auto wasQueued = [&](const Event* e) {
+        return e->rule == RuleId::PacketSenderGone && e->actor == ActorId(leader.id) &&
+               e->peer == ActorId(learner.id) && e->message != MessageType::Ping;
+    };
+    if (const auto lost = isRunning(leader) ? 0 : std::ranges::count_if(lossesOfStep(in), wasQueued); lost > 0)
+        return {ViewText::tr("lost in the crash: %1").arg(lost), ViewText::tr("lost")};
     const auto held = std::ranges::count_if(out, &PacketView::held);
     const QString cut = ViewText::tr("link cut");
     if (link.cutAB || link.cutBA) return {held > 0 ? ViewText::tr("link cut: %1 held").arg(held) : cut, cut};
@@ -122,7 +130,7 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
                                    keyOf("more back", learner.id.value));
         canvas.begin(keyOf("queue labels", learner.id.value));
         drawQueueLabels(canvas, free, serverWord(learner.id, in.cluster.myIds),
-                        queueRemark(leader, learner, *link, out, returning));
+                        queueRemark(in, leader, learner, *link, out, returning));
     }
     for (const PingPulse& pulse : pulses)
         if (isOpen && pulse.a == link->a && pulse.b == link->b)
