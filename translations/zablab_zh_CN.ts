@@ -617,22 +617,6 @@
         <translation>%1 当选了，但跟随它的服务器不够多。</translation>
     </message>
     <message>
-        <source>%1 is waiting for a quorum to accept its new epoch.</source>
-        <translation>%1 正在等待过半服务器接受它的新 epoch。</translation>
-    </message>
-    <message>
-        <source>%1 was elected and is bringing its followers up to date.</source>
-        <translation>%1 当选了，它先要把数据同步给其他服务器。</translation>
-    </message>
-    <message>
-        <source>A quorum voted for %1 and is waiting for any better votes.</source>
-        <translation>过半服务器投给 %1，再等一下，看有没有更好的选票。</translation>
-    </message>
-    <message>
-        <source>%1 is ahead, with votes from %2 of %3.</source>
-        <translation>%1 在选举中领先：%3中有 %2 台投给它。</translation>
-    </message>
-    <message>
         <source>No votes are in flight. The servers are waiting to retry.</source>
         <translation>目前没有选票在途中，服务器稍后会重发。</translation>
     </message>
@@ -958,6 +942,25 @@
     <message>
         <source>%1 Rule disabled: %2</source>
         <translation>%1已关闭规则：%2</translation>
+    </message>
+</context>
+<context>
+    <name>ChartText</name>
+    <message>
+        <source>%1 exited</source>
+        <translation>%1 已退出</translation>
+    </message>
+    <message>
+        <source>writes stopped for %1</source>
+        <translation>写入中断了 %1</translation>
+    </message>
+    <message>
+        <source>no commits for %1</source>
+        <translation>已有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
     </message>
 </context>
 <context>
@@ -1441,6 +1444,42 @@
     <message>
         <source>%1 disconnected</source>
         <translation>%1 已断开</translation>
+    </message>
+    <message>
+        <source>Three clients keep writing: a configuration, a list of workers and a lock.</source>
+        <translation>三个客户端持续写入：一份配置、一份工作进程列表和一把锁。</translation>
+    </message>
+    <message>
+        <source>We stop the traffic. Its clients close their sessions.</source>
+        <translation>我们停止流量。这些客户端关闭各自的会话。</translation>
+    </message>
+    <message>
+        <source>traffic started</source>
+        <translation>流量已开启</translation>
+    </message>
+    <message>
+        <source>traffic stopped</source>
+        <translation>流量已停止</translation>
+    </message>
+    <message>
+        <source>packet dropped</source>
+        <translation>数据包被丢弃</translation>
+    </message>
+    <message>
+        <source>packet delayed</source>
+        <translation>数据包被延迟</translation>
+    </message>
+    <message>
+        <source>packet duplicated</source>
+        <translation>数据包被复制</translation>
+    </message>
+    <message>
+        <source>packet delivered first</source>
+        <translation>数据包优先送达</translation>
+    </message>
+    <message>
+        <source>%1 to %2 dropped</source>
+        <translation>发往 %2 的 %1 被丢弃</translation>
     </message>
 </context>
 <context>
@@ -4882,6 +4921,10 @@
     <message>
         <source>&apos;%1&apos; and &apos;%2&apos; have no transaction in common; if one was copied from another ensemble, the servers may lose znodes or serve different trees</source>
         <translation>&apos;%1&apos; 和 &apos;%2&apos; 没有共同的事务；如果其中一个是从别的集群复制来的，服务器可能丢失 znode 或提供不同的数据树</translation>
+    </message>
+    <message>
+        <source>This is the end of the lesson. Try something yourself, or choose another lesson on the Home page.</source>
+        <translation>本课到此结束。你可以自己动手试试，或在首页选择另一课。</translation>
     </message>
 </context>
 <context>
@@ -13411,10 +13454,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 连接已断，继续使用它最后知道的 %2，而这可能已经变了。</translation>
     </message>
     <message>
-        <source>%1 has caught up with %2 and is serving clients.</source>
-        <translation>%1 已追上 %2，开始为客户端服务。</translation>
-    </message>
-    <message>
         <source>A watch fired, and %1 sent %2 to %3.</source>
         <translation>Watch 触发：%1 向 %3 发送 %2。</translation>
     </message>
@@ -15939,10 +15978,6 @@ Screenshots: %1, saved in %2</source>
         <translation>直接用本地 znode 树应答，数据截至 %1。</translation>
     </message>
     <message>
-        <source>Only the leader proposes writes, so the request is forwarded to %1.</source>
-        <translation>只有 leader 能提议写操作：转交 %1。</translation>
-    </message>
-    <message>
         <source>The leader has not heard from session %1 within the session timeout, so it proposes a transaction to close the session.</source>
         <translation>在整个超时时间内，leader 没有收到会话 %1 的任何消息，于是用一个事务关闭它。</translation>
     </message>
@@ -17102,6 +17137,10 @@ Screenshots: %1, saved in %2</source>
         <source>An injected fault makes %1 refuse new client connections.</source>
         <translation>注入的故障让 %1 拒绝新的客户端连接。</translation>
     </message>
+    <message>
+        <source>Only the leader can handle this request, so it is forwarded to %1.</source>
+        <translation>这个请求只能由 leader 处理，所以被转发给 %1。</translation>
+    </message>
 </context>
 <context>
     <name>Seal</name>
@@ -17773,10 +17812,6 @@ Screenshots: %1, saved in %2</source>
         <translation>让服务器崩溃</translation>
     </message>
     <message>
-        <source>Unsynced writes are lost</source>
-        <translation>尚未 fsync 的写入会丢失</translation>
-    </message>
-    <message>
         <source>Crash a server, keep unsynced writes</source>
         <translation>让服务器崩溃，保留未 fsync 的写入</translation>
     </message>
@@ -17961,10 +17996,6 @@ Screenshots: %1, saved in %2</source>
         <translation>帮助(&amp;H)</translation>
     </message>
     <message>
-        <source>Bottom drawer</source>
-        <translation>详情面板</translation>
-    </message>
-    <message>
         <source>Show pings</source>
         <translation>显示 ping</translation>
     </message>
@@ -18063,10 +18094,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Znodes</source>
         <translation>znode 列表</translation>
-    </message>
-    <message>
-        <source>One key moment in the view</source>
-        <translation>当前视图的一个关键时刻</translation>
     </message>
     <message>
         <source>One vote</source>
@@ -18183,6 +18210,78 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Back to the simulator</source>
         <translation>返回模拟器</translation>
+    </message>
+    <message>
+        <source>One key moment</source>
+        <translation>一个关键时刻</translation>
+    </message>
+    <message>
+        <source>Back to your run</source>
+        <translation>回到你的运行</translation>
+    </message>
+    <message>
+        <source>You have started over.</source>
+        <translation>已重新开始。</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>撤销：%1</translation>
+    </message>
+    <message>
+        <source>Redo: %1</source>
+        <translation>重做：%1</translation>
+    </message>
+    <message>
+        <source>Sets up a new ensemble of this size, with one more</source>
+        <translation>新建一个比当前多一台服务器的集群</translation>
+    </message>
+    <message>
+        <source>Add an observer (new ensemble)…</source>
+        <translation>添加 observer（新建集群）…</translation>
+    </message>
+    <message>
+        <source>Add a server (new ensemble)…</source>
+        <translation>添加服务器（新建集群）…</translation>
+    </message>
+    <message>
+        <source>Unsynced writes and queued packets are lost</source>
+        <translation>尚未 fsync 的写入和队列中的数据包会丢失</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>切断</translation>
+    </message>
+    <message>
+        <source>Cuts the marked servers and clients off from the others</source>
+        <translation>切断已标记的服务器和客户端与其余部分的链路</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Traffic (keep writing, steady load)</source>
+        <translation>流量（持续写入，稳定负载）</translation>
+    </message>
+    <message>
+        <source>Three clients keep writing through any fault. The network is slowed down so that you can watch.</source>
+        <translation>三个客户端持续写入，遇到故障也不停止。网络会放慢，方便你观察。</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
     </message>
 </context>
 <context>
@@ -18635,6 +18734,221 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
+    <name>StepText</name>
+    <message>
+        <source>A timeout started running for %1.</source>
+        <translation>%1 的超时开始计时。</translation>
+    </message>
+    <message>
+        <source>%1 cannot hear from a quorum, but will keep waiting until a timeout runs out.</source>
+        <translation>%1 收不到过半服务器的消息，但会一直等到超时。</translation>
+    </message>
+    <message>
+        <source>%2 no longer hears from %1, but a session lasts until its timeout runs out.</source>
+        <translation>%2 收不到 %1 的消息了，但会话会保留到超时为止。</translation>
+    </message>
+    <message>
+        <source>%1 stopped hearing from %2, but will keep waiting until a timeout runs out.</source>
+        <translation>%1 收不到 %2 的消息了，但会一直等到超时。</translation>
+    </message>
+    <message>
+        <source>%1 noticed that its connection to %2 had closed, and started looking for a leader.</source>
+        <translation>%1 发现与 %2 的连接已关闭，开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 had not heard from %2 in time, so it started looking for a leader.</source>
+        <translation>%1 未能及时收到 %2 的消息，于是开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 could not reach the winner, %2, so it started looking for a leader again.</source>
+        <translation>%1 连不上胜出的 %2，于是重新寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 was elected, but no quorum joined it in time, so it gave up.</source>
+        <translation>%1 已当选，但及时加入的服务器未过半，于是放弃了。</translation>
+    </message>
+    <message>
+        <source>%1 lost its quorum and stepped down.</source>
+        <translation>%1 失去过半支持，退位了。</translation>
+    </message>
+    <message>
+        <source>The best candidates tie on epoch and zxid, so the largest id wins: %1 switched to %2.</source>
+        <translation>最优的几个候选者 epoch 和 zxid 都相同，所以 myid 最大的胜出：%1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s zxid, %3, is the highest, so %1 switched to %2.</source>
+        <translation>%2 的 zxid（%3）最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s epoch, %3, is the highest, so %1 switched to %2.</source>
+        <translation>%2 的 epoch（%3）最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%1 switched to %2.</source>
+        <translation>%1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%1 compared logs with %2. Nothing is missing, so it sent an empty DIFF.</source>
+        <translation>%1 与 %2 比较了日志。没有缺失，所以发送了空的 DIFF。</translation>
+    </message>
+    <message>
+        <source>%1 sent the missing writes to %2 (DIFF).</source>
+        <translation>%1 把缺失的写入发给了 %2（DIFF）。</translation>
+    </message>
+    <message>
+        <source>%1 told %2 to discard writes that are not in the leader&apos;s history (TRUNC).</source>
+        <translation>%1 要求 %2 丢弃不在 leader 历史中的写入（TRUNC）。</translation>
+    </message>
+    <message>
+        <source>%1 sent a snapshot of its whole tree to %2 (SNAP).</source>
+        <translation>%1 把整棵树的快照发给了 %2（SNAP）。</translation>
+    </message>
+    <message>
+        <source>%1 caught up with %2 and started serving clients.</source>
+        <translation>%1 追上了 %2，开始为客户端服务。</translation>
+    </message>
+    <message>
+        <source>A quorum has %1&apos;s history, so %1 is the leader of epoch %3. %2 started serving clients.</source>
+        <translation>过半服务器已有 %1 的历史，所以 %1 是 epoch %3 的 leader。%2 开始为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 started a new election round and voted for itself.</source>
+        <translation>%1 开始了新的选举轮次，并投票给自己。</translation>
+    </message>
+    <message>
+        <source>%1 started a new election round. Each voted for itself and told the others.</source>
+        <translation>%1 开始了新的选举轮次，各自投票给自己并通知其他服务器。</translation>
+    </message>
+    <message>
+        <source>%1 heard of round %2, which is newer, and started counting again.</source>
+        <translation>%1 得知了更新的轮次 %2，于是重新计票。</translation>
+    </message>
+    <message>
+        <source>%1 waited for more votes, but none came. Without a quorum, %2 cannot be elected.</source>
+        <translation>%1 没有等到更多选票。票数未过半，%2 无法当选。</translation>
+    </message>
+    <message>
+        <source>%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.</source>
+        <translation>%1 统计到 %2 的票数已够，于是稍作等待，看是否还有更优的选票。</translation>
+    </message>
+    <message>
+        <source>%1 learned that a quorum already follows %2, so no new election is needed.</source>
+        <translation>%1 得知过半服务器已在跟随 %2，所以无需重新选举。</translation>
+    </message>
+    <message>
+        <source>No better vote arrived, so %1 chose %2 as the leader.</source>
+        <translation>没有更优的选票到达，所以 %1 选定 %2 为 leader。</translation>
+    </message>
+    <message>
+        <source>%1 picked epoch %2, which is higher than any epoch its quorum has accepted.</source>
+        <translation>%1 选定了 epoch %2，它大于支持它的过半服务器接受过的任何 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 loaded the snapshot from %2.</source>
+        <translation>%1 加载了来自 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 discarded the writes after %2.</source>
+        <translation>%1 丢弃了 %2 之后的写入。</translation>
+    </message>
+    <message>
+        <source>%1 received the missing writes, up to %2.</source>
+        <translation>%1 收到了缺失的写入，直到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 forwarded the request to the leader, %2.</source>
+        <translation>%1 把请求转发给了 leader %2。</translation>
+    </message>
+    <message>
+        <source>%1 replied to %2 from its own tree, without asking any other server.</source>
+        <translation>%1 用自己的树应答了 %2，没有询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>%1 rejected the request. Even so, the request gets a zxid and is logged.</source>
+        <translation>%1 拒绝了该请求。即便如此，该请求仍会得到一个 zxid 并记入日志。</translation>
+    </message>
+    <message>
+        <source>%1 was the first follower to receive PROPOSAL %2.</source>
+        <translation>%1 是第一个收到 PROPOSAL %2 的 follower。</translation>
+    </message>
+    <message>
+        <source>%1 received PROPOSAL %2, too.</source>
+        <translation>%1 也收到了 PROPOSAL %2。</translation>
+    </message>
+    <message>
+        <source>%1 logged write %2 and sent an ACK.</source>
+        <translation>%1 把写入 %2 记入日志，并发送了 ACK。</translation>
+    </message>
+    <message>
+        <source>%1 counted the ACKs for %2: %3 so far, %4 needed.</source>
+        <translation>%1 统计了 %2 的 ACK：已有 %3 个，需要 %4 个。</translation>
+    </message>
+    <message>
+        <source>%1 applied write %2.</source>
+        <translation>%1 应用了写入 %2。</translation>
+    </message>
+    <message>
+        <source>The resource accepted %1&apos;s write with token %2.</source>
+        <translation>资源接受了 %1 带令牌 %2 的写入。</translation>
+    </message>
+    <message>
+        <source>The resource rejected %1&apos;s write, because token %2 is older than %3.</source>
+        <translation>资源拒绝了 %1 的写入，因为令牌 %2 比 %3 旧。</translation>
+    </message>
+    <message>
+        <source>%1 closed %2&apos;s session and deleted any ephemeral znodes that it owned.</source>
+        <translation>%1 关闭了 %2 的会话，并删除了该会话的所有临时节点。</translation>
+    </message>
+    <message>
+        <source>%1 created a znode under %2.</source>
+        <translation>%1 在 %2 下创建了 znode。</translation>
+    </message>
+    <message>
+        <source>Watches fired for %1: %2.</source>
+        <translation>%1 的监听被触发：%2。</translation>
+    </message>
+    <message>
+        <source>%1 got a watch notification: %2.</source>
+        <translation>%1 收到了监听通知：%2。</translation>
+    </message>
+    <message>
+        <source>%1 connected.</source>
+        <translation>%1 已连接。</translation>
+    </message>
+    <message>
+        <source>%1 lost their connections.</source>
+        <translation>%1 的连接断开了。</translation>
+    </message>
+    <message>
+        <source>%1 started waiting on %2.</source>
+        <translation>%1 要在 %2 等待。</translation>
+    </message>
+    <message>
+        <source>%1 got CONNECTIONLOSS instead of a reply.</source>
+        <translation>%1 没有收到应答，而是得到了 CONNECTIONLOSS。</translation>
+    </message>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 clients</source>
+        <translation>%1 个客户端</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1 counted the votes for %2: %3 so far, %4 needed.</source>
+        <translation>%1 统计了 %2 的票数：已有 %3 票，需要 %4 票。</translation>
+    </message>
+</context>
+<context>
     <name>Summary</name>
     <message>
         <source>none</source>
@@ -18880,6 +19194,496 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The test ended before this fault was tried.</source>
         <translation>测试在尝试此故障之前已结束。</translation>
+    </message>
+</context>
+<context>
+    <name>Verdict</name>
+    <message>
+        <source>%1 created %2 with the value “%4” through %3.</source>
+        <translation>%1 通过 %3 创建了 %2，值为“%4”。</translation>
+    </message>
+    <message>
+        <source>%1 created %2 through %3.</source>
+        <translation>%1 通过 %3 创建了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 wrote “%4” to %2 through %3.</source>
+        <translation>%1 通过 %3 把“%4”写入了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 through %3.</source>
+        <translation>%1 通过 %3 删除了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3: “%4”.</source>
+        <translation>%1 从 %3 读取了 %2：“%4”。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3: no data.</source>
+        <translation>%1 从 %3 读取了 %2：没有数据。</translation>
+    </message>
+    <message>
+        <source>%1 listed %2 on %3. Children: %4.</source>
+        <translation>%1 在 %3 上列出了 %2，子节点数：%4。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sync returned: %2 has caught up with %3.</source>
+        <translation>%1 的 sync 已返回：%2 已追上 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sync returned. %2 is LEADING, so it asked no other server.</source>
+        <translation>%1 的 sync 已返回。%2 处于 LEADING 状态，所以没有询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 request succeeded.</source>
+        <translation>%1 的 %2 请求成功了。</translation>
+    </message>
+    <message>
+        <source>That is stale: %1 replied from its own tree, which lacked write %2.</source>
+        <translation>这是旧数据：%1 用自己的数据树应答，而其中还没有写入 %2。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that the parent of %2 does not exist (%4).</source>
+        <translation>%3 告诉 %1：%2 的父节点不存在（%4）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 does not exist (%4).</source>
+        <translation>%3 告诉 %1：%2 不存在（%4）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 already exists (%4).</source>
+        <translation>%3 告诉 %1：%2 已经存在（%4）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 cannot be deleted while it has children (%4).</source>
+        <translation>%3 告诉 %1：%2 还有子节点，不能删除（%4）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 cannot be a child of an ephemeral znode (%4).</source>
+        <translation>%3 告诉 %1：%2 不能作为临时节点的子节点（%4）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 has a different version (%4).</source>
+        <translation>%3 告诉 %1：%2 的版本不符（%4）。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 request was rejected (%3).</source>
+        <translation>%1 的 %2 请求被拒绝（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 had no connection, so its request was never sent (%2).</source>
+        <translation>%1 没有连接，所以请求没有发出（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection before a reply arrived (%2).</source>
+        <translation>%1 在收到应答之前断开了连接（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 stopped in the middle of its request.</source>
+        <translation>%1 在请求进行到一半时停止了。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch for the next change to %2.</source>
+        <translation>%1 设置了监听，等待 %2 的下一次变化。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch for the creation of %2.</source>
+        <translation>%1 设置了监听，等待 %2 被创建。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch on the children of %2.</source>
+        <translation>%1 对 %2 的子节点设置了监听。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watch fired: %2.</source>
+        <translation>%1 的监听被触发：%2。</translation>
+    </message>
+    <message>
+        <source>The watches of %1 clients fired.</source>
+        <translation>%1 个客户端的监听被触发。</translation>
+    </message>
+    <message>
+        <source>%1 was not notified: its watch fired at write %2, and a watch fires only once.</source>
+        <translation>%1 没有收到通知：它的监听已在写入 %2 时触发，而监听只触发一次。</translation>
+    </message>
+    <message>
+        <source>Write %1 was committed with ACKs from %2.</source>
+        <translation>写入 %1 凭 %2 的 ACK 提交了。</translation>
+    </message>
+    <message>
+        <source>Write %1 was committed, but %2 got no reply.</source>
+        <translation>写入 %1 已提交，但 %2 没有收到应答。</translation>
+    </message>
+    <message>
+        <source>Write %1 survived, because %2 had it and won the election.</source>
+        <translation>写入 %1 保留了下来，因为 %2 有这个写入并且当选了。</translation>
+    </message>
+    <message>
+        <source>Write %1 survived: it was already committed, and %2 had it.</source>
+        <translation>写入 %1 保留了下来：它已经提交，而且 %2 有这个写入。</translation>
+    </message>
+    <message>
+        <source>Write %1 was lost, because %2 won the election without it.</source>
+        <translation>写入 %1 丢失了，因为当选的 %2 没有这个写入。</translation>
+    </message>
+    <message>
+        <source>Write %1 is undecided: it survives only if the next leader has it.</source>
+        <translation>写入 %1 还没有定论：只有下一任 leader 有它，它才会保留下来。</translation>
+    </message>
+    <message>
+        <source>%1 got no reply. Its write had failed anyway (%2).</source>
+        <translation>%1 没有收到应答，不过它的写入本来就失败了（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 got no reply, and no leader has proposed its write.</source>
+        <translation>%1 没有收到应答，也没有 leader 提议过它的写入。</translation>
+    </message>
+    <message>
+        <source>Write %1 is stuck: it has %2 ACKs and needs %3.</source>
+        <translation>写入 %1 卡住了：已有 %2 个 ACK，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>Write %1 is stuck: it has %2 ACK and needs %3.</source>
+        <translation>写入 %1 卡住了：已有 %2 个 ACK，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect yet: a new session is a write (ACKs: %2 so far, %3 needed).</source>
+        <translation>%1 还连不上：新建会话也是一次写入（ACK：已有 %2 个，需要 %3 个）。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sync is stuck behind write %2, which cannot reach a quorum.</source>
+        <translation>%1 的 sync 卡在写入 %2 之后，而这个写入得不到过半确认。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %4 request is stuck: %2 cannot reach its leader, %3.</source>
+        <translation>%1 的 %4 请求卡住了：%2 连不上它的 leader %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %4 request is stuck: %2&apos;s leader, %3, is frozen.</source>
+        <translation>%1 的 %4 请求卡住了：%2 的 leader %3 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect yet: a session needs the leader, and %2 gets no reply from %3.</source>
+        <translation>%1 还连不上：会话需要 leader 确认，而 %2 收不到 %3 的应答。</translation>
+    </message>
+    <message>
+        <source>%1 is stuck: it cannot reach its server, %2.</source>
+        <translation>%1 卡住了：它连不上自己的服务器 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is stuck: its server, %2, is frozen.</source>
+        <translation>%1 卡住了：它的服务器 %2 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect: it reaches no server that has a leader.</source>
+        <translation>%1 无法连接：它能连上的服务器都没有 leader。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen, so its request waits until it thaws.</source>
+        <translation>%1 被冻结了，它的请求要等到解冻之后。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2.</source>
+        <translation>%1 已连接到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2 instead of %3.</source>
+        <translation>%1 连接到了 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 kept its session and is connected to %2.</source>
+        <translation>%1 保住了会话，现在连接着 %2。</translation>
+    </message>
+    <message>
+        <source>%1 now knows that its session is over.</source>
+        <translation>%1 现在知道自己的会话已经结束。</translation>
+    </message>
+    <message>
+        <source>%1 has no session to lose.</source>
+        <translation>%1 没有会话，也就不会失去会话。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session expired. It had no ephemeral znodes.</source>
+        <translation>%1 的会话过期了，它没有临时节点。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session expired, so %2 was deleted.</source>
+        <translation>%1 的会话过期了，所以 %2 被删除。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session expired, so its znode under %2 was deleted.</source>
+        <translation>%1 的会话过期了，所以它在 %2 下的节点被删除。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session expired, so its %2 ephemeral znodes were deleted.</source>
+        <translation>%1 的会话过期了，所以它的 %2 个临时节点被删除。</translation>
+    </message>
+    <message>
+        <source>The traffic has stopped. Sessions closed: %1 of %2.</source>
+        <translation>流量已停止。已关闭的会话：%1 个（共 %2 个）。</translation>
+    </message>
+    <message>
+        <source>The traffic has started again.</source>
+        <translation>流量已重新开启。</translation>
+    </message>
+    <message>
+        <source>%1 closed its session. Ephemeral znodes deleted: %2.</source>
+        <translation>%1 关闭了会话，删除的临时节点数：%2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session has already ended.</source>
+        <translation>%1 的会话已经结束了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session cannot expire until a leader has a quorum.</source>
+        <translation>在 leader 得到过半支持之前，%1 的会话不会过期。</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock %2.</source>
+        <translation>%1 持有锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 won the election at %2.</source>
+        <translation>%1 在 %2 的选举中当选。</translation>
+    </message>
+    <message>
+        <source>%1 is in line for %2 and watches %3&apos;s znode.</source>
+        <translation>%1 在排队等待 %2，并监听 %3 的节点。</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for a change at %2.</source>
+        <translation>%1 在等待 %2 发生变化。</translation>
+    </message>
+    <message>
+        <source>%1 passed the barrier %2.</source>
+        <translation>%1 通过了屏障 %2。</translation>
+    </message>
+    <message>
+        <source>%1 now takes part in %2.</source>
+        <translation>%1 已加入 %2。</translation>
+    </message>
+    <message>
+        <source>%1 released the lock %2.</source>
+        <translation>%1 释放了锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is done with %2.</source>
+        <translation>%1 在 %2 上的操作已结束。</translation>
+    </message>
+    <message>
+        <source>%1 lost its place at %2.</source>
+        <translation>%1 失去了在 %2 中的位置。</translation>
+    </message>
+    <message>
+        <source>%1 was next in line and got %2.</source>
+        <translation>%1 排在下一位，得到了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 still thinks that it holds %2.</source>
+        <translation>%1 仍然以为自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>The resource accepted %1&apos;s write: it has seen no token newer than %2.</source>
+        <translation>资源接受了 %1 的写入：它没有见过比 %2 更新的令牌。</translation>
+    </message>
+    <message>
+        <source>The resource rejected %1&apos;s write: token %2 is older than %3.</source>
+        <translation>资源拒绝了 %1 的写入：令牌 %2 比 %3 旧。</translation>
+    </message>
+    <message>
+        <source>The resource accepted %1&apos;s write without checking its token.</source>
+        <translation>资源没有检查令牌就接受了 %1 的写入。</translation>
+    </message>
+    <message>
+        <source>%1 wrote nothing, because it does not think that it holds %2.</source>
+        <translation>%1 没有写入，因为它不认为自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 found a working instance through %2.</source>
+        <translation>%1 通过 %2 找到了可用的实例。</translation>
+    </message>
+    <message>
+        <source>%1 found no working instance through %2.</source>
+        <translation>%1 通过 %2 没有找到可用的实例。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, and the ensemble is serving clients.</source>
+        <translation>%1 是 leader，集群已开始为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 took over from %2.</source>
+        <translation>%1 接替了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was elected again.</source>
+        <translation>%1 再次当选。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1, and no committed write was lost.</source>
+        <translation>写入中断了 %1，已提交的写入都没有丢失。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1 on this slowed network, and no committed write was lost.</source>
+        <translation>在这个放慢的网络上，写入中断了 %1，已提交的写入都没有丢失。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1.</source>
+        <translation>写入中断了 %1。</translation>
+    </message>
+    <message>
+        <source>Write %1 was lost, even though it had been committed.</source>
+        <translation>写入 %1 虽然已经提交，还是丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 still has a quorum (voters: %2 working, %3 needed).</source>
+        <translation>%1 的支持者仍然已够（投票成员：%2 个正常，需要 %3 个）。</translation>
+    </message>
+    <message>
+        <source>%1 remains the leader, because it never lost its quorum.</source>
+        <translation>%1 仍是 leader，因为它一直有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 was back with its quorum before a timeout ran out, so it remains the leader.</source>
+        <translation>%1 在超时之前恢复了过半支持，所以仍是 leader。</translation>
+    </message>
+    <message>
+        <source>No server is running, so clients get no replies.</source>
+        <translation>没有服务器在运行，客户端收不到应答。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: only %1 voters are running, and a quorum needs %2.</source>
+        <translation>选不出 leader：只有 %1 个投票成员在运行，而需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: only %1 voter is running, and a quorum needs %2.</source>
+        <translation>选不出 leader：只有 %1 个投票成员在运行，而需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: the largest side has %1 voters, and a quorum needs %2.</source>
+        <translation>选不出 leader：最大的一侧只有 %1 个投票成员，而需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: the largest side has %1 voter, and a quorum needs %2.</source>
+        <translation>选不出 leader：最大的一侧只有 %1 个投票成员，而需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>The election keeps failing: the votes go to %1, but %1 cannot reach a quorum.</source>
+        <translation>选举一再失败：选票都投给了 %1，但 %1 连不上过半服务器。</translation>
+    </message>
+    <message>
+        <source>After %1, there is still no leader with a quorum.</source>
+        <translation>过了 %1，仍然没有得到过半支持的 leader。</translation>
+    </message>
+    <message>
+        <source>%1 are down.</source>
+        <translation>%1 已停机。</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 已停机。</translation>
+    </message>
+    <message>
+        <source>%1 are frozen.</source>
+        <translation>%1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen.</source>
+        <translation>%1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%1 refused to start.</source>
+        <translation>%1 拒绝启动。</translation>
+    </message>
+    <message>
+        <source>%1 shut down after an error.</source>
+        <translation>%1 因出错而退出。</translation>
+    </message>
+    <message>
+        <source>%1 cannot serve clients with a full disk.</source>
+        <translation>%1 的磁盘已满，无法为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2 and serve no clients.</source>
+        <translation>%1 连不上 %2，不为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2 and serves no clients.</source>
+        <translation>%1 连不上 %2，不为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 could not join %2.</source>
+        <translation>%1 未能加入 %2。</translation>
+    </message>
+    <message>
+        <source>%1 were back before a timeout ran out, and still follow %2.</source>
+        <translation>%1 在超时之前恢复了，仍然跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was back before a timeout ran out, and still follows %2.</source>
+        <translation>%1 在超时之前恢复了，仍然跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 synchronized with %2 and serve clients again.</source>
+        <translation>%1 已与 %2 同步，重新为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 synchronized with %2 and serves clients again.</source>
+        <translation>%1 已与 %2 同步，重新为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 and got the missing writes in a DIFF.</source>
+        <translation>%1 加入了 %2，并通过 DIFF 补上了缺少的写入。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 and got a full snapshot.</source>
+        <translation>%1 加入了 %2，并收到了完整的快照。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 and discarded all uncommitted writes, starting with %3.</source>
+        <translation>%1 加入了 %2，并丢弃了从 %3 开始的所有未提交写入。</translation>
+    </message>
+    <message>
+        <source>An fsync on %1 now takes %2. A write waits only for the fastest quorum of disks: %3.</source>
+        <translation>%1 上的一次 fsync 现在需要 %2。写入只等待最快的过半磁盘：%3。</translation>
+    </message>
+    <message>
+        <source>An fsync on %1 now takes %2.</source>
+        <translation>%1 上的一次 fsync 现在需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is full. The server finds out when it next writes there.</source>
+        <translation>%1 的磁盘已满，服务器下次往那里写入时才会发现。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s files have changed. That matters when the server next starts.</source>
+        <translation>%1 的文件已改变，服务器下次启动时才会产生影响。</translation>
+    </message>
+    <message>
+        <source>An fsync on %1 no longer stores anything. That matters only after a crash.</source>
+        <translation>%1 上的 fsync 不再真正保存数据，只有崩溃之后才会产生影响。</translation>
+    </message>
+    <message>
+        <source>After %1, %2 is still waiting.</source>
+        <translation>过了 %1，%2 仍在等待。</translation>
+    </message>
+</context>
+<context>
+    <name>VerdictText</name>
+    <message>
+        <source>gives up on %1 in %2 s</source>
+        <translation>%2 s 后放弃 %1</translation>
+    </message>
+    <message>
+        <source>steps down in %1 s</source>
+        <translation>%1 s 后退位</translation>
+    </message>
+    <message>
+        <source>stops waiting in %1 s</source>
+        <translation>%1 s 后不再等待</translation>
+    </message>
+    <message>
+        <source>session expires in %1 s</source>
+        <translation>会话 %1 s 后过期</translation>
     </message>
 </context>
 <context>
@@ -19164,33 +19968,13 @@ Screenshots: %1, saved in %2</source>
         <source>not received</source>
         <translation>尚未收到</translation>
     </message>
-    <message numerus="yes">
-        <source>%n votes for %1</source>
-        <translation>
-            <numerusform>%1 得 %n 票</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 ms wait</source>
-        <translation>等待 %1 ms</translation>
-    </message>
     <message>
         <source>decided in round %1</source>
         <translation>第 %1 轮的结果</translation>
     </message>
     <message>
-        <source>needs %1</source>
-        <translation>需要 %1 票</translation>
-    </message>
-    <message>
         <source>%1&apos;s tally</source>
         <translation>%1 的计票</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes</source>
-        <translation>
-            <numerusform>%n 票</numerusform>
-        </translation>
     </message>
     <message>
         <source>round %1</source>
@@ -19201,10 +19985,6 @@ Screenshots: %1, saved in %2</source>
         <translation>票箱</translation>
     </message>
     <message>
-        <source>votes each server received</source>
-        <translation>每台服务器收到的选票</translation>
-    </message>
-    <message>
         <source>from</source>
         <translation>来自</translation>
     </message>
@@ -19213,24 +19993,8 @@ Screenshots: %1, saved in %2</source>
         <translation>来自 %1</translation>
     </message>
     <message>
-        <source>No election</source>
-        <translation>没有选举</translation>
-    </message>
-    <message>
-        <source>%1 is the leader</source>
-        <translation>%1 是 leader</translation>
-    </message>
-    <message>
-        <source>The votes are in</source>
-        <translation>投票已结束</translation>
-    </message>
-    <message>
         <source>Round %1</source>
         <translation>第 %1 轮</translation>
-    </message>
-    <message>
-        <source>Rounds %1 to %2</source>
-        <translation>第 %1 至 %2 轮</translation>
     </message>
     <message>
         <source>a leader needs %1 of %2 votes</source>
@@ -19257,24 +20021,8 @@ Screenshots: %1, saved in %2</source>
         <translation>被忽略</translation>
     </message>
     <message>
-        <source>How %1 decides</source>
-        <translation>%1 如何决定</translation>
-    </message>
-    <message>
-        <source>How %1 decided</source>
-        <translation>%1 是如何决定的</translation>
-    </message>
-    <message>
         <source>%1 is the better candidate</source>
         <translation>%1 是更好的候选者</translation>
-    </message>
-    <message>
-        <source>its vote: %1</source>
-        <translation>自己的选票：%1</translation>
-    </message>
-    <message>
-        <source>received: %1</source>
-        <translation>收到的选票：%1</translation>
     </message>
     <message>
         <source>%1 has already won</source>
@@ -19301,16 +20049,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 已在第 %2 轮，所以这张选票既不比较，也不计入。</translation>
     </message>
     <message>
-        <source>How votes are compared</source>
-        <translation>如何比较选票</translation>
-    </message>
-    <message>
         <source>When a server receives a vote that differs from its own, this shows which wins and why.</source>
         <translation>服务器收到不同的选票时，这里会显示哪一张胜出，以及原因。</translation>
-    </message>
-    <message>
-        <source>new epoch %1</source>
-        <translation>新 epoch %1</translation>
     </message>
     <message>
         <source>zxid %1</source>
@@ -19339,10 +20079,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 leads</source>
         <translation>%1 是 leader</translation>
-    </message>
-    <message>
-        <source>for %1</source>
-        <translation>投 %1</translation>
     </message>
     <message>
         <source>from %1 to %2</source>
@@ -19689,10 +20425,6 @@ Screenshots: %1, saved in %2</source>
         <translation>监听</translation>
     </message>
     <message>
-        <source>No client has requested a lock. Choose Tools &gt; Start a recipe.</source>
-        <translation>还没有客户端申请锁：请在“工具”菜单中选择“启动典型应用…”。</translation>
-    </message>
-    <message>
         <source>committed</source>
         <translation>已提交</translation>
     </message>
@@ -19973,14 +20705,6 @@ Screenshots: %1, saved in %2</source>
         <translation>未过半</translation>
     </message>
     <message>
-        <source>%1 of %2 voters: a quorum</source>
-        <translation>%2 个投票者中的 %1 个：已够</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters: no quorum</source>
-        <translation>%2 个投票者中的 %1 个：未过半</translation>
-    </message>
-    <message>
         <source>Heal the partition</source>
         <translation>恢复分区的网络</translation>
     </message>
@@ -20127,30 +20851,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>not yet</source>
         <translation>还没有</translation>
-    </message>
-    <message>
-        <source>silent: session expires in %1</source>
-        <translation>没有消息：会话将在 %1 后过期</translation>
-    </message>
-    <message>
-        <source>silent: session expires in %1 (timeout %2)</source>
-        <translation>没有消息：会话将在 %1 后过期（超时 %2）</translation>
-    </message>
-    <message>
-        <source>session expires in %1</source>
-        <translation>会话将在 %1 后过期</translation>
-    </message>
-    <message>
-        <source>session: %1 left (timeout %2, rounded up to a tick)</source>
-        <translation>会话：还剩 %1（超时 %2，向上取整到 tick）</translation>
-    </message>
-    <message>
-        <source>session: %1 left (timeout %2, renewed by pings)</source>
-        <translation>会话：还剩 %1（超时 %2，由心跳续期）</translation>
-    </message>
-    <message>
-        <source>session: %1 left</source>
-        <translation>会话：还剩 %1</translation>
     </message>
     <message>
         <source>no session</source>
@@ -20409,24 +21109,10 @@ Screenshots: %1, saved in %2</source>
         <source>log ends at %1</source>
         <translation>日志止于 %1</translation>
     </message>
-    <message>
-        <source>log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>tree</source>
-        <translation>znode 树</translation>
-    </message>
     <message numerus="yes">
         <source>%n calls waiting</source>
         <translation>
             <numerusform>%n 个调用在等待</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more clients</source>
-        <translation>
-            <numerusform>另有 %n 个客户端</numerusform>
         </translation>
     </message>
     <message>
@@ -20598,10 +21284,6 @@ Screenshots: %1, saved in %2</source>
         <translation>没有已知的 leader</translation>
     </message>
     <message>
-        <source>Votes are not visible</source>
-        <translation>看不到选票</translation>
-    </message>
-    <message>
         <source>A running server does not report its votes. Open its log to see them.</source>
         <translation>运行中的服务器不会报告自己的选票。打开它的日志才能看到。</translation>
     </message>
@@ -20734,6 +21416,402 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1, or %2</source>
         <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>Commits per second</source>
+        <translation>每秒提交数</translation>
+    </message>
+    <message>
+        <source>Commit latency (ms)</source>
+        <translation>提交延迟（ms）</translation>
+    </message>
+    <message>
+        <source>Show latency</source>
+        <translation>显示延迟</translation>
+    </message>
+    <message>
+        <source>Show commits</source>
+        <translation>显示提交数</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>FIFO queues</source>
+        <translation>FIFO 队列</translation>
+    </message>
+    <message>
+        <source>votes for</source>
+        <translation>投给</translation>
+    </message>
+    <message>
+        <source>synchronizes its followers</source>
+        <translation>正在同步 follower</translation>
+    </message>
+    <message>
+        <source>agrees on a new epoch</source>
+        <translation>正在商定新的 epoch</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2</translation>
+    </message>
+    <message>
+        <source>ACKs for %1</source>
+        <translation>%1 的 ACK</translation>
+    </message>
+    <message>
+        <source>Slowed down: packets between servers take about %1, and 1× is half of real time.</source>
+        <translation>已放慢：服务器之间的数据包约需 %1，1× 为实际速度的一半。</translation>
+    </message>
+    <message>
+        <source>Slowed down: %1 per packet, and 1× is half of real time.</source>
+        <translation>已放慢：每个数据包 %1，1× 为实际速度的一半。</translation>
+    </message>
+    <message>
+        <source>%1 per packet, half speed</source>
+        <translation>每个数据包 %1，半速</translation>
+    </message>
+    <message>
+        <source>Opens the full view</source>
+        <translation>打开完整视图</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>启动中</translation>
+    </message>
+    <message>
+        <source>Lock waiters</source>
+        <translation>锁等待者</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>watched by %1</source>
+        <translation>%1 在监听</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>连接 %1</translation>
+    </message>
+    <message>
+        <source>only /zookeeper</source>
+        <translation>只有 /zookeeper</translation>
+    </message>
+    <message>
+        <source>Notice</source>
+        <translation>察觉</translation>
+    </message>
+    <message>
+        <source>Vote again</source>
+        <translation>重新投票</translation>
+    </message>
+    <message>
+        <source>Vote for self</source>
+        <translation>投给自己</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>未过半</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>过半</translation>
+    </message>
+    <message>
+        <source>Wait %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>New epoch</source>
+        <translation>新 epoch</translation>
+    </message>
+    <message>
+        <source>Synchronize</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>Serve</source>
+        <translation>提供服务</translation>
+    </message>
+    <message>
+        <source>The election is at this step.</source>
+        <translation>选举进行到了这一步。</translation>
+    </message>
+    <message>
+        <source>A server that joins an existing leader skips this step.</source>
+        <translation>加入现有 leader 的服务器会跳过这一步。</translation>
+    </message>
+    <message>
+        <source>Click to go to this step.</source>
+        <translation>单击可转到这一步。</translation>
+    </message>
+    <message>
+        <source>exchange</source>
+        <translation>交换</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>Step by vote</source>
+        <translation>每步一张选票</translation>
+    </message>
+    <message>
+        <source>Step by exchange</source>
+        <translation>每步一次选票交换</translation>
+    </message>
+    <message>
+        <source>selected</source>
+        <translation>已选中</translation>
+    </message>
+    <message>
+        <source>Step by</source>
+        <translation>步长</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>%1 so far, %2 needed</source>
+        <translation>已有 %1 个，需要 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 waits for its followers</source>
+        <translation>%1 等待 follower</translation>
+    </message>
+    <message>
+        <source>reported</source>
+        <translation>已报告</translation>
+    </message>
+    <message>
+        <source>%1 picks epoch %2</source>
+        <translation>%1 选定 epoch %2</translation>
+    </message>
+    <message>
+        <source>the highest in its quorum, plus 1</source>
+        <translation>过半服务器中的最大值加 1</translation>
+    </message>
+    <message>
+        <source>Followers copy %1&apos;s history</source>
+        <translation>follower 复制 %1 的历史</translation>
+    </message>
+    <message>
+        <source>last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>gets</source>
+        <translation>同步方式</translation>
+    </message>
+    <message>
+        <source>in sync</source>
+        <translation>已同步</translation>
+    </message>
+    <message>
+        <source>its leader</source>
+        <translation>其 leader</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>looking for a leader</source>
+        <translation>正在寻找 leader</translation>
+    </message>
+    <message>
+        <source>tied at the top</source>
+        <translation>前两名相同</translation>
+    </message>
+    <message>
+        <source>candidate %1 is unreachable</source>
+        <translation>连不上候选者 %1</translation>
+    </message>
+    <message>
+        <source>%1 has a quorum</source>
+        <translation>%1 的票数已够</translation>
+    </message>
+    <message>
+        <source>each starts with its own vote</source>
+        <translation>各自先投给自己</translation>
+    </message>
+    <message>
+        <source>who is the best candidate?</source>
+        <translation>谁是最好的候选者？</translation>
+    </message>
+    <message>
+        <source>how %1 decides</source>
+        <translation>%1 如何决定</translation>
+    </message>
+    <message>
+        <source>how %1 decided</source>
+        <translation>%1 是如何决定的</translation>
+    </message>
+    <message>
+        <source>its vote</source>
+        <translation>自己的票</translation>
+    </message>
+    <message>
+        <source>received</source>
+        <translation>收到的票</translation>
+    </message>
+    <message>
+        <source>voters in reach: %1 of %2</source>
+        <translation>连得上的投票者：%2 个中的 %1 个</translation>
+    </message>
+    <message>
+        <source>follows</source>
+        <translation>跟随</translation>
+    </message>
+    <message>
+        <source>waits %1 ms</source>
+        <translation>等待 %1 ms</translation>
+    </message>
+    <message>
+        <source>was elected</source>
+        <translation>曾当选</translation>
+    </message>
+    <message>
+        <source>arrived after the commit</source>
+        <translation>提交后才到达</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <translation>%2 得 %1 票</translation>
+    </message>
+    <message>
+        <source>%1 for %2: decided</source>
+        <translation>%2 得 %1 票：已决定</translation>
+    </message>
+    <message>
+        <source>%1 for %2: a quorum</source>
+        <translation>%2 得 %1 票：已够</translation>
+    </message>
+    <message>
+        <source>%1 for %2, %3 needed</source>
+        <translation>%2 得 %1 票，需要 %3 票</translation>
+    </message>
+    <message>
+        <source>the old leader, %1, is frozen</source>
+        <translation>旧 leader %1 已冻结</translation>
+    </message>
+    <message>
+        <source>timeout in %1</source>
+        <translation>%1 后超时</translation>
+    </message>
+    <message>
+        <source>not committed, not served</source>
+        <translation>未提交，不对外提供</translation>
+    </message>
+    <message>
+        <source>a token is its znode&apos;s zxid, as epoch:counter</source>
+        <translation>令牌就是其 znode 的 zxid，写作 epoch:counter</translation>
+    </message>
+    <message>
+        <source>No client holds or waits for a lock. Click Lock to add one.</source>
+        <translation>没有客户端持有或等待锁。单击“加锁”可添加一个。</translation>
+    </message>
+    <message>
+        <source>holds %1</source>
+        <translation>持有 %1</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>ping</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>session timeout: %1</source>
+        <translation>会话超时：%1</translation>
+    </message>
+    <message>
+        <source>Hide %1&apos;s threads</source>
+        <translation>隐藏 %1 的线程</translation>
+    </message>
+    <message>
+        <source>Show %1&apos;s threads</source>
+        <translation>显示 %1 的线程</translation>
+    </message>
+    <message>
+        <source>spent: %1</source>
+        <translation>已失效：%1</translation>
+    </message>
+    <message>
+        <source>has fired once, and the client has not set it again</source>
+        <translation>已触发一次，客户端没有重新设置</translation>
+    </message>
+    <message>
+        <source>spent watch</source>
+        <translation>已失效的监听</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>%1 needed</source>
+        <translation>需要 %1 个</translation>
+    </message>
+    <message>
+        <source>ACK after the commit</source>
+        <translation>提交后才到的 ACK</translation>
+    </message>
+    <message>
+        <source>lost in the crash: %1</source>
+        <translation>崩溃时丢失：%1 个</translation>
+    </message>
+    <message>
+        <source>link cut: %1 held</source>
+        <translation>链路被切断：滞留 %1 个</translation>
+    </message>
+    <message>
+        <source>already sent</source>
+        <translation>已发出</translation>
+    </message>
+    <message>
+        <source>proposals delivered but unread: %1</source>
+        <translation>已送达但未读的提议：%1</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>%1 个未读</translation>
+    </message>
+    <message>
+        <source>another leader</source>
+        <translation>另一个 leader</translation>
+    </message>
+    <message>
+        <source>offline</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>%1 fills the queues and counts the ACKs</source>
+        <translation>%1 向各队列发送消息并统计 ACK</translation>
+    </message>
+    <message>
+        <source>%1 is frozen</source>
+        <translation>%1 已冻结</translation>
+    </message>
+    <message>
+        <source>Leader %1</source>
+        <translation>leader %1</translation>
     </message>
 </context>
 <context>
@@ -23172,6 +24250,10 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <source>With a different seed</source>
         <translation>换一个随机种子</translation>
     </message>
+    <message>
+        <source>Back to the original</source>
+        <translation>回到原始运行</translation>
+    </message>
 </context>
 <context>
     <name>zab::BranchesPanel</name>
@@ -23200,12 +24282,12 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>单击分支可进行比较；右键单击可打开、重命名或删除。</translation>
     </message>
     <message>
-        <source>To start a branch, crash a server during a lesson.</source>
-        <translation>在课程中让一台服务器崩溃，即可创建分支。</translation>
-    </message>
-    <message>
         <source>%1 · pinned</source>
         <translation>%1 · 已固定</translation>
+    </message>
+    <message>
+        <source>To start a branch, go back and do something else, or crash a server during a lesson.</source>
+        <translation>要新建分支，请后退并改做别的操作，或在课程中让一台服务器崩溃。</translation>
     </message>
 </context>
 <context>
@@ -23215,16 +24297,8 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>创建…</translation>
     </message>
     <message>
-        <source>Create a child of %1…</source>
-        <translation>在 %1 下创建子节点…</translation>
-    </message>
-    <message>
         <source>Write…</source>
         <translation>写入…</translation>
-    </message>
-    <message>
-        <source>Write to %1…</source>
-        <translation>写入 %1…</translation>
     </message>
     <message>
         <source>Read…</source>
@@ -23233,10 +24307,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
     <message>
         <source>Read %1</source>
         <translation>读取 %1</translation>
-    </message>
-    <message>
-        <source>Watch…</source>
-        <translation>监听…</translation>
     </message>
     <message>
         <source>Watch %1</source>
@@ -23249,10 +24319,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
     <message>
         <source>Delete %1</source>
         <translation>删除 %1</translation>
-    </message>
-    <message>
-        <source>Sync…</source>
-        <translation>sync…</translation>
     </message>
     <message>
         <source>Sync %1</source>
@@ -23282,52 +24348,93 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <source>value %1</source>
         <translation>值 %1</translation>
     </message>
-</context>
-<context>
-    <name>zab::CallDialog</name>
     <message>
-        <source>%1 writes</source>
-        <translation>%1 写入</translation>
+        <source>Add a child to %1…</source>
+        <translation>为 %1 添加子节点…</translation>
     </message>
     <message>
-        <source>%1 requests a sync</source>
-        <translation>%1 请求 sync</translation>
+        <source>Create</source>
+        <translation>创建</translation>
     </message>
     <message>
-        <source>%1 reads</source>
-        <translation>%1 读取</translation>
+        <source>Adds a persistent, ephemeral, sequential, container, or TTL child znode</source>
+        <translation>添加持久、临时、顺序、容器或 TTL 子节点</translation>
     </message>
     <message>
-        <source>Znode path:</source>
-        <translation>znode 的路径：</translation>
+        <source>Edit %1…</source>
+        <translation>编辑 %1…</translation>
     </message>
     <message>
-        <source>New data:</source>
-        <translation>新数据：</translation>
+        <source>Write</source>
+        <translation>写入</translation>
     </message>
     <message>
-        <source>Ephemeral: deleted when the session ends</source>
-        <translation>临时节点：随会话结束而删除</translation>
+        <source>Edits the value of a znode (setData)</source>
+        <translation>编辑 znode 的值（setData）</translation>
     </message>
     <message>
-        <source>Sequential: appends a number</source>
-        <translation>顺序节点：自动加上编号</translation>
+        <source>Read</source>
+        <translation>读取</translation>
     </message>
     <message>
-        <source>%1 creates a znode</source>
-        <translation>%1 创建 znode</translation>
+        <source>Reads the value of a znode from the client&apos;s own server (getData)</source>
+        <translation>从客户端所连的服务器读取 znode 的值（getData）</translation>
     </message>
     <message>
-        <source>%1 sets a watch</source>
-        <translation>%1 注册监听</translation>
+        <source>Watch data…</source>
+        <translation>监听数据…</translation>
     </message>
     <message>
-        <source>%1 deletes a znode</source>
-        <translation>%1 删除 znode</translation>
+        <source>Watch the data of %1</source>
+        <translation>监听 %1 的数据</translation>
     </message>
     <message>
-        <source>Choose a znode (↓)</source>
-        <translation>选择 znode（↓）</translation>
+        <source>Watch data</source>
+        <translation>监听数据</translation>
+    </message>
+    <message>
+        <source>Sets a data watch, which fires when the znode is created, changed, or deleted (exists)</source>
+        <translation>设置数据监听，在 znode 被创建、修改或删除时触发（exists）</translation>
+    </message>
+    <message>
+        <source>Watch children…</source>
+        <translation>监听子节点…</translation>
+    </message>
+    <message>
+        <source>Watch the children of %1</source>
+        <translation>监听 %1 的子节点</translation>
+    </message>
+    <message>
+        <source>Watch children</source>
+        <translation>监听子节点</translation>
+    </message>
+    <message>
+        <source>Sets a child watch, which fires when a child is created or deleted (getChildren)</source>
+        <translation>设置子节点监听，在子节点被创建或删除时触发（getChildren）</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Removes a znode that has no children</source>
+        <translation>删除没有子节点的 znode</translation>
+    </message>
+    <message>
+        <source>Sync</source>
+        <translation>sync</translation>
+    </message>
+    <message>
+        <source>Makes the client&apos;s server catch up with the leader before the next read</source>
+        <translation>让客户端所连的服务器在下次读取前追上 leader</translation>
+    </message>
+    <message>
+        <source>Add child</source>
+        <translation>添加子节点</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
     </message>
 </context>
 <context>
@@ -23425,6 +24532,10 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
     <message>
         <source>Speed and step size</source>
         <translation>速度和步长</translation>
+    </message>
+    <message>
+        <source>Simulated time since the last action</source>
+        <translation>自上一个操作以来的模拟时间</translation>
     </message>
 </context>
 <context>
@@ -23583,193 +24694,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
     <message>
         <source>— new run —</source>
         <translation>— 新的运行 —</translation>
-    </message>
-</context>
-<context>
-    <name>zab::ContestDialog</name>
-    <message>
-        <source>Leader election</source>
-        <translation>leader 选举</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> 毫秒</translation>
-    </message>
-    <message>
-        <source>Recipe</source>
-        <translation>典型应用</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>路径</translation>
-    </message>
-    <message>
-        <source>First client</source>
-        <translation>第一个客户端</translation>
-    </message>
-    <message>
-        <source>Contenders</source>
-        <translation>竞争者</translation>
-    </message>
-    <message>
-        <source>Hold for</source>
-        <translation>持有时间</translation>
-    </message>
-    <message>
-        <source>Turns per client</source>
-        <translation>各持有几轮</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>开始</translation>
-    </message>
-    <message>
-        <source>Lock</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>Read/write lock</source>
-        <translation>读写锁</translation>
-    </message>
-    <message>
-        <source>Barrier</source>
-        <translation>屏障</translation>
-    </message>
-    <message>
-        <source>Double barrier</source>
-        <translation>双重屏障</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>队列</translation>
-    </message>
-    <message>
-        <source>Group membership</source>
-        <translation>组成员</translation>
-    </message>
-    <message>
-        <source>Configuration</source>
-        <translation>配置</translation>
-    </message>
-    <message>
-        <source>Service discovery</source>
-        <translation>服务发现</translation>
-    </message>
-    <message>
-        <source>the previous client</source>
-        <translation>它的前一个</translation>
-    </message>
-    <message>
-        <source>the holder (naive)</source>
-        <translation>持有者（朴素做法）</translation>
-    </message>
-    <message>
-        <source>Curator style</source>
-        <translation>与 Curator 的相同</translation>
-    </message>
-    <message>
-        <source>kazoo style</source>
-        <translation>与 kazoo 的相同</translation>
-    </message>
-    <message>
-        <source>Check for the znode after a lost reply (protected)</source>
-        <translation>应答丢失后先查找自己的 znode（protected）</translation>
-    </message>
-    <message>
-        <source>Fast-forward until all clients have made a request</source>
-        <translation>快速运行到所有客户端都已请求</translation>
-    </message>
-    <message>
-        <source>from</source>
-        <translation>起始</translation>
-    </message>
-    <message>
-        <source>Items per producer</source>
-        <translation>每个生产者的元素数</translation>
-    </message>
-    <message>
-        <source>Readers before each writer</source>
-        <translation>每个写者之前的读者数</translation>
-    </message>
-    <message>
-        <source>Clients needed to start</source>
-        <translation>到齐多少个才打开</translation>
-    </message>
-    <message>
-        <source>Znodes</source>
-        <translation>znode</translation>
-    </message>
-    <message>
-        <source>On create</source>
-        <translation>创建时</translation>
-    </message>
-    <message>
-        <source>Before start</source>
-        <translation>开始前</translation>
-    </message>
-    <message>
-        <source>After start</source>
-        <translation>开始后</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Initial data</source>
-        <translation>最初的数据</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>each client&apos;s own host</source>
-        <translation>各自的主机地址</translation>
-    </message>
-    <message>
-        <source>each client&apos;s own name</source>
-        <translation>各用自己的名称</translation>
-    </message>
-    <message>
-        <source>First client sets the barrier</source>
-        <translation>由第一个客户端设置屏障</translation>
-    </message>
-    <message>
-        <source>First client creates the znode</source>
-        <translation>由第一个客户端创建 znode</translation>
-    </message>
-    <message>
-        <source>Start a recipe</source>
-        <translation>启动典型应用</translation>
-    </message>
-    <message>
-        <source>until told to release</source>
-        <translation>直到被要求释放</translation>
-    </message>
-    <message>
-        <source>Waiting clients watch</source>
-        <translation>等待者监听</translation>
-    </message>
-    <message>
-        <source>Producers</source>
-        <translation>生产者</translation>
-    </message>
-    <message>
-        <source>Items per consumer</source>
-        <translation>每个消费者取的元素数</translation>
-    </message>
-    <message>
-        <source>Service providers</source>
-        <translation>提供服务的客户端数</translation>
     </message>
 </context>
 <context>
@@ -24004,10 +24928,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>服务器</translation>
     </message>
     <message>
-        <source>keys 1 to 9</source>
-        <translation>按 1 到 9</translation>
-    </message>
-    <message>
         <source>Servers: %1</source>
         <translation>服务器：%1</translation>
     </message>
@@ -24052,10 +24972,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>磁盘内容</translation>
     </message>
     <message>
-        <source>D: next option</source>
-        <translation>D：下一种</translation>
-    </message>
-    <message>
         <source>Empty
 first start</source>
         <translation>空白
@@ -24076,18 +24992,6 @@ five writes each</source>
         <translation>初始状态</translation>
     </message>
     <message>
-        <source>P: toggle</source>
-        <translation>P：切换</translation>
-    </message>
-    <message>
-        <source>Running, ready for writes</source>
-        <translation>已运行，可以写入</translation>
-    </message>
-    <message>
-        <source>Paused, all servers down</source>
-        <translation>暂停，服务器都未启动</translation>
-    </message>
-    <message>
         <source>Create (Enter)</source>
         <translation>创建（Enter）</translation>
     </message>
@@ -24106,6 +25010,18 @@ S%1 少两次写入</translation>
 S%1: +1 write</source>
         <translation>一台超前
 S%1 多一次写入</translation>
+    </message>
+    <message>
+        <source>Or press %1</source>
+        <translation>也可按 %1</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>All servers down</source>
+        <translation>全部停机</translation>
     </message>
 </context>
 <context>
@@ -24560,20 +25476,20 @@ S%1 多一次写入</translation>
         <translation>切断 %1 – %2</translation>
     </message>
     <message>
-        <source>Drag a line between the servers to split the network.</source>
-        <translation>在服务器之间拖出一条线，造成网络分区。</translation>
-    </message>
-    <message>
-        <source>Choose sides instead…</source>
-        <translation>改为选择两侧…</translation>
-    </message>
-    <message>
         <source>No server is running.</source>
         <translation>没有正在运行的服务器。</translation>
     </message>
     <message>
         <source>All servers are running.</source>
         <translation>所有服务器都在运行。</translation>
+    </message>
+    <message>
+        <source>%1. Press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.</source>
+        <translation>%1。按 Enter 在此处切断网络。单击卡片，或用方向键和空格键，可将其换到另一侧。</translation>
+    </message>
+    <message>
+        <source>Drag a line to split the network, or click the servers and clients of one side.</source>
+        <translation>拖出一条线来划分网络，或单击其中一侧的服务器和客户端。</translation>
     </message>
 </context>
 <context>
@@ -24873,10 +25789,6 @@ S%1 多一次写入</translation>
         <translation>投 S3</translation>
     </message>
     <message>
-        <source>an election vote</source>
-        <translation>选举中的选票</translation>
-    </message>
-    <message>
         <source>a vote from a round older than the receiver&apos;s</source>
         <translation>轮次比接收者旧的选票</translation>
     </message>
@@ -24983,6 +25895,14 @@ S%1 多一次写入</translation>
     <message>
         <source>yellow ring: this item is different in the other branch</source>
         <translation>黄色外框：此处与另一个分支不同</translation>
+    </message>
+    <message>
+        <source>does nothing until it thaws; its connections stay open</source>
+        <translation>解冻之前什么也不做；连接保持打开</translation>
+    </message>
+    <message>
+        <source>an election vote; in the views, each candidate has a color</source>
+        <translation>一张选票；在视图中，每个候选者各有一种颜色</translation>
     </message>
 </context>
 <context>
@@ -25402,125 +26322,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Panels</source>
         <translation>面板</translation>
-    </message>
-</context>
-<context>
-    <name>zab::PendingRequest</name>
-    <message>
-        <source>%1 %2&apos;s watch fired: %3.</source>
-        <translation>%1%2 的监听已触发：%3。</translation>
-    </message>
-    <message>
-        <source>%1 is not connected.</source>
-        <translation>%1 未连接。</translation>
-    </message>
-    <message>
-        <source>%1 is connected to %2.</source>
-        <translation>%1 已连接到 %2。</translation>
-    </message>
-    <message>
-        <source>%1 is connected to %2 instead of %3.</source>
-        <translation>%1 连接的是 %2，而不是 %3。</translation>
-    </message>
-    <message>
-        <source>No client holds the lock.</source>
-        <translation>没有客户端持有这把锁。</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>%1 is still waiting for a reply to its %5 request for %2.</source>
-        <translation>%1 还没有收到 %5 %2 的应答。</translation>
-    </message>
-    <message>
-        <source>%1 created %2 with the value “%4” through %3.</source>
-        <translation>%1 通过 %3 创建了 %2，数据为“%4”。</translation>
-    </message>
-    <message>
-        <source>%1 wrote “%4” to %2 through %3.</source>
-        <translation>%1 通过 %3 把“%4”写入了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 deleted %2 through %3.</source>
-        <translation>%1 通过 %3 删除了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 set a watch for the next change to %2.</source>
-        <translation>%1 为 %2 的下一次变化注册了监听。</translation>
-    </message>
-    <message>
-        <source>%1 set a watch for the creation of %2.</source>
-        <translation>%1 注册了监听，等待 %2 被创建。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3. The znode has changed since then.</source>
-        <translation>%1 在 %3 上读取了 %2。此后这个 znode 已有变化。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3: no data.</source>
-        <translation>%1 在 %3 上读取了 %2：没有数据。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3: “%4”.</source>
-        <translation>%1 在 %3 上读取了 %2：“%4”。</translation>
-    </message>
-    <message>
-        <source>%3 replied to %1&apos;s %5 request.</source>
-        <translation>%3 应答了 %1 的 %5。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that the parent of %2 does not exist (%6).</source>
-        <translation>%3 告知 %1：%2 的父节点不存在（%6）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 does not exist (%6).</source>
-        <translation>%3 告知 %1：%2 不存在（%6）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 already exists (%6).</source>
-        <translation>%3 告知 %1：%2 已存在（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 could not delete %2 because the znode has children (%6). Delete them first.</source>
-        <translation>%1 未能删除 %2：请先删除它的子节点（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 could not create %2: an ephemeral znode cannot have children (%6).</source>
-        <translation>%1 未能创建 %2：临时节点不能有子节点（%6）。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s session has ended (%6). Reconnect the client.</source>
-        <translation>%1 的会话已结束：请重新连接这个客户端（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 lost its connection and cannot tell whether %2 was changed (%6).</source>
-        <translation>%1 的连接已断开，无法知道 %2 是否已被修改（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 could not connect to a server, so its request was never sent (%6).</source>
-        <translation>%1 连不上任何服务器，请求没有发出（%6）。</translation>
-    </message>
-    <message>
-        <source>%1 lost its connection before a reply arrived (%6).</source>
-        <translation>%1 在收到应答之前连接就断开了（%6）。</translation>
-    </message>
-    <message>
-        <source>%2 is reserved for ZooKeeper, so the %5 request was rejected (%6).</source>
-        <translation>%2 是 ZooKeeper 自身的节点：%5 被拒绝（%6）。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s %5 request for %2 was rejected (%6).</source>
-        <translation>%1 的 %5 %2 被拒绝（%6）。</translation>
-    </message>
-    <message>
-        <source>Lock %1: %2.</source>
-        <translation>锁 %1：%2。</translation>
-    </message>
-    <message>
-        <source>The lock on %1 was granted to %2. Waiting: %3.</source>
-        <translation>锁 %1 已授予 %2。等待者：%3。</translation>
     </message>
 </context>
 <context>
@@ -26057,6 +26858,181 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::RecipeForm</name>
+    <message>
+        <source>Lock</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Read/write lock</source>
+        <translation>读写锁</translation>
+    </message>
+    <message>
+        <source>Leader election</source>
+        <translation>leader 选举</translation>
+    </message>
+    <message>
+        <source>Barrier</source>
+        <translation>屏障</translation>
+    </message>
+    <message>
+        <source>Double barrier</source>
+        <translation>双重屏障</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>队列</translation>
+    </message>
+    <message>
+        <source>Group membership</source>
+        <translation>组成员</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>Service discovery</source>
+        <translation>服务发现</translation>
+    </message>
+    <message>
+        <source>Start a recipe</source>
+        <translation>启动典型应用</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>the previous client</source>
+        <translation>它的前一个</translation>
+    </message>
+    <message>
+        <source>the holder (naive)</source>
+        <translation>持有者（朴素做法）</translation>
+    </message>
+    <message>
+        <source>Curator style</source>
+        <translation>与 Curator 的相同</translation>
+    </message>
+    <message>
+        <source>kazoo style</source>
+        <translation>与 kazoo 的相同</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> 毫秒</translation>
+    </message>
+    <message>
+        <source>until released</source>
+        <translation>直到释放</translation>
+    </message>
+    <message>
+        <source>Find the znode after a lost reply</source>
+        <translation>应答丢失后查找 znode</translation>
+    </message>
+    <message>
+        <source>Fast-forward through the start</source>
+        <translation>快进跳过启动过程</translation>
+    </message>
+    <message>
+        <source>from</source>
+        <translation>起始</translation>
+    </message>
+    <message>
+        <source>Recipe</source>
+        <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>First client</source>
+        <translation>第一个客户端</translation>
+    </message>
+    <message>
+        <source>Items per producer</source>
+        <translation>每个生产者的元素数</translation>
+    </message>
+    <message>
+        <source>Waiters watch</source>
+        <translation>等待者监听</translation>
+    </message>
+    <message>
+        <source>Readers per writer</source>
+        <translation>每个写者前的读者数</translation>
+    </message>
+    <message>
+        <source>Clients needed</source>
+        <translation>所需客户端数</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Hold for</source>
+        <translation>持有时间</translation>
+    </message>
+    <message>
+        <source>Contenders</source>
+        <translation>竞争者</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Producers</source>
+        <translation>生产者</translation>
+    </message>
+    <message>
+        <source>Service providers</source>
+        <translation>提供服务的客户端数</translation>
+    </message>
+    <message>
+        <source>Items per consumer</source>
+        <translation>每个消费者取的元素数</translation>
+    </message>
+    <message>
+        <source>Turns per client</source>
+        <translation>各持有几轮</translation>
+    </message>
+    <message>
+        <source>Initial data</source>
+        <translation>最初的数据</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>each client&apos;s own host</source>
+        <translation>各自的主机地址</translation>
+    </message>
+    <message>
+        <source>each client&apos;s own name</source>
+        <translation>各用自己的名称</translation>
+    </message>
+    <message>
+        <source>First client sets the barrier</source>
+        <translation>由第一个客户端设置屏障</translation>
+    </message>
+    <message>
+        <source>First client creates the znode</source>
+        <translation>由第一个客户端创建 znode</translation>
+    </message>
+</context>
+<context>
     <name>zab::RecipeFutures</name>
     <message>
         <source>recipe not in this branch</source>
@@ -26239,6 +27215,77 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::RequestEditor</name>
+    <message>
+        <source>Path</source>
+        <translation>路径</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>by a new client</source>
+        <translation>由新客户端</translation>
+    </message>
+    <message>
+        <source>by %1</source>
+        <translation>由 %1</translation>
+    </message>
+    <message>
+        <source>Persistent</source>
+        <translation>持久</translation>
+    </message>
+    <message>
+        <source>Ephemeral</source>
+        <translation>临时</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>容器</translation>
+    </message>
+    <message>
+        <source>Time to live</source>
+        <translation>存活时间</translation>
+    </message>
+    <message>
+        <source>Sequential</source>
+        <translation>顺序</translation>
+    </message>
+    <message>
+        <source>The leader appends a number to the name</source>
+        <translation>leader 会在名称后追加编号</translation>
+    </message>
+    <message>
+        <source>Choose a znode (↓)</source>
+        <translation>选择 znode（↓）</translation>
+    </message>
+    <message>
+        <source>The znode is deleted when its client&apos;s session ends.</source>
+        <translation>客户端的会话结束时，该 znode 会被删除。</translation>
+    </message>
+    <message>
+        <source>The leader deletes the znode some time after its last child is deleted.</source>
+        <translation>最后一个子节点被删除后，leader 过一段时间会删除该 znode。</translation>
+    </message>
+    <message>
+        <source>The znode stays until a client deletes it.</source>
+        <translation>该 znode 一直保留，直到被客户端删除。</translation>
+    </message>
+    <message>
+        <source>The leader may delete the znode if it has no children and is unchanged for this long.</source>
+        <translation>若该 znode 没有子节点，且在这段时间内未被修改，leader 可将其删除。</translation>
+    </message>
+    <message>
+        <source>This ensemble rejects TTL znodes, because extendedTypesEnabled is off.</source>
+        <translation>此集群未开启 extendedTypesEnabled，会拒绝 TTL 节点。</translation>
+    </message>
+</context>
+<context>
     <name>zab::Requests</name>
     <message>
         <source>Create it</source>
@@ -26249,8 +27296,8 @@ S%1 多一次写入</translation>
         <translation>创建它和它的父节点</translation>
     </message>
     <message>
-        <source>Skip to the reply</source>
-        <translation>跳到应答</translation>
+        <source>That znode does not exist yet.</source>
+        <translation>这个节点还不存在。</translation>
     </message>
 </context>
 <context>
@@ -26313,6 +27360,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Step %1 of %2</source>
         <translation>第 %1 步（共 %2 步）</translation>
+    </message>
+    <message>
+        <source>Ahead: %1</source>
+        <translation>即将发生：%1</translation>
     </message>
 </context>
 <context>
@@ -26451,6 +27502,25 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::SecondTry</name>
+    <message>
+        <source>%1&apos;s side has not elected its own leader yet.</source>
+        <translation>%1 这一侧还没有选出自己的 leader。</translation>
+    </message>
+    <message>
+        <source>Write again after the election</source>
+        <translation>选举后重新写入</translation>
+    </message>
+    <message>
+        <source>%1 had no client for this request, and cannot open a session now.</source>
+        <translation>%1 上没有可发送此请求的客户端，现在也无法新建会话。</translation>
+    </message>
+    <message>
+        <source>Connect %1 before the cut</source>
+        <translation>在切断链路前连接 %1</translation>
+    </message>
+</context>
+<context>
     <name>zab::ShareCodes</name>
     <message>
         <source>This run is too long for a share code. Save it and send the file instead.</source>
@@ -26481,25 +27551,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::SidesDialog</name>
-    <message>
-        <source>Partition</source>
-        <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>Servers on different sides cannot talk to each other.</source>
-        <translation>不同边的服务器互不相通。</translation>
-    </message>
-    <message>
-        <source>side %1</source>
-        <translation>第 %1 边</translation>
-    </message>
-    <message>
-        <source>Side for S%1</source>
-        <translation>S%1 在哪一边</translation>
-    </message>
-</context>
-<context>
     <name>zab::StageFrame</name>
     <message>
         <source>Active</source>
@@ -26523,10 +27574,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Crash %1</source>
         <translation>使 %1 崩溃</translation>
-    </message>
-    <message>
-        <source>Unsynced writes are lost</source>
-        <translation>没有 fsync 的内容丢失</translation>
     </message>
     <message>
         <source>Crash %1, keep unsynced writes</source>
@@ -26681,10 +27728,6 @@ S%1 多一次写入</translation>
         <translation>切断这台服务器与另一台的链路，客户端也就到不了另一台</translation>
     </message>
     <message>
-        <source>None (not affected by partitions)</source>
-        <translation>无（不受网络分区影响）</translation>
-    </message>
-    <message>
         <source>Show its role in the recipe</source>
         <translation>它在典型应用中的角色</translation>
     </message>
@@ -26812,6 +27855,22 @@ S%1 多一次写入</translation>
         <source>Lose the next reply</source>
         <translation>丢弃下一个应答</translation>
     </message>
+    <message>
+        <source>Connect %1 to %2</source>
+        <translation>将 %1 连接到 %2</translation>
+    </message>
+    <message>
+        <source>Drop %1 on a server</source>
+        <translation>将 %1 拖到服务器上</translation>
+    </message>
+    <message>
+        <source>Unsynced writes and queued packets are lost</source>
+        <translation>尚未 fsync 的写入和队列中的数据包会丢失</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
 </context>
 <context>
     <name>zab::StudyMap</name>
@@ -26857,6 +27916,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Choose an answer first. You learn more by guessing than by just watching.</source>
         <translation>先选一个答案。哪怕是猜，也比光看学得多。</translation>
+    </message>
+    <message>
+        <source>Watch what happens, or click Next again to skip to the result.</source>
+        <translation>看看会发生什么，或再次单击“下一步”直接跳到结果。</translation>
     </message>
 </context>
 <context>
@@ -27238,14 +28301,6 @@ S%1 多一次写入</translation>
         <translation>临时，属于 %1</translation>
     </message>
     <message>
-        <source>v%1</source>
-        <translation>v%1</translation>
-    </message>
-    <message>
-        <source>v%1 · %2 B</source>
-        <translation>v%1 · %2 B</translation>
-    </message>
-    <message>
         <source>%1
 data: %2
 version %3, created by %4, changed by %5</source>
@@ -27272,6 +28327,18 @@ version %3，由 %4 创建，由 %5 修改</translation>
     <message>
         <source>TTL %1</source>
         <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>binary data, %1 B</source>
+        <translation>二进制数据，%1 B</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
     </message>
 </context>
 </TS>
