@@ -99,6 +99,7 @@ void ManualWindow::showPage(const QString& name) {
     m_pages->setCurrentIndex(m_pages->findData(name));
     m_headings.clear();
     m_contents->clear();
+    m_page->document()->setLayoutEnabled(false);   // otherwise each block and each format lays out the page again
     m_page->document()->setMarkdown(manualMarkdown(manualFile(name, m_appearance.language())), QTextDocument::MarkdownDialectGitHub);
     for (QTextBlock b = m_page->document()->begin(); b.isValid(); b = b.next()) {
         if (b.blockFormat().headingLevel() == 0) continue;
@@ -107,6 +108,7 @@ void ManualWindow::showPage(const QString& name) {
     }
     dress();
     fitImages();
+    m_page->document()->setLayoutEnabled(true);
     m_page->moveCursor(QTextCursor::Start);
 }
 

@@ -5,6 +5,7 @@
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
@@ -46,6 +47,15 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&window));   // a shortcut is of the active window
         QTest::keyClick(&window, Qt::Key_Left, Qt::AltModifier);
         QTRY_COMPARE(window.section(), QString("3.3"));
+    }
+
+    void aLongPageIsNotLaidOutOncePerParagraph() {
+        ManualWindow window(m_look);
+        window.open(kManualContents);
+        const QSignalSpy layouts(window.page().document()->documentLayout(), &QAbstractTextDocumentLayout::update);
+        window.open(kManualReference);
+        QVERIFY(window.page().document()->blockCount() > 500);
+        QVERIFY2(layouts.size() < 50, qPrintable(QString::number(layouts.size())));
     }
 
     void findGoesRound() {
