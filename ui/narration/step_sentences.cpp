@@ -87,7 +87,7 @@ QString StepText::ofComparison() const {
         });
     };
     if (hasDecided(RuleId::VoteHigherIdWins))
-        return tr("The best candidates tie on epoch and zxid, so the largest id wins: %1 switched to %2.")
+        return tr("Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.")
             .arg(m_who, m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins))
         return tr("%2's zxid, %3, is the highest, so %1 switched to %2.").arg(m_who, m_candidate, zxid(vote.zxid()));

@@ -116,7 +116,9 @@ Unit ScriptPlayer::restAtText(Unit text) {
 Unit ScriptPlayer::stepForward(StepSize size) {
     const bool isHuman = stopsAtKeyMoments(size);
     if (isHuman && isPreparing()) return nextBeat();
-    const SimTime furthest = isTracked(size) ? kNever : m_lab->world().now() + kLongestStep;
+    // A real client's pings can keep away the step that a look ahead has promised.
+    const SimTime longest = isTracked(size) ? Lab::kStepLimit : kLongestStep;
+    const SimTime furthest = isTracked(size) && (isReplaying() || !atEnd()) ? kNever : m_lab->world().now() + longest;
     bool moved = false, moreComes = false;
     for (;;) {
         if (interrupted()) return Unit::Interrupted;
@@ -153,7 +155,8 @@ bool ScriptPlayer::stepBack(StepSize size) {
     const std::int64_t from = m_lab->step();
     if (from == 0) return false;
     const LoggedCommand* action = textAt(from - 1) ? nullptr : commandAt(from - 1);
-    if (action && isTracked(size) && !narrates()) {  // to the picture in which the user acted
+    // To the picture in which the user acted.
+    if (action && !action->command.isOfRealClient() && isTracked(size) && !narrates()) {
         const SimTime time = action->time;
         m_lab->seek(from - 1);
         m_lab->advanceTo(time);

@@ -162,6 +162,7 @@ StepTracker::Worth StepTracker::worthOf(StepPart& part, const Event& e, const In
                           isFirstSinceAction({Alarm, e.kind == EventKind::Decided ? ActorId() : e.actor, part.key}));
         case Expiry:
             if (e.actor.server() != Reach(in.world).workingLeader) return Worth::Routine;  // it will never commit
+            if (in.command) part.topic = Alarm;                                            // an injected fault
             m_told.clear();
             return Worth::Step;
         case SessionEnd: return stepIf(!isElecting() && !m_isSettled);

@@ -83,7 +83,7 @@ private slots:
 
     void withoutViewLinesTheViewFollowsTheAction() {
         const std::vector<ViewKind> views = viewsAtCaptions(
-            "servers 3\nstart all\nrun 1ms\nsay \"a\"\nrun 1s\nsay \"b\"\nC1 connect S3\ncrash S1\nC1 create /a\nrun 1s\nsay \"c\"\n"
+            "servers 3\nstart all\nrun 9ms\nsay \"a\"\nrun 1s\nsay \"b\"\nC1 connect S3\ncrash S1\nC1 create /a\nrun 1s\nsay \"c\"\n"
             "C1 get /a watch\nrun 1s\nsay \"d\"\nstart S1\nrun 1s\nsay \"e\"\n");
         QVERIFY((views == std::vector{ViewKind::Election, ViewKind::Overview, ViewKind::Writes, ViewKind::Tree,
                                       ViewKind::Logs}));

@@ -78,7 +78,7 @@ private slots:
             kTwoPrograms +
                 "C201 sends 1 create /blocks\nC201 sends 2 create /blocks/b- ephemeral sequential\n"
                 "run 1s\n",
-            {"No client has requested a lock."});
+            {"No client holds or waits for a lock."});
     }
     void theLocksViewShows() {
         QFETCH(QString, script);

@@ -85,9 +85,9 @@ private slots:
         toTheCrash();
         for (const int server : {3, 4, 5}) m_window->client().execute(CrashServer{ServerId{server}});
         rest();
-        shell().show("overview");  // which steps by key moments
+        shell().show("overview");
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
-        QVERIFY2(caption().startsWith("C1 "), qPrintable(caption()));
+        QVERIFY2(caption().endsWith("S1 switched to S2."), qPrintable(caption()));
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
         rest();
         const auto badge = [this] {
