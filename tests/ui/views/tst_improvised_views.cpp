@@ -100,6 +100,25 @@ private slots:
         QVERIFY(shared >= 2);
     }
 
+    void aSnapshotIsNoEmptyLogAndLacksWhatWasNeverCommitted() {
+        const tests::Moment moment = tests::momentAfter(
+            "servers 5\nstart S2 S3 S4 S5\nrun 3s\nC1 connect S5\nrun 1s\npartition S5 | S1 S2 S3 S4\nC1 create /lost\n"
+            "run 100ms\nC1 crash\ncrash S5\nheal all\nrun 12s\nstart S1\nrun 2s\n");
+        QVERIFY(textOf(sceneOf(ViewKind::Writes, moment)).contains("snapshot up to 2."));
+        const StageScene logs = sceneOf(ViewKind::Logs, moment);
+        const QRectF lost = boundsOf(logs, keyOf("entry", 5, Zxid::make(1, 2).value));
+        QVERIFY(!lost.isEmpty() && textOf(logs).contains("snapshot"));
+        const QPointF inRowOfS1(lost.center().x(), boundsOf(logs, keyOf("server", 1)).center().y());
+        for (const ShapeGroup& thing : logs.things)
+            QVERIFY(!textOf(thing).startsWith("snapshot") || !thing.bounds.contains(inRowOfS1));
+    }
+
+    void aNarrowCardTellsWhereItsLogEndsAndWhatTrafficWrites() {
+        const StageScene scene = writes("traffic on\nrun 5s\ncut S3-S5\nrun 3s\n", {920, 420});
+        QVERIFY(textAt(scene, keyOf("hidden entries", 3)).contains("1."));
+        QVERIFY(textOf(scene).contains("/config = "));
+    }
+
     void aFailoverMovesNoServer() {
         const StageScene before = writes(""), later = writes("crash S5\nrun 5s\nC1 close\nC2 close\nrun 1s\n");
         QVERIFY(textOf(later).contains("Leader S4"));

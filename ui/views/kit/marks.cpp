@@ -122,7 +122,13 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         else if (t.kind == HitKind::Client) addToState(thing, differenceLines(*options.differences, t.client));
         else if (differs) addToState(thing, ViewText::tr("This differs in the other branch."));
     }
-    std::ranges::move(rings, std::back_inserter(scene.things));
+    for (ShapeGroup& ring : rings) {
+        // The tags on a znode's edge stay on top of its ring.
+        const auto znode = std::ranges::find_if(scene.things, [&ring](const ShapeGroup& thing) {
+            return thing.target.kind == HitKind::Value && thing.bounds == ring.bounds;
+        });
+        scene.things.insert(znode == scene.things.end() ? znode : std::next(znode), std::move(ring));
+    }
 }
 
 }  // namespace zab

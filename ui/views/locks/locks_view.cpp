@@ -107,7 +107,7 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
 }
 
 void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, const QRectF& area) {
-    const double roominess = std::clamp((area.height() - 14.5) / 12.5, 0.0, 1.4);
+    const double roominess = std::clamp((area.height() + roomBelowStrip(canvas) - 14.5) / 12.5, 0.0, 1.4);
     const auto height = [roominess](double least, double usual) { return std::lerp(least, usual, roominess); };
     const auto columnsOf = [&area](double pitch) {
         return std::clamp<std::size_t>(static_cast<std::size_t>(area.width() / pitch), 4, kLockMostColumns);
@@ -119,7 +119,8 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
     picture.pitch = std::min(kLockWidestPitch, (area.width() + picture.gap) / count);
     picture.znodes = lineOf(area, height(0.4, 2), height(2.7, 4.4));
     const double cardHeight = in.options.powerButtons ? height(5.6, 8.4) : height(4.4, 6.4);
-    picture.cards = lineOf(area, picture.znodes.bottom() - area.top() + height(3.6, 5.8), cardHeight);
+    picture.cards =
+        lineOf(area, picture.znodes.bottom() - area.top() + height(3.6, 5.8) - roomBelowStrip(canvas), cardHeight);
 
     if (const double above = picture.znodes.top() - area.top(); above >= 1.5)
         drawLockLegend(canvas, picture, lineOf(area, above - 1.45, 1.2));

@@ -153,7 +153,17 @@ const PacketView* incomingAt(const LogRow& row, Zxid zxid) {
     return found == row.incoming.end() ? nullptr : *found;
 }
 
-LogContent logContentOf(const LogRow& row, const LogColumn& column) {
+/// Of earlier epochs, a snapshot has only what was committed.
+bool isLeftOutOf(Zxid snapshot, const LogColumn& column, const ClusterView& cluster) {
+    if (cluster.isReal() || column.last.epoch() >= snapshot.epoch()) return false;
+    return column.first > cluster.committed ||
+           std::ranges::any_of(cluster.servers, [&column](const ServerView& server) {
+               const LogCell* entry = entryAt(server.log, column.first);
+               return column.kind == LogColumn::Kind::Entry && entry && !entry->committed;
+           });
+}
+
+LogContent logContentOf(const ClusterView& cluster, const LogRow& row, const LogColumn& column) {
     const ServerView& server = *row.server;
     if (column.kind == LogColumn::Kind::EmptyEpoch) return LogContent::Nothing;
     if (column.kind == LogColumn::Kind::Entry) {
@@ -163,13 +173,17 @@ LogContent logContentOf(const LogRow& row, const LogColumn& column) {
     }
     if (row.countOf(column.first, column.last) != 0) return LogContent::Folded;
     const bool isAfterLog = server.log.empty() || column.first > server.log.back().zxid;
+    if (isLeftOutOf(server.diskSnapshot, column, cluster))
+        return isAfterLog && column.first > cluster.committed ? LogContent::Nothing : LogContent::Missing;
     const bool isInSnapshot = column.first <= server.diskSnapshot && server.diskSnapshot > Zxid::make(1, 0);
     if (isInSnapshot && (isAfterLog || column.last < server.log.front().zxid)) return LogContent::Snapshot;
     if (!isAfterLog) return LogContent::Missing;
     if (!server.known.hasZxid) return LogContent::Unknown;
     const bool copies = row.recovery.mode == SyncMode::Diff && !row.recovery.isOver;
     if (copies && column.kind == LogColumn::Kind::Folded && row.wasCopied(column.last)) return LogContent::FoldedCopies;
-    return row.newSnapshot && column.first <= *row.newSnapshot ? LogContent::NewSnapshot : LogContent::Nothing;
+    return row.newSnapshot && column.first <= *row.newSnapshot && !isLeftOutOf(*row.newSnapshot, column, cluster)
+               ? LogContent::NewSnapshot
+               : LogContent::Nothing;
 }
 
 void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, Zxid last, const QRectF& bar) {
@@ -233,8 +247,10 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
     int snapshots = 0;  // counted from the right, so that a new snapshot grows into the one that replaces the row
     for (std::size_t end = columns.size(), first = 0; end > 0; end = first) {
         const LogColumn& last = columns[first = end - 1];
-        const LogContent content = logContentOf(row, last);
-        while (content >= LogContent::Folded && first > 0 && logContentOf(row, columns[first - 1]) == content) --first;
+        const LogContent content = logContentOf(in.cluster, row, last);
+        while (content >= LogContent::Folded && first > 0 &&
+               logContentOf(in.cluster, row, columns[first - 1]) == content)
+            --first;
         const QRectF box(columns[first].left, lane.top, last.right - columns[first].left, lane.height);
         if (content < LogContent::Folded) {
             drawSingleColumn(canvas, in, row, last.first, box, lane.leaderY);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/server_contents.h"
 
+#include "engine/zookeeper/client/traffic_job.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/kit/owner_countdown.h"
@@ -27,9 +28,19 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     const auto isShown = [&window](const LogCell& entry) { return isInLogWindow(entry, window); };
     canvas.begin(keyOf("hidden entries", server.id.value));
     if (std::ranges::none_of(server.log, isShown)) {
-        const QString words = server.log.empty() ? ViewText::tr("empty log")
-                                                 : ViewText::tr("log ends at %1").arg(zxidWord(server.log.back().zxid));
-        canvas.text(line, {words, {}}, softType(canvas));
+        const Zxid end = server.log.empty() ? Zxid::make(1, 0) : server.log.back().zxid;
+        if (server.diskSnapshot > end)
+            canvas.text(
+                line,
+                {ViewText::tr("snapshot up to %1").arg(zxidWord(server.diskSnapshot)), ViewText::tr("snapshot"), {}},
+                softType(canvas));
+        else
+            canvas.text(
+                line,
+                {server.log.empty() ? ViewText::tr("empty log") : ViewText::tr("log ends at %1").arg(zxidWord(end)),
+                 server.log.empty() ? QString() : QStringLiteral("… ") + zxidWord(end),
+                 {}},
+                softType(canvas));
         return;
     }
     const bool isIndented = window.zxids.front() != Zxid::make(1, 1);
@@ -110,7 +121,8 @@ void drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& server
                  chip);
     canvas.describe(StageText::tr("znode %1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)),
                     isOpen ? value + QLatin1Char('\n') + uncommittedWords(server) : value);
-    if (znode && in.isFocus(server.id) && in.focus->rule == RuleId::ReadLocal && in.options.paths.size() == 1)
+    if (znode && in.isFocus(server.id) && in.focus->rule == RuleId::ReadLocal && in.options.paths.size() == 1 &&
+        !in.cluster.traffic.isOn)
         canvas.focus();
     Tone tone = canvas.plain();
     if (isServed) tone = {canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
@@ -151,7 +163,11 @@ void drawServerWithContents(Canvas& canvas, const ViewInput& in, const ServerVie
     QRectF rest;
     drawServerCard(canvas, in, server, card, [&](const QRectF& room) { rest = room.adjusted(-0.2, 0, 0.2, 0); });
     rest.setBottom(card.bottom() - 0.15);
-    const bool hasValues = !in.options.paths.empty() && isRunning(server);
+    std::vector<std::string> paths = in.options.paths;
+    if (const std::string changing(TrafficJob::kConfig);
+        in.cluster.traffic.isOn && std::ranges::count(paths, changing) == 0)
+        paths.push_back(changing);
+    const bool hasValues = !paths.empty() && isRunning(server);
     if (hasLogInHead(card.size())) {
         const double head = std::min(rest.top(), card.bottom()) - card.top();
         const double name =
@@ -167,7 +183,7 @@ void drawServerWithContents(Canvas& canvas, const ViewInput& in, const ServerVie
     }
     ChipFlow flow(rest);
     if (hasValues)
-        for (const std::string& path : in.options.paths) drawHeldValue(canvas, in, server, path, flow);
+        for (const std::string& path : paths) drawHeldValue(canvas, in, server, path, flow);
     drawSlowDiskChip(canvas, server, flow);
     QRectF room;
     for (const double width : {15.0, 11.0, 5.0})
