@@ -98,9 +98,9 @@ private slots:
     void theHintToDrawAPartitionStaysBehind() {
         click("sandbox.open");
         click("fault.partition");
-        QVERIFY(!message("partition").isEmpty());
+        QVERIFY(caption().startsWith("Drag a line"));
         click("home");
-        QCOMPARE(message("partition"), "");
+        QVERIFY(!stage().partitionMode() && !caption().startsWith("Drag a line"));
     }
 
     void aMouseAloneShowsTheBasicsInFifteenClicks() {

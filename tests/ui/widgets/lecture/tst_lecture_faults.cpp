@@ -133,6 +133,8 @@ private slots:
 
     void oneUndoRemovesAPartitionWithItsClients() {
         cutOffTheLeaderWithAClient();
+        m_window->activateWindow();  // without a window manager, a closed menu keeps the keys
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         press(Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(client(2).connected && !client(2).at && !button("fault.heal"));
     }

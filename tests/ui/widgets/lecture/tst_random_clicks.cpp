@@ -76,13 +76,16 @@ private slots:
         int undone = 0;
         for (int i = 0; i < 50 && !QTest::currentTestFailed(); ++i) {
             const QString before = seen();
+            const std::uint64_t opened = m_window->client().run();
             const int branch = progress().branch.id;
             const std::size_t actions = progress().actions->size();
             clickSomething();
             pause();
             m_log.last() += " -> " + caption();
             compareWithReplay();
-            if (progress().branch.id != branch || progress().actions->size() != actions) undoAndRedo(before), ++undone;
+            const bool isSameRun = m_window->client().run() == opened;  // a button may also open a new one
+            if (isSameRun && (progress().branch.id != branch || progress().actions->size() != actions))
+                undoAndRedo(before), ++undone;
             if (below(12) == 0) saveAndReopen();
             if (below(15) == 0 && button("undo")) tap(*button("undo")), pause();
             if (below(60) == 0) m_log << "Start over", trigger("run.restart");

@@ -185,7 +185,9 @@ void TestRecipeFlow::fromAnAckRowToWhoAsked() {
     carryOut("run 20ms");
     // Nobody has acknowledged, so no znode has this transaction: it belongs to who has asked for it.
     QVERIFY(partOf(kChain, 9) && !partOf(kChain, 9)->token.value);
-    const ShapeGroup* lamp = onStage("writes", HitKind::AckLamp, [](const ShapeGroup& g) { return g.target.server == ServerId{3}; });
+    const ShapeGroup* lamp = onStage("writes", HitKind::AckLamp, [this](const ShapeGroup& g) {
+        return g.target.server == ServerId{3} && g.target.zxid > m_window->feed().view()->servers.at(2).lastProcessed;
+    });
     clickOnStage(lamp);
     QCOMPARE(m_window->lens().selection().kind, Selection::Kind::Proposal);
     const HitTarget seen = stage().selection();
