@@ -12,6 +12,7 @@
 #include <QTimer>
 
 #include <QStyle>
+#include <algorithm>
 #include <array>
 #include <limits>
 
@@ -100,8 +101,11 @@ void MessageOverlay::showMessages() {
     });
     for (const UserMessage& message : m_messages.all()) {
         Box*& box = m_boxes[message.owner];
-        if (!box && m_boxes.size() == 1)  // later, because the view may not have seen the same batch yet
+        if (!box && m_boxes.size() == 1) {
+            m_inset = 0;
+            // Later, because the view may not have seen the same batch yet.
             QTimer::singleShot(0, this, &MessageOverlay::chooseCorner);
+        }
         if (!box) box = new Box(m_messages, message.owner, m_parent);
         setTextPixels(*box, m_textPixels);
         box->display(message);
@@ -114,15 +118,14 @@ void MessageOverlay::chooseCorner() {
     if (!m_anchor || !m_coverage || m_messages.all().empty()) return;
     const Box& box = *m_boxes.at(m_messages.all().back().owner);
     double least = std::numeric_limits<double>::max();
-    Qt::Alignment best;
-    for (const Qt::AlignmentFlag edge : {Qt::AlignBottom, Qt::AlignTop})
-        for (const Qt::AlignmentFlag side : {Qt::AlignHCenter, Qt::AlignRight, Qt::AlignLeft}) {
-            const QRect area(m_anchor->mapToGlobal(QPoint()), m_anchor->size());
-            const double hidden =
-                m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box.size(), area - kMessageMargins));
-            if (hidden < least) least = hidden, best = edge | side;
-        }
-    m_corner = best;
+    const QRect area = QRect(m_anchor->mapToGlobal(QPoint()), m_anchor->size()) - kMessageMargins;
+    for (int inset = 0; inset <= area.height() / 4; inset += std::max(1, box.height() / 2))
+        for (const Qt::AlignmentFlag edge : {Qt::AlignBottom, Qt::AlignTop})
+            for (const Qt::AlignmentFlag side : {Qt::AlignHCenter, Qt::AlignRight, Qt::AlignLeft}) {
+                const QRect room = area - QMargins(0, inset, 0, inset);
+                const double hidden = m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box.size(), room));
+                if (hidden < least) least = hidden, m_corner = edge | side, m_inset = inset;
+            }
     placeBoxes();
 }
 
@@ -130,7 +133,9 @@ void MessageOverlay::chooseCorner() {
 void MessageOverlay::placeBoxes() {
     if (!m_anchor) return;
     const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - kMessageMargins;
-    QRect room = area;
+    const int inset =
+        std::ranges::any_of(m_messages.all(), &UserMessage::takesRoom) ? 0 : std::min(m_inset, area.height() / 4);
+    QRect room = area - (m_corner & Qt::AlignTop ? QMargins(0, inset, 0, 0) : QMargins(0, 0, 0, inset));
     int taken = 0;
     for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
         Box& box = *m_boxes.at(message->owner);

@@ -36,6 +36,7 @@ private:
     int m_textPixels = 0;
     Coverage m_coverage;
     Qt::Alignment m_corner = Qt::AlignBottom | Qt::AlignHCenter;
+    int m_inset = 0;  ///< from the top or bottom edge, past a heading or a legend
     std::map<std::string, Box*> m_boxes;
 };
 
