@@ -114,9 +114,10 @@ bool isSharedStep(const StepPart& part) {
     return std::ranges::count(kOfOne, part.topic) == 0;
 }
 
-/// The quorum has gone on, so the step of `part` waits for nobody else.
+/// What `part` leads to has begun, so its step waits for nobody else.
 bool isOvertakenBy(const StepPart& part, const StepPart& next) {
     using enum StepTopic;
+    if (part.topic == SessionEnd) return next.topic == WatchFired;
     if (part.key != next.key) return false;
     if (next.topic == Committed) return part.topic == Received || part.topic == Acked || part.topic == Counted;
     return (part.topic == Wait && next.topic == NewEpoch) || (part.topic == Synchronize && next.topic == Serve);

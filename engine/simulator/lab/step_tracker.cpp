@@ -102,7 +102,10 @@ void StepTracker::endDueGroup(const Input& in) {
     const std::optional<ElectionStage> told = electionStageOf(best->part.topic);
     for (Group& group : m_groups) {
         const std::optional<ElectionStage> stage = electionStageOf(group.part.topic);
-        if (stage && stage < told) group.isTold = true;
+        // A cause is never told after its effect.
+        const bool hasFiredWatch =
+            group.part.topic == StepTopic::SessionEnd && best->part.topic == StepTopic::WatchFired;
+        if (hasFiredWatch || (stage && stage < told)) group.isTold = true;
         if (group.isTold || !isDue(group) || (stage && !in.command)) continue;
         advanceElection(group);
         group.isTold = true;

@@ -146,6 +146,7 @@ bool StepTracker::isNewOfClient(const StepPart& part, const Event& e, const Inpu
         case Callback: return !hasRecipe && e.time - m_endTime > togetherSpan(in.world) && isFirstSinceAction(part);
         case Recipe:
             if (e.kind == EventKind::RecipeUnsure && isOfElection) return false;
+            if (e.kind == EventKind::RecipeWaits && (m_isSettled || m_subject.isOfElection)) return false;  // as before
             return e.kind == EventKind::RecipeAcquired || isFirstSinceAction(part);
         default: return isFirstSinceAction(part);
     }
@@ -165,7 +166,11 @@ StepTracker::Worth StepTracker::worthOf(StepPart& part, const Event& e, const In
             if (in.command) part.topic = Alarm;                                            // an injected fault
             m_told.clear();
             return Worth::Step;
-        case SessionEnd: return stepIf(!isElecting() && !m_isSettled);
+        case SessionEnd: {
+            const bool isOpen =
+                std::ranges::any_of(m_groups, [&](const Group& group) { return group.part.isLike(part); });
+            return stepIf(!isElecting() && !m_isSettled && (isFirstSinceAction({SessionEnd, {}, part.key}) || isOpen));
+        }
         case Registry: return stepIf(isFirstSinceAction({Registry, {}, part.key}));
         case Read:
         case Forwarded: {
@@ -180,7 +185,9 @@ StepTracker::Worth StepTracker::worthOf(StepPart& part, const Event& e, const In
         case Applied: return worthOfWrite(part, e, in);
         default:
             if (e.kind == EventKind::RecipeAcquired && in.world.traffic().has(e.actor.client())) return Worth::OfLoad;
-            return stepIf(isNewOfClient(part, e, in));
+            if (!isNewOfClient(part, e, in)) return Worth::Routine;
+            return m_isSettled && in.world.traffic().isOn ? Worth::OfLoad
+                                                          : Worth::Step;  // the verdict stays during Play
     }
 }
 

@@ -123,7 +123,10 @@ void Shell::onNotice(const Notice& notice) {
     using Kind = Notice::Kind;
     const auto text = [&notice] { return placedSentence(notice.text); };
     if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
-        const bool isQuiet = notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending);
+        const bool isEnd = notice.text == Phrase(say::lessonIsOver);
+        if (isEnd && messages.find("lesson")) return;  // that message says so already
+        const bool isQuiet =
+            isEnd || notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending);
         messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem,
                        isQuiet ? UserMessage::Until::Timeout : UserMessage::Until::NextRequest});
     }

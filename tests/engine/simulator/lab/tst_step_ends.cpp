@@ -2,7 +2,7 @@
 // Where Next stops, what each step is about, and which view shows it.
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/lab/step_ends.h"
-#include "engine/simulator/lab/step_topics.h"
+#include "engine/simulator/lab/step_tracker.h"
 #include "tests/engine/script_of.h"
 
 #include <QtTest>
@@ -142,6 +142,17 @@ private slots:
         m_run->player.execute(powerOff(ServerId{5}));
         QVERIFY(stepTo(Quorum) == (Topics{Notice, VoteForSelf, Compare, Quorum}));
         QVERIFY(subject().election.candidate == newest);
+    }
+
+    void aSessionEndsBeforeTheWatchOnItsZnodeFires() {
+        open(std::string(kClients) + "C1 create /e ephemeral\nrun 1s\nC3 get /e watch\nrun 1s\nC1 crash");
+        QVERIFY(reaches(Expiry));
+        QVERIFY(stepTo({}) == (Topics{SessionEnd, WatchFired, Notified}));
+    }
+
+    void aFailoversVerdictOutlastsTheClientsThatReturn() {
+        open(std::string(kClients) + "C1-C3 lock /l\nrun 1s\ntraffic on\nrun 4s\ncrash S5\nrun 15s");
+        QVERIFY(lab().steps()->mainSubject().verdict != kNoEvent);
     }
 
     void aFaultLeavesTheViewAlone() {
