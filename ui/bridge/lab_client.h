@@ -46,6 +46,7 @@ public:
     /// gives more of them later keeps this number, and resumes with it.
     std::uint64_t currentAction();
     void resumeAction(std::uint64_t action);
+    void endAction();
     /// All that is left of the script, at once.
     void playScript();
     void execute(const Command& command);
@@ -83,7 +84,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void endAction();
     void setScript(Script script);
 
     EngineThread& m_engine;

@@ -22,7 +22,8 @@ LiveEnsemble::LiveEnsemble() { reset(); }
 
 void LiveEnsemble::reset() {
     m_waitedUs = 0;
-    m_lines = std::string("title \"") + kTitle + "\"\nservers 5\nextendedTypesEnabled true\nstart all\n";
+    m_lines = std::string("title \"") + kTitle + "\"\nservers 5\nextendedTypesEnabled true\nstart all\n" +
+              runToLine(kStartUp);
     const Script script = sandboxScript(m_lines);
     m_lab = std::make_unique<Lab>(script.scenario, false);
     m_lab->execute(std::get<Command>(script.statements.front().what));
@@ -58,8 +59,8 @@ void LiveEnsemble::togglePower(ServerId server) {
 
 // Without a command the ensemble has only exchanged pings, so those are left out.
 Script LiveEnsemble::script() const {
-    const bool isUntouched = m_lines.ends_with("start all\n");
-    return sandboxScript(m_lines + runToLine(isUntouched ? kStartUp : m_view.now));
+    const bool isUntouched = m_lines.ends_with(runToLine(kStartUp));
+    return sandboxScript(isUntouched ? m_lines : m_lines + runToLine(m_view.now));
 }
 
 }  // namespace zab

@@ -28,7 +28,7 @@ public:
     void advance(std::int64_t realUs);
     /// Crashes a running server, and restarts any other.
     void togglePower(ServerId server);
-    /// A script that leads to the present state.
+    /// A script that leads to the present state. Its first two statements start the servers and wait for them.
     Script script() const;
 
 private:

@@ -229,6 +229,18 @@ void HomePage::showLessons() {
                                   }));
 }
 
+// It may look quite different from the five running servers on Home.
+void HomePage::resumeSandbox(const BranchInfo& sandbox) {
+    m_shell.documents.show(sandbox);
+    if (sandbox.deeds.empty()) return;
+    QAction* restart = &m_shell.actions.action("run.restart");
+    m_shell.messages.post({"sandbox",
+                           tr("This is the sandbox as you left it."),
+                           UserMessage::Level::Hint,
+                           UserMessage::Until::NextRequest,
+                           {{restart->text(), [restart] { restart->trigger(); }}}});
+}
+
 // The ensemble on Home moves into a new sandbox if the user has done something to it, or if there is no sandbox yet.
 void HomePage::openSandbox() {
     const std::vector<BranchInfo>& branches = m_shell.progress().branches;
@@ -237,11 +249,19 @@ void HomePage::openSandbox() {
         return b.script->title == LiveEnsemble::kTitle && !b.tells;
     });
     const std::optional<BranchInfo> earlier = found == branches.rend() ? std::nullopt : std::optional(*found);
-    if (!std::exchange(m_isTouched, false) && earlier) return m_shell.documents.show(*earlier);
+    if (!std::exchange(m_isTouched, false) && earlier) return resumeSandbox(*earlier);
     if (branches.empty()) m_shell.documents.openReadyLesson();  // a document always has a lesson
-    m_shell.documents.openBeside(m_picture->takeEnsemble());
-    m_shell.bench.client.playScript();
-    m_shell.bench.client.post(MarkStart{});
+    Script setUp = m_picture->takeEnsemble();
+    const std::vector<Statement> onHome(setUp.statements.begin() + 2, setUp.statements.end());
+    setUp.statements.resize(2);
+    m_shell.documents.openBeside(std::move(setUp));
+    LabClient& client = m_shell.bench.client;
+    client.playScript();
+    client.post(MarkStart{});
+    for (const Statement& statement : onHome) {  // each click there can be undone here
+        client.runAtOnce(statement);
+        client.endAction();
+    }
     if (!earlier) return;
     const UserMessage::Offer back{tr("Back to previous sandbox"),
                                   [this, branch = *earlier] { m_shell.documents.show(branch); }};

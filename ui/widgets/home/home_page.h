@@ -15,6 +15,7 @@ class HomeCard;
 class LessonMenus;
 class LivePicture;
 class Shell;
+struct BranchInfo;
 
 class HomePage : public QScrollArea {
     Q_OBJECT
@@ -26,6 +27,7 @@ public:
     void openSandbox();
 
 private:
+    void resumeSandbox(const BranchInfo& sandbox);
     QLayout* makeHead();
     QWidget* makeSandbox();
     QLayout* makeWays();

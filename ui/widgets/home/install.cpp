@@ -12,6 +12,7 @@ void installHome(Shell& shell) {
         {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
             shell.bench.client.post(Pause{});
             shell.messages.withdraw("run");
+            shell.messages.expire(UserMessage::Until::NextRequest);
             shell.mode.set(&WindowState::presents, false);
             shell.mode.set(&WindowState::isHome, true);
         });

@@ -62,6 +62,21 @@ private slots:
         QCOMPARE(running(live()), 5);
     }
 
+    void clicksOnHomeCanBeUndoneInTheSandbox() {
+        click("power5");
+        click("power1");
+        click("sandbox.open");
+        click("undo");
+        QCOMPARE(running(view()), 4);
+        trigger("lesson.0");
+        click("home");
+        QCOMPARE(message("voting"), QString());
+        click("sandbox.open");
+        clickText("Start over");
+        QCOMPARE(running(view()), 5);
+        QCOMPARE(view().leader, ServerId{5});
+    }
+
     void anEarlierSandboxIsOneClickAway() {
         playAtFullSpeed();
         click("sandbox.open");
