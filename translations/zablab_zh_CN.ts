@@ -25485,7 +25485,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>%1. Press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.</source>
-        <translation>%1。按 Enter 在此处切断网络。单击卡片，或用方向键和空格键，可将其换到另一侧。</translation>
+        <translation>%1。按 Enter 在此处制造网络分区。单击卡片，或用方向键和空格键，可将其换到另一侧。</translation>
     </message>
     <message>
         <source>Drag a line to split the network, or click the servers and clients of one side.</source>

@@ -14,8 +14,9 @@ bool takesPart(const RecipePartView& part) {
 }
 
 const RecipeView* lastLock(const ClusterView& view) {
-    const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(),
-                                    [](const RecipeView& r) { return r.kind == RecipeKind::Lock; });
+    const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(), [](const RecipeView& r) {
+        return r.kind == RecipeKind::Lock && r.path != kTrafficLock;
+    });
     return found == view.recipes.rend() ? nullptr : &*found;
 }
 
@@ -164,8 +165,7 @@ std::optional<Command> RequestPlanner::release(const ClusterView& view) {
     if (holder == lock->parts.end())  // a holder that has lost its connection
         holder = std::ranges::find(lock->parts, RecipeState::Unsure, &RecipePartView::state);
     if (holder == lock->parts.end()) return std::nullopt;
-    if (isRealClient(holder->client)) return std::nullopt;      // only its program can release it
-    if (view.traffic.has(holder->client)) return std::nullopt;  // it is about to release it by itself
+    if (isRealClient(holder->client)) return std::nullopt;  // only its program can release it
     return LeaveRecipe{holder->client, RecipeEnd::Release, lock->path};
 }
 

@@ -106,8 +106,9 @@ private:
             drawAllHeading(m_canvas, m_lanes, ViewKind::Writes, ViewText::tr("FIFO queues"),
                            leaders.isEmpty() ? QString() : ViewText::tr("from %1").arg(listText(leaders)));
         if (m_leader || !isElection)
-            drawAllHeading(m_canvas, m_acks.adjusted(0.6, 0, 0, 0), ViewKind::Writes, ViewText::tr("ACKs"),
-                           m_leader ? ViewText::tr("at %1").arg(serverWord(m_leader->id, cluster.myIds)) : QString());
+            drawAllHeading(
+                m_canvas, m_acks.adjusted(0.6, 0, 0, 0), ViewKind::Writes, ViewText::tr("ACKs"),
+                m_leader ? ViewText::tr("received by %1").arg(serverWord(m_leader->id, cluster.myIds)) : QString());
     }
 
     void drawBallotHeading() {

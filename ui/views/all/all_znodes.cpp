@@ -97,7 +97,7 @@ void drawAllZnode(Canvas& canvas, const ViewInput& in, const ServerView& server,
 void drawAllZnodes(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const ServerView* server = serverWithNewestTree(in);
     drawAllHeading(canvas, area, ViewKind::Tree, ViewText::tr("Znodes"),
-                   server ? ViewText::tr("on %1").arg(serverWord(server->id, in.cluster.myIds)) : QString());
+                   server ? ViewText::tr("in %1's tree").arg(serverWord(server->id, in.cluster.myIds)) : QString());
     if (!server) return;
     const double room = area.height() - kAllHeading;
     const auto most = static_cast<std::size_t>(std::max(2.0, room / (room < 12 ? 1.6 : 2.0)));

@@ -27,8 +27,8 @@ struct RecipeOptions {
     bool operator==(const RecipeOptions&) const = default;
 };
 
-/// The lock on which the clients of `traffic on` take turns.
-inline constexpr const char* kTrafficLock = "/lock";
+/// The lock on which the clients of `traffic on` take turns. It is their own, so that no idle holder stalls them.
+inline constexpr const char* kTrafficLock = "/job-lock";
 
 /// One client's part in a recipe, as it knows it.
 struct RecipePart {

@@ -46,7 +46,8 @@ class TestTraffic : public QObject {
         int notified = 0;
         for (EventId id = first; id < lab.trace().size(); ++id) {
             const Event& e = lab.trace().at(id);
-            if (e.kind == EventKind::RecipeAcquired && lab.trace().text(e.text) == "/lock") holders.insert(e.actor);
+            if (e.kind == EventKind::RecipeAcquired && lab.trace().text(e.text) == kTrafficLock)
+                holders.insert(e.actor);
             if (e.kind == EventKind::ClientWatchEvent && lab.trace().text(e.text) == "/workers") ++notified;
         }
         if (treeOf(lab).find("/config")->version < version + 20) return "the configuration";
@@ -112,8 +113,8 @@ private slots:
     void repairsWhatTheUserDeletesOrReleases() {
         Lab lab = started("servers 3\n");
         give(lab,
-             "C4 connect\nrun 2s\nC4 delete /config\nC4 delete /workers/w1\nC4 delete /workers/w2\n"
-             "C4 delete /workers\nC2 release /lock\nrun 5s");
+             "C4 connect\nC4 lock /lock\nrun 2s\nC4 delete /config\nC4 delete /workers/w1\nC4 delete /workers/w2\n"
+             "C4 delete /workers\nC2 release /job-lock\nrun 5s");
         QVERIFY(treeOf(lab).find("/config")->version < 15);
         QCOMPARE(stalledPart(lab), QString());
     }
