@@ -135,6 +135,22 @@ private slots:
         QCOMPARE(partOf(moments.at(2), "election heading") + partOf(moments.at(2), "field"), "Round 2");
     }
 
+    void aDecidedBoxKeepsItsOwnVoteAfterAJumpToANewerRound() {
+        for (int seed = 1; seed <= 8; ++seed) {
+            const std::string script =
+                "servers 5\nseed " + std::to_string(seed) +
+                "\nstart all\nrun 1s\ncrash S5\ncrash S4\ncrash S3\ncrash S2\nrun 1s\nstart S2 S3 S4 S5\nrun 1s\n";
+            const StageScene scene = sceneOf(ViewKind::Election, tests::momentAfter(script));
+            for (int id = 1; id <= 5; ++id)
+                QVERIFY2(!textOf(*scene.find({HitKind::HeardLamp, ServerId{id}, ServerId{id}})).isEmpty(),
+                         script.c_str());
+        }
+    }
+
+    void aServerThatHasJoinedOutdatesNoBox() {
+        QVERIFY(!textAfter(m_failover + "run 1s\nstart S5\nrun 1s\n").contains("decided in round"));
+    }
+
     void rowsNameServersWithLongIds() {
         QCOMPARE(partOf(tests::momentAfter("servers S10 S20 S1001\nstart all\nrun 50ms\n"), "row"), "S10 S20 S1001");
     }

@@ -200,6 +200,13 @@ private slots:
             QVERIFY(after.find(card->target)->bounds.contains(card->bounds.center()));
     }
 
+    void cuttingOffOneServerKeepsTheRing() {
+        const StageScene before = overviewOf(runningThen("show /a\nservers 5", ""));
+        const StageScene after = overviewOf(runningThen("show /a\nservers 5", "partition S1 S2 S3 S5 | S4"));
+        for (const ShapeGroup* card : thingsOf(before, HitKind::Server))
+            QVERIFY(std::abs(after.find(card->target)->bounds.top() - card->bounds.top()) < 8);
+    }
+
     void aClientStaysOnItsSideWhileItTriesOtherServers() {
         for (const std::string time : {"1s", "9s", "14s", "30s"}) {
             const StageScene scene = overviewOf(

@@ -84,6 +84,12 @@ ElectionPanel rankingPanel(const ViewInput& in, const ServerView& voter) {
     if (!ranking.decides) return panel;
     markDecidingField(panel, *ranking.decides);
     panel.rows.front().isBest = true;
+    // Otherwise a larger number in the deciding column would seem to have lost.
+    const VoteView& best = ranking.votes.front();
+    for (std::size_t i = 2; i < ranking.votes.size() && ranking.decides == VoteComparison::Field::MyId; ++i)
+        if (const VoteView& vote = ranking.votes[i]; vote.leader > best.leader && panel.rows[i].label.isEmpty())
+            panel.rows[i].label =
+                vote.peerEpoch < best.peerEpoch ? ViewText::tr("old epoch") : ViewText::tr("old zxid");
     return panel;
 }
 
@@ -91,8 +97,16 @@ std::optional<ElectionPanel> pairwisePanel(const ViewInput& in) {
     const MyIds& ids = in.cluster.myIds;
     const Event* handled = handledVote(in);
     const ServerView* receiver = handled ? in.server(handled->actor.server()) : nullptr;
-    if (const std::optional<VoteComparison> comparison = shownComparison(in))
-        return panelOfComparison(*comparison, handled && handled->id < comparison->event, ids);
+    if (const std::optional<VoteComparison> comparison = shownComparison(in)) {
+        ElectionPanel panel = panelOfComparison(*comparison, handled && handled->id < comparison->event, ids);
+        if (in.options.evidence.empty()) return panel;
+        // An answer is about the winner, not about the server that happened to compare the votes.
+        const std::size_t winner = comparison->receivedWins ? 1 : 0;
+        panel.remark = std::exchange(panel.title, ViewText::tr("why %1 beat %2")
+                                                      .arg(serverWord(panel.rows[winner].server, ids),
+                                                           serverWord(panel.rows[1 - winner].server, ids)));
+        return panel;
+    }
     if (!receiver) return std::nullopt;
     const auto ledTo = [&](RuleId rule) {
         return anyEffectOf(in, *handled, [rule](const Event& e) { return e.rule == rule; });

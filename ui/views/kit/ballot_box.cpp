@@ -14,20 +14,25 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
     std::map<ServerId, HeardVote> votes;
     std::optional<VoteView> elected;
     BallotBox box;
+    bool wasEmptied = false;  // a jump to a newer round empties the box, but the server's own vote may be older
+    const auto hasOtherLeader = [&](ServerId id) {
+        const ServerView& other = *in.server(id);
+        return isRunning(other) && (other.state == ServerState::Looking || other.leader != in.server(server)->leader);
+    };
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
         if (e.actor != ActorId(server)) {
-            box.isPast = box.isPast || (e.kind == EventKind::RoundStarted && !elected);
+            if (e.kind == EventKind::RoundStarted && !elected && hasOtherLeader(e.actor.server())) box.isPast = true;
             continue;
         }
         if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
-        if (e.kind == EventKind::VoteRecorded)
+        if (e.kind == EventKind::VoteRecorded && !wasEmptied)
             votes.emplace(e.peer.server(), HeardVote{e.peer.server(), voteOfEvent(e), fields::Vote{e}.state()});
         if (e.kind == EventKind::VoteChanged) votes.emplace(server, HeardVote{server, voteOfEvent(e)});
-        if (e.kind != EventKind::RoundStarted && e.kind != EventKind::RoundJumped) continue;
+        wasEmptied = wasEmptied || e.kind == EventKind::RoundJumped;
+        if (e.kind != EventKind::RoundStarted) continue;
         if (!elected) break;
-        if (e.kind == EventKind::RoundStarted) votes.emplace(server, HeardVote{server, VoteView{server, {}}});
-        else if (elected->leader == server) votes.emplace(server, HeardVote{server, *elected});
+        votes.emplace(server, HeardVote{server, VoteView{server, {}}});
         const ServerView* leader = in.server(elected->leader);
         box.isPast = box.isPast || !leader || !isRunning(*leader);
         box.round = elected->round;

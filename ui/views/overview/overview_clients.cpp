@@ -105,7 +105,7 @@ void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last
     canvas.describe(ViewText::tr("%1's last request").arg(clientWord(client.id)),
                     last.call + QLatin1Char('\n') + last.outcome);
     if (hasOneLine) {
-        canvas.userText(lineOf(inside, -0.25, 1.2), last.isOpen ? last.call : last.outcome,
+        canvas.userText(lineOf(inside, -0.25, 1.2).adjusted(0, 0, 0.55, 0), last.isOpen ? last.call : last.outcome,
                         {TextSize::Small, FontRole::Strong});
         return;
     }
@@ -113,7 +113,7 @@ void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last
     canvas.userText(lineOf(inside, -0.1, half), last.call, {TextSize::Small});
     Type type{TextSize::Body, FontRole::Strong};
     if (canvas.widthOf(last.outcome, type) > inside.width()) type.size = TextSize::Small;
-    const double used = canvas.userText(lineOf(inside, half, half), last.outcome, type);
+    const double used = canvas.userText(lineOf(inside, half, half).adjusted(0, 0, 0.55, 0), last.outcome, type);
     if (last.hasFailed && used + 1.4 < inside.width())
         canvas.icon({inside.left() + used + 0.9, inside.top() + 1.5 * half}, 1.05, "warning",
                     canvas.color(Ink::DownText));

@@ -115,9 +115,10 @@ bool placeCardsOfSide(Cards& all, const SidePlace& side, const CardFormat& forma
     const bool isOnlySide = side.frame == area;
     QRectF room = roomForCards(side, format.size);
     if (!isOnlySide && before.size() <= kMostInRing)
-        for (const double spread : {0.0, 0.5, 1.0}) {
+        for (const auto& [spread, gap] :
+             {std::pair(0.0, format.channel()), std::pair(0.5, format.channel()), std::pair(1.0, 0.4)}) {
             Cards kept = cardsAsBefore(side.servers, before, room, format.size, spread);
-            if (!areApart(kept, room, format.channel())) continue;
+            if (!areApart(kept, room, gap)) continue;
             all.merge(kept);
             return true;
         }
