@@ -404,10 +404,12 @@ void World::dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, 
 // The views draw a leader's packet in its FIFO queue until it arrives. The end of a connection is the kernel's, and stays.
 void World::dropQueued(ServerId server, Trace& trace, EventId cause) {
     const ServerState state = host(server).server.replica().state();
-    if (state == ServerState::Following || state == ServerState::Observing) return;   // one that is LOOKING may have just led
-    const auto isQueued = [server](const PendingInput& in) {
-        const bool isForLearner = in.from == ActorId(server) && in.to.isServer() && in.connection != 0 && !isHttp(in);
-        return in.kind == InputKind::Packet && isForLearner && !std::holds_alternative<Disconnect>(in.message);
+    const bool isLearner = state == ServerState::Following || state == ServerState::Observing;   // one that is LOOKING may have just led
+    const auto isQueued = [&](const PendingInput& in) {
+        if (in.kind != InputKind::Packet || in.from != ActorId(server) || !in.to.isServer() || isHttp(in)) return false;
+        if (in.connection != 0) return !isLearner && !std::holds_alternative<Disconnect>(in.message);
+        const Life receiver = host(in.to.server()).life;
+        return receiver != Life::Up && receiver != Life::Frozen;   // without a connection, a vote has not left
     };
     m_pending.take(isQueued, [&](PendingInput&& in) { loseWithSender(in, trace, cause); });
 }

@@ -310,7 +310,7 @@ private slots:
         row("servers 3\ncut C1-C2", "2:5: expected a server (S1 to S3), found 'C1-C2'");
         row("servers 3\ncut C0", "2:5: expected a client (C1 to C200), found 'C0'");
         row("servers 3\nlink C1 loss 5%", "2:6: expected a server (S1 to S3), found 'C1'");
-        row("servers 3\npartition S1 C1 | S2", "2:14: expected '|' and the other side of the partition, found 'C1'");
+        row("servers 3\npartition S1 C1 | S2 C1", "2:19: C1 is on more than one side");
         row("servers 3\npartition S1 S2", "2:16: expected '|' and the other side of the partition, found the end of the line");
         row("servers 3\npartition S1 | S1", "2:16: S1 is on more than one side");
         row("servers 3\nC1 fly", "2:4: expected connect, close, crash, load, callback, create, set, delete, get, exists, children, multi, getacl, setacl, reconfig, sync, watch, unwatch, auth, at, lookup or a recipe such as lock, found 'fly'");

@@ -40,6 +40,12 @@ private slots:
         QVERIFY(lost.servers[0].serving && !lost.servers[0].tree.find("/a"));
     }
 
+    void aVoteForAServerThatIsDownIsLostToo() {
+        const std::string voted = "crash S2 S3\nforce timeout S1\n", restart = "\nstart all\nrun 50ms";
+        QCOMPARE(endOf(voted + "crash S1" + restart).servers[1].round, 2);
+        QCOMPARE(endOf(voted + "crash S1 drop-queued" + restart).servers[1].round, 1);
+    }
+
     void anAckInFlightStillCounts() {
         const std::string acked = "cut S2\nlink S3 latency 100ms\nC1 create /a\nrun 150ms\n";
         QCOMPARE(endOf(acked).committed.value + 1, endOf(acked + "crash S1 drop-queued\nrun 80ms").committed.value);
