@@ -52,6 +52,8 @@ void CardPopover::open() {
         const bool isTypedIn = isAncestorOf(m_shell.window.focusWidget());  // Auto may change the view during Play
         if (view != m_shell.mode.layout().view && !isTypedIn) dismiss();
     });
+    // A new selection can rearrange the tree, one frame after the click.
+    connect(&bench.lens, &Lens::changed, this, &CardPopover::moveToCard, Qt::QueuedConnection);
     m_stage.installEventFilter(this);
     show();
     moveToCard();

@@ -22,6 +22,21 @@ void outlineCard(QPainter& painter, const QRectF& card, const QColor& color, boo
     painter.drawRoundedRect(card.adjusted(-3, -3, 3, 3), 12, 12);
 }
 
+double strokeSpan(const QPolygonF& stroke) {
+    const QRectF box = stroke.boundingRect();
+    return QLineF(box.topLeft(), box.bottomRight()).length();
+}
+
+/// One side of a stroke: the inside of a loop. Any other stroke continues straight on from both ends, out of the view.
+QPolygonF sideOfStroke(QPolygonF stroke, QSize view) {
+    const QLineF ends(stroke.first(), stroke.last());
+    if (ends.length() <= strokeSpan(stroke) / 2) return stroke;
+    const QPointF beyond = (ends.p2() - ends.p1()) / ends.length() * (view.width() + view.height());
+    const QPointF aside(beyond.y(), -beyond.x());
+    stroke << ends.p2() + beyond << ends.p2() + beyond + aside << ends.p1() - beyond + aside << ends.p1() - beyond;
+    return stroke;
+}
+
 }  // namespace
 
 std::map<ActorId, QRectF> StageView::Private::cards(QPointF point) const {
@@ -96,10 +111,10 @@ void StageView::Private::paintDraggedClient(QPainter& p) const {
 // Only the Overview draws a client at a place in the network. In other views, it goes with its server.
 SplitOff StageView::Private::sidesOfLine() const {
     const bool placesClients = kinds[paneAt(pressAt)] == ViewKind::Overview;
+    const QPolygonF side = sideOfStroke(stroke, q->size());
     SplitOff split;
     for (const auto& [actor, card] : cards(pressAt)) {
-        const QPointF to = card.center() - cut.p1();
-        if (actor.isServer() || placesClients) split[actor] = cut.dx() * to.y() - cut.dy() * to.x() < 0;
+        if (actor.isServer() || placesClients) split[actor] = side.containsPoint(card.center(), Qt::OddEvenFill);
     }
     return split;
 }
@@ -110,7 +125,7 @@ void StageView::Private::finishLine() {
     const SplitOff split = sidesOfLine();
     const auto isDrawn = [&split](const ServerView& s) { return split.contains(s.id); };  // a view may fold servers
     const std::optional<Partition> partition = partitionFor(*view, split);
-    if (cut.length() <= kSlip || !partition || !std::ranges::all_of(view->servers, isDrawn)) return;
+    if (strokeSpan(stroke) <= kSlip || !partition || !std::ranges::all_of(view->servers, isDrawn)) return;
     q->setPartitionMode(false);
     emit q->commandRequested(*partition);
 }
@@ -146,7 +161,7 @@ void StageView::splitPicked() {
 }
 
 void StageView::Private::paintSides(QPainter& p) const {
-    const bool hasLine = drag == Drag::Line && cut.length() > 2;
+    const bool hasLine = drag == Drag::Line;
     if (!view || (!hasLine && !partitioning)) return;
     const QColor ink = theme.color(Ink::Down);
     const SplitOff split = completeSplit(*view, hasLine ? sidesOfLine() : picked);
@@ -154,12 +169,11 @@ void StageView::Private::paintSides(QPainter& p) const {
         if (const auto side = split.find(actor); side != split.end())
             outlineCard(p, card, side->second ? ink : theme.color(Ink::LineStrong), side->second);
     if (!hasLine) return;
-    // The line cuts the whole view, not only where it was dragged.
-    const QPointF beyond = (cut.p2() - cut.p1()) / cut.length() * (q->width() + q->height());
     p.setPen(QPen(ink, 1.5, Qt::DashLine));
-    p.drawLine(cut.p1() - beyond, cut.p2() + beyond);
-    p.setPen(QPen(ink, 3.5, Qt::SolidLine, Qt::RoundCap));
-    p.drawLine(cut);
+    p.setBrush(Qt::NoBrush);
+    p.drawPolygon(sideOfStroke(stroke, q->size()));
+    p.setPen(QPen(ink, 3.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    p.drawPolyline(stroke);
 }
 
 }  // namespace zab

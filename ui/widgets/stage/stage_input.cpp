@@ -105,6 +105,7 @@ void StageView::mousePressEvent(QMouseEvent* e) {
     const ShapeGroup* thing = d->scene.at(e->position());
     d->pressed = thing ? thing->target : HitTarget{};
     d->pressAt = e->position();
+    d->stroke = QPolygonF{d->pressAt};
     d->grabOffset = thing ? thing->bounds.center() - e->position() : QPointF();
     d->drag = Private::Drag::Pressed;
 }
@@ -133,6 +134,7 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
     }
     if (d->drag == Private::Drag::Pan) return d->panTree(d->grabOffset - at);
     d->cut = QLineF(d->pressAt, at);
+    d->stroke << at;
     update();
     if (d->drag != Private::Drag::Server) return;
     const QRectF area = d->paneOf(pane);

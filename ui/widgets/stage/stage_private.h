@@ -39,6 +39,7 @@ struct StageView::Private {
     HitTarget pressed;
     QPointF pressAt, grabOffset;
     QLineF cut;
+    QPolygonF stroke;       ///< where the pointer has been since it was pressed
     int wheelTurn = 0;      ///< less than a notch
     bool keyboard = false;  ///< the selection was made with keys, so it has a frame and keeps the arrow keys
 

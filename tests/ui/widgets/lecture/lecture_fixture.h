@@ -80,13 +80,14 @@ protected:
         menu->close();
         QFAIL(qPrintable("the menu does not offer " + text));
     }
-    void drag(QPoint from, QPoint to) {
-        QTest::mousePress(&stage(), Qt::LeftButton, {}, from);
-        for (const QPoint at : {(from + to) / 2, to}) {
+    void drag(QPoint from, QPoint to) { dragAlong({from, (from + to) / 2, to}); }
+    void dragAlong(const std::vector<QPoint>& points) {
+        QTest::mousePress(&stage(), Qt::LeftButton, {}, points.front());
+        for (const QPoint at : points) {
             QMouseEvent move(QEvent::MouseMove, at, stage().mapToGlobal(at), Qt::NoButton, Qt::LeftButton, {});
             QApplication::sendEvent(&stage(), &move);
         }
-        QTest::mouseRelease(&stage(), Qt::LeftButton, {}, to);
+        QTest::mouseRelease(&stage(), Qt::LeftButton, {}, points.back());
         rest();
     }
     /// Clicks Partition, and drags a straight line between these cards and all other servers and clients.

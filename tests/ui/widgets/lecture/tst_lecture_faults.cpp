@@ -121,6 +121,18 @@ private slots:
         }
     }
 
+    void aPartitionFollowsAnArcOrALoop() {
+        click("fault.partition");
+        const QRect two = (drawn(serverCard(4))->bounds | drawn(serverCard(5))->bounds).toRect();
+        dragAlong({two.topLeft(), two.topRight(), two.bottomRight()});
+        QCOMPARE(lastLine(), "partition S1 S2 S3 | S4 S5");
+        click("fault.heal");
+        click("fault.partition");
+        const QRect one = drawn(serverCard(2))->bounds.toRect();
+        dragAlong({one.topLeft(), one.topRight(), one.bottomRight(), one.bottomLeft(), one.topLeft()});
+        QCOMPARE(lastLine(), "partition S1 S3 S4 S5 | S2");
+    }
+
     void sidesAreChosenByClicks() {
         click("write");
         click("fault.partition");
