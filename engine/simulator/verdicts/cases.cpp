@@ -118,6 +118,15 @@ bool Hearing::isSettling(SimTime time) const {
            });
 }
 
+bool Hearing::isLineMoving(const std::string& path, SimTime time) const {
+    return world.now() < time + sec(5) && std::ranges::any_of(world.clients(), [&](const auto& host) {
+               const Client& c = host->client;
+               const RecipePart* part = c.recipes().find(path);
+               return part && isChain(part->kind) && !part->znode.empty() && c.isAlive() && !host->frozen &&
+                      (c.state() != Client::State::Connected || c.outstanding() > 0) && !isStranded(c.id());
+           });
+}
+
 TxnRef Hearing::proposed(const Event& e) const {
     const Leading* role = leading(e.actor.server());
     if (!role) return nullptr;

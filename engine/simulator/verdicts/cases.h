@@ -35,6 +35,8 @@ struct Hearing : Reach {
 
     /// Packets, fsyncs or callbacks that follow closely on what happened at `time` are still to come.
     bool isSettling(SimTime time) const;
+    /// Since `time`, a client in line at `path` is still reconnecting, or finding out whether its turn has come.
+    bool isLineMoving(const std::string& path, SimTime time) const;
     /// The transaction of a ProposalMade event of this step.
     TxnRef proposed(const Event& e) const;
 

@@ -150,6 +150,7 @@ private:
                         : linked(server, c.id()) && !frozen.has(server)) {
             if (!serving.has(server) || !obstacleOf(*this, c.id())) return;
             const ServerId leader = replica(server).leader();
+            if (!endsBy(server, kNever) && !endsBy(leader, kNever)) return;  // nobody knows how long they will last
             if (endsBy(server, deadline) || (passes(leader, server) && endsBy(leader, deadline)))
                 return;  // it hangs up
         }

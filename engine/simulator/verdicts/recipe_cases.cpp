@@ -53,6 +53,7 @@ Ruling RecipeCase::judge(const Hearing& h) {
     const bool hasPlace = part->state == RecipeState::Holding || part->state == RecipeState::Waiting;
     if (m_done == kNever && (isOver || (hasPlace && m_step == Step::Start))) m_done = h.world.now();
     if (m_done == kNever || (!isOver && !hasPlace)) return Ruling::waiting(h, m_client);
+    if (m_hasReleased && !m_handover && h.isLineMoving(m_path, m_done)) return {};
     return h.isSettling(m_done) ? Ruling() : standing(*part, h);
 }
 

@@ -95,7 +95,11 @@ Ruling SessionCase::judgeEnded(const Hearing& h) const {
         return Ruling::closed(client.recipes().empty() ? Topic::Ensemble : Topic::Lock,
                               clauseOf(m_clientKnows ? ClauseId::LearnedOfExpiry : ClauseId::SessionGone, m_client));
     }
-    if (h.isSettling(m_ended)) return {};
+    const auto passesOn = [&](const std::string& znode) {
+        return h.isLineMoving(std::string(parentPath(znode)), m_ended);
+    };
+    if (h.isSettling(m_ended) || (!m_handover && std::ranges::any_of(ephemeralsClosedBy(*m_close), passesOn)))
+        return {};
     Ruling ruling = Ruling::closed(ephemeralsClosedBy(*m_close).empty() ? Topic::Ensemble : Topic::Znode, ending());
     if (m_handover) ruling.clauses.push_back(*m_handover);
     else m_fired.addTo(ruling);

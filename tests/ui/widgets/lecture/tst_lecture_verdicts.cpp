@@ -45,7 +45,7 @@ private slots:
         chooseFromMenu(serverCard(2), "Cut S2 off");
         clickOn(serverCard(2));
         click("read");
-        QCOMPARE(caption(), "C2 cannot connect yet: a session needs the leader, and S2 gets no reply from S5.");
+        expectCaption("C2 cannot connect yet: a session needs the leader, and S2 gets no reply from S5.");
     }
 
     void aCrashedHolderKeepsTheLockUntilItsSessionExpires() {
@@ -73,7 +73,7 @@ private slots:
         click("run.play");
         expectCaption("^The resource accepted C2's write");
         chooseFromMenu(lockCard(1), "C1 writes to the resource with its token");
-        QCOMPARE(caption(), "C1 is frozen, so its request waits until it thaws.");
+        expectCaption("C1 is frozen, so its request waits until it thaws.");
         chooseFromMenu(lockCard(1), "Thaw");
         click("run.play");
         expectCaption("^The resource rejected C1's write: token 1:\\d\\d is older than 1:\\d\\d\\.");

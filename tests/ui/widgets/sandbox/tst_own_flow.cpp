@@ -87,6 +87,8 @@ private slots:
         choose(ServerId{3}, "Write through S3");
         confirm("/x/y");
         QCOMPARE(caption(), "S3 told C3 that /x/y does not exist (NONODE).");
+        QCOMPARE(message("request"), "That znode does not exist yet.");
+        activate();
         press(Qt::Key_Return, Qt::ControlModifier);
         QVERIFY2(caption().startsWith("C3 created /x/y with the value “value 1” through S3."), qPrintable(caption()));
         m_window->client().execute(CutLink{ServerId{1}, {}});

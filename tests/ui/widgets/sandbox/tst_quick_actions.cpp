@@ -76,14 +76,15 @@ private slots:
         click("write");
         action("client.plays").setChecked(true);
         click("read");
-        expectAnswer("C\\d read /a from S\\d: “value \\d”\\.");
+        expectAnswer("C\\d read /a from S\\d: “value \\d”\\. C\\d wrote [^.]*\\. C\\d's watch fired: \\w+\\.");
     }
 
     void aWriteThatWasNeverSentIsNotInDoubt() {
         for (int server = 1; server <= 3; ++server) clickPower(server);
         playAtFullSpeed();
+        click("run.play");
         click("write");
-        expectAnswer("C1 cannot connect: it reaches no server that has a leader\\.");
+        expectAnswer(".* C1 cannot connect: it reaches no server that has a leader\\.");
         click("run.play");
         expectAnswer("C1 had no connection, so its request was never sent .*");
     }
@@ -105,7 +106,7 @@ private slots:
         shell().show("locks");
         rest();
         click("release");
-        expectAnswer("C1 released the lock /lock\\. C2 was next in line and got /lock\\.");
+        expectAnswer("C1 released the lock /lock\\. C2 was next in line and got /lock\\.( S\\d took over .*)?");
         QCOMPARE(holder(), ClientId{2});
     }
 
