@@ -162,6 +162,23 @@ void CallCase::addSpentWatch(Ruling& ruling, const Hearing& h) const {
     h.record.watches.erase(spent);
 }
 
+// A watch of the other kind on the znode or its parent is one that students expect to fire.
+void CallCase::addUnmovedWatch(Ruling& ruling, const Hearing& h) const {
+    const bool setsData = m_request.op() == OpCode::SetData;
+    if (m_error != ErrorCode::Ok || (!setsData && !isCreate(m_request.op()) && m_request.op() != OpCode::Delete))
+        return;
+    for (const Record::Watch& w : h.record.watches) {
+        const Client& watcher = h.client(w.client);
+        const bool isParent = w.path != m_request.path() && w.path == parentPath(m_request.path());
+        const bool isNear = w.isOfChildren ? setsData && (isParent || w.path == m_request.path()) : isParent;
+        if (!isNear || w.firedAt.value != 0 || !watcher.isAlive() ||
+            !(w.isOfChildren ? watcher.watches().child() : watcher.watches().data()).contains(w.path))
+            continue;
+        return ruling.clauses.push_back(
+            clauseOf(w.isOfChildren ? ClauseId::ChildWatchStays : ClauseId::DataWatchStays, w.client, w.path));
+    }
+}
+
 Ruling CallCase::judge(const Hearing& h) {
     if (m_ended == kNever && h.client(m_client).state() == Client::State::Dead) m_ended = h.world.now();
     if (m_ended == kNever) {
@@ -177,6 +194,7 @@ Ruling CallCase::judge(const Hearing& h) {
     if (m_stale) ruling.clauses.push_back(*m_stale);
     m_fired.addTo(ruling);
     addSpentWatch(ruling, h);
+    if (ruling.clauses.size() == 1) addUnmovedWatch(ruling, h);
     if (ruling.clauses.size() == 1 && m_isCommitted && m_error == ErrorCode::Ok &&
         (m_wasStuck || h.inService() != h.all))
         ruling.clauses.push_back(clauseOf(ClauseId::CommittedBy, m_zxid, m_acks));

@@ -151,15 +151,17 @@ Ruling Ruling::waiting(const Hearing& h, ClientId client) {
 void FiredWatches::see(const Event& e, const Hearing& h, Zxid write) {
     if (e.kind != EventKind::WatchFired || write.value == 0 || h.applied != write) return;
     clients.insert(e.peer.client());
-    type = fields::Watch{{e}}.type();
+    types.insert(fields::Watch{{e}}.type());
 }
 
 void FiredWatches::addTo(Ruling& ruling) const {
     if (clients.empty()) return;
     ruling.topic = Topic::Znode;
-    ruling.clauses.push_back(clients.size() == 1
-                                 ? clauseOf(ClauseId::Notified, *clients.begin(), std::string(watchEventName(type)))
-                                 : clauseOf(ClauseId::ManyNotified, static_cast<int>(clients.size())));
+    if (clients.size() > 1)
+        return ruling.clauses.push_back(clauseOf(ClauseId::ManyNotified, static_cast<int>(clients.size())));
+    ruling.clauses.push_back(clauseOf(types.size() == 1 ? ClauseId::Notified : ClauseId::NotifiedTwice,
+                                      *clients.begin(), std::string(watchEventName(*types.begin())),
+                                      std::string(watchEventName(*types.rbegin()))));
 }
 
 }  // namespace zab::verdicts

@@ -71,7 +71,7 @@ struct FiredWatches {
     void addTo(Ruling& ruling) const;
 
     std::set<ClientId> clients;
-    WatchEventType type = WatchEventType::None;
+    std::set<WatchEventType> types;
 };
 
 class CallCase {
@@ -87,6 +87,7 @@ private:
     Clause success(const Reply& reply, const Hearing& h) const;
     Clause failure() const;
     void addSpentWatch(Ruling& ruling, const Hearing& h) const;
+    void addUnmovedWatch(Ruling& ruling, const Hearing& h) const;
     Ruling judgeUnanswered(const Hearing& h) const;
 
     ClientId m_client;
@@ -184,7 +185,7 @@ public:
 private:
     struct Recovery {
         SyncMode mode = SyncMode::None;
-        bool wasBehind = false;
+        bool wasBehind = false, wasEmpty = false;
         Zxid surplus{};  ///< its first write that was never committed
     };
     void seeSync(const Event& e, const Hearing& h);

@@ -34,10 +34,15 @@ ZAB_CLAUSE(WatchesData, QT_TRANSLATE_NOOP("Verdict", "%1 set a watch for the nex
 ZAB_CLAUSE(WatchesCreation, QT_TRANSLATE_NOOP("Verdict", "%1 set a watch for the creation of %2."))
 ZAB_CLAUSE(WatchesChildren, QT_TRANSLATE_NOOP("Verdict", "%1 set a watch on the children of %2."))
 ZAB_CLAUSE(Notified, QT_TRANSLATE_NOOP("Verdict", "%1's watch fired: %2."))
+ZAB_CLAUSE(NotifiedTwice, QT_TRANSLATE_NOOP("Verdict", "%1's watches fired: %2 and %3."))
 ZAB_CLAUSE(ManyNotified, QT_TRANSLATE_NOOP("Verdict", "The watches of %1 clients fired."))
 ZAB_CLAUSE(WatchSpent,
            QT_TRANSLATE_NOOP("Verdict",
                              "%1 was not notified: its watch fired at write %2, and a watch fires only once."))
+ZAB_CLAUSE(ChildWatchStays,
+           QT_TRANSLATE_NOOP("Verdict", "%1's child watch on %2 did not fire: no child was created or deleted."))
+ZAB_CLAUSE(DataWatchStays,
+           QT_TRANSLATE_NOOP("Verdict", "%1's data watch on %2 did not fire: it ignores that znode's children."))
 
 // What became of a write
 ZAB_CLAUSE(CommittedBy, QT_TRANSLATE_NOOP("Verdict", "Write %1 was committed with ACKs from %2."))
@@ -150,6 +155,8 @@ ZAB_CLAUSE(Rejoined, QT_TRANSLATE_NOOP("Verdict", "%1 synchronized with %2 and s
            QT_TRANSLATE_NOOP("Verdict", "%1 synchronized with %2 and serves clients again."))
 ZAB_CLAUSE(RejoinedByDiff, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and got the missing writes in a DIFF."))
 ZAB_CLAUSE(RejoinedBySnap, QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and got a full snapshot."))
+ZAB_CLAUSE(RejoinedEmpty,
+           QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 without any write to build on, and got a full snapshot."))
 ZAB_CLAUSE(Discarded,
            QT_TRANSLATE_NOOP("Verdict", "%1 joined %2 and discarded all uncommitted writes, starting with %3."))
 

@@ -145,6 +145,7 @@ private:
     void ofConnection(const Client& c) {
         const ServerId server = c.server();
         const bool isConnected = c.state() == Client::State::Connected;
+        if (!isConnected && isStranded(c.id())) return;  // each attempt ends like the last
         const SimTime deadline = c.lastHeard() + (isConnected ? c.readTimeout() : c.connectTimeout());
         if (isConnected ? passes(server, c.id()) && !frozen.has(server)
                         : linked(server, c.id()) && !frozen.has(server)) {

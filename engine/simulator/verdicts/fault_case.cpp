@@ -115,7 +115,7 @@ void FaultCase::see(const Event& e, const Hearing& h) {
 
 void FaultCase::seeSync(const Event& e, const Hearing& h) {
     const fields::Sync sync{e};
-    Recovery recovery{sync.mode(), sync.peerLast() < sync.maxCommitted()};
+    Recovery recovery{sync.mode(), sync.peerLast() < sync.maxCommitted(), sync.peerLast().value <= 0};
     const TxnLog& log = h.replica(e.peer.server()).disk().log;
     if (sync.mode() != SyncMode::Diff && log.last() == sync.peerLast() && log.last().epoch() < h.record.epoch &&
         h.input.checker.violations().empty())
@@ -181,7 +181,7 @@ void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
         }
         const Recovery& r = found->second;
         ClauseId id = r.mode == SyncMode::Diff && r.wasBehind ? ClauseId::RejoinedByDiff : ClauseId::Rejoined;
-        if (r.mode == SyncMode::Snap) id = ClauseId::RejoinedBySnap;
+        if (r.mode == SyncMode::Snap) id = r.wasEmpty ? ClauseId::RejoinedEmpty : ClauseId::RejoinedBySnap;
         if (r.surplus.value != 0) id = ClauseId::Discarded;
         if (id != ClauseId::Rejoined) ruling.topic = Topic::Recovery;
         groups[{id, r.surplus}].add(s);

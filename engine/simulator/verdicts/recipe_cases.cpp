@@ -51,6 +51,10 @@ Ruling RecipeCase::judge(const Hearing& h) {
     if (!part || !client.isAlive()) return Ruling::closed(Topic::Lock, clauseOf(ClauseId::Finished, m_client, m_path));
     const bool isOver = part->state == RecipeState::Done || part->state == RecipeState::Lost;
     const bool hasPlace = part->state == RecipeState::Holding || part->state == RecipeState::Waiting;
+    // A release that lost its connection deletes the znode in the background, after reconnecting.
+    const bool hasCalls = client.state() != Client::State::Connected || client.outstanding() > 0;
+    if (m_done == kNever && m_step == Step::Leave && hasCalls && client.load().outstanding == 0)
+        return Ruling::waiting(h, m_client);
     if (m_done == kNever && (isOver || (hasPlace && m_step == Step::Start))) m_done = h.world.now();
     if (m_done == kNever || (!isOver && !hasPlace)) return Ruling::waiting(h, m_client);
     if (m_hasReleased && !m_handover && h.isLineMoving(m_path, m_done)) return {};

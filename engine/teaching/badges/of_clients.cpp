@@ -38,6 +38,11 @@ bool mayHaveClosed(const Facts& f, const ServerView& s, SessionId session, Zxid 
     return s.diskSnapshot > known;
 }
 
+/// Not once the leader has decided to expire it, even if that is not committed yet.
+bool staysAlive(const Facts& f, SessionId session) {
+    return f.lives(session) && f.world.host(f.leader->id).server.canExpire(session);
+}
+
 }  // namespace
 
 Said noLeaderNoEnd(const Facts& f) {
@@ -157,7 +162,7 @@ Said sessionOverUntold(const Facts& f) {
 Said deadClientStands(const Facts& f) {
     for (const ClientView& view : f.view.clients) {
         const Client& c = f.client(view.id);
-        if (c.state() != Client::State::Dead || !f.lives(c.lastSession())) continue;
+        if (c.state() != Client::State::Dead || !staysAlive(f, c.lastSession())) continue;
         const std::vector<std::string> znodes = f.leader->tree.ephemeralsOf(c.lastSession());
         return znodes.empty() ? tell(CaptionId::DeadClientSession, c.id())
                               : tell(CaptionId::DeadClientZnode, c.id(), znodes.front());
@@ -167,13 +172,13 @@ Said deadClientStands(const Facts& f) {
 
 Said clientFrozen(const Facts& f) {
     for (const ClientView& c : f.view.clients)
-        if (c.frozen && f.lives(c.session)) return tell(CaptionId::ClientFrozen, c.id);
+        if (c.frozen && staysAlive(f, c.session)) return tell(CaptionId::ClientFrozen, c.id);
     return {};
 }
 
 Said clientCut(const Facts& f) {
     for (const ClientView& c : f.view.clients) {
-        if (c.cut && f.lives(c.session)) return tell(CaptionId::ClientCut, c.id);
+        if (c.cut && staysAlive(f, c.session)) return tell(CaptionId::ClientCut, c.id);
         if (c.connected && (setOf(c.cutFrom).has(c.server) || (c.at && !f.linked(c.at, c.server))))
             return tell(CaptionId::ClientLinkCut, c.id, c.server);
     }

@@ -36,6 +36,11 @@ private slots:
         row("C1 connect S2", "C1 kept its session and is connected to S2.");
         row("C1 set /a \"x\" version 7", "S1 told C1 that /a has a different version (BADVERSION).");
         row("C1 set /a \"%1<b>\"", "C1 wrote “%1<b>” to /a through S1.");
+        row("C1 children / watch;run 1s;C1 set /a \"x\"", "* C1's child watch on / did not fire: *");
+        row("C1 get /a watch;run 1s;C1 create /a/b", "* C1's data watch on /a did not fire: *");
+        row("C1 children / watch;C1 get /a watch;run 1s;C1 delete /a",
+            "* C1's watches fired: NodeDeleted and NodeChildrenChanged.");
+        row("crash S2;wipe S2;start S2", "S2 joined S3 without any write to build on, and got a full snapshot. *");
         row("fsync S2 1s", "An fsync on S2 now takes 1 s. A write waits only for the fastest quorum of disks: 5 ms.");
         row("fill S2;C1 delete /a;run 13s", "S2 cannot serve clients with a full disk. S3 still has a quorum *");
         row("C1 provide /s \"a:80\";C2 connect S2;run 1s;C2 lookup /s",

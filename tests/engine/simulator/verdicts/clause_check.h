@@ -166,6 +166,13 @@ private:
             case WatchesCreation:
             case WatchesChildren:
                 return find(K::WatchSet, {}, [&](const Event& e) { return isForClient(e) && atPath()(e); });
+            case ChildWatchStays:
+            case DataWatchStays:
+                return std::ranges::any_of(client().watches, [this](const ClientWatchView& w) {
+                    return w.path == text(2) &&
+                           (w.kind == ClientWatchView::Kind::Child) == (m_clause.id == ChildWatchStays);
+                });
+            case NotifiedTwice:
             case Notified:
                 return find(K::WatchFired, {}, [&](const Event& e) {
                     return isForClient(e) && watchEventName(fields::Watch{{e}}.type()) == text(2);
@@ -421,6 +428,7 @@ private:
             case Resumed: return each([&](const ServerView& s) { return follows(s) && !find(K::RoundStarted, s.id); });
             case Rejoined: return joinedBy(MessageType::UpToDate);
             case RejoinedByDiff: return joinedBy(MessageType::Diff) && joinedBy(MessageType::Proposal);
+            case RejoinedEmpty:
             case RejoinedBySnap: return joinedBy(MessageType::Snap);
             case Discarded:
                 return !find(K::Committed, {}, about(get<Zxid>(3)), 0) && each([&](const ServerView& s) {
