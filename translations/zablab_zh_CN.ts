@@ -18772,10 +18772,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 失去过半支持，退位了。</translation>
     </message>
     <message>
-        <source>The best candidates tie on epoch and zxid, so the largest id wins: %1 switched to %2.</source>
-        <translation>最优的几个候选者 epoch 和 zxid 都相同，所以 myid 最大的胜出：%1 改投 %2。</translation>
-    </message>
-    <message>
         <source>%2&apos;s zxid, %3, is the highest, so %1 switched to %2.</source>
         <translation>%2 的 zxid（%3）最大，所以 %1 改投 %2。</translation>
     </message>
@@ -18946,6 +18942,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 counted the votes for %2: %3 so far, %4 needed.</source>
         <translation>%1 统计了 %2 的票数：已有 %3 票，需要 %4 票。</translation>
+    </message>
+    <message>
+        <source>Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.</source>
+        <translation>在 epoch 和 zxid 最大的候选者中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
     </message>
 </context>
 <context>
@@ -19665,6 +19665,22 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>After %1, %2 is still waiting.</source>
         <translation>过了 %1，%2 仍在等待。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watches fired: %2 and %3.</source>
+        <translation>%1 的监听被触发：%2 和 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s child watch on %2 did not fire: no child was created or deleted.</source>
+        <translation>%1 对 %2 的子节点监听没有触发：没有子节点被创建或删除。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s data watch on %2 did not fire: it ignores that znode&apos;s children.</source>
+        <translation>%1 对 %2 的数据监听没有触发：它不关心该节点的子节点。</translation>
+    </message>
+    <message>
+        <source>%1 joined %2 without any write to build on, and got a full snapshot.</source>
+        <translation>%1 加入 %2 时还没有任何写入，于是收到了完整的快照。</translation>
     </message>
 </context>
 <context>
@@ -21812,6 +21828,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Leader %1</source>
         <translation>leader %1</translation>
+    </message>
+    <message>
+        <source>received by %1</source>
+        <translation>%1 收到的</translation>
+    </message>
+    <message>
+        <source>in %1&apos;s tree</source>
+        <translation>%1 上</translation>
+    </message>
+    <message>
+        <source>old epoch</source>
+        <translation>epoch 旧</translation>
+    </message>
+    <message>
+        <source>old zxid</source>
+        <translation>zxid 旧</translation>
+    </message>
+    <message>
+        <source>why %1 beat %2</source>
+        <translation>%1 为什么胜过 %2</translation>
     </message>
 </context>
 <context>
@@ -25658,6 +25694,10 @@ S%1 多一次写入</translation>
     <message>
         <source>A lecture, server logs, or a zoo.cfg</source>
         <translation>课堂、服务器日志或 zoo.cfg</translation>
+    </message>
+    <message>
+        <source>This is the sandbox as you left it.</source>
+        <translation>这是你上次离开时的沙盒。</translation>
     </message>
 </context>
 <context>
