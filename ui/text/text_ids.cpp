@@ -106,7 +106,7 @@ QString TextIds::currentLiteral(const QString& idStart, const QString& literal, 
 }
 
 std::string TextIds::withCurrentWording(const std::string& bytes) const {
-    if (!bytes.starts_with("version 3")) return bytes;
+    if (!bytes.starts_with("version 3") && !bytes.starts_with("version 4")) return bytes;
     const bool translates = bytes.find("translate \"") != std::string::npos;
     std::string result;
     QString script;

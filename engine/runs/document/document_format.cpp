@@ -4,6 +4,7 @@
 #include "engine/script/language/lexer.h"
 #include "engine/script/language/words.h"
 
+#include <algorithm>
 #include <set>
 
 namespace zab {
@@ -65,8 +66,11 @@ std::string headOfBranch(const SavedFuture& future) {
 }  // namespace
 
 std::string formatDocument(const Document& document) {
-    std::string out =
-        "version " + std::to_string(script::kDocumentVersion) + "\nshown " + std::to_string(document.shown + 1);
+    const bool hasUndoPoints = std::ranges::any_of(document.futures, [](const SavedFuture& branch) {
+        return !branch.actions.empty() || branch.start != RunPlace();
+    });
+    const std::int64_t version = hasUndoPoints ? script::kDocumentVersion : script::kFirstDocumentVersion;
+    std::string out = "version " + std::to_string(version) + "\nshown " + std::to_string(document.shown + 1);
     if (document.beside != BranchInfo::kNone) out += " beside " + std::to_string(document.beside + 1);
     out += document.view.empty() ? "\n" : "\nview " + script::quoted(document.view) + "\n";
     for (const SavedFuture& future : document.futures) {

@@ -271,7 +271,8 @@ std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const 
     std::string held;
     const std::string_view text = script::asUtf8(bytes, held);
     const std::int64_t version = versionAtTop(text);
-    if (version == script::kDocumentVersion) return DocumentReader(file).read(text);
+    if (version >= script::kFirstDocumentVersion && version <= script::kDocumentVersion)
+        return DocumentReader(file).read(text);
     auto parsed = parseScript(bytes, file, {}, readFile);
     const bool isSavedRun = version > 0 && version <= script::kRunVersion;
     const std::string_view torn =
