@@ -192,10 +192,14 @@ void Branches::redo() {
         marks = now.bookmarks;
     }
     const RunPlace shared = branch.actions->back().before;
+    const auto isLost = [&](const Bookmark& mark) { return id == m_shownId && mark.at > shared; };
+    if (std::erase_if(marks, isLost) > 0) {  // the restored run lacks their moments, so their run stays beside it
+        Branch& marked = m_all[m_nextId] = std::move(m_all.at(id));
+        marked.info.id = m_nextId++;
+    }
     m_all[id] = std::move(branch);
     setShown(id);
-    for (Bookmark& mark : marks)
-        if (mark.at <= shared) setBookmark(std::move(mark));
+    for (Bookmark& mark : marks) setBookmark(std::move(mark));
     if (beside != BranchInfo::kNone) compare(beside);
 }
 

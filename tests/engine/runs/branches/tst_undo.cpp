@@ -48,6 +48,23 @@ private slots:
         QCOMPARE(state(), after);
     }
 
+    void redoKeepsABookmarkThatWasAddedAfterUndo() {
+        openSandbox();
+        toggle(5);
+        const QString after = state();
+        m_branches->undo();
+        wait(sec(3));
+        m_branches->setBookmark({placeOf(m_branches->shown()), "mine"});
+        m_branches->redo();
+        QCOMPARE(state(), after);
+        reopen(saved());
+        const BranchInfo marked = m_branches->infos().back();
+        QCOMPARE(marked.bookmarks.size(), 1U);
+        QVERIFY(marked.kept && marked.bookmarks.front().note == "mine");
+        m_branches->show(marked.id, false);
+        QVERIFY(isUp(5));
+    }
+
     void aScriptWithoutCaptionsContinuesAfterUndo() {
         m_branches->open(scriptOf("servers 5\nstart all\nrun 2s\ncrash S5\nrun 1s\n"));
         wait(sec(1));
