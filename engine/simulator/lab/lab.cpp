@@ -62,7 +62,8 @@ void Lab::endStep(EventId first, const Command* command) {
     if (m_trace.size() != first + 1 || !isLessonText(m_trace.at(first).kind)) ++m_lastStep.steps;
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
-    if (m_checks && m_trace.keeps()) {
+    if (m_checks && m_steps) {
+        for (EventId id = std::max(first, m_trace.firstKept()); id < m_trace.size(); ++id) m_commits.observe(m_trace.at(id), m_world);
         const Outage outage = commits().outages.empty() ? Outage{.to = {}} : commits().outages.back();
         m_referee.observe({m_world, m_checker, first, command, outage.from, outage.to}, m_trace);
     }
@@ -88,7 +89,6 @@ void Lab::check(EventId first) {
         const Event& e = m_trace.at(id);
         m_checker.observe(e);
         m_recipes.observe(e, m_trace);
-        m_commits.observe(e, m_world);
         if (id < ofStep && (e.kind >= EventKind::ClientStands || e.kind == EventKind::LinkCut || e.kind == EventKind::LinkHealed)) judge(e);
     }
     for (std::size_t i = before; i < m_checker.violations().size(); ++i) {

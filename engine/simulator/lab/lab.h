@@ -90,7 +90,7 @@ public:
     static constexpr std::int64_t kMostLogged = 512 * 1024 * 1024;   ///< bytes in the log of one server; looked at now and then
     /// nullptr without a kept trace, and after stopTrackingSteps().
     const StepTracker* steps() const { return m_steps.get(); }
-    /// For a run that nobody steps through: it saves the time of looking ahead.
+    /// For a run that nobody steps through: it saves the time that steps, verdicts and commits() take.
     void stopTrackingSteps() { m_steps.reset(); }
     /// What the last step was about.
     const StepSubject& subject() const;
