@@ -47,6 +47,16 @@ std::vector<TakenAction> actionsOfOlderFile(const Lab& lab, const BranchInfo& in
     return actions;
 }
 
+/// Bookmarks and the requests of real clients are not part of an action, so Undo must not destroy them.
+bool hasOtherWorkAfter(RunPlace place, const Lab& lab, const BranchInfo& info) {
+    const auto isRealRequest = [](const LoggedCommand& logged) {
+        const auto* sent = std::get_if<RealSend>(&logged.command);
+        return sent && sent->xid != kPingXid;
+    };
+    return std::ranges::any_of(info.bookmarks, [place](const Bookmark& mark) { return mark.at > place; }) ||
+           std::ranges::any_of(commandsFromStep(lab, place.step), isRealRequest);
+}
+
 }  // namespace
 
 void Branches::beginAction() { m_begun.emplace(m_shownId, placeOf(shown())); }
@@ -156,17 +166,31 @@ void Branches::undo() {
     Branch& branch = m_all.at(id);
     const TakenAction action = branch.actions->back();
     shown().player.dropGoal();
-    Branch asItWas{.info = branch.info,
-                   .run = std::make_unique<PlayedRun>(shown()),
-                   .lesson = branch.lesson,
-                   .isSaved = branch.isSaved,
-                   .start = branch.start,
-                   .actions = branch.actions,
-                   .hasActionsInScript = branch.hasActionsInScript};
+    const auto copyOf = [](const Branch& original) {
+        return Branch{.info = original.info,
+                      .run = std::make_unique<PlayedRun>(*original.run),
+                      .lesson = original.lesson,
+                      .isSaved = original.isSaved,
+                      .start = original.start,
+                      .actions = original.actions,
+                      .hasActionsInScript = original.hasActionsInScript};
+    };
+    Branch asItWas = copyOf(branch);
+    const bool hasOtherWork = hasOtherWorkAfter(action.before, shown().lab, branch.info);
     goTo(shown(), action.before);
-    if (!action.startsBranch || !returnToParent(branch)) cutOff(branch);
-    else if (branch.info.kept) branch.run = std::make_unique<PlayedRun>(*asItWas.run);
-    else prune(id);
+    if (!action.startsBranch || !returnToParent(branch)) {
+        if (hasOtherWork) {
+            Branch& pinned = m_all[m_nextId] = copyOf(asItWas);
+            pinned.info.id = m_nextId++;
+            pinned.info.kept = true;
+        }
+        cutOff(branch);
+    } else if (branch.info.kept || hasOtherWork) {
+        branch.info.kept = true;
+        branch.run = std::make_unique<PlayedRun>(*asItWas.run);
+    } else {
+        prune(id);
+    }
     if (const RunPlace cursor = placeOf(*asItWas.run); cursor < action.before) goTo(shown(), cursor);  // it lay ahead
     if (m_undone.size() == kMost) m_undone.erase(m_undone.begin());
     m_undone.push_back({std::move(asItWas), m_shownId});

@@ -48,6 +48,20 @@ private slots:
         QCOMPARE(state(), after);
     }
 
+    void undoKeepsABookmarkThatFollowedTheAction() {
+        openSandbox();
+        toggle(5);
+        wait(sec(3));
+        m_branches->setBookmark({placeOf(m_branches->shown()), "mine"});
+        m_branches->undo();
+        toggle(1);
+        reopen(saved());
+        const BranchInfo marked = m_branches->infos().back();
+        QCOMPARE(marked.bookmarks.size(), 1U);
+        m_branches->show(marked.id, false);
+        QVERIFY(isUp(1) && !isUp(5));
+    }
+
     void redoKeepsABookmarkThatWasAddedAfterUndo() {
         openSandbox();
         toggle(5);
