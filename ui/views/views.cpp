@@ -20,6 +20,7 @@
 namespace zab {
 namespace {
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the optional columns come last
 struct ViewSpec {
     ViewKind kind;
     const char* title;

@@ -8,20 +8,20 @@ namespace zab {
 namespace {
 
 struct ViewRow {
-    ViewKind kind;
     std::string_view name;
+    ViewKind kind;
     StepSize realSteps = StepSize::Milestone;
 };
 
 constexpr ViewRow kViewRows[] = {
-    {ViewKind::Overview, "overview"},
-    {ViewKind::Election, "election", StepSize::OfElection},
-    {ViewKind::Writes, "writes", StepSize::OfWrites},
-    {ViewKind::Logs, "logs", StepSize::OfLogs},
-    {ViewKind::Tree, "tree", StepSize::OfTree},
-    {ViewKind::Locks, "locks", StepSize::OfLocks},
-    {ViewKind::Cap, "cap"},
-    {ViewKind::All, "all"},
+    {"overview", ViewKind::Overview},
+    {"election", ViewKind::Election, StepSize::OfElection},
+    {"writes", ViewKind::Writes, StepSize::OfWrites},
+    {"logs", ViewKind::Logs, StepSize::OfLogs},
+    {"tree", ViewKind::Tree, StepSize::OfTree},
+    {"locks", ViewKind::Locks, StepSize::OfLocks},
+    {"cap", ViewKind::Cap},
+    {"all", ViewKind::All},
 };
 static_assert(hasRowForEachKind(kViewRows));
 

@@ -126,7 +126,6 @@ private:
     bool ofReply() const {
         const auto isOp = [](OpCode op) { return [op](const Event& e) { return fields::Call{e}.op() == op; }; };
         const auto isNamedOp = [this](const Event& e) { return opName(fields::Call{e}.op()) == text(2); };
-        const auto isForClient = [this](const Event& e) { return e.peer == actor(1); };
         switch (m_clause.id) {
             case Created:
             case CreatedEmpty:
@@ -162,6 +161,13 @@ private:
                 });
             case NoReply: return replied(get<ErrorCode>(2));
             case Abandoned: return !client().alive;
+            default: return ofWatch();
+        }
+    }
+
+    bool ofWatch() const {
+        const auto isForClient = [this](const Event& e) { return e.peer == actor(1); };
+        switch (m_clause.id) {
             case WatchesData:
             case WatchesCreation:
             case WatchesChildren:
