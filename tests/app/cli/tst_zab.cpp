@@ -298,6 +298,7 @@ private slots:
         }
     }
     void aRunThatIsTooBigEndsWithASentence() {
+        if (shell("ulimit -v 700000; \"$ZAB\" --version").err.contains("Sanitizer")) QSKIP("a sanitizer cannot start under a memory limit");
         const QString file = write("servers 3\nstart all\nrun until leader\nC1 connect S3\nrun 1s\nC1 load outstanding 60 bytes 1048000\nrun 1000000s\n");
         const Result r = shell("ulimit -v 700000; \"$ZAB\" run " + file + " --quiet");
         QCOMPARE(r.exitCode, 2);
