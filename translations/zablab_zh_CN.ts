@@ -21846,7 +21846,7 @@ Screenshots: %1, saved in %2</source>
         <translation>zxid 旧</translation>
     </message>
     <message>
-        <source>why %1 beat %2</source>
+        <source>why %1 won against %2</source>
         <translation>%1 为什么胜过 %2</translation>
     </message>
 </context>

@@ -102,7 +102,7 @@ std::optional<ElectionPanel> pairwisePanel(const ViewInput& in) {
         if (in.options.evidence.empty()) return panel;
         // An answer is about the winner, not about the server that happened to compare the votes.
         const std::size_t winner = comparison->receivedWins ? 1 : 0;
-        panel.remark = std::exchange(panel.title, ViewText::tr("why %1 beat %2")
+        panel.remark = std::exchange(panel.title, ViewText::tr("why %1 won against %2")
                                                       .arg(serverWord(panel.rows[winner].server, ids),
                                                            serverWord(panel.rows[1 - winner].server, ids)));
         return panel;
