@@ -18,6 +18,9 @@ Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
 
 void Poll::follow(const std::optional<Asking>& asking) {
     if (asking == m_asking) return;
+    // A late "Try it" result repeats the stage. It must not close a vote that has been reopened since.
+    const bool isSameStage =
+        asking && m_asking && asking->question == m_asking->question && asking->stage == m_asking->stage;
     m_asking = asking;
     std::erase_if(m_tallies, [](const auto& each) { return each.first.expired(); });
     m_tally = asking ? &m_tallies[asking->question] : &m_none;
@@ -28,7 +31,7 @@ void Poll::follow(const std::optional<Asking>& asking) {
             std::copy_n(saved->second.begin(), std::min(saved->second.size(), asking->question->choices.size()),
                         m_tally->hands.begin());
     }
-    if (asking && asking->stage == Asking::Stage::Revealed) m_tally->revealed = true;
+    if (asking && !isSameStage && asking->stage == Asking::Stage::Revealed) m_tally->revealed = true;
     emit changed();
 }
 
