@@ -9,7 +9,7 @@ namespace zab {
 void addFaultMark(StageScene& scene, const ViewInput& in, const Theme& theme) {
     constexpr double kHeight = 1.8, kOverlap = 0.3, kIconRoom = 1.9;
     const QString label = in.focus ? faultLabel(*in.focus) : QString();
-    if (label.isEmpty()) return;
+    if (!in.focus || label.isEmpty()) return;
     const ShapeGroup* client = scene.find({.kind = HitKind::Client, .client = in.focus->actor.client()});
     if (!client) return;
     Canvas canvas(theme, scene.size, in.options.words);
