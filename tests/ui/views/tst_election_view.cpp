@@ -60,6 +60,32 @@ private slots:
         expectLegible(ViewKind::Election, moments);
     }
 
+    // S5 starts while the others still report their crashed leader, and then hears their new votes.
+    void aTallyCountsOnlyTheBallotsInItsBox() {
+        int tallies = 0;
+        for (const tests::Moment& step :
+             stepsAfter(m_failover + "run until quiet\ncrash S4\nstart S5\n", StepSize::Vote)) {
+            const StageScene scene = sceneOf(ViewKind::Election, step);
+            const ShapeGroup* tally = scene.find({HitKind::Tally, ServerId{5}});
+            const auto said = QRegularExpression("^(\\d) for (S\\d)").match(tally ? textOf(*tally) : QString());
+            if (!said.hasMatch()) continue;
+            const auto ballots =
+                std::ranges::count_if(thingsOf(scene, HitKind::HeardLamp), [&](const ShapeGroup* ballot) {
+                    return ballot->target.server == ServerId{5} && textOf(*ballot) == said.captured(2);
+                });
+            QVERIFY2(said.captured(1).toInt() <= ballots, whereIs(step));
+            ++tallies;
+        }
+        QVERIFY(tallies > 5);
+    }
+
+    void aLargerIdThatLostByItsZxidIsNotInTheDecidingColumn() {
+        const std::string script =
+            std::string(kSettled) + "crash S4\nC1 connect S1\nrun until quiet\ncrash S5\nstart S4\n";
+        const QString myIds = partOf(sceneAt(stepsAfter(script), ElectionStage::Compare), "field 2");
+        QVERIFY2(myIds.contains("3 2 1 already out decides"), qPrintable(myIds));
+    }
+
     void eachStageOfAFailoverHasItsHeading() {
         using enum ElectionStage;
         const tests::Moments steps = stepsAfter(m_failover);

@@ -41,7 +41,12 @@ void drawPanelColumn(Canvas& canvas, const ViewInput& in, const ElectionPanel& p
             type.size = pitch >= 1.8 ? TextSize::Huge : TextSize::Large;
             type.font = isBold ? FontRole::MonoStrong : FontRole::Mono;
         }
-        write(kPanelHead + pitch * static_cast<double>(i), pitch, panel.rows[i].cells.at(index), type);
+        const bool isOut = isMarked && panel.rows[i].isOut;
+        if (isOut) type = {TextSize::Small, FontRole::Body, Qt::AlignHCenter, canvas.color(Ink::Text)};
+        const double top = kPanelHead + pitch * static_cast<double>(i);
+        if (isOut)
+            canvas.text(lineOf(column, top, pitch, 0.1), {ViewText::tr("already out"), QStringLiteral("–")}, type);
+        else write(top, pitch, panel.rows[i].cells.at(index), type);
     }
     canvas.text(lineOf(column, column.height() - kPanelFoot - 0.1, kPanelFoot), {panel.feet.at(index), {}},
                 {TextSize::Small, isMarked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter, ink});

@@ -14,6 +14,7 @@ struct ElectionPanel {
         Cells cells = {};
         QString label = {};  ///< after the server's pill
         bool isBest = false;
+        bool isOut = false;  ///< it has lost before the marked column
     };
 
     QString title = {}, remark = {};

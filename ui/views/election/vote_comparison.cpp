@@ -86,10 +86,14 @@ ElectionPanel rankingPanel(const ViewInput& in, const ServerView& voter) {
     panel.rows.front().isBest = true;
     // Otherwise a larger number in the deciding column would seem to have lost.
     const VoteView& best = ranking.votes.front();
-    for (std::size_t i = 2; i < ranking.votes.size() && ranking.decides == VoteComparison::Field::MyId; ++i)
-        if (const VoteView& vote = ranking.votes[i]; vote.leader > best.leader && panel.rows[i].label.isEmpty())
-            panel.rows[i].label =
-                vote.peerEpoch < best.peerEpoch ? ViewText::tr("old epoch") : ViewText::tr("old zxid");
+    for (std::size_t i = 2; i < ranking.votes.size(); ++i) {
+        const VoteView& vote = ranking.votes[i];
+        ElectionPanel::Row& row = panel.rows[i];
+        const bool isOldEpoch = vote.peerEpoch < best.peerEpoch && ranking.decides != VoteComparison::Field::Epoch;
+        row.isOut = isOldEpoch || (vote.zxid < best.zxid && ranking.decides == VoteComparison::Field::MyId);
+        if (row.isOut && row.label.isEmpty())
+            row.label = isOldEpoch ? ViewText::tr("old epoch") : ViewText::tr("old zxid");
+    }
     return panel;
 }
 

@@ -60,9 +60,11 @@ std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& serv
     BallotBox box{server.heard, server.vote.leader, server.tally, server.round};
     for (const HeardVote& vote : server.settled)
         if (std::ranges::count(box.votes, vote.from, &HeardVote::from) == 0) box.votes.push_back(vote);
-    // A newcomer keeps its own vote, but what counts for it is whom the others follow.
+    // A newcomer keeps its own vote, but what counts for it is whom the others follow, unless they have voted since.
     for (const HeardVote& told : server.settled) {
-        const auto same = std::ranges::count(server.settled, told.vote.leader, [](auto& v) { return v.vote.leader; });
+        const auto same = std::ranges::count_if(box.votes, [&told](const HeardVote& vote) {
+            return vote.vote.leader == told.vote.leader && vote.state != ServerState::Looking;
+        });
         if (same > box.count && !server.finalizing) box.choice = told.vote.leader, box.count = static_cast<int>(same);
     }
     const auto hasMovedOn = [&box](const ServerView& other) {
