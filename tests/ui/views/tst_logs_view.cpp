@@ -78,6 +78,24 @@ private slots:
         expectLegible(ViewKind::Logs, moments);
     }
 
+    void theNewestZxidIsNotOneThatTruncRemoved() {
+        QFile file(ZAB_SOURCE_DIR "/resources/scenarios/old-leader-truncated.lab");
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const StageScene scene = sceneOf(ViewKind::Logs, tests::momentAfter(file.readAll().toStdString()));
+        QVERIFY2(textOf(scene).contains("1.3 removed") && textOf(scene).contains("1.2 = newest zxid"),
+                 qPrintable(textOf(scene)));
+    }
+
+    void aSnapshotBarNamesItsZxidOnlyIfItEndsThere() {
+        const std::string script =
+            "servers 3\nset snapCount 4\nstart S2 S3\nrun 1s\nC1 connect S2\nC1 create /a\nrun 1s\nstart S1\nrun 1s\nC1 set /a \"x\"\nrun 1s\n";
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, tests::momentAfter(script))).contains("snapshot up to 1.2"));
+        const std::string write = "C1 set /a \"x\"\nrun 1s\n";
+        const QString overlapped = textOf(sceneOf(ViewKind::Logs, tests::momentAfter(script + write + write + write)));
+        QVERIFY2(overlapped.contains("in a snapshot") && !overlapped.contains("snapshot up to"),
+                 qPrintable(overlapped));
+    }
+
     void theSameZxidIsInTheSameColumnAndALaterOneFartherRight() {
         std::size_t pairs = 0;
         for (const tests::Moment& moment : m_moments) {

@@ -58,6 +58,12 @@ class TestWritesView : public ViewFixture {
 private slots:
     void everyPictureCanBeRead() { expectLegible(ViewKind::Writes, m_moments); }
 
+    void writesThatCameInASnapshotLeaveNoGap() {
+        const StageScene scene = sceneAfter(
+            "servers 3\nstart S2 S3\nrun 1s\nC1 connect S2\nC1 create /a\nrun 1s\nstart S1\nrun 1s\nC1 set /a \"x\"\nrun 1s\n");
+        QCOMPARE(textOf(scene).count("snapshot"), 1);
+    }
+
     void everyCaptionOfItsLessonsCanBeRead() {
         tests::Moments moments;
         for (const char* name : {"05-majority-of-disks", "06-one-queue-each", "07-fourth-server", "11-old-reads"})

@@ -207,6 +207,10 @@ void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, Zxid last,
 void drawSnapshotBar(Canvas& canvas, const ViewInput& in, const LogRow& row, bool isNew, const QRectF& bar,
                      double leaderY) {
     const Zxid zxid = isNew ? row.newSnapshot.value_or(Zxid{}) : row.server->diskSnapshot;
+    // Where the log overlaps the snapshot, its entries are drawn, so the bar ends before that zxid.
+    const bool endsEarly = !isNew && std::ranges::any_of(row.server->log, [zxid](const LogCell& entry) {
+        return !entry.voided && entry.zxid <= zxid;
+    });
     const bool isInFlight = isNew && row.server->sync == SyncMode::None;
     if (row.recovery.mode != SyncMode::None && !isInFlight) canvas.travels({bar.center().x(), leaderY}, bar.center());
     Tone tone = isNew ? canvas.tinted(Ink::Commit) : canvas.solid(Ink::Commit, Ink::OnCommit);
@@ -214,7 +218,10 @@ void drawSnapshotBar(Canvas& canvas, const ViewInput& in, const LogRow& row, boo
     canvas.box(bar, tone, isNew ? Edge::Dashed : Edge::Normal, 0.45);
     const bool hasState = isNew && bar.height() >= 3;
     const QRectF line = lineOf(bar, bar.height() / 2 - (hasState ? 1.4 : 0.75), 1.5, 0.2);
-    canvas.text(line, {ViewText::tr("snapshot up to %1").arg(zxidWord(zxid)), ViewText::tr("snapshot"), {}},
+    canvas.text(line,
+                {endsEarly ? ViewText::tr("in a snapshot") : ViewText::tr("snapshot up to %1").arg(zxidWord(zxid)),
+                 ViewText::tr("snapshot"),
+                 {}},
                 {TextSize::Body, FontRole::Strong, Qt::AlignHCenter});
     if (hasState)
         canvas.text(line.translated(0, 1.4),

@@ -83,7 +83,14 @@ void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogC
 }
 
 double drawZxidSplit(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& room) {
-    const auto newest = std::ranges::find(columns.rbegin(), columns.rend(), LogColumn::Kind::Entry, &LogColumn::kind);
+    // An entry that TRUNC has removed keeps its column for a while.
+    const auto newest = std::ranges::find_if(columns.rbegin(), columns.rend(), [&in](const LogColumn& column) {
+        const auto hasIt = [&column](const ServerView& s) {
+            return s.lastLogged == column.first || s.diskLast == column.first || s.lastProcessed == column.first ||
+                   entryAt(s.log, column.first) || entryAt(s.received, column.first);
+        };
+        return column.kind == LogColumn::Kind::Entry && std::ranges::any_of(in.cluster.servers, hasIt);
+    });
     if (newest == columns.rend()) return room.right();
     Zxid zxid = newest->first;
     bool isChosen = false;

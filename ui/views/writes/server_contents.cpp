@@ -52,6 +52,16 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     if (later > 0)
         canvas.text(cells.adjusted(window.pitch * static_cast<double>(window.zxids.size()) - 0.15, 0, 0.5, 0),
                     {QStringLiteral("+%1").arg(later), QStringLiteral("…"), {}}, softType(canvas));
+    // What came in a snapshot is not in the log, but the server has it all the same.
+    const auto inSnapshot = std::ranges::count_if(
+        window.zxids, [&server](Zxid zxid) { return zxid <= server.diskSnapshot && zxid < server.log.front().zxid; });
+    if (inSnapshot > 0) {
+        const QRectF bar(cells.left(), line.top(), window.pitch * static_cast<double>(inSnapshot) - 0.3, line.height());
+        canvas.begin(keyOf("entries in snapshot", server.id.value), {}, bar);
+        canvas.box(bar, canvas.solid(Ink::Commit, Ink::OnCommit), Edge::Thin, 0.35);
+        canvas.text(bar, {ViewText::tr("snapshot"), QStringLiteral("SNAP"), QStringLiteral("…")},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+    }
     for (const LogCell& entry : server.log) {
         if (!isShown(entry)) continue;
         const auto column = static_cast<double>(std::ranges::find(window.zxids, entry.zxid) - window.zxids.begin());
