@@ -74,6 +74,14 @@ class TestTreeView : public ViewFixture {
 private slots:
     void everyPictureCanBeRead() { expectLegible(ViewKind::Tree, m_moments); }
 
+    void aClientsListCallsAFiredWatchSpent() {
+        const std::string script =
+            "servers 3\nshow C1\nstart all\nrun 1s\nC1 connect\nC1 create /a\nC1 get /a watch\nrun 1s\n";
+        QVERIFY(textOf(sceneOf(ViewKind::Tree, tests::momentAfter(script))).contains("/a data watch"));
+        const QString fired = textOf(sceneOf(ViewKind::Tree, tests::momentAfter(script + "C1 set /a \"x\"\nrun 1s\n")));
+        QVERIFY2(fired.contains("/a spent watch") && !fired.contains("/a data watch"), qPrintable(fired));
+    }
+
     void itsLessonsCanBeRead() {
         tests::Moments moments;
         for (const char* folder : {"lessons", "questions", "scenarios"})

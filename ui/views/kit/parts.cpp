@@ -239,9 +239,16 @@ void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
 void drawMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& pill, const QLineF& way) {
     beginMessage(canvas, in, packet, pill);
     canvas.travels(way.p1(), way.p2());
-    canvas.box(pill, toneOf(canvas, packet.type), Edge::Thin, std::min(pill.width(), pill.height()) / 2);
-    canvas.text(pill, {packetWord(packet, in.cluster.myIds), packetShortWord(packet, in.cluster.myIds), {}},
-                {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    const QString brief = packetShortWord(packet, in.cluster.myIds);
+    Tone tone = toneOf(canvas, packet.type);
+    // A pill without room for a word would look like an empty slot, so it becomes a dot.
+    if (canvas.widthOf(brief, type) > pill.width()) {
+        tone.fill = tone.edge.isValid() ? tone.edge : tone.fill;
+        return canvas.circle(pill.center(), std::min({pill.width(), pill.height(), 0.9}) / 2, tone);
+    }
+    canvas.box(pill, tone, Edge::Thin, std::min(pill.width(), pill.height()) / 2);
+    canvas.text(pill, {packetWord(packet, in.cluster.myIds), brief, {}}, type);
 }
 
 bool isPing(const PacketView& packet) {

@@ -318,7 +318,8 @@ void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watc
         canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, watchBandIcon(band), canvas.color(Ink::OnClient));
     rest.setLeft(rest.left() + 1.6);
     const double used = canvas.userText(rest, shortPathWord(watch.path), {TextSize::Small, FontRole::MonoStrong});
-    canvas.text(rest.adjusted(used + 0.5, 0, 0, 0), {watchBandName(band), {}}, {TextSize::Small});
+    const QString state = watchBandName(isUsedUp ? WatchBand::Spent : band);
+    canvas.text(rest.adjusted(used + 0.5, 0, 0, 0), {state, {}}, {TextSize::Small});
 }
 
 }  // namespace
