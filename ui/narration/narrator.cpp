@@ -9,16 +9,9 @@
 #include "ui/text/event_text.h"
 #include "ui/text/property_words.h"
 
-#include <QRegularExpression>
-
 #include <algorithm>
 
 namespace zab {
-
-QString spokenPath(const std::string& path) {
-    static const QRegularExpression id(QStringLiteral("_c_[0-9a-f-]{36}-|\\b[0-9a-f]{32}(?=__)"));
-    return shortNames(QString::fromStdString(path).remove(id));
-}
 
 QString Narrator::sentence(const Event& event, Voice voice) const {
     if (voice == Voice::Log || m_trace.observedSince()) return narrate(event, m_trace);

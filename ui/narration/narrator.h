@@ -31,9 +31,6 @@ constexpr int kProtocolStep = 58;
 /// From this importance on an event changes what a server or a client is or knows.
 constexpr int kChangeOfState = 60;
 
-/// A path for large type, without the random id with which Curator and kazoo begin a name: "/l/lock-0000000002".
-QString spokenPath(const std::string& path);
-
 constexpr std::size_t kMostActionsTold = 20;  ///< more than an ensemble has servers
 
 /// It speaks the current language and has no state of its own. The trace outlives it.
@@ -52,10 +49,10 @@ public:
     QStringList story(const std::vector<EventId>& events) const;
     /// Key moments in the voice Handout; the same sentence many times at one instant is one line.
     std::vector<ToldLine> lines(std::span<const KeyMoment> moments) const;
-
-private:
     /// A class knows a session by its client: the one that had connected with it by then.
     Naming namingAt(EventId event, bool isShort) const;
+
+private:
     QString headline(const Event& event, const Naming& naming) const;
     QString inStory(const Event& event, bool goesOn) const;
     /// Empty where the headline says it all.

@@ -97,6 +97,10 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     const Event* said = trace.lastMoment(EventKind::Say, trace.size());
     if (n.question) said = n.question;
     const bool isNews = !said || std::max(view.subject.event, view.subject.verdict) > said->id;
+    // The lesson has summed up the steps since the last one, so only a verdict is as new as the picture.
+    const Verdict* verdict = trace.lastVerdict(trace.size());
+    if (!isNews && progress.comparison && verdict && verdict->event > view.subject.event)
+        return verdictText(*verdict, trace.myIds());
     if (isNews || progress.comparison) return subjectCaption(trace, view);
     if (progress.asking) return lessonText(progress.asking->question->text);
     if (inLesson) return n.question ? narrator.sentence(*n.question, Voice::Log) : QString();

@@ -89,6 +89,9 @@ QString StepText::ofComparison() const {
     if (hasDecided(RuleId::VoteHigherIdWins))
         return tr("Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.")
             .arg(m_who, m_candidate);
+    if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
+        return tr("%2's zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2.")
+            .arg(m_who, m_candidate, zxid(vote.zxid()));
     if (hasDecided(RuleId::VoteNewerZxidWins))
         return tr("%2's zxid, %3, is the highest, so %1 switched to %2.").arg(m_who, m_candidate, zxid(vote.zxid()));
     if (hasDecided(RuleId::VoteHigherEpochWins))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/caption_words.h"
+#include "ui/text/event_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -33,10 +34,10 @@ public:
         return (voters.areAll ? tr("%1 servers") : tr("%1 voters")).arg(voters.count);
     }
 
-    /// The znode of a recipe has a name longer than a whole caption; both ends of it tell more than the middle.
+    /// Of a name that is longer than a whole caption, both ends tell more than the middle.
     QString operator()(const std::string& text) const {
-        constexpr std::size_t kEnd = 10;
-        std::u32string letters = QString::fromStdString(text).simplified().toStdU32String();
+        constexpr std::size_t kEnd = 15;
+        std::u32string letters = spokenPath(text).simplified().toStdU32String();
         if (letters.size() > 2 * kEnd + 1) letters.replace(kEnd, letters.size() - 2 * kEnd, 1, U'…');
         return QString::fromStdU32String(letters);
     }

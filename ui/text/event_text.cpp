@@ -305,6 +305,11 @@ QString shortNames(const QString& text) {
     return QString(text).replace(name, QStringLiteral("\\1…\\2"));
 }
 
+QString spokenPath(const std::string& path) {
+    static const QRegularExpression id(QStringLiteral("_c_[0-9a-f-]{36}-|\\b[0-9a-f]{32}(?=__)"));
+    return shortNames(QString::fromStdString(path).remove(id));
+}
+
 QString describe(const Event& event, const Trace& trace) {
     if (trace.observedSince()) return narrate(event, trace);
     if (isToldByRule(event)) {

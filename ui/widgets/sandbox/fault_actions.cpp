@@ -122,7 +122,7 @@ void FaultActions::promptForSides() {
     QString prompt;
     if (const std::optional<Partition> sides = stage.pickedSides())
         prompt =
-            tr("%1. Press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.")
+            tr("%1. Click Cut off or press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.")
                 .arg(partitionWords(*sides, m_shell.bench.feed.myIds()));
     else if (stage.partitionMode())
         prompt = tr("Drag a line to split the network, or click the servers and clients of one side.");
