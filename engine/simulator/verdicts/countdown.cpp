@@ -127,7 +127,12 @@ private:
         ServerSet sure = ServerSet() + s, possible = linkedWith(s, up - serving);  // these may join in time
         for (const Learner& l : role.learners) {
             if (isSilent(l.id, s, l.connection, world.host(s).clock.when(dropsAt(s, l)))) continue;
-            (teamOf(s).has(l.id) ? sure : possible).add(l.id);
+            // Just after a heal, TCP's next retry may come too late for an ACK that is owed.
+            const auto isHeldUp = [&](ServerId from, ServerId to) {
+                const SimTime next = nextPacket(from, to, l.connection);
+                return next != kNever && next > world.now() + config.tickTime;
+            };
+            (teamOf(s).has(l.id) && !isHeldUp(l.id, s) && !isHeldUp(s, l.id) ? sure : possible).add(l.id);
         }
         const SimTime deadline = stepsDownAt(s, role, sure);
         if (deadline != kNever && deadline == stepsDownAt(s, role, sure + possible))
