@@ -39,6 +39,13 @@ if(WIN32 AND CMAKE_CROSSCOMPILING)
     string(APPEND otherSystems "|/tst_(install|translations|tidy)\\.cpp$")
 endif()
 
+# The time after which a test counts as hung. The sanitizers make the searches about ten times slower.
+if(ZAB_SANITIZE)
+    set(hangSeconds 3600)
+else()
+    set(hangSeconds 900)
+endif()
+
 # What a program of tests needs; the arguments of zab_tests say which.
 function(zab_equip program)
     target_link_libraries(${program} PRIVATE ${arg_LINK} Qt6::Test)
@@ -80,7 +87,7 @@ function(zab_tests)
         endif()
         add_test(NAME ${name} COMMAND ${emulator} "${CMAKE_CURRENT_BINARY_DIR}/${name}${CMAKE_EXECUTABLE_SUFFIX}" ${testOptions})
         # No screen, no settings of the person who runs them, one language to start from.
-        set_tests_properties(${name} PROPERTIES TIMEOUT 900 ENVIRONMENT
+        set_tests_properties(${name} PROPERTIES TIMEOUT ${hangSeconds} ENVIRONMENT
             "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
     endforeach()
 endfunction()
@@ -160,7 +167,7 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
         get_filename_component(name "${script}" NAME_WE)
         add_custom_target(${name} DEPENDS zab)
         add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${script}")
-        set_tests_properties(${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77 ENVIRONMENT "ZAB=$<TARGET_FILE:zab>;LC_ALL=C.UTF-8")
+        set_tests_properties(${name} PROPERTIES TIMEOUT ${hangSeconds} SKIP_RETURN_CODE 77 ENVIRONMENT "ZAB=$<TARGET_FILE:zab>;LC_ALL=C.UTF-8")
     endforeach()
     # `./lab docs` takes the manual's screenshots with it.
     add_executable(screenshot "${PROJECT_SOURCE_DIR}/docs/tools/screenshot.cpp")
@@ -192,7 +199,7 @@ if(ZAB_PYTHON AND emulator)
     foreach(name IN ITEMS client_faults connections control_port data_dir data_dir_recovery four_letters gateway kazoo transcripts zoo_cfg_files)
         add_custom_target(tst_${name} DEPENDS zab)
         add_test(NAME tst_${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/clients/tst_${name}.py")
-        set_tests_properties(tst_${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77
+        set_tests_properties(tst_${name} PROPERTIES TIMEOUT ${hangSeconds} SKIP_RETURN_CODE 77
             ENVIRONMENT "ZAB=${CMAKE_CURRENT_BINARY_DIR}/zab;ZAB_UNDER_WINE=1")
     endforeach()
     set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)

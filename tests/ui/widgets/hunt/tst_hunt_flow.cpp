@@ -191,7 +191,7 @@ void TestHuntFlow::chaosFindsAndTheKeysOpenIt() {
         for (const QPushButton* b : hunt.findChildren<QPushButton*>()) canOpen = canOpen || (b->text() == QStringLiteral("Open run") && b->isEnabled());
     });
     start();
-    QVERIFY(ended.wait(280000));   // 40 s of a slow core, which it may have to share
+    QVERIFY(ended.wait(3000000));   // 40 s of a slow core, and many times that under a sanitizer; Qt Test's own limit ends a hang
     if (searched) QVERIFY(busy && canOpen);
     QVERIFY2(hunt.endText().contains(QStringLiteral(" s. Shortening the run took ")), qPrintable(hunt.endText()));
     QCOMPARE(hunt.findings().rowCount(), 1);
