@@ -24,15 +24,33 @@ std::span<const std::uint16_t> placesOf(const Places& places, Key key, Value val
     return {first, last};
 }
 
+/// Threads may race to fill it. The first one's value stays.
+template <class T, class Fill>
+const T& filledOnce(std::atomic<const T*>& slot, Fill fill) {
+    if (const T* known = slot.load(std::memory_order_acquire)) return *known;
+    auto made = std::make_unique<T>();
+    fill(*made);
+    const T* other = nullptr;
+    return slot.compare_exchange_strong(other, made.get(), std::memory_order_acq_rel) ? *made.release() : *other;
+}
+
+std::uint64_t bitOfActor(ActorId actor) { return std::uint64_t{1} << (static_cast<std::uint32_t>(actor.value) % 64); }
+
 }  // namespace
 
 const EventChunk::Index& EventChunk::index() const {
-    if (const Index* known = m_index.load(std::memory_order_acquire)) return *known;
-    auto made = std::make_unique<Index>();
-    sortBy(made->byCause, [this](std::uint16_t i) { return m_events[i].cause; });
-    sortBy(made->byActor, [this](std::uint16_t i) { return m_events[i].actor.value; });
-    const Index* other = nullptr;
-    return m_index.compare_exchange_strong(other, made.get(), std::memory_order_acq_rel) ? *made.release() : *other;
+    return filledOnce(m_index, [this](Index& made) {
+        sortBy(made.byCause, [this](std::uint16_t i) { return m_events[i].cause; });
+        sortBy(made.byActor, [this](std::uint16_t i) { return m_events[i].actor.value; });
+    });
+}
+
+bool EventChunk::mayHave(EventKind kind, ActorId actor) const {
+    const ActorsByKind& all = filledOnce(m_actors, [this](ActorsByKind& made) {
+        for (const Event& e : m_events) made[static_cast<std::size_t>(e.kind)] |= bitOfActor(e.actor);
+    });
+    const std::uint64_t actors = all[static_cast<std::size_t>(kind)];
+    return (actor == ActorId() ? actors : actors & bitOfActor(actor)) != 0;
 }
 
 std::span<const std::uint16_t> EventChunk::causedBy(EventId cause) const {

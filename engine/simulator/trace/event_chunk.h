@@ -24,12 +24,17 @@ public:
     const Event& operator[](std::size_t i) const { return m_events[i]; }
     Event& operator[](std::size_t i) { return m_events[i]; }
     /// It is nobody else's any more, and will be written again.
-    void reuse() { delete m_index.exchange(nullptr); }
+    void reuse() {
+        delete m_index.exchange(nullptr);
+        delete m_actors.exchange(nullptr);
+    }
 
     /// Places in this chunk, ascending. Only for a full one: it is sorted when somebody asks for the first time (0.2
     /// ms), from any thread.
     std::span<const std::uint16_t> causedBy(EventId cause) const;
     std::span<const std::uint16_t> ofActor(ActorId actor) const;
+    /// False only if it has no such event; no actor means any. Also only for a full chunk, but it needs no sorting.
+    bool mayHave(EventKind kind, ActorId actor) const;
 
 private:
     using Places = std::array<std::uint16_t, kSize>;
@@ -37,11 +42,13 @@ private:
         Places byCause, byActor;
     };
     const Index& index() const;
+    using ActorsByKind = std::array<std::uint64_t, static_cast<std::size_t>(EventKind::Count_)>;  ///< hashed to a bit
 
     union {  // left uninitialized: only written events are read
         std::array<Event, kSize> m_events;
     };
     mutable std::atomic<const Index*> m_index{nullptr};
+    mutable std::atomic<const ActorsByKind*> m_actors{nullptr};
 };
 
 }  // namespace zab

@@ -53,6 +53,7 @@ struct Write {
 
 /// ProposalMade.
 struct Proposal : Write {
+    std::uint64_t payload() const { return static_cast<std::uint64_t>(e.args[1]); }  ///< Txn::digest
     SessionId session() const { return {e.args[3]}; }
     std::int64_t xid() const { return e.args[4]; }  ///< 0 if no client requested it
 };
@@ -108,7 +109,7 @@ struct VoteOrder {
     Zxid loserZxid() const { return {e.args[4]}; }
 };
 
-/// VoteTallied.
+/// VoteTallied and QuorumLost.
 struct Tally {
     const Event& e;
     ServerId candidate() const { return {static_cast<std::int32_t>(e.args[0])}; }
@@ -141,6 +142,7 @@ struct Sync {
     SyncMode mode() const { return static_cast<SyncMode>(e.args[0]); }
     Zxid zxid() const { return {e.args[1]}; }
     Zxid peerLast() const { return {e.args[2]}; }
+    Zxid minCommitted() const { return {e.args[3]}; }
     Zxid maxCommitted() const { return {e.args[4]}; }
     Zxid lastProcessed() const { return {e.args[5]}; }
 };
@@ -149,6 +151,23 @@ struct Sync {
 struct Session {
     const Event& e;
     SessionId session() const { return {e.args[0]}; }
+};
+
+/// The rule SyncCannotTruncAcrossEpochs.
+struct EpochGap {
+    const Event& e;
+    Zxid next() const { return {e.args[1]}; }
+};
+
+/// The rules LeaderReadTimeout and ClientHeardNothing.
+struct Silence {
+    const Event& e;
+    SimTime length() const { return usec(e.args[1]); }
+};
+
+/// SessionExpired.
+struct Expiry : Session {
+    SimTime timeout() const { return msec(e.args[1]); }
 };
 
 /// ClientConnected.

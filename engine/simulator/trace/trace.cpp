@@ -165,6 +165,27 @@ EventId Trace::lastOf(ActorId actor, EventId before) const {
     return kNoEvent;
 }
 
+const Event* Trace::newest(const Search& search, const std::function<bool(const Event&)>& fits) const {
+    std::array<bool, static_cast<std::size_t>(EventKind::Count_)> isWanted{};
+    for (const EventKind kind : search.kinds) isWanted[static_cast<std::size_t>(kind)] = true;
+    const auto isIt = [&](const Event& e) {
+        return isWanted[static_cast<std::size_t>(e.kind)] && (search.actor == ActorId() || e.actor == search.actor) && (!fits || fits(e));
+    };
+    EventId end = std::min(search.before, m_size);
+    const EventId oldest = std::ranges::all_of(search.kinds, isMoment) ? end : std::max(search.from, firstKept());
+    while (end > oldest) {
+        const EventId start = (end - 1) & ~kPlace, first = std::max(start, oldest);
+        const auto mayHave = [&](EventKind kind) { return m_events.chunkOf(static_cast<std::size_t>(start)).mayHave(kind, search.actor); };
+        if (!isFull(start) || start < firstKept() || std::ranges::any_of(search.kinds, mayHave))
+            for (EventId id = end; id-- > first;)
+                if (isIt(at(id))) return &at(id);
+        end = first;
+    }
+    for (std::size_t i = momentsBefore(end); i-- > 0 && m_moments[i].id >= search.from;)
+        if (isIt(m_moments[i])) return &m_moments[i];
+    return nullptr;
+}
+
 std::vector<EventId> Trace::causes(EventId id) const {
     std::vector<EventId> chain;
     while (has(id)) {

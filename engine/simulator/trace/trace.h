@@ -9,6 +9,7 @@
 #include "engine/core/base/shared_log.h"
 #include "engine/simulator/trace/event_chunk.h"
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -70,6 +71,14 @@ public:
     std::vector<EventId> effects(EventId id, std::size_t most) const;
     /// The newest event before `before` that happened at that actor; kNoEvent if none is kept.
     EventId lastOf(ActorId actor, EventId before) const;
+    /// What newest() looks for. No actor means any.
+    struct Search {
+        std::vector<EventKind> kinds;
+        ActorId actor = {};
+        EventId before = INT64_MAX, from = 0;
+    };
+    /// The newest such event that `fits` accepts; nullptr if none is kept. It skips the chunks that have no candidate.
+    const Event* newest(const Search& search, const std::function<bool(const Event&)>& fits = {}) const;
     /// The moments that matter, oldest first: commands, sentences, faults, leaders, violations. They are never forgotten.
     const SharedLog<Event, 8>& moments() const { return m_moments; }
     /// The newest moment of that kind before `before`; nullptr if there is none.

@@ -51,6 +51,17 @@ private slots:
         QVERIFY(areEnough(2, 3) && !areEnough(3, 2) && !areEnough(1, 3));
     }
 
+    void explanations() {
+        using fields::EpochGap, fields::Expiry, fields::Proposal, fields::Silence, fields::Sync, fields::Tally;
+        QCOMPARE(names<Proposal>(of(K::ProposalMade), &Proposal::payload), "payload");
+        QCOMPARE(names<Sync>(of(K::SyncPlanned), &Sync::minCommitted), "minCommitted");
+        QCOMPARE(names<EpochGap>(of(R::SyncCannotTruncAcrossEpochs), &EpochGap::next), "next");
+        QCOMPARE(names<Silence>(of(R::LeaderReadTimeout), &Silence::length), "limit");
+        QCOMPARE(names<Silence>(of(R::ClientHeardNothing), &Silence::length), "silence");
+        QCOMPARE(names<Expiry>(of(K::SessionExpired), &Expiry::timeout), "timeoutMs");
+        QCOMPARE(names<Tally>(of(K::QuorumLost), &Tally::votes, &Tally::needed), "votes needed");
+    }
+
     void elections() {
         using fields::Vote, fields::VoteOrder, fields::NewRound, fields::State;
         for (const Event& e : {of(K::VoteChanged), of(K::VoteRecorded), of(K::LeaderElected), of(R::RoundBegins),
