@@ -259,6 +259,7 @@ zab_batch(zab_engine steps HOT GLOB
     ${zk}/client/client ${sim}/world/network ${sim}/world/paths ${sim}/world/pending_list ${sim}/world/world ${sim}/lab/lab)
 zab_batch(zab_engine server GLOB engine/core/base/* ${zk}/wire/* ${zk}/tree/* ${zk}/zab/* ${zk}/ops/* ${zk}/server/*
     ${sim}/trace/* ${sim}/check/* ${sim}/lab/* engine/bug_search/*)
+zab_batch(zab_engine explain COLD GLOB engine/teaching/explain/*)
 zab_batch(zab_engine script COLD GLOB ${zk}/client/* ${sim}/* engine/script/* engine/teaching/*
     engine/runs/compare/* engine/runs/document/* engine/runs/branches/*)
 

@@ -5410,57 +5410,6 @@
     </message>
 </context>
 <context>
-    <name>Explanation</name>
-    <message>
-        <source>Its disk will finish writing in %1.</source>
-        <translation>它的磁盘将在 %1 后写完。</translation>
-    </message>
-    <message>
-        <source>It will accept the election result in %1, unless a better vote arrives.</source>
-        <translation>如果没有更好的选票到达，它将在 %1 后接受选举结果。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 will arrive in %3.</source>
-        <translation>来自 %2 的 %1 将在 %3 后到达。</translation>
-    </message>
-    <message>
-        <source>Why is %1 frozen?</source>
-        <translation>%1 为什么被冻结？</translation>
-    </message>
-    <message>
-        <source>Why is %1 down?</source>
-        <translation>%1 为什么没有运行？</translation>
-    </message>
-    <message>
-        <source>It does nothing until it is thawed.</source>
-        <translation>解冻之前它什么也不做。</translation>
-    </message>
-    <message>
-        <source>It stays down until it is started.</source>
-        <translation>启动之前它一直不运行。</translation>
-    </message>
-    <message>
-        <source>Why is %1 not committed yet?</source>
-        <translation>%1 为什么还没有提交？</translation>
-    </message>
-    <message>
-        <source>Why is %1 %2?</source>
-        <translation>%1 为什么处于 %2？</translation>
-    </message>
-    <message>
-        <source>Why did this happen?</source>
-        <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>What does this mean?</source>
-        <translation>这是什么意思？</translation>
-    </message>
-    <message>
-        <source>Why is that the answer?</source>
-        <translation>为什么是这个答案？</translation>
-    </message>
-</context>
-<context>
     <name>Export</name>
     <message>
         <source>A storyboard can have at most %1 frames, but this one would have %2.</source>
@@ -9347,10 +9296,6 @@ Screenshots: %1, saved in %2</source>
         <translation>S4 收到 S5 的选票。两者历史相同，myid 大的胜出：S4 改投 S5。</translation>
     </message>
     <message>
-        <source>No better vote arrived. S5 is elected, but it cannot serve clients yet.</source>
-        <translation>没有更好的选票。S5 当选，但还不能对外服务。</translation>
-    </message>
-    <message>
         <source>S5 picks epoch 1, which is higher than any epoch its quorum has accepted.</source>
         <translation>S5 选定 epoch 1：比支持它的过半服务器承诺过的 epoch 都大。</translation>
     </message>
@@ -13081,6 +13026,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The leader has also deleted /locks, the empty container. This run doesn&apos;t show TTL znodes, which are disabled by default.</source>
         <translation>leader 把已经变空的容器节点 /locks 也删除了。TTL 节点默认不启用，本次运行没有演示。</translation>
+    </message>
+    <message>
+        <source>No better vote arrived, so the servers start to settle on S5, one by one. S5 cannot serve clients yet.</source>
+        <translation>没有更好的选票，各服务器开始陆续选定 S5。S5 还不能对外服务。</translation>
     </message>
 </context>
 <context>
@@ -18947,6 +18896,10 @@ Screenshots: %1, saved in %2</source>
         <source>Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.</source>
         <translation>在 epoch 和 zxid 最大的候选者中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
     </message>
+    <message>
+        <source>%2&apos;s zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2.</source>
+        <translation>%2 的 zxid（%3）标志着它的 epoch 的起点，而且最大，所以 %1 改投 %2。</translation>
+    </message>
 </context>
 <context>
     <name>Summary</name>
@@ -19435,10 +19388,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的会话已经结束了。</translation>
     </message>
     <message>
-        <source>%1&apos;s session cannot expire until a leader has a quorum.</source>
-        <translation>在 leader 得到过半支持之前，%1 的会话不会过期。</translation>
-    </message>
-    <message>
         <source>%1 holds the lock %2.</source>
         <translation>%1 持有锁 %2。</translation>
     </message>
@@ -19588,7 +19537,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is frozen.</source>
-        <translation>%1 被冻结了。</translation>
+        <translation>%1 已被冻结。</translation>
     </message>
     <message>
         <source>%1 refused to start.</source>
@@ -19681,6 +19630,1202 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 joined %2 without any write to build on, and got a full snapshot.</source>
         <translation>%1 加入 %2 时还没有任何写入，于是收到了完整的快照。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The action behind it: %1</source>
+        <translation>背后的操作：%1</translation>
+    </message>
+    <message>
+        <source>It followed from this event: %1</source>
+        <translation>它由这个事件引起：%1</translation>
+    </message>
+    <message>
+        <source>The deciding events are no longer in memory. Go back in the run to see them.</source>
+        <translation>起决定作用的事件已不在内存中。回退运行即可看到它们。</translation>
+    </message>
+    <message>
+        <source>ZabLab cannot trace this to a single decision.</source>
+        <translation>ZabLab 无法把它归结到某一个决定。</translation>
+    </message>
+    <message>
+        <source>%1 have crashed.</source>
+        <translation>%1 已崩溃。</translation>
+    </message>
+    <message>
+        <source>%1 has crashed.</source>
+        <translation>%1 已崩溃。</translation>
+    </message>
+    <message>
+        <source>The partition separates %2 from %1.</source>
+        <translation>网络分区把 %2 与 %1 隔开了。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s links to %1 are cut.</source>
+        <translation>%2 与 %1 之间的链路被切断了。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s link to %1 is cut.</source>
+        <translation>%2 与 %1 之间的链路被切断了。</translation>
+    </message>
+    <message>
+        <source>The link is cut in one direction: nothing gets from %1 to %2.</source>
+        <translation>链路被单向切断：%1 发往 %2 的消息都到不了。</translation>
+    </message>
+    <message>
+        <source>A message between %1 and %2 takes %3.</source>
+        <translation>%1 与 %2 之间的一条消息要走 %3。</translation>
+    </message>
+    <message>
+        <source>%1 crashed.</source>
+        <translation>%1 崩溃了。</translation>
+    </message>
+    <message>
+        <source>%1 were frozen.</source>
+        <translation>%1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%1 was frozen.</source>
+        <translation>%1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>A partition separated %2 from %1.</source>
+        <translation>一次网络分区把 %2 与 %1 隔开了。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s links to %1 were cut.</source>
+        <translation>%2 与 %1 之间的链路曾被切断。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s link to %1 was cut.</source>
+        <translation>%2 与 %1 之间的链路曾被切断。</translation>
+    </message>
+    <message>
+        <source>A packet from %1 to %2 was dropped, which broke their connection.</source>
+        <translation>%1 发往 %2 的一个数据包被丢弃，两者的连接因此断开。</translation>
+    </message>
+    <message>
+        <source>%1 cannot tell a lost leader from a slow one, so it waits %2 more before it gives up.</source>
+        <translation>%1 分不清 leader 是失联还是太慢，所以还要再等 %2 才放弃。</translation>
+    </message>
+    <message>
+        <source>%1 keeps its role until syncLimit runs out, in %2.</source>
+        <translation>%1 会保持角色，直到 %2 后 syncLimit 到期。</translation>
+    </message>
+    <message>
+        <source>%1 keeps waiting until initLimit runs out, in %2.</source>
+        <translation>%1 会一直等到 %2 后 initLimit 到期。</translation>
+    </message>
+    <message>
+        <source>%1 gives up on its server only when its own timeout runs out, in %2.</source>
+        <translation>%1 要等到 %2 后自己的超时到期，才会放弃这台服务器。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session has %2 left, and its ephemeral znodes stay until then.</source>
+        <translation>%1 的会话还剩 %2，它的临时节点会一直保留到那时。</translation>
+    </message>
+    <message>
+        <source>%1 has not noticed yet.</source>
+        <translation>%1 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>Its log and its epoch are still on disk (last zxid: %2), but nothing restarts %1 automatically.</source>
+        <translation>它的日志和 epoch 仍在磁盘上（最新 zxid：%2），但 %1 不会自动重启。</translation>
+    </message>
+    <message>
+        <source>%1 has not been started yet.</source>
+        <translation>%1 还没有启动过。</translation>
+    </message>
+    <message>
+        <source>As in a long GC pause, %1 keeps its connections open but handles nothing.</source>
+        <translation>就像一次很长的 GC 停顿：%1 的连接还开着，但什么也不处理。</translation>
+    </message>
+    <message>
+        <source>%1 started, and every server begins by looking for a leader.</source>
+        <translation>%1 启动了，而每台服务器启动后都先寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 came back after being down, and every server begins by looking for a leader.</source>
+        <translation>%1 停机后重新启动，而每台服务器启动后都先寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s connection to its leader, %2, closed.</source>
+        <translation>%1 与它的 leader %2 的连接断开了。</translation>
+    </message>
+    <message>
+        <source>%1 heard nothing from its leader, %2, for %3 and gave up.</source>
+        <translation>%1 在 %3 内没有收到 leader %2 的任何消息，于是放弃了。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down as the leader, because it had lost its quorum (voters: %2 left, %3 needed).</source>
+        <translation>%1 因为不再过半而退位（投票成员：剩 %2 个，需要 %3 个）。</translation>
+    </message>
+    <message>
+        <source>%1 is an observer: it does not vote, sends no ACKs, and cannot be elected.</source>
+        <translation>%1 是 observer：它不投票，不发 ACK，也不能当选。</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for its disk.</source>
+        <translation>%1 正在等待磁盘。</translation>
+    </message>
+    <message>
+        <source>%1 is in touch with no other voter, and a quorum needs %2.</source>
+        <translation>%1 与其他投票成员都没有联系，而过半需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 has lost its quorum (voters: %2 working, %3 needed), so it can commit no new write.</source>
+        <translation>%1 已不再过半（投票成员：%2 个正常，需要 %3 个），所以无法提交新的写操作。</translation>
+    </message>
+    <message>
+        <source>%1 are not LOOKING, so they cast no new votes yet.</source>
+        <translation>%1 不处于 LOOKING 状态，所以暂时不会投出新的选票。</translation>
+    </message>
+    <message>
+        <source>%1 is not LOOKING, so it casts no new vote yet.</source>
+        <translation>%1 不处于 LOOKING 状态，所以暂时不会投出新的选票。</translation>
+    </message>
+    <message>
+        <source>%1 can join only after a quorum has told it that %2 is the leader.</source>
+        <translation>要有过半服务器告诉 %1 leader 是 %2，它才能加入。</translation>
+    </message>
+    <message>
+        <source>%1 is counting votes for %2: %3 so far, %4 needed.</source>
+        <translation>%1 正在统计投给 %2 的选票：已有 %3 票，需要 %4 票。</translation>
+    </message>
+    <message>
+        <source>%1 has counted a quorum of votes for %2, and is waiting briefly in case a better vote arrives.</source>
+        <translation>%1 统计到 %2 的选票已够，正在短暂等待，看是否还有更好的选票。</translation>
+    </message>
+    <message>
+        <source>%1 won the election, but must first learn the epochs of a quorum: %2 so far, %3 needed.</source>
+        <translation>%1 赢得了选举，但必须先收到过半服务器的 epoch：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 won the election, but a quorum must first accept its new epoch: %2 so far, %3 needed.</source>
+        <translation>%1 赢得了选举，但必须先有过半服务器接受它的新 epoch：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 won the election, but a quorum must first store its history: %2 so far, %3 needed.</source>
+        <translation>%1 赢得了选举，但必须先有过半服务器存下它的历史：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 has chosen %2, but may serve clients only after it has that leader&apos;s history and gets UPTODATE.</source>
+        <translation>%1 已选定 %2，但要先拿到这个 leader 的历史并收到 UPTODATE，才能为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 is not LEADING.</source>
+        <translation>%1 不处于 LEADING 状态。</translation>
+    </message>
+    <message>
+        <source>Of the servers that took part in the election, %1 had the highest epoch: %3 against %2&apos;s %4.</source>
+        <translation>在参加选举的服务器中，%1 的 epoch 最大：它是 %3，而 %2 是 %4。</translation>
+    </message>
+    <message>
+        <source>Of the servers that took part in the election, %1 had the newest history: zxid %3 against %2&apos;s %4.</source>
+        <translation>在参加选举的服务器中，%1 的历史最新：它的 zxid 是 %3，而 %2 是 %4。</translation>
+    </message>
+    <message>
+        <source>In the election, %2 tied for the newest history (zxid %3), and %1 has the largest id among them.</source>
+        <translation>选举时，%2 的历史并列最新（zxid %3），其中 %1 的 myid 最大。</translation>
+    </message>
+    <message>
+        <source>In the election, %1 ranked above %2 because its epoch was higher: %3 against %4.</source>
+        <translation>选举时，%1 排在 %2 之前，因为它的 epoch 更大：%3 对 %4。</translation>
+    </message>
+    <message>
+        <source>In the election, %1 ranked above %2 because its zxid was newer: %3 against %4.</source>
+        <translation>选举时，%1 排在 %2 之前，因为它的 zxid 更新：%3 对 %4。</translation>
+    </message>
+    <message>
+        <source>In the election, %1 and %2 had the same epoch and zxid (%3), so the larger id ranked higher.</source>
+        <translation>选举时，%1 和 %2 的 epoch 与 zxid（%3）都相同，所以 myid 较大的排在前面。</translation>
+    </message>
+    <message>
+        <source>A quorum was already following %2, so %1 joined without a new election.</source>
+        <translation>已有过半服务器在跟随 %2，所以 %1 直接加入，没有重新选举。</translation>
+    </message>
+    <message>
+        <source>No larger id displaces a leader that has a quorum.</source>
+        <translation>只要 leader 仍然过半，myid 更大的服务器也取代不了它。</translation>
+    </message>
+    <message>
+        <source>Every voter starts a round by voting for itself, and %1 had seen no better vote.</source>
+        <translation>每个投票成员在一轮开始时都先投给自己，而 %1 当时还没见过更好的选票。</translation>
+    </message>
+    <message>
+        <source>%1 was no longer LOOKING, so it only reported the leader that it had chosen, %2.</source>
+        <translation>%1 当时已不处于 LOOKING 状态，所以只是告知自己选定的 leader %2。</translation>
+    </message>
+    <message>
+        <source>A vote from %2 to %1 is still in flight.</source>
+        <translation>%2 发给 %1 的选票还在传输中。</translation>
+    </message>
+    <message>
+        <source>%1 stopped recording votes once it had a quorum.</source>
+        <translation>选票已够之后，%1 就不再记录选票了。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 were both at zxid %3, so there was nothing to send.</source>
+        <translation>%1 和 %2 的 zxid 都是 %3，所以没有需要发送的内容。</translation>
+    </message>
+    <message>
+        <source>%1 already had %2&apos;s last write, %3, so the DIFF was empty.</source>
+        <translation>%1 已经有 %2 的最后一个写操作 %3，所以 DIFF 是空的。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s last write was %3, which %2 had too, so only the writes after it were needed, up to %4.</source>
+        <translation>%1 的最后一个写操作是 %3，%2 也有它，所以只需发送其后直到 %4 的写操作。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s last write was %3, which is not in %2&apos;s history, so %1 had to go back to %4.</source>
+        <translation>%1 的最后一个写操作是 %3，它不在 %2 的历史中，所以 %1 必须回退到 %4。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s last write, %3, is not in %2&apos;s history, and TRUNC is not used when the leader&apos;s next write (%4) is in another epoch.</source>
+        <translation>%1 的最后一个写操作 %3 不在 %2 的历史中，而 leader 的下一个写操作（%4）属于另一个 epoch，这种情况不使用 TRUNC。</translation>
+    </message>
+    <message>
+        <source>%1 was at zxid %3, but the writes that %2 kept in memory started at %4, and its log on disk could not be used for the gap.</source>
+        <translation>%1 的 zxid 是 %3，但 %2 内存中保留的写操作从 %4 开始，磁盘上的日志也无法用来补上缺口。</translation>
+    </message>
+    <message>
+        <source>%1 was at zxid %3, and %2 had no run of writes that continues from there, so it sent its whole tree.</source>
+        <translation>%1 的 zxid 是 %3，%2 没有能从那里接续的写操作，所以发送了整棵树。</translation>
+    </message>
+    <message>
+        <source>Write %1 is %2&apos;s %3 request for %4.</source>
+        <translation>写操作 %1 是 %2 对 %4 的 %3 请求。</translation>
+    </message>
+    <message>
+        <source>Write %1 opens %2&apos;s session.</source>
+        <translation>写操作 %1 建立 %2 的会话。</translation>
+    </message>
+    <message>
+        <source>Write %1 ends %2&apos;s session, and deletes any ephemeral znodes that it owned.</source>
+        <translation>写操作 %1 结束 %2 的会话，并删除该会话拥有的临时节点。</translation>
+    </message>
+    <message>
+        <source>Write %1 records that a request from %2 failed (%3), so it changes nothing.</source>
+        <translation>写操作 %1 记录 %2 的一个请求失败了（%3），所以它不改变任何内容。</translation>
+    </message>
+    <message>
+        <source>Write %2 was committed once %1 had acknowledged it: %3 of %4 voters are a quorum.</source>
+        <translation>%1 确认之后，写操作 %2 就提交了：%4 个投票成员中有 %3 个就已够。</translation>
+    </message>
+    <message>
+        <source>A new leader commits everything in its log, even if the old leader had not.</source>
+        <translation>新 leader 会提交自己日志中的全部内容，即使旧 leader 还没提交。</translation>
+    </message>
+    <message>
+        <source>Write %2 needs %3 ACKs, and has them only from %1.</source>
+        <translation>写操作 %2 需要 %3 个 ACK，目前只有 %1 的。</translation>
+    </message>
+    <message>
+        <source>Write %1 has no ACK yet, not even the leader&apos;s own (needed: %2).</source>
+        <translation>写操作 %1 还没有任何 ACK，连 leader 自己的也没有（需要 %2 个）。</translation>
+    </message>
+    <message>
+        <source>Write %1 has enough ACKs, but writes commit in order, and %2 is still open.</source>
+        <translation>写操作 %1 的 ACK 已够，但写操作按顺序提交，而 %2 还没完成。</translation>
+    </message>
+    <message>
+        <source>%1 are not following %2.</source>
+        <translation>%1 没有在跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is not following %2.</source>
+        <translation>%1 没有在跟随 %2。</translation>
+    </message>
+    <message>
+        <source>PROPOSAL %2 has not reached %1 yet.</source>
+        <translation>PROPOSAL %2 还没有到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 may acknowledge it only after the fsync, which has not finished.</source>
+        <translation>%1 要等 fsync 之后才能确认它，而 fsync 还没完成。</translation>
+    </message>
+    <message>
+        <source>The ACKs from %1 are in flight.</source>
+        <translation>来自 %1 的 ACK 还在传输中。</translation>
+    </message>
+    <message>
+        <source>The ACK from %1 is in flight.</source>
+        <translation>来自 %1 的 ACK 还在传输中。</translation>
+    </message>
+    <message>
+        <source>Write %1 had a quorum without %2, and a leader never waits for the rest.</source>
+        <translation>写操作 %1 不算 %2 就已够，而 leader 从不等待其余的服务器。</translation>
+    </message>
+    <message>
+        <source>%2 never committed write %1.</source>
+        <translation>%2 从未提交写操作 %1。</translation>
+    </message>
+    <message>
+        <source>%1 have it on disk.</source>
+        <translation>%1 的磁盘上有它。</translation>
+    </message>
+    <message>
+        <source>%1 has it on disk.</source>
+        <translation>%1 的磁盘上有它。</translation>
+    </message>
+    <message>
+        <source>No server has write %1 on disk.</source>
+        <translation>没有任何服务器的磁盘上有写操作 %1。</translation>
+    </message>
+    <message>
+        <source>%1 keep it until they next synchronize with a leader.</source>
+        <translation>%1 会保留它，直到下次与 leader 同步。</translation>
+    </message>
+    <message>
+        <source>%1 keeps it until it next synchronizes with a leader.</source>
+        <translation>%1 会保留它，直到下次与 leader 同步。</translation>
+    </message>
+    <message>
+        <source>%1 is not serving under a leader, so it gets no new writes.</source>
+        <translation>%1 没有在某个 leader 之下提供服务，所以收不到新的写操作。</translation>
+    </message>
+    <message>
+        <source>%1 has not joined the new leader, %2.</source>
+        <translation>%1 还没有加入新 leader %2。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s word that write %2 is committed has not reached %1 yet.</source>
+        <translation>写操作 %2 已提交的消息还没有从 leader 到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 knows that write %2 is committed, but is still working through its queue.</source>
+        <translation>%1 已知道写操作 %2 提交了，但还在处理自己的队列。</translation>
+    </message>
+    <message>
+        <source>No write has changed the data of %1, which ZooKeeper creates itself.</source>
+        <translation>%1 由 ZooKeeper 自己创建，没有写操作改变过它的数据。</translation>
+    </message>
+    <message>
+        <source>Write %3 is the last change to %2 that %1 has applied.</source>
+        <translation>写操作 %3 是 %1 已应用的对 %2 的最后一次修改。</translation>
+    </message>
+    <message>
+        <source>%1 loaded write %2 from its own log, but that write is not committed.</source>
+        <translation>%1 从自己的日志中加载了写操作 %2，但这个写操作没有提交。</translation>
+    </message>
+    <message>
+        <source>%1 has not applied write %3, which changed %2.</source>
+        <translation>%1 还没有应用修改了 %2 的写操作 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is persistent, so it stays until a client deletes it.</source>
+        <translation>%1 是持久节点，会一直保留到有客户端删除它。</translation>
+    </message>
+    <message>
+        <source>%1 is ephemeral, and lasts as long as %2&apos;s session.</source>
+        <translation>%1 是临时节点，与 %2 的会话同时存在。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to an earlier session of %2, and stays until that session expires.</source>
+        <translation>%1 属于 %2 先前的一个会话，会保留到那个会话过期。</translation>
+    </message>
+    <message>
+        <source>Write %2 deleted %1.</source>
+        <translation>写操作 %2 删除了 %1。</translation>
+    </message>
+    <message>
+        <source>No committed write has created %1.</source>
+        <translation>没有任何已提交的写操作创建过 %1。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s request to create it ended with %2.</source>
+        <translation>%1 创建它的请求以 %2 告终。</translation>
+    </message>
+    <message>
+        <source>Write %3 fired %1&apos;s watch on %2 (%4).</source>
+        <translation>写操作 %3 触发了 %1 对 %2 的监听（%4）。</translation>
+    </message>
+    <message>
+        <source>The notification carries no data, and %1 must set the watch again to hear of the next change.</source>
+        <translation>通知不带数据；%1 必须重新设置监听，才能得知下一次变化。</translation>
+    </message>
+    <message>
+        <source>%1 had not set it again when write %3 changed %2.</source>
+        <translation>写操作 %3 修改 %2 时，%1 还没有重新设置监听。</translation>
+    </message>
+    <message>
+        <source>%1 has no watch on %2, and ZooKeeper notifies only clients that have one.</source>
+        <translation>%1 没有监听 %2，而 ZooKeeper 只通知设置了监听的客户端。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s data watch fires when %2 is created, set or deleted, but not for its children.</source>
+        <translation>%1 的数据监听在 %2 被创建、修改或删除时触发，子节点的变化不会触发它。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s child watch fires when %2 gains or loses a child, or is deleted, but not when data changes.</source>
+        <translation>%1 的子节点监听在 %2 增减子节点或被删除时触发，数据变化不会触发它。</translation>
+    </message>
+    <message>
+        <source>No such change has happened on %1 since the watch was set there.</source>
+        <translation>自从在 %1 上设置这个监听以来，那里还没有发生过这样的变化。</translation>
+    </message>
+    <message>
+        <source>%2 has sent the notification, but %1 has not received it yet.</source>
+        <translation>%2 已发出通知，但 %1 还没有收到。</translation>
+    </message>
+    <message>
+        <source>A watch lives on a connection, so %1 hears nothing until it reconnects and sets the watch again.</source>
+        <translation>监听依附于连接，所以 %1 要等到重新连接并再次设置监听后才会收到通知。</translation>
+    </message>
+    <message>
+        <source>%1 has not tried to connect yet.</source>
+        <translation>%1 还没有尝试过连接。</translation>
+    </message>
+    <message>
+        <source>A client may use any server: each one replies to reads itself, and passes writes to the leader.</source>
+        <translation>客户端可以使用任意一台服务器：每台都自己应答读请求，并把写请求交给 leader。</translation>
+    </message>
+    <message>
+        <source>%2 was next in %1&apos;s shuffled list of servers.</source>
+        <translation>在 %1 随机排序的服务器列表中，下一台正是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 took its session to %2, because a session belongs to the whole ensemble.</source>
+        <translation>%1 把会话带到了 %2，因为会话属于整个集群。</translation>
+    </message>
+    <message>
+        <source>A client leaves its server only when the connection closes or stays silent for too long.</source>
+        <translation>只有连接断开或长时间没有消息时，客户端才会离开它的服务器。</translation>
+    </message>
+    <message>
+        <source>%1 heard nothing from %2 for %3, so it dropped the connection.</source>
+        <translation>%1 在 %3 内没有收到 %2 的任何消息，于是断开了连接。</translation>
+    </message>
+    <message>
+        <source>%2 could not finish %1&apos;s request, and pings wait behind it, so %1 gave up after %3 of silence.</source>
+        <translation>%2 无法完成 %1 的请求，而 ping 排在它后面，所以 %1 在 %3 没有消息后放弃了。</translation>
+    </message>
+    <message>
+        <source>%2 closed %1&apos;s connection, because a server without a working leader serves no clients.</source>
+        <translation>%2 关闭了 %1 的连接，因为没有正常 leader 的服务器不为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s connection to %2 closed.</source>
+        <translation>%1 与 %2 的连接断开了。</translation>
+    </message>
+    <message>
+        <source>%1 tries the next server on its list, %2, in %3.</source>
+        <translation>%1 将在 %3 后尝试列表中的下一台服务器 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has asked %2 for a connection, and has no reply yet.</source>
+        <translation>%1 已向 %2 请求连接，还没有收到应答。</translation>
+    </message>
+    <message>
+        <source>No server accepts new connections until there is a leader.</source>
+        <translation>在选出 leader 之前，没有服务器接受新的连接。</translation>
+    </message>
+    <message>
+        <source>Each request or ping from %1 restarts its session timeout of %2.</source>
+        <translation>%1 的每个请求或 ping 都会让它 %2 的会话超时重新计时。</translation>
+    </message>
+    <message>
+        <source>The leader cannot tell a lost client from a slow one, so it waits for %1&apos;s session timeout of %2.</source>
+        <translation>leader 分不清客户端是失联还是太慢，所以要等满 %1 的会话超时 %2。</translation>
+    </message>
+    <message>
+        <source>%1 gave every session a full timeout again when it became the leader.</source>
+        <translation>%1 成为 leader 时，让每个会话的超时都重新计时。</translation>
+    </message>
+    <message>
+        <source>The leader, %2, heard nothing of %1 for its session timeout of %3, so it expired the session.</source>
+        <translation>leader %2 在会话超时 %3 内没有得到 %1 的任何消息，于是让会话过期。</translation>
+    </message>
+    <message>
+        <source>%2 has decided to end %1&apos;s session, but that is a write too, and it is not committed yet.</source>
+        <translation>%2 已决定结束 %1 的会话，但这也是一个写操作，而且还没有提交。</translation>
+    </message>
+    <message>
+        <source>%1 does not know yet, because no server has been able to tell it.</source>
+        <translation>%1 还不知道，因为还没有服务器能告诉它。</translation>
+    </message>
+    <message>
+        <source>%1 closed its own session.</source>
+        <translation>%1 自己关闭了会话。</translation>
+    </message>
+    <message>
+        <source>%1 keeps the request in its outgoing queue until it is connected.</source>
+        <translation>连接成功之前，%1 把请求留在发送队列中。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s request has not reached %2 yet.</source>
+        <translation>%1 的请求还没有到达 %2。</translation>
+    </message>
+    <message>
+        <source>%2 has replied, but the reply has not reached %1 yet.</source>
+        <translation>%2 已经应答，但应答还没有到达 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has passed the request to the leader, %2, and must wait for the outcome.</source>
+        <translation>%1 已把请求交给 leader %2，必须等待结果。</translation>
+    </message>
+    <message>
+        <source>%1 has received the request, and has not finished it yet.</source>
+        <translation>%1 已收到请求，还没有处理完。</translation>
+    </message>
+    <message>
+        <source>%1 does not tell the client whether its request took effect.</source>
+        <translation>客户端无法从 %1 得知请求是否已生效。</translation>
+    </message>
+    <message>
+        <source>The leader checks each write against the newest data, including writes that are not committed yet.</source>
+        <translation>leader 根据最新数据检查每个写操作，其中包括尚未提交的写操作。</translation>
+    </message>
+    <message>
+        <source>%1 replied after it had applied write %2 itself.</source>
+        <translation>%1 在自己应用写操作 %2 之后才应答。</translation>
+    </message>
+    <message>
+        <source>%1 replied from its own tree, at zxid %2, without asking any other server.</source>
+        <translation>%1 根据自己的树（zxid %2）应答，没有询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>%1 replied from its own tree, which lacked the committed write %2.</source>
+        <translation>%1 根据自己的树应答，而树中缺少已提交的写操作 %2。</translation>
+    </message>
+    <message>
+        <source>Write %2 was committed a moment before %1 heard of it, and reads do not wait for that.</source>
+        <translation>写操作 %2 提交后，%1 稍晚才得知，而读请求不会等待。</translation>
+    </message>
+    <message>
+        <source>Write %2 has changed %1 since then.</source>
+        <translation>此后，写操作 %2 又修改了 %1。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode has the lowest sequence number under %2, which is %3.</source>
+        <translation>%1 的 znode 在 %2 下编号最小，是 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sequence number is %2, but %3 has a lower one, %4.</source>
+        <translation>%1 的编号是 %2，但 %3 的编号更小，是 %4。</translation>
+    </message>
+    <message>
+        <source>%1 has not given up its place at %2.</source>
+        <translation>%1 还没有让出它在 %2 的位置。</translation>
+    </message>
+    <message>
+        <source>No znode is in %1&apos;s way at %2, but %1 has not found that out yet.</source>
+        <translation>在 %2，已没有 znode 挡在 %1 前面，但 %1 还没有发现。</translation>
+    </message>
+    <message>
+        <source>%1 does not know of a znode of its own under %2 yet.</source>
+        <translation>%1 还不知道自己在 %2 下有 znode。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode under %2 has been deleted.</source>
+        <translation>%1 在 %2 下的 znode 已被删除。</translation>
+    </message>
+    <message>
+        <source>The list named %2, although its provider, %1, had stopped.</source>
+        <translation>列表中有 %2，但它的提供者 %1 已经停止。</translation>
+    </message>
+    <message>
+        <source>Eureka on %1 keeps the lease of %2 for at least %3 more.</source>
+        <translation>%1 上的 Eureka 至少还会把 %2 的租约保留 %3。</translation>
+    </message>
+    <message>
+        <source>Eureka on %1 is in self-preservation, so it evicts nothing.</source>
+        <translation>%1 上的 Eureka 处于自我保护状态，所以不剔除任何实例。</translation>
+    </message>
+    <message>
+        <source>%1 leads %2, so this link carries the writes and the pings between them.</source>
+        <translation>%1 是 %2 的 leader，所以这条链路传输两者之间的写操作和 ping。</translation>
+    </message>
+    <message>
+        <source>%1 has chosen %2 as its leader, and expects to hear from it over this link.</source>
+        <translation>%1 已选定 %2 为 leader，等着通过这条链路收到它的消息。</translation>
+    </message>
+    <message>
+        <source>Neither %1 nor %2 follows the other, so ZooKeeper needs this link only for elections and for joining a leader.</source>
+        <translation>%1 和 %2 互不跟随，所以 ZooKeeper 只在选举和加入 leader 时才需要这条链路。</translation>
+    </message>
+    <message>
+        <source>A cut gives neither side an error: packets wait, and TCP keeps retrying.</source>
+        <translation>链路被切断时双方都不会收到错误：数据包会等待，TCP 不断重试。</translation>
+    </message>
+    <message>
+        <source>A server that joins a leader first reports the newest epoch that it has accepted.</source>
+        <translation>加入 leader 的服务器首先报告自己接受过的最新 epoch。</translation>
+    </message>
+    <message>
+        <source>The leader announces its epoch, so that the learner refuses older leaders from now on.</source>
+        <translation>leader 宣布自己的 epoch，让 learner 从此拒绝更旧的 leader。</translation>
+    </message>
+    <message>
+        <source>The learner replies to the leader&apos;s epoch with its last zxid, so that the leader can see what it lacks.</source>
+        <translation>learner 用自己的最新 zxid 应答 leader 的 epoch，让 leader 知道它缺少什么。</translation>
+    </message>
+    <message>
+        <source>NEWLEADER marks the end of the leader&apos;s history, which the learner must store before it acknowledges.</source>
+        <translation>NEWLEADER 标志着 leader 历史的末尾，learner 必须先存下这些历史再确认。</translation>
+    </message>
+    <message>
+        <source>This ACK replies to the leader&apos;s history, not to a single write.</source>
+        <translation>这个 ACK 应答的是 leader 的历史，而不是某一个写操作。</translation>
+    </message>
+    <message>
+        <source>A quorum has the leader&apos;s history, so UPTODATE lets this learner serve clients.</source>
+        <translation>过半服务器已有 leader 的历史，所以 UPTODATE 允许这个 learner 为客户端服务。</translation>
+    </message>
+    <message>
+        <source>Only the leader orders writes and syncs, so other servers forward them.</source>
+        <translation>只有 leader 能给写请求和 sync 排序，所以其他服务器要转发它们。</translation>
+    </message>
+    <message>
+        <source>The leader sends each write to every follower, because a quorum must log it before it counts.</source>
+        <translation>leader 把每个写操作发给所有 follower，因为要有过半服务器写入日志它才算数。</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges a proposal once it is on disk.</source>
+        <translation>提议写入磁盘后，follower 就确认它。</translation>
+    </message>
+    <message>
+        <source>The write is committed, so the leader tells its learners to apply it.</source>
+        <translation>写操作已提交，所以 leader 通知各 learner 应用它。</translation>
+    </message>
+    <message>
+        <source>The leader pings each learner twice per tick, and the reply lists the sessions that were active there.</source>
+        <translation>leader 每个 tick 向每个 learner 发两次 ping，应答中列出在那里活动过的会话。</translation>
+    </message>
+    <message>
+        <source>Only the leader knows whether a session is still alive, so a learner asks when a client reconnects.</source>
+        <translation>只有 leader 知道会话是否仍然有效，所以客户端重连时 learner 要向它询问。</translation>
+    </message>
+    <message>
+        <source>This reply to a sync follows all earlier COMMITs in the same queue.</source>
+        <translation>这条 sync 应答在同一个队列中排在之前所有的 COMMIT 之后。</translation>
+    </message>
+    <message>
+        <source>The connection was closed or refused at the sender&apos;s end, and TCP reports that to the other end.</source>
+        <translation>连接在发送方被关闭或拒绝，TCP 把这一点告知另一端。</translation>
+    </message>
+    <message>
+        <source>The client asks to open or resume a session, and the server replies with its id and timeout, or says that it has expired.</source>
+        <translation>客户端请求建立或恢复会话；服务器应答会话 id 和超时时间，或告知会话已过期。</translation>
+    </message>
+    <message>
+        <source>A client sends all requests over one connection, and gets the replies in the same order.</source>
+        <translation>客户端通过一个连接发送所有请求，并按相同的顺序收到应答。</translation>
+    </message>
+    <message>
+        <source>An idle client pings its server to keep its session alive, and the reply shows that the server is still there.</source>
+        <translation>空闲的客户端向服务器发 ping 以保持会话，应答则表明服务器还在。</translation>
+    </message>
+    <message>
+        <source>A watch has fired, so the server sends the type of change and the path, but no data.</source>
+        <translation>监听被触发，所以服务器发送变化的类型和路径，但不带数据。</translation>
+    </message>
+    <message>
+        <source>Eureka uses plain HTTP requests to register, renew, fetch and copy instances, without any quorum.</source>
+        <translation>Eureka 用普通的 HTTP 请求来注册、续约、获取和复制实例，不需要过半。</translation>
+    </message>
+    <message>
+        <source>The client calls an instance that its lookup returned, and the instance replies if it is running.</source>
+        <translation>客户端调用查找到的实例；实例如果在运行就会应答。</translation>
+    </message>
+    <message>
+        <source>Why is %1 the leader?</source>
+        <translation>为什么 %1 是 leader？</translation>
+    </message>
+    <message>
+        <source>Why is %1 still LEADING?</source>
+        <translation>为什么 %1 仍处于 LEADING 状态？</translation>
+    </message>
+    <message>
+        <source>Why does %1 follow %2?</source>
+        <translation>为什么 %1 跟随 %2？</translation>
+    </message>
+    <message>
+        <source>Why does %1 still follow %2?</source>
+        <translation>为什么 %1 仍在跟随 %2？</translation>
+    </message>
+    <message>
+        <source>Why is %1 LOOKING?</source>
+        <translation>为什么 %1 处于 LOOKING 状态？</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t %1 serving clients?</source>
+        <translation>为什么 %1 没有为客户端服务？</translation>
+    </message>
+    <message>
+        <source>Why is %1 down?</source>
+        <translation>为什么 %1 停机了？</translation>
+    </message>
+    <message>
+        <source>Why does %1 do nothing?</source>
+        <translation>为什么 %1 什么也不做？</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t %1 the leader?</source>
+        <translation>为什么 %1 不是 leader？</translation>
+    </message>
+    <message>
+        <source>Why is the ensemble still serving?</source>
+        <translation>为什么集群仍在提供服务？</translation>
+    </message>
+    <message>
+        <source>Why is there no working leader?</source>
+        <translation>为什么没有正常工作的 leader？</translation>
+    </message>
+    <message>
+        <source>Why did %1 vote for %2?</source>
+        <translation>为什么 %1 投给了 %2？</translation>
+    </message>
+    <message>
+        <source>Why did %1 vote for itself?</source>
+        <translation>为什么 %1 投给了自己？</translation>
+    </message>
+    <message>
+        <source>Why does %1 have no vote from %2?</source>
+        <translation>为什么 %1 没有 %2 的选票？</translation>
+    </message>
+    <message>
+        <source>Why did %1 get a %2 from %3?</source>
+        <translation>为什么 %1 从 %3 收到的是 %2？</translation>
+    </message>
+    <message>
+        <source>Why is write %1 committed?</source>
+        <translation>为什么写操作 %1 已提交？</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t write %1 committed?</source>
+        <translation>为什么写操作 %1 没有提交？</translation>
+    </message>
+    <message>
+        <source>Why was write %1 lost?</source>
+        <translation>为什么写操作 %1 丢失了？</translation>
+    </message>
+    <message>
+        <source>Why was no ACK from %1 counted for write %2?</source>
+        <translation>为什么写操作 %2 没有计入 %1 的 ACK？</translation>
+    </message>
+    <message>
+        <source>Why hasn&apos;t %1 applied write %2?</source>
+        <translation>为什么 %1 还没有应用写操作 %2？</translation>
+    </message>
+    <message>
+        <source>Why does %2 look like this on %1?</source>
+        <translation>为什么 %1 上的 %2 是这样？</translation>
+    </message>
+    <message>
+        <source>Why is %2 out of date on %1?</source>
+        <translation>为什么 %1 上的 %2 不是最新的？</translation>
+    </message>
+    <message>
+        <source>Why doesn&apos;t %2 exist on %1?</source>
+        <translation>为什么 %1 上没有 %2？</translation>
+    </message>
+    <message>
+        <source>Why is %1 still there?</source>
+        <translation>为什么 %1 还在？</translation>
+    </message>
+    <message>
+        <source>Why was %1 notified about %2?</source>
+        <translation>为什么 %1 收到了关于 %2 的通知？</translation>
+    </message>
+    <message>
+        <source>Why wasn&apos;t %1 notified about %2?</source>
+        <translation>为什么 %1 没有收到关于 %2 的通知？</translation>
+    </message>
+    <message>
+        <source>Why is %1 connected to %2?</source>
+        <translation>为什么 %1 连接的是 %2？</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t %1 connected?</source>
+        <translation>为什么 %1 没有连接上？</translation>
+    </message>
+    <message>
+        <source>Why doesn&apos;t %1 move to another server?</source>
+        <translation>为什么 %1 不换一台服务器？</translation>
+    </message>
+    <message>
+        <source>Why is %1&apos;s session still alive?</source>
+        <translation>为什么 %1 的会话仍然有效？</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s session end?</source>
+        <translation>为什么 %1 的会话结束了？</translation>
+    </message>
+    <message>
+        <source>Why is %1 still waiting?</source>
+        <translation>为什么 %1 还在等待？</translation>
+    </message>
+    <message>
+        <source>Why did %1 get %2?</source>
+        <translation>为什么 %1 得到了 %2？</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s %2 request succeed?</source>
+        <translation>为什么 %1 的 %2 请求成功了？</translation>
+    </message>
+    <message>
+        <source>Why did %1 get this reply about %2?</source>
+        <translation>为什么 %1 得到了关于 %2 的这个应答？</translation>
+    </message>
+    <message>
+        <source>Why did %1 read an old value of %2?</source>
+        <translation>为什么 %1 读到了 %2 的旧值？</translation>
+    </message>
+    <message>
+        <source>Why is it %1&apos;s turn at %2?</source>
+        <translation>为什么在 %2 轮到了 %1？</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t it %1&apos;s turn at %2?</source>
+        <translation>为什么在 %2 还没轮到 %1？</translation>
+    </message>
+    <message>
+        <source>Why does %1 still think that it holds %2?</source>
+        <translation>为什么 %1 仍以为自己持有 %2？</translation>
+    </message>
+    <message>
+        <source>How did %1 get to this point at %2?</source>
+        <translation>%1 在 %2 是怎么走到这一步的？</translation>
+    </message>
+    <message>
+        <source>Why did %1 get this result from %2?</source>
+        <translation>为什么 %1 从 %2 得到了这个结果？</translation>
+    </message>
+    <message>
+        <source>What is the link between %1 and %2 for?</source>
+        <translation>%1 与 %2 之间的链路有什么用？</translation>
+    </message>
+    <message>
+        <source>What does the cut between %1 and %2 do?</source>
+        <translation>切断 %1 与 %2 之间的链路有什么影响？</translation>
+    </message>
+    <message>
+        <source>Why did %1 send this %3 to %2?</source>
+        <translation>为什么 %1 向 %2 发送这条 %3？</translation>
+    </message>
+    <message>
+        <source>Why hasn&apos;t this %3 from %1 reached %2?</source>
+        <translation>为什么 %1 的这条 %3 还没有到达 %2？</translation>
+    </message>
+    <message>
+        <source>Why did this happen?</source>
+        <translation>为什么会这样？</translation>
+    </message>
+    <message>
+        <source>In %1, %2 becomes the leader.</source>
+        <translation>%1 后，%2 成为 leader。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 has a quorum again.</source>
+        <translation>%1 后，%2 重新过半。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 steps down.</source>
+        <translation>%1 后，%2 退位。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 starts looking for a leader.</source>
+        <translation>%1 后，%2 开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 chooses %3 as the leader.</source>
+        <translation>%1 后，%2 选定 %3 为 leader。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 starts serving under %3.</source>
+        <translation>%1 后，%2 开始在 %3 之下提供服务。</translation>
+    </message>
+    <message>
+        <source>In %1, write %2 is committed.</source>
+        <translation>%1 后，写操作 %2 提交。</translation>
+    </message>
+    <message>
+        <source>In %1, %3 becomes the leader and commits write %2.</source>
+        <translation>%1 后，%3 成为 leader 并提交写操作 %2。</translation>
+    </message>
+    <message>
+        <source>In %1, %3 becomes the leader, and write %2 is lost.</source>
+        <translation>%1 后，%3 成为 leader，写操作 %2 丢失。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 has write %3.</source>
+        <translation>%1 后，%2 有了写操作 %3。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 gets %3.</source>
+        <translation>%1 后，%2 得到 %3。</translation>
+    </message>
+    <message>
+        <source>In %1, %2&apos;s request succeeds.</source>
+        <translation>%1 后，%2 的请求成功。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 gets a reply that includes write %3.</source>
+        <translation>%1 后，%2 得到包含写操作 %3 的应答。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 loses its connection to %3.</source>
+        <translation>%1 后，%2 与 %3 的连接断开。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 connects to %3.</source>
+        <translation>%1 后，%2 连接到 %3。</translation>
+    </message>
+    <message>
+        <source>In %1, %2&apos;s session expires.</source>
+        <translation>%1 后，%2 的会话过期。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 learns that its session has expired.</source>
+        <translation>%1 后，%2 得知自己的会话已过期。</translation>
+    </message>
+    <message>
+        <source>In %1, it is %2&apos;s turn at %3.</source>
+        <translation>%1 后，在 %3 轮到 %2。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 is deleted.</source>
+        <translation>%1 后，%2 被删除。</translation>
+    </message>
+    <message>
+        <source>In %1, %2 is notified about %3.</source>
+        <translation>%1 后，%2 收到关于 %3 的通知。</translation>
+    </message>
+    <message>
+        <source>In %1, it reaches %2.</source>
+        <translation>%1 后，它到达 %2。</translation>
+    </message>
+    <message>
+        <source>%2 remains the leader.</source>
+        <translation>%2 仍是 leader。</translation>
+    </message>
+    <message>
+        <source>%2 keeps serving clients.</source>
+        <translation>%2 继续为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%2 keeps its connection and its session.</source>
+        <translation>%2 保持连接和会话。</translation>
+    </message>
+    <message>
+        <source>No server changes its role in the next %1.</source>
+        <translation>接下来 %1 内，没有服务器改变角色。</translation>
+    </message>
+    <message>
+        <source>Write %2 is not committed in the next %1.</source>
+        <translation>接下来 %1 内，写操作 %2 不会提交。</translation>
+    </message>
+    <message>
+        <source>%2 does not get write %3 in the next %1.</source>
+        <translation>接下来 %1 内，%2 不会得到写操作 %3。</translation>
+    </message>
+    <message>
+        <source>%2 gets no reply in the next %1.</source>
+        <translation>接下来 %1 内，%2 收不到应答。</translation>
+    </message>
+    <message>
+        <source>%2 does not read the newer %3 in the next %1.</source>
+        <translation>接下来 %1 内，%2 不会读到较新的 %3。</translation>
+    </message>
+    <message>
+        <source>%2 does not find out in the next %1.</source>
+        <translation>接下来 %1 内，%2 不会得知。</translation>
+    </message>
+    <message>
+        <source>It is not %2&apos;s turn at %3 in the next %1.</source>
+        <translation>接下来 %1 内，在 %3 不会轮到 %2。</translation>
+    </message>
+    <message>
+        <source>%2 is not deleted in the next %1.</source>
+        <translation>接下来 %1 内，%2 不会被删除。</translation>
+    </message>
+    <message>
+        <source>%2 is not notified about %3 in the next %1.</source>
+        <translation>接下来 %1 内，%2 不会收到关于 %3 的通知。</translation>
+    </message>
+    <message>
+        <source>It does not reach %2 in the next %1.</source>
+        <translation>接下来 %1 内，它不会到达 %2。</translation>
+    </message>
+    <message>
+        <source>That depends on a real client, which ZabLab cannot play ahead.</source>
+        <translation>这取决于真实客户端，ZabLab 无法预演它的行为。</translation>
+    </message>
+    <message>
+        <source>Heal now</source>
+        <translation>立即恢复</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>启动 %1</translation>
+    </message>
+    <message>
+        <source>Thaw %1</source>
+        <translation>解冻 %1</translation>
+    </message>
+    <message>
+        <source>Free %1&apos;s disk</source>
+        <translation>清理 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Crash %1</source>
+        <translation>让 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Reconnect %1</source>
+        <translation>重新连接 %1</translation>
+    </message>
+    <message>
+        <source>Let %1 release it</source>
+        <translation>让 %1 释放</translation>
+    </message>
+    <message>
+        <source>Read again</source>
+        <translation>重新读取</translation>
+    </message>
+    <message>
+        <source>Sync, then read</source>
+        <translation>先 sync 再读取</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session can be closed only when a leader has a quorum to commit that.</source>
+        <translation>要等到有 leader 过半并完成提交，%1 的会话才能关闭。</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is not cut, but TCP resends their delayed packets only in %3.</source>
+        <translation>%1 与 %2 之间的链路没有切断，但 TCP 要在 %3 后才重发被耽搁的数据包。</translation>
+    </message>
+    <message>
+        <source>The link is also cut, so %1 has not seen its connection to %2 close.</source>
+        <translation>链路也被切断了，所以 %1 没有发现与 %2 的连接已关闭。</translation>
+    </message>
+    <message>
+        <source>The disks of %1 are full.</source>
+        <translation>%1 的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is full.</source>
+        <translation>%1 的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>Writing an epoch or a snapshot takes %2 on %1.</source>
+        <translation>在 %1 上写入 epoch 或快照需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 lost the data on its disk.</source>
+        <translation>%1 磁盘上的数据被清除了。</translation>
+    </message>
+    <message>
+        <source>%1 has had to start over at least %2 times without getting to serve clients.</source>
+        <translation>%1 已至少从头再来 %2 次，始终没能为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%2 is in touch with only %1, which is no quorum (voters: %3 reachable, %4 needed).</source>
+        <translation>%2 只与 %1 保持联系，未过半（投票成员：能连上 %3 个，需要 %4 个）。</translation>
+    </message>
+    <message>
+        <source>%1 can join only when messages pass both ways between it and the leader, %2.</source>
+        <translation>只有 %1 与 leader %2 之间能双向通信，它才能加入。</translation>
+    </message>
+    <message>
+        <source>%1 was told to connect to %2.</source>
+        <translation>%1 是按指令连接到 %2 的。</translation>
+    </message>
+    <message>
+        <source>%2 has no leader, so it serves %1 read-only: reads may be out of date, and writes fail.</source>
+        <translation>%2 没有 leader，所以只为 %1 提供只读服务：读到的可能是旧值，写操作会失败。</translation>
+    </message>
+    <message>
+        <source>That decision has not been committed, so %1&apos;s session is still in the tree.</source>
+        <translation>这个决定没有提交，所以 %1 的会话还在树中。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sequence number is %2, so %3 znodes are ahead of it, and the first is %4&apos;s.</source>
+        <translation>%1 的编号是 %2，前面还有 %3 个 znode，排在最前的属于 %4。</translation>
+    </message>
+    <message>
+        <source>%1 watches only the znode that it has to wait for, number %2, so that a release does not wake every waiter.</source>
+        <translation>%1 只监听它要等的那个 znode（编号 %2），这样一次释放就不会唤醒所有等待者。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper keeps a crashed provider&apos;s ephemeral znode until its session expires.</source>
+        <translation>提供者崩溃后，ZooKeeper 会把它的临时节点保留到会话过期。</translation>
+    </message>
+    <message>
+        <source>Eureka has no leader and needs no quorum: each server replies from its own list, and copies changes to its peers.</source>
+        <translation>Eureka 没有 leader，也不需要过半：每台服务器都根据自己的列表应答，并把变化复制给其他服务器。</translation>
+    </message>
+    <message>
+        <source>Each instance stays on %1&apos;s list as long as its lease is renewed (leases now: %2).</source>
+        <translation>只要租约得到续约，实例就一直留在 %1 的列表中（当前租约数：%2）。</translation>
+    </message>
+    <message>
+        <source>Eureka is not running on %1.</source>
+        <translation>%1 上的 Eureka 没有运行。</translation>
+    </message>
+    <message>
+        <source>Why is %1 connected read-only?</source>
+        <translation>为什么 %1 的连接是只读的？</translation>
+    </message>
+    <message>
+        <source>Where does the list of Eureka on %1 come from?</source>
+        <translation>%1 上 Eureka 的列表从何而来？</translation>
+    </message>
+    <message>
+        <source>Why does %1 watch this znode?</source>
+        <translation>为什么 %1 监听这个 znode？</translation>
+    </message>
+    <message>
+        <source>In %1, %2 has a quorum and starts serving.</source>
+        <translation>%1 后，%2 得到过半支持并开始提供服务。</translation>
+    </message>
+    <message>
+        <source>Even after %1, there is no working leader.</source>
+        <translation>即使过了 %1，仍然没有正常工作的 leader。</translation>
+    </message>
+    <message>
+        <source>Even after %1, %2 is not a working leader.</source>
+        <translation>即使过了 %1，%2 不是正常工作的 leader。</translation>
+    </message>
+    <message>
+        <source>Even after %1, %2 is not serving under a working leader.</source>
+        <translation>即使过了 %1，%2 没有在正常工作的 leader 之下提供服务。</translation>
+    </message>
+    <message>
+        <source>Even after %1, %2 is not connected to a server with a working leader.</source>
+        <translation>即使过了 %1，%2 没有连接到有正常 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>Even after %1, %2 has not resumed this session under a working leader.</source>
+        <translation>即使过了 %1，%2 没能在正常工作的 leader 之下恢复这个会话。</translation>
+    </message>
+    <message>
+        <source>Speed up disks</source>
+        <translation>恢复磁盘速度</translation>
+    </message>
+    <message>
+        <source>Fix all faults</source>
+        <translation>排除所有故障</translation>
+    </message>
+    <message>
+        <source>Fix, sync, read</source>
+        <translation>修复、sync、读取</translation>
+    </message>
+    <message>
+        <source>%1 is counting votes for itself: %3 so far, %4 needed.</source>
+        <translation>%1 正在统计投给自己的选票：已有 %3 票，需要 %4 票。</translation>
+    </message>
+    <message>
+        <source>%1 has a quorum of votes, and is waiting briefly in case a better vote arrives.</source>
+        <translation>%1 的选票已够，正在短暂等待，看是否还有更好的选票。</translation>
+    </message>
+    <message>
+        <source>In %1, the working leader ends %2&apos;s session too.</source>
+        <translation>%1 后，正常工作的 leader 也结束 %2 的会话。</translation>
     </message>
 </context>
 <context>
@@ -21849,6 +22994,18 @@ Screenshots: %1, saved in %2</source>
         <source>why %1 won against %2</source>
         <translation>%1 为什么胜过 %2</translation>
     </message>
+    <message>
+        <source>already out</source>
+        <translation>已出局</translation>
+    </message>
+    <message>
+        <source>The explanation names this.</source>
+        <translation>解释中提到了它。</translation>
+    </message>
+    <message>
+        <source>in a snapshot</source>
+        <translation>在快照中</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -22354,10 +23511,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>zxid</source>
         <translation>zxid</translation>
-    </message>
-    <message>
-        <source>proposal from %1</source>
-        <translation>%1 的提议</translation>
     </message>
     <message>
         <source>Acknowledged by</source>
@@ -24075,6 +25228,40 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>%1
 （默认：课程选定的视图，或与当前操作相符的视图）</translation>
     </message>
+    <message>
+        <source>Says why something in a run is as it is, what happens next, and what
+would change that. SUBJECT is a server (S2), a client (C1), a link
+(S1-S2), a zxid (1.4), or a path. Without one, it explains the ensemble.</source>
+        <translation>说明运行中的某样东西为什么是这样、接下来会发生什么，以及怎样
+才能改变。SUBJECT 是服务器（S2）、客户端（C1）、链路（S1-S2）、
+zxid（1.4）或路径。省略时解释整个集群。</translation>
+    </message>
+    <message>
+        <source>A point in the run: start, end (default), here, text3, mark2,
+step839, or 4.2s</source>
+        <translation>运行中的位置：start、end（默认）、here、text3、mark2、
+step839 或 4.2s</translation>
+    </message>
+    <message>
+        <source>Print the answers as JSON</source>
+        <translation>以 JSON 格式输出解释</translation>
+    </message>
+    <message>
+        <source>zab explain takes one subject, so &apos;%1&apos; is one too many.</source>
+        <translation>zab explain 只接受一个对象，“%1”是多余的。</translation>
+    </message>
+    <message>
+        <source>No file given. Usage: zab explain FILE [SUBJECT]</source>
+        <translation>没有指定文件。用法：zab explain FILE [SUBJECT]</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a server, client, link, write or znode of this run at this point.</source>
+        <translation>在运行的这个位置，“%1”不是服务器、客户端、链路、写操作或 znode。</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>在 %1 上</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -24096,6 +25283,48 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>zab::AnswerPage</name>
+    <message>
+        <source>Go to this step</source>
+        <translation>转到这一步</translation>
+    </message>
+    <message>
+        <source>Lesson %1: %2</source>
+        <translation>第 %1 课：%2</translation>
+    </message>
+    <message>
+        <source>Related</source>
+        <translation>相关问题</translation>
+    </message>
+    <message>
+        <source>Back to where you asked</source>
+        <translation>回到提问时的位置</translation>
+    </message>
+</context>
+<context>
+    <name>zab::AnswerWords</name>
+    <message>
+        <source>If you do nothing</source>
+        <translation>如果什么都不做</translation>
+    </message>
+    <message>
+        <source>What would change that</source>
+        <translation>怎样才能改变</translation>
+    </message>
+    <message>
+        <source>This leaves out the actions that come later in this run.</source>
+        <translation>这里没有计入本次运行后面的操作。</translation>
+    </message>
+    <message>
+        <source>Explanations are hidden until the open question is answered.</source>
+        <translation>回答当前问题之后才会显示解释。</translation>
+    </message>
+    <message>
+        <source>Forecasts are hidden while the lesson has a question ahead.</source>
+        <translation>课程后面还有问题，所以暂不显示预测。</translation>
     </message>
 </context>
 <context>
@@ -24739,28 +25968,12 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>详情</translation>
     </message>
     <message>
-        <source>Click a server, packet, or znode to see an explanation of its state.</source>
-        <translation>单击服务器、数据包或 znode，看看它为什么是现在这样。</translation>
-    </message>
-    <message>
         <source>Open the demo at the violation</source>
         <translation>在违反性质处打开它的演示</translation>
     </message>
     <message>
-        <source>What happens next</source>
-        <translation>接下来</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
-    </message>
-    <message>
-        <source>All events</source>
-        <translation>所有事件</translation>
-    </message>
-    <message>
-        <source>In the ZooKeeper source code</source>
-        <translation>ZooKeeper 源码中的位置</translation>
     </message>
     <message>
         <source>See also</source>
@@ -24797,6 +26010,30 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
     <message>
         <source>Nothing is known about this up to here.</source>
         <translation>到此刻为止，没有与它有关的信息。</translation>
+    </message>
+    <message>
+        <source>Ensemble</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Why is that the answer?</source>
+        <translation>为什么是这个答案？</translation>
+    </message>
+    <message>
+        <source>What does this mean?</source>
+        <translation>这是什么意思？</translation>
+    </message>
+    <message>
+        <source>This does not exist at this point in the run.</source>
+        <translation>在运行的这个位置，它不存在。</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Source code</source>
+        <translation>源码</translation>
     </message>
 </context>
 <context>
@@ -25520,12 +26757,12 @@ S%1 多一次写入</translation>
         <translation>所有服务器都在运行。</translation>
     </message>
     <message>
-        <source>%1. Press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.</source>
-        <translation>%1。按 Enter 在此处制造网络分区。单击卡片，或用方向键和空格键，可将其换到另一侧。</translation>
-    </message>
-    <message>
         <source>Drag a line to split the network, or click the servers and clients of one side.</source>
         <translation>拖出一条线来划分网络，或单击其中一侧的服务器和客户端。</translation>
+    </message>
+    <message>
+        <source>%1. Click Cut off or press Enter to cut the network there. Click a card, or use the arrow keys and Space, to change its side.</source>
+        <translation>%1。单击“切断”或按 Enter 在此处制造网络分区。单击卡片，或用方向键和空格键，可将其换到另一侧。</translation>
     </message>
 </context>
 <context>

@@ -37,15 +37,22 @@ struct ClauseValueText {
     QString operator()(int number) const { return QString::number(number); }
     QString operator()(ErrorCode error) const { return QString::fromUtf8(errorName(error)); }
     QString operator()(SimTime time) const {
-        return id == ClauseId::QuorumFsync || id == ClauseId::Fsync ? durationText(time) : outageText(time);
+        const bool isExact = id == ClauseId::QuorumFsync || id == ClauseId::Fsync || time < msec(1);
+        // A timeout reads "10 s". An outage reads as in its chart, and so do the times in a forecast.
+        const bool isTimeout = id >= ClauseId::Decided && (id < ClauseId::WillLead || id >= ClauseId::KeepsLeading);
+        const bool isWhole = isTimeout && time.us % sec(1).us == 0;
+        return isExact || isWhole ? durationText(time) : outageText(time);
     }
+    QString operator()(MessageType type) const { return messageText(type); }
     QString operator()(Zxid zxid) const {
         const bool isToken = id == ClauseId::TokenAccepted || id == ClauseId::TokenRejected;
         return isToken ? tokenWord(zxid) : operandText(zxid.value, OperandType::Zxid);
     }
     QString operator()(const std::string& text) const {
         constexpr std::size_t kMostLetters = 40;
-        std::u32string letters = QString::fromStdString(text).replace(u'\n', u' ').toStdU32String();
+        const QString whole =
+            text.starts_with('/') && id >= ClauseId::Decided ? spokenPath(text) : QString::fromStdString(text);
+        std::u32string letters = QString(whole).replace(u'\n', u' ').toStdU32String();
         if (letters.size() > kMostLetters) letters = letters.substr(0, kMostLetters) + U'…';
         return QString::fromStdU32String(letters);
     }
@@ -61,15 +68,17 @@ bool isClauseOfOne(const Clause& clause) {
 
 }  // namespace
 
+QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted) {
+    const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
+    QStringList names;
+    for (const Clause::Value& value : clause.values) names << std::visit(ClauseValueText{ids, clause.id}, value);
+    const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
+    return sentenceWith(QCoreApplication::translate("Verdict", form), names << quoted);
+}
+
 QString verdictText(const Verdict& verdict, const MyIds& ids) {
     QStringList sentences;
-    for (const Clause& clause : verdict.clauses) {
-        const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
-        QStringList names;
-        for (const Clause::Value& value : clause.values) names << std::visit(ClauseValueText{ids, clause.id}, value);
-        const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
-        sentences << sentenceWith(QCoreApplication::translate("Verdict", form), names);
-    }
+    for (const Clause& clause : verdict.clauses) sentences << clauseText(clause, ids);
     return paragraphText(sentences);
 }
 

@@ -10,6 +10,8 @@
 
 namespace zab {
 
+/// One sentence, as plain text. `quoted` fills the place after the clause's own values.
+QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted = {});
 /// Whole sentences, as plain text: paths and data in it are a user's.
 QString verdictText(const Verdict& verdict, const MyIds& ids);
 /// A label for the owner's card: "gives up on S5 in 6 s".

@@ -23,6 +23,7 @@
 
 namespace zab {
 
+class Lab;
 struct Differences;
 
 /// Two futures side by side: the shown one, which takes the commands, and one beside it. A is the one with the smaller id.
@@ -46,6 +47,8 @@ struct Progress {
     std::string nextBeat;       ///< the source of the statement that comes next, empty at the end
     std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
     bool asks = false;          ///< it stands at a question
+    bool actsLater = false;     ///< the run has an action after this point
+    bool asksLater = false;     ///< the lesson has a question after this point
     ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
     bool choosesView = false;   ///< it is the lesson's choice
     std::optional<Asking> asking;
@@ -66,6 +69,7 @@ struct Batch {
     EventId first = 0;                   ///< from here on events are new since the last hand-over; older ones that stood there were undone
     Trace trace;
     std::shared_ptr<const ClusterView> view;
+    std::shared_ptr<const Lab> copyOfRun;   ///< at the moment of `view`, for the explainer; only after SendCopies
     std::vector<Notice> notices;
     std::vector<PlotSample> samples;     ///< up to `view`, if they were asked for; a newer batch drops them
     Progress progress;

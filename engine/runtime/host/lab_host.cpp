@@ -42,6 +42,21 @@ struct PlaybackRequests {
     void operator()(const SeekToTime& r) const { playback.paused().seekTime(r.time); }
 };
 
+// What was played and then rewound lies ahead just as the rest of the script does.
+void noteWhatLiesAhead(const ScriptPlayer& player, const Lab& lab, Progress& p) {
+    const auto note = [&p](const Command& command) {
+        const Say* text = std::get_if<Say>(&command);
+        p.actsLater = p.actsLater || !text;
+        p.asksLater = p.asksLater || (text && text->asks() && p.branch.tells);
+        return p.actsLater && (p.asksLater || !p.branch.tells);
+    };
+    for (auto later = lab.commands().rbegin(); later != lab.commands().rend() && later->step >= lab.step(); ++later)
+        if (note(later->command)) return;
+    const auto& statements = player.script().statements;
+    for (std::size_t i = player.beat(); i < statements.size() && !player.atEnd(); ++i)
+        if (const auto* command = std::get_if<Command>(&statements[i].what); command && note(*command)) return;
+}
+
 }  // namespace
 
 LabHost::LabHost(BatchSlot& slot)
@@ -58,7 +73,7 @@ LabHost::LabHost(BatchSlot& slot)
 LabHost::~LabHost() = default;
 
 bool LabHost::admits(const EngineRequest& request) {
-    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, KeepJournal>(request)) return true;
+    if (isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, OpenObserved, UpdateObserved, StartOver, UndoAction, ShowBranch, SwapShown, SetPacing, SetStepSize, KeepJournal, SendCopies>(request)) return true;
     if (isOneOf<FetchScript, FetchDocument>(request)) return !m_branches.empty();
     if (m_playback.hasFailed()) return false;
     if (m_playback.can().takesCommands) return !m_branches.empty();
@@ -275,6 +290,7 @@ Progress LabHost::progressOf(int branch) {
     if (branch == m_branches.shownId()) p.start = m_branches.start(), p.actions = m_branches.actions(), p.redoable = m_branches.redoable();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
     p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
+    noteWhatLiesAhead(its, m_branches.run(branch).lab, p);
     const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();
     if (const LockStep* both = m_branches.both()) p.comparison = {other, m_playback.alignment(), m_branches.parting(), both->meeting()};
     return p;
@@ -335,6 +351,7 @@ void LabHost::handOver() {
     batch.progress.wallClock = m_playback.source().wallClock();
     if (std::exchange(m_whole, false)) batch.first = 0;
     if (!m_observed) addBeside(batch);
+    if (!m_observed && m_sendsCopies) batch.copyOfRun = std::make_shared<const Lab>(lab());
     batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
     for (Notice& each : batch.notices) each.text = batch.progress.myIds.in(std::move(each.text));

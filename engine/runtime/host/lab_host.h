@@ -53,6 +53,7 @@ private:
     void carryOutRequest(const Execute& r);
     void carryOutRequest(const RunStatement& r);
     void carryOutRequest(const SamplePlots& r);
+    void carryOutRequest(const SendCopies& r) { m_sendsCopies = r.isOn; }
     void carryOutRequest(const SetGateway& r);
     // Two futures (lab_host_branches.cpp)
     void carryOutRequest(const MarkStart& r);
@@ -130,6 +131,7 @@ private:
     std::uint64_t m_action = 0;       ///< see Execute
     std::vector<Notice> m_notices;
     std::vector<PlotSample> m_samples;
+    bool m_sendsCopies = false;
     std::vector<std::function<void()>> m_answers;
     JournalWriter m_journal;
     bool m_loads = false;             ///< the runs are not yet what their document says

@@ -80,6 +80,7 @@ struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
 struct SamplePlots { SimTime length; };                       ///< answered by Batch::samples; it changes nothing
+struct SendCopies { bool isOn = true; };                      ///< see Batch::copyOfRun
 struct SeekToPlace { RunPlace place; };
 struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
 struct MarkHere {};                                           ///< where the requests before it have led, unless there is a mark
@@ -98,7 +99,7 @@ struct SetGateway { std::optional<GatewayOptions> options; };
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
-                                OpenObserved, UpdateObserved>;
+                                OpenObserved, UpdateObserved, SendCopies>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

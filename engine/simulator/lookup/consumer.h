@@ -18,6 +18,8 @@ namespace zab {
 
 /// Whom a lookup asks. ZooKeeperCache: the list that a discovery recipe keeps at the client (Curator's ServiceCache).
 enum class Registry : std::uint8_t { ZooKeeper, ZooKeeperCache, Eureka, Count_ };
+/// As a sentence names it.
+constexpr std::string_view registryTitle(Registry r) { return r == Registry::Eureka ? "Eureka" : r == Registry::ZooKeeper ? "ZooKeeper" : "ServiceCache"; }
 std::string_view registryName(Registry r);   ///< "zookeeper", "zookeeper-cache", "eureka"
 
 /// What a consumer sends to an address.

@@ -2,7 +2,7 @@
 // How an action came out, as a value without words. engine/simulator/verdicts computes it, and ui/text says it.
 #pragma once
 
-#include "engine/core/base/types.h"
+#include "engine/core/base/event.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/quorum.h"
 
@@ -13,12 +13,12 @@
 namespace zab {
 
 /// The list is engine/simulator/verdicts/clauses_list.h.
-enum class ClauseId : std::uint8_t;
+enum class ClauseId : std::uint16_t;
 
 /// One fact that can be checked against the run. It becomes one sentence.
 struct Clause {
     /// A string is a path or a znode's data: a user's text.
-    using Value = std::variant<ActorId, ServerSet, Zxid, SimTime, int, ErrorCode, std::string>;
+    using Value = std::variant<ActorId, ServerSet, Zxid, SimTime, int, ErrorCode, std::string, MessageType>;
 
     ClauseId id{};
     std::vector<Value> values = {};  ///< for %1, %2, ...

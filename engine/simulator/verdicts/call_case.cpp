@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What became of one request: its reply, or else the fate of its write.
 #include "engine/simulator/verdicts/cases.h"
+#include "engine/simulator/verdicts/replies.h"
 
 #include <algorithm>
 
@@ -9,25 +10,6 @@ namespace {
 
 /// Verdicts are kept for the whole run, and a caption shows far less than this.
 std::string startOfData(const std::string& data) { return data.substr(0, 256); }
-
-/// A committed write that changes the reply to `request`, and that `server` has not applied; 0 if none is known.
-Zxid writeMissingAt(ServerId server, const Request& request, const Hearing& h) {
-    const Server& own = h.world.host(server).server;
-    const Server* newest = &own;
-    (h.up + h.frozen).forEach([&](ServerId s) {
-        const Server& other = h.world.host(s).server;
-        if (other.replica().serving() && other.applied() > newest->applied()) newest = &other;
-    });
-    std::string_view path = request.path();
-    Zxid changed;
-    if (const Znode* znode = newest->tree().find(path)) {
-        changed = isGetChildren(request.op()) ? znode->pzxid : znode->mzxid;
-    } else if (own.tree().find(path)) {  // it was deleted, which its nearest ancestor records
-        while (!newest->tree().find(path)) path = parentPath(path);
-        changed = newest->tree().find(path)->pzxid;
-    }
-    return changed > own.applied() ? changed : Zxid();
-}
 
 }  // namespace
 
@@ -75,7 +57,8 @@ void CallCase::see(const Event& e, const Hearing& h) {
             m_serversLeader = h.replica(m_server).leader();
             if (call.op() == OpCode::GetData || call.op() == OpCode::Exists || call.op() == OpCode::Sync ||
                 isGetChildren(call.op()))
-                if (const Zxid missing = writeMissingAt(m_server, m_request, h); missing.value != 0)
+                if (const Zxid missing = writeMissingAt(h, m_server, m_request.path(), isGetChildren(call.op()));
+                    missing.value != 0)
                     m_stale = clauseOf(ClauseId::Stale, m_server, missing);
             break;
         case EventKind::ClientReply:
@@ -91,7 +74,7 @@ void CallCase::seeReply(const Event& e, const Hearing& h) {
     if (m_error == ErrorCode::ConnectionLoss || m_error == ErrorCode::SessionExpired) return;
     const bool awaitsCreation = m_request.op() == OpCode::Exists && m_request.watch() && m_error == ErrorCode::NoNode;
     if (m_error != ErrorCode::Ok && !awaitsCreation) {
-        m_answer = failure();
+        m_answer = rejectionOf(m_client, m_request.op(), m_request.path(), m_server, m_error);
         return;
     }
     m_answer = success(h.client(m_client).lastReply(), h);
@@ -129,19 +112,6 @@ Clause CallCase::success(const Reply& reply, const Hearing& h) const {
             if (m_serversLeader) return clauseOf(ClauseId::Synced, m_client, m_server, m_serversLeader);
             [[fallthrough]];
         default: return clauseOf(ClauseId::Succeeded, m_client, std::string(opName(op)));
-    }
-}
-
-Clause CallCase::failure() const {
-    const auto told = [this](ClauseId id) { return clauseOf(id, m_client, m_request.path(), m_server, m_error); };
-    const bool isAboutOnePath = m_server && opInfo(m_request.op()).reply != OpInfo::kParts && !m_request.path().empty();
-    switch (isAboutOnePath ? m_error : ErrorCode::SystemError) {
-        case ErrorCode::NoNode: return told(isCreate(m_request.op()) ? ClauseId::NoParent : ClauseId::NoZnode);
-        case ErrorCode::NodeExists: return told(ClauseId::ZnodeExists);
-        case ErrorCode::NotEmpty: return told(ClauseId::HasChildren);
-        case ErrorCode::NoChildrenForEphemerals: return told(ClauseId::EphemeralParent);
-        case ErrorCode::BadVersion: return told(ClauseId::OtherVersion);
-        default: return clauseOf(ClauseId::Rejected, m_client, std::string(opName(m_request.op())), m_error);
     }
 }
 

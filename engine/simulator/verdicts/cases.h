@@ -85,7 +85,6 @@ public:
 private:
     void seeReply(const Event& e, const Hearing& h);
     Clause success(const Reply& reply, const Hearing& h) const;
-    Clause failure() const;
     void addSpentWatch(Ruling& ruling, const Hearing& h) const;
     void addUnmovedWatch(Ruling& ruling, const Hearing& h) const;
     Ruling judgeUnanswered(const Hearing& h) const;

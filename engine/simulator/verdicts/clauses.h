@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The ids of all facts that a verdict can state.
+// The ids of everything that a verdict or an explanation can state.
 #pragma once
 
 #include "engine/simulator/trace/verdict.h"
@@ -8,7 +8,7 @@
 
 namespace zab {
 
-enum class ClauseId : std::uint8_t {
+enum class ClauseId : std::uint16_t {
 #define ZAB_CLAUSE(id, ...) id,
 #include "engine/simulator/verdicts/clauses_list.h"
 #undef ZAB_CLAUSE

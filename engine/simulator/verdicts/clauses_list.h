@@ -89,7 +89,8 @@ ZAB_CLAUSE(TrafficStopped, QT_TRANSLATE_NOOP("Verdict", "The traffic has stopped
 ZAB_CLAUSE(TrafficResumed, QT_TRANSLATE_NOOP("Verdict", "The traffic has started again."))
 ZAB_CLAUSE(Closed, QT_TRANSLATE_NOOP("Verdict", "%1 closed its session. Ephemeral znodes deleted: %2."))
 ZAB_CLAUSE(SessionGone, QT_TRANSLATE_NOOP("Verdict", "%1's session has already ended."))
-ZAB_CLAUSE(CannotExpire, QT_TRANSLATE_NOOP("Verdict", "%1's session cannot expire until a leader has a quorum."))
+ZAB_CLAUSE(CannotExpire,
+           QT_TRANSLATE_NOOP("Verdict", "%1's session can be closed only when a leader has a quorum to commit that."))
 
 // Recipes and lookups
 ZAB_CLAUSE(Holds, QT_TRANSLATE_NOOP("Verdict", "%1 holds the lock %2."))
@@ -172,3 +173,7 @@ ZAB_CLAUSE(DiskReplaced,
 ZAB_CLAUSE(DiskLies,
            QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 no longer stores anything. That matters only after a crash."))
 ZAB_CLAUSE(StillOpen, QT_TRANSLATE_NOOP("Verdict", "After %1, %2 is still waiting."))
+
+#include "engine/simulator/verdicts/reasons_list.h"
+// The questions come last, so that everything before them is a fact.
+#include "engine/simulator/verdicts/questions_list.h"

@@ -16,18 +16,8 @@ bool hasFullDisk(const Hearing& h, ServerId s) {
 }
 
 Clause whyNoLeader(const Hearing& h, ServerId winner, SimTime waited) {
-    if (!any(h.up)) return clauseOf(ClauseId::NothingRuns);
-    if (any(h.candidates()) && (h.up - h.candidates()).has(winner)) return clauseOf(ClauseId::WinnerCutOff, winner);
-    if (any(h.candidates())) return clauseOf(ClauseId::StillNoLeader, waited);
-    const EnsembleConfig& config = h.world.configOf(firstOf(h.up));
-    const ServerSet running = votersOf(config, h.up);
-    if (!isQuorum(config, running)) return clauseOf(ClauseId::TooFewRun, running.count(), quorumSize(config, running));
-    ServerSet largest;
-    running.forEach([&](ServerId s) {
-        if (h.linkedWith(s, running).count() > largest.count()) largest = h.linkedWith(s, running);
-    });
-    if (isQuorum(config, largest)) return clauseOf(ClauseId::StillNoLeader, waited);  // their zoo.cfg files differ
-    return clauseOf(ClauseId::TooFewLinked, largest.count(), quorumSize(config, largest));
+    if ((h.up - h.candidates()).has(winner) && any(h.candidates())) return clauseOf(ClauseId::WinnerCutOff, winner);
+    return obstacleToElection(h).value_or(clauseOf(ClauseId::StillNoLeader, waited));
 }
 
 /// One clause for each reason why some of `absent` do not serve.

@@ -72,6 +72,20 @@ bool lacksAcks(const Reach& reach, ServerId leader, const Outstanding& proposal)
            });
 }
 
+std::optional<Clause> obstacleToElection(const Reach& reach) {
+    if (!any(reach.up)) return clauseOf(ClauseId::NothingRuns);
+    if (any(reach.candidates())) return {};
+    const EnsembleConfig& config = reach.world.configOf(firstOf(reach.up));
+    const ServerSet running = votersOf(config, reach.up);
+    if (!isQuorum(config, running)) return clauseOf(ClauseId::TooFewRun, running.count(), quorumSize(config, running));
+    ServerSet largest;
+    running.forEach([&](ServerId s) {
+        if (reach.linkedWith(s, running).count() > largest.count()) largest = reach.linkedWith(s, running);
+    });
+    if (isQuorum(config, largest)) return {};  // their zoo.cfg files differ
+    return clauseOf(ClauseId::TooFewLinked, largest.count(), quorumSize(config, largest));
+}
+
 std::optional<Clause> obstacleOf(const Reach& reach, ClientId id) {
     const Client& client = reach.client(id);
     if (reach.isFrozen(id)) return clauseOf(ClauseId::ClientFrozen, id);

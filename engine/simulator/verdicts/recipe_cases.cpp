@@ -91,10 +91,8 @@ void LookupCase::see(const Event& e, const Hearing&) {
         m_open.insert(lookup.number());
     }
     if (e.kind != EventKind::LookupDone || m_open.erase(lookup.number()) == 0) return;
-    constexpr const char* kRegistries[] = {"ZooKeeper", "ServiceCache", "Eureka"};
-    static_assert(std::size(kRegistries) == static_cast<std::size_t>(Registry::Count_));
     m_results.push_back(clauseOf(lookup.hasFound() ? ClauseId::Found : ClauseId::NotFound, m_client,
-                                 std::string(kRegistries[lookup.registry()])));
+                                 std::string(registryTitle(static_cast<Registry>(lookup.registry())))));
 }
 
 Ruling LookupCase::judge(const Hearing& h) const {

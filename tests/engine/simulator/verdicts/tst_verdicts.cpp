@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Verdicts and countdowns in random runs. With -v1, each action and verdict is printed.
 #include "tests/engine/simulator/verdicts/clause_check.h"
+#include "tests/engine/simulator/verdicts/clause_english.h"
 #include "tests/engine/simulator/verdicts/random_lecture.h"
 
 #include <QtTest>
@@ -11,32 +12,6 @@ using namespace zab;
 using namespace zab::tests;
 
 namespace {
-
-struct PlainValue {
-    std::string operator()(const std::string& text) const { return text; }
-    std::string operator()(int number) const { return std::to_string(number); }
-    std::string operator()(SimTime time) const { return std::to_string(time.us / 1000) + " ms"; }
-    std::string operator()(ErrorCode error) const { return std::string(errorName(error)); }
-    std::string operator()(ActorId actor) const { return zab::toString(actor); }
-    std::string operator()(Zxid zxid) const { return zab::toString(zxid); }
-    std::string operator()(ServerSet servers) const {
-        std::string text;
-        servers.forEach([&](ServerId s) { text += zab::toString(s); });
-        return text;
-    }
-};
-
-QString plainText(const Clause& clause) {
-    static const std::vector<std::vector<const char*>> sentences = {
-#define ZAB_CLAUSE(id, ...) std::vector<const char*>(std::initializer_list<const char*>{__VA_ARGS__}),
-#include "engine/simulator/verdicts/clauses_list.h"
-#undef ZAB_CLAUSE
-    };
-    QString text = sentences[static_cast<std::size_t>(clause.id)].front();
-    for (std::size_t i = 0; i < clause.values.size(); ++i)
-        text.replace('%' + QString::number(i + 1), QString::fromStdString(std::visit(PlainValue(), clause.values[i])));
-    return text;
-}
 
 void tell(const RandomLecture& run, const QString& text) {
     if (QCoreApplication::arguments().contains("-v1")) qInfo("%s: %s", qPrintable(run.place()), qPrintable(text));
@@ -71,7 +46,7 @@ private:
         QStringList sentences;
         for (const Clause& clause : verdict->clauses) {
             ++seen[clause.id];
-            sentences << plainText(clause);
+            sentences << englishOf(clause);
             if (sentences.last().contains(QRegularExpression("%|\\blab\\b")) ||
                 !ClauseCheck(run.own, *verdict, clause).isTrue())
                 faults << run.place() + ": false: " + sentences.last();
@@ -153,7 +128,7 @@ private slots:
         for (const Clause& clause :
              {clauseOf(ClauseId::Lost, write, ServerId{5}), clauseOf(ClauseId::LacksAcks, write, 2, 3),
               clauseOf(ClauseId::TookOver, ServerId{4}, ServerId{5}), clauseOf(ClauseId::Expired, ClientId{1}, 0)})
-            QVERIFY2(!ClauseCheck(run.own, verdict, clause).isTrue(), qPrintable(plainText(clause)));
+            QVERIFY2(!ClauseCheck(run.own, verdict, clause).isTrue(), qPrintable(englishOf(clause)));
     }
 
     void areTheSameAfterGoingBack() {
@@ -224,7 +199,9 @@ private slots:
 
     void countdownsComeTrue() {
         int count = 0, wrong = 0;
-        for (const std::uint64_t seed : RandomLecture::seeds(60)) {
+        std::vector<std::uint64_t> seeds = RandomLecture::seeds(60);
+        if (seeds.size() > 1) seeds.push_back(328);  // a follower's ACK is still held up after a heal
+        for (const std::uint64_t seed : seeds) {
             RandomLecture run(seed);
             for (int i = 0; i < 20; ++i) {
                 tell(run, "> " + QString::fromStdString(run.act()));

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Why a server went looking, how it voted, who won, and how the winner brought it up to date.
+#include "engine/teaching/explain/questions.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+bool endsRole(RuleId rule) {
+    using enum RuleId;
+    constexpr std::array kRules{
+        LeaderConnectionLost, LeaderReadTimeout, ConnectGivenUp,      JoinTimeout,     QuorumLostStepsDown,
+        LeaderQuitsWaiting,   CounterRollover,   EpochSmallerRefused, ForcedTimeout,   ServerInError,
+        LearnerLogRefused,    EpochRefused,      ListChangesRole,     LeaderHandsOver, SyncCommitWithoutProposal,
+        CuredTruncAsksForSnap};
+    return std::ranges::count(kRules, rule) > 0;
+}
+
+/// Why the server's role ended with that event, or else its start.
+const Event* endOfRole(const Inquiry& q, const Event& looking) {
+    const Event* e = q.trace.newest({{K::Decided, K::StateChanged, K::ServerStarted}, looking.actor, looking.id},
+                                    [](const Event& one) { return one.kind != K::Decided || endsRole(one.rule); });
+    if (e && e->kind != K::StateChanged) return e;
+    const Event* rule = q.among(looking, [](const Event& one) { return one.rule != RuleId::None; });
+    return rule && rule->actor == looking.actor && rule->time == looking.time ? rule : nullptr;
+}
+
+/// Why a leader that was still running had let its learner go.
+Facts whyLeaderLeft(const Inquiry& q, const Event& lost, const Event* joined) {
+    const auto isReason = [&](const Event& e) {
+        const bool dropsIt = e.rule == RuleId::LearnerSyncLimit || e.rule == RuleId::LearnerReadTimeout ||
+                             e.rule == RuleId::AckEpochMoreRecent || e.rule == RuleId::LearnerHasNewerList;
+        return e.kind == K::Decided ? dropsIt && e.peer == lost.actor
+                                    : fields::State{e}.state() == ServerState::Looking;
+    };
+    const Event* e =
+        q.trace.newest({{K::StateChanged, K::Decided}, lost.peer, lost.id, joined ? joined->id : 0}, isReason);
+    return e && e->kind == K::StateChanged ? whyRoleEnded(q, e) : decided(e);
+}
+
+/// The vote with which the server began the round that it was in at that event.
+std::optional<Vote> firstVote(const Inquiry& q, ServerId s, const Event* at) {
+    const Event* round = q.last(K::RoundStarted, s, at);
+    const Event* begun = round ? q.causeOf(*round) : nullptr;
+    if (!begun || begun->rule != RuleId::RoundBegins || fields::Vote{*begun}.candidate() != s) return {};
+    return Vote{s, fields::Vote{*begun}.zxid(), fields::Vote{*begun}.epoch()};
+}
+
+Vote voteIn(const Event& e) { return {fields::Vote{e}.candidate(), fields::Vote{e}.zxid(), fields::Vote{e}.epoch()}; }
+
+auto rankOf(const Vote& vote) { return std::tuple(vote.peerEpoch, vote.zxid, vote.leader); }
+
+/// Why the vote in `e` beats the one with which `voter` began. Nothing if it does not.
+Facts ranking(const Inquiry& q, const Event& e, ServerId voter) {
+    const Vote winner = voteIn(e);
+    const std::optional<Vote> own = firstVote(q, voter, &e);
+    if (!own || winner.leader == voter || rankOf(winner) < rankOf(*own)) return {};
+    if (winner.peerEpoch != own->peerEpoch)
+        return fact(&e, AboveByEpoch, winner.leader, voter, static_cast<int>(winner.peerEpoch),
+                    static_cast<int>(own->peerEpoch));
+    return winner.zxid != own->zxid ? fact(&e, AboveByZxid, winner.leader, voter, winner.zxid, own->zxid)
+                                    : fact(&e, AboveById, winner.leader, voter, winner.zxid);
+}
+
+/// The server's newest decision for a leader, unless it has been LOOKING since.
+const Event* presentDecision(const Inquiry& q, ServerId s) {
+    const Event *elected = q.last(K::LeaderElected, s), *looking = lastLooking(q, s);
+    return elected && (!looking || looking->id < elected->id) ? elected : nullptr;
+}
+
+/// A reconfiguration or a standalone server gives a role without an election.
+Facts roleWithoutElection(const Inquiry& q, ServerId s) {
+    const Event* state = q.last(K::StateChanged, s);
+    const auto isIt = [](const Event& e) {
+        return e.rule == RuleId::DesignatedWithoutElection || e.rule == RuleId::StandaloneServes;
+    };
+    constexpr EventId kNear = 16;
+    return state ? decided(q.trace.newest({{K::Decided}, s, state->id + kNear, state->id - kNear}, isIt)) : Facts();
+}
+
+}  // namespace
+
+const Event* lastLooking(const Inquiry& q, ServerId s, const Event* before) {
+    return q.last(K::StateChanged, s, before,
+                  [](const Event& e) { return fields::State{e}.state() == ServerState::Looking; });
+}
+
+Facts faultsOfQuorum(const Inquiry& q, ServerId leader, const Event& at) {
+    ServerSet hit;
+    const Facts faults = q.faultsBefore(at, leader, q.votersFor(leader), q.last(K::LeaderElected, leader, &at), &hit);
+    const ServerSet left = q.votersFor(leader) - hit;
+    return q.isQuorumFor(leader, left) ? q.diskTrouble(left) : faults;
+}
+
+Facts whyRoleEnded(const Inquiry& q, const Event* looking) {
+    const Event* end = looking ? endOfRole(q, *looking) : nullptr;
+    if (!end) return {};
+    const ServerId s = end->actor.server(), leader = end->peer.server();
+    if (end->kind == K::ServerStarted) return fact(end, q.last(K::ServerStarted, s, end) ? Restarted : Started, s);
+    if (const Event* lost = q.causeOf(*end); lost && lost->kind == K::QuorumLost) {
+        const fields::Tally left{*lost};
+        return faultsOfQuorum(q, s, *end).first() +
+               fact(lost, SteppedDown, s, static_cast<int>(left.votes()), static_cast<int>(left.needed()));
+    }
+    if (end->rule == RuleId::JoinTimeout) return faultsOfQuorum(q, s, *end).first() + decided(end);
+    if (!leader) return decided(end);
+    const Event* joined = q.last(K::StateChanged, s, end);
+    Facts cause = q.faultsBefore(*end, s, only(leader), joined);
+    if (end->rule == RuleId::LeaderReadTimeout)
+        return (cause.empty() ? q.diskTrouble(only(s) + leader).first() : cause) +
+               fact(end, HeardNothing, s, leader, fields::Silence{*end}.length());
+    if (end->rule != RuleId::LeaderConnectionLost) return cause + decided(end);
+    // A connection that closes has been closed by the other end, whatever else has happened to it before.
+    const Facts left = whyLeaderLeft(q, *end, joined);
+    const bool hasCrashed = !cause.empty() && cause.all().front().clause.id == Crashed;
+    if (!left.empty() && !hasCrashed) cause = left.all().size() > 1 || cause.empty() ? left : cause + left;
+    return cause.first(2) + fact(end, LostItsLeader, s, leader);
+}
+
+Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor) {
+    if (!inTerm) return {};
+    const ServerId leader = inTerm->actor.server();
+    const Event* end = nullptr;
+    q.trace.newest({{K::ServerCrashed, K::ServerExited, K::StateChanged},
+                    leader,
+                    successor ? successor->id : q.trace.size(),
+                    inTerm->id},
+                   [&end](const Event& e) {
+                       end = &e;  // the oldest one stays
+                       return false;
+                   });
+    if (!end) return successor ? q.faultsBefore(*successor, leader, q.votersFor(leader), inTerm) : Facts();
+    if (end->kind == K::StateChanged) return whyRoleEnded(q, end);
+    return end->kind == K::ServerCrashed ? fact(end, Crashed, only(leader)) : decided(end);
+}
+
+Facts howLeaderWon(const Inquiry& q, ServerId leader) {
+    const Event* elected = presentDecision(q, leader);
+    if (const Facts given = roleWithoutElection(q, leader); !given.empty() || !elected) return given;
+    const Vote winner = voteIn(*elected);
+    std::optional<Vote> second;
+    ServerSet tied = only(leader);
+    (q.all - tied).forEach([&](ServerId s) {
+        const Event* round = q.last(K::RoundStarted, s, elected);
+        const Event* backed = round ? q.trace.newest({{K::VoteChanged}, s, elected->id, round->id}) : nullptr;
+        if (!backed || fields::Vote{*backed}.candidate() != leader ||
+            fields::Vote{*backed}.round() != fields::Vote{*elected}.round() || voteIn(*backed) != winner)
+            return;
+        const std::optional<Vote> own = firstVote(q, s, elected);
+        if (!own || rankOf(*own) > rankOf(winner)) return;
+        if (!second || rankOf(*own) > rankOf(*second)) second = own;
+        if (own->peerEpoch == winner.peerEpoch && own->zxid == winner.zxid) tied.add(s);
+    });
+    if (!second) return decided(q.causeOf(*elected));
+    if (tied.count() > 1) return fact(elected, WonById, leader, tied, winner.zxid);
+    if (second->peerEpoch == winner.peerEpoch)
+        return fact(elected, WonByZxid, leader, second->leader, winner.zxid, second->zxid);
+    return fact(elected, WonByEpoch, leader, second->leader, static_cast<int>(winner.peerEpoch),
+                static_cast<int>(second->peerEpoch));
+}
+
+Facts whyChosen(const Inquiry& q, ServerId s) {
+    if (q.replica(s).state() == ServerState::Looking) {
+        const Event* changed = q.trace.newest({{K::VoteChanged, K::StateChanged}, s});
+        return changed && changed->kind == K::VoteChanged ? ranking(q, *changed, s) : Facts();
+    }
+    const Event* elected = presentDecision(q, s);
+    if (const Facts given = roleWithoutElection(q, s); !given.empty() || !elected) return given;
+    const Event* rule = q.causeOf(*elected);
+    if (rule && (rule->rule == RuleId::ElectionJoinsRunningRound || rule->rule == RuleId::ElectionJoinsOutOfElection))
+        return fact(elected, JoinedLeader, s, fields::Vote{*elected}.candidate());
+    const Facts ranked = ranking(q, *elected, s);
+    return ranked.empty() ? decided(rule) : ranked;
+}
+
+Facts electionProgress(const Inquiry& q, ServerId s) {
+    if (const Leading* role = q.leading(s); role && !role->established) {
+        const auto awaits = [&](ClauseId id, ServerSet have) {
+            const ServerSet voters = votersOf(q.world.configOf(s), have);
+            if (q.isQuorumFor(s, voters)) return q.replica(s).writesFile() ? fact(WaitsForDisk, s) : Facts();
+            return fact(q.last(K::LeaderElected, s), id, s, voters.count(), q.needed(s, voters));
+        };
+        if (!role->epochDecided) return awaits(AwaitsEpochs, role->connecting);
+        return role->epochAcked ? awaits(AwaitsHistoryAcks, role->newLeaderAcks)
+                                : awaits(AwaitsEpochAcks, role->electing);
+    }
+    const auto* role = std::get_if<Looking>(&q.replica(s).role());
+    if (!role || !role->proposal.leader) return {};
+    const Event* tally = q.last(K::VoteTallied, s);
+    if (role->finalizing)
+        return fact(tally, role->proposal.leader == s ? OwnFinalWait : FinalWait, s, role->proposal.leader);
+    ServerSet votes;
+    for (const HeardFrom& heard : role->heard)
+        if (heard.vote.leader == role->proposal.leader) votes.add(heard.from);
+    return fact(tally, role->proposal.leader == s ? OwnVotesSoFar : VotesSoFar, s, role->proposal.leader, votes.count(),
+                q.needed(s, votes));
+}
+
+Answers aboutVoteEvent(const Inquiry& q, const Event& e, ServerId voter) {
+    const fields::Vote vote{e};
+    if (q.replica(voter).isObserver()) return q.answer(clauseOf(WhyHappened), fact(IsObserver, voter));
+    if (!vote.candidate()) return {};
+    const Clause question =
+        vote.candidate() == voter ? clauseOf(WhyVotedForItself, voter) : clauseOf(WhyVoted, voter, vote.candidate());
+    if (e.kind == K::PacketSent && vote.state() != ServerState::Looking)
+        return q.answer(question, fact(&e, ReportsLeader, voter, vote.candidate()));
+    if (vote.candidate() == voter) return q.answer(question, fact(&e, StartsWithOwnVote, voter));
+    const Facts ranked = ranking(q, e, voter);
+    return q.answer(question, ranked.empty() ? decided(q.causeOf(e)) : ranked);
+}
+
+Answers aboutBallot(const Inquiry& q, ServerId owner, ServerId voter) {
+    const Event* round = q.last(K::RoundStarted, owner);
+    if (!round || !(q.up + q.frozen).has(owner)) return {};
+    if (voter == owner) {
+        const Event* changed = q.trace.newest({{K::VoteChanged}, owner, q.trace.size(), round->id});
+        const Event* own = changed ? changed : q.causeOf(*round);
+        return own ? aboutVoteEvent(q, *own, owner) : Answers();
+    }
+    const Event* recorded =
+        q.trace.newest({{K::VoteRecorded, K::RoundJumped}, owner, q.trace.size(), round->id},
+                       [voter](const Event& e) { return e.kind == K::RoundJumped || e.peer == voter; });
+    if (recorded && recorded->kind == K::VoteRecorded) {
+        const Event* sent = q.among(*recorded, [](const Event& e) { return e.kind == K::PacketSent; });
+        return sent && sent->actor == voter ? aboutVoteEvent(q, *sent, voter) : Answers();
+    }
+    const auto* role = std::get_if<Looking>(&q.replica(owner).role());
+    const auto isVote = [&](const PendingInput& in) {
+        return in.from == voter && in.to == owner && std::holds_alternative<Notification>(in.message);
+    };
+    Facts facts = q.replica(voter).isObserver() ? fact(IsObserver, voter) : Facts();
+    if (!role || role->finalizing) facts += fact(q.last(K::VoteTallied, owner), StoppedCounting, owner);
+    if (role) facts += q.apart(owner, only(voter) + owner);
+    if (role && q.expects(isVote)) facts += fact(VoteInFlight, owner, voter);
+    if (facts.empty() && q.replica(voter).state() != ServerState::Looking) facts = fact(NotLooking, only(voter));
+    if (facts.empty())
+        facts = decided(q.trace.newest({{K::Ignored}, owner, q.trace.size(), round->id},
+                                       [voter](const Event& e) { return e.peer == voter; }));
+    return q.answer(clauseOf(WhyNoVote, owner, voter), facts);
+}
+
+bool isEmptySynchronization(const Event& planned) {
+    const fields::Sync sync{planned};
+    return sync.mode() == SyncMode::Diff && (sync.peerLast() == sync.lastProcessed() || sync.peerLast() == sync.zxid());
+}
+
+Answers aboutSynchronization(const Inquiry& q, const Event* planned) {
+    const Event* rule = planned ? q.causeOf(*planned) : nullptr;
+    if (!rule) return {};
+    const fields::Sync sync{*planned};
+    const ActorId s = planned->peer, leader = planned->actor;
+    const auto told = [&](ClauseId id, auto... more) { return fact(planned, id, s, leader, sync.peerLast(), more...); };
+    Facts facts;
+    switch (rule->rule) {
+        case RuleId::SyncEqual: facts = told(SyncedEqual); break;
+        case RuleId::SyncDiff:
+            facts = sync.zxid() == sync.peerLast() ? told(SyncedNothingNew) : told(SyncedByDiff, sync.zxid());
+            break;
+        case RuleId::SyncTruncAboveMax:
+        case RuleId::SyncTruncThenDiff: facts = told(SyncedByTrunc, sync.zxid()); break;
+        case RuleId::SyncCannotTruncAcrossEpochs: facts = told(SnapAcrossEpochs, fields::EpochGap{*rule}.next()); break;
+        case RuleId::SyncDiskLogUnusable:
+            if (sync.minCommitted().value != 0) facts = told(SnapTooOld, sync.minCommitted());
+            else facts = told(SnapWithoutBase);
+            break;
+        case RuleId::SyncSnap: facts = told(SnapWithoutBase); break;
+        default: facts = decided(rule);
+    }
+    if (const Write last(q, sync.peerLast()); last.proposed && last.isLost() && !last.committed)
+        facts += fact(last.proposed, NeverCommitted, last.zxid, last.proposed->actor);
+    if (!isEmptySynchronization(*planned)) {
+        const Event* looking = lastLooking(q, s.server(), planned);
+        const Event* end = looking ? endOfRole(q, *looking) : nullptr;
+        const Event* stop = end && end->kind == K::ServerStarted ? q.last(K::ServerCrashed, s, end) : nullptr;
+        facts = (stop ? fact(stop, Crashed, only(s.server())) : whyRoleEnded(q, looking).first()) + facts;
+    }
+    return q.answer(clauseOf(WhySynced, s, std::string(syncName(sync.mode())), leader), facts);
+}
+
+}  // namespace zab::why

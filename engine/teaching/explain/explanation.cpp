@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which questions fit a subject, and which of them comes first.
+#include "engine/teaching/explain/explanation.h"
+
+#include "engine/core/base/event_traits.h"
+#include "engine/teaching/explain/questions.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+Answers aboutRecipes(const Inquiry& q, ClientId c, bool areOver) {
+    const Recipes& recipes = q.client(c).recipes();
+    Answers answers;
+    for (std::size_t i = recipes.size(); i-- > 0;)
+        if ((recipes.part(i).state == RecipeState::Done) == areOver) answers += aboutWaiter(q, c, recipes.part(i).path);
+    return answers;
+}
+
+Answers aboutWatches(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    if (!client.isAlive()) return {};
+    Answers answers;
+    for (const ClientWatches::Map* watches :
+         {&client.watches().data(), &client.watches().exist(), &client.watches().child()})
+        if (const auto own =
+                std::ranges::find_if(*watches, [&](const auto& one) { return !isOfRecipe(client, one.first); });
+            own != watches->end())
+            answers += aboutWatch(q, c, own->first);
+    return answers;
+}
+
+/// A client that has read a znode without a watch may expect to hear of its next change.
+Answers aboutMissingWatch(const Inquiry& q, ClientId c, const Answers& ofReply) {
+    const Client& client = q.client(c);
+    if (ofReply.empty() || ofReply.front().goal.kind != Goal::Kind::ReadNew || client.isReal()) return {};
+    const Goal& goal = ofReply.front().goal;
+    if (!client.watches().empty() || client.outstanding() > 0) return {};
+    return q.answer(clauseOf(WhyNotNotified, c, goal.path), fact(NoWatch, c, goal.path), goal);
+}
+
+// First what is wrong with the client, then what it waits for, and then the last thing that happened to it.
+Answers aboutClient(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    const Answers session = aboutSession(q, c), connection = aboutConnection(q, c), recipes = aboutRecipes(q, c, false);
+    const Answers lookups = aboutLookups(q, c), open = aboutOpenRequest(q, c), watches = aboutWatches(q, c);
+    const Event *reply = q.last(K::ClientReply, c), *notified = q.last(K::ClientWatchEvent, c);
+    const Event* connected = q.last(K::ClientConnected, c);
+    const auto isOwn = [&](const Event* e) { return e && !isOfRecipe(client, q.textOf(*e)); };
+    const bool isOwnWork = isOwn(reply);
+    const Answers ofReply = isOwnWork || recipes.empty() ? aboutReply(q, reply) : Answers();
+    const Answers spent = isOwn(notified) ? aboutSpentWatch(q, notified) : Answers();
+    const Answers ofNotification = isOwn(notified) ? aboutNotification(q, *notified) : Answers();
+    const bool hasFailed = reply && fields::Call{*reply}.error() == ErrorCode::ConnectionLoss;
+    const bool hasEnded = !session.empty() && session.front().question.id == WhySessionEnded;
+
+    Answers answers = (isOwn(q.last(K::ClientRequest, c)) && !recipes.empty() ? open : Answers()) + lookups + recipes;
+    if (!client.isAlive() || q.isFrozen(c) || hasEnded)
+        answers = client.isAlive() ? answers + session : session + answers;
+    answers += open;
+    if (!connection.empty() && connection.front().question.id == WhyReadOnly && !hasFailed) answers += connection;
+    if (client.state() != Client::State::Connected) answers += hasFailed ? ofReply + connection : connection;
+    for (const Answer& watch : watches)
+        if (watch.goal.kind != Goal::Kind::None) answers += {watch};
+    if (notified && (!reply || reply->id < notified->id)) answers += spent + ofNotification;
+    if (!connection.empty() && connection.front().question.id == WhyStays && (!reply || !q.linked(c, client.server())))
+        answers += connection;
+    if (reply && (hasFailed || !connected || connected->id < reply->id))
+        answers += isOwnWork ? ofReply : aboutRecipes(q, c, true);
+    return answers + connection + spent + watches + ofReply + aboutMissingWatch(q, c, ofReply) + session +
+           ofNotification;
+}
+
+/// Its own rule, or that of the decision that it belongs to, and the action from which it follows.
+Answers aboutAnyEvent(const Inquiry& q, const Event& e) {
+    if (e.kind == K::Command) return q.answer(clauseOf(WhyHappened), fact(&e, Acted));
+    const Event* root = q.among(e, [](const Event& one) { return one.kind == K::Command || isNoise(one); });
+    Facts facts = decided(q.among(
+        e, [&](const Event& one) { return one.rule != RuleId::None && one.actor == e.actor && one.time == e.time; }));
+    if (const Event* cause = q.causeOf(e); facts.empty() && cause && cause->kind != K::Command)
+        facts = fact(cause, Followed);
+    return q.answer(clauseOf(WhyHappened), root && root->kind == K::Command ? facts + fact(root, Acted) : facts);
+}
+
+Answers aboutPacketEvent(const Inquiry& q, const Event& e) {
+    const Event* sent = q.among(e, [&](const Event& one) { return one.kind == K::PacketSent; });
+    return sent && sent->message == e.message ? aboutMessage(q, *sent) : Answers();
+}
+
+/// The question about the thing that the event belongs to, if there is one.
+Answers aboutThingOf(const Inquiry& q, const Event& e) {
+    const ClientId c = e.actor.client();
+    const auto happened = [&q](const Facts& facts) {
+        return facts.empty() ? Answers() : q.answer(clauseOf(WhyHappened), facts);
+    };
+    switch (e.kind) {
+        case K::PacketSent:
+        case K::PacketDelivered: return aboutPacketEvent(q, e);
+        case K::VoteChanged: return aboutVoteEvent(q, e, e.actor.server());
+        case K::SyncPlanned: return aboutSynchronization(q, &e);
+        case K::LogTruncated:
+        case K::SnapshotLoaded:
+            return e.peer.isServer()
+                       ? aboutSynchronization(q, q.last(K::SyncPlanned, e.peer, &e,
+                                                        [&](const Event& one) { return one.peer == e.actor; }))
+                       : Answers();
+        case K::StateChanged:
+            return fields::State{e}.state() == ServerState::Looking ? happened(whyRoleEnded(q, &e)) : Answers();
+        case K::QuorumLost:
+            return happened(faultsOfQuorum(q, e.actor.server(), e).first(2) +
+                            fact(&e, SteppedDown, e.actor, static_cast<int>(fields::Tally{e}.votes()),
+                                 static_cast<int>(fields::Tally{e}.needed())));
+        case K::ClientDisconnected:
+        case K::ClientRefused: return happened(whyDisconnected(q, e));
+        case K::ClientReply: return aboutReply(q, &e);
+        case K::ClientWatchEvent: return aboutNotification(q, e);
+        case K::ClientSessionExpired: return happened(whySessionEnded(q, c, fields::Session{e}.session()));
+        case K::ClientRequest: {
+            const std::deque<Client::Call>& sent = q.client(c).pending();
+            return !sent.empty() && sent.front().body->xid == fields::Call{e}.xid() &&
+                           fields::Call{e}.session() == q.client(c).session()
+                       ? aboutOpenRequest(q, c)
+                       : Answers();
+        }
+        default:
+            return hasTrait(e.kind, trait::OfWrite) && e.rule == RuleId::None ? aboutWrite(q, fields::Write{e}.zxid())
+                                                                              : Answers();
+    }
+}
+
+Answers aboutEvent(const Inquiry& q, EventId id) {
+    const Event* e = q.trace.find(id);
+    if (!e) return id >= 0 && id < q.trace.size() ? q.answer(clauseOf(WhyHappened), {}) : Answers();
+    Answers answers = aboutThingOf(q, *e);
+    if (answers.empty()) answers = aboutAnyEvent(q, *e);
+    return hasTrait(e->kind, trait::OfWrite) ? answers + aboutWrite(q, fields::Write{*e}.zxid()) : answers;
+}
+
+Answers answersAbout(const Inquiry& q, const Subject& subject) {
+    using Kind = Subject::Kind;
+    const ServerId s = subject.actor.server();
+    const ClientId c = subject.actor.client();
+    const auto isUnknown = [&q](ServerId one) { return one && !q.world.config().has(one); };
+    if (isUnknown(s) || isUnknown(subject.other) || c.value > std::ssize(q.world.clients())) return {};
+    switch (subject.kind) {
+        case Kind::Ensemble: return aboutEnsemble(q);
+        case Kind::Server: return s ? aboutServer(q, s) : Answers();
+        case Kind::Client: return c ? aboutClient(q, c) : Answers();
+        case Kind::Reply:
+            return c ? aboutLookups(q, c, subject.path) + aboutOpenRequest(q, c) +
+                           aboutReply(q, q.last(K::ClientReply, c)) + aboutClient(q, c)
+                     : Answers();
+        case Kind::Link: return s && subject.other && s != subject.other ? aboutLink(q, s, subject.other) : Answers();
+        case Kind::Vote: return s && subject.other ? aboutBallot(q, s, subject.other) + aboutServer(q, s) : Answers();
+        case Kind::Write: return aboutWrite(q, subject.zxid, s, subject.other);
+        case Kind::Znode: return aboutZnode(q, s, subject.path);
+        case Kind::Waiter: return c ? aboutWaiter(q, c, subject.path) + aboutClient(q, c) : Answers();
+        case Kind::Watch:
+            return c ? aboutRecipeWatch(q, c, subject.path) + aboutWatch(q, c, subject.path) +
+                           aboutZnode(q, q.client(c).server(), subject.path)
+                     : Answers();
+        case Kind::Eureka: return s ? aboutEureka(q, s) : Answers();
+        case Kind::Event: return aboutEvent(q, subject.event);
+    }
+    return {};
+}
+
+}  // namespace
+}  // namespace zab::why
+
+namespace zab {
+
+bool Answer::isGeneric() const {
+    return std::ranges::all_of(facts, [](const Fact& one) {
+        return one.clause.id == ClauseId::Unexplained || one.clause.id == ClauseId::Forgotten ||
+               one.clause.id == ClauseId::Followed;
+    });
+}
+
+std::vector<ActorId> Answer::actors() const {
+    std::vector<ActorId> named;
+    const auto add = [&named](ActorId actor) {
+        if (actor != ActorId() && std::ranges::count(named, actor) == 0) named.push_back(actor);
+    };
+    const auto addAll = [&add](const Clause& clause) {
+        for (const Clause::Value& value : clause.values) {
+            if (const auto* actor = std::get_if<ActorId>(&value)) add(*actor);
+            if (const auto* servers = std::get_if<ServerSet>(&value)) servers->forEach(add);
+        }
+    };
+    addAll(question);
+    for (const Fact& one : facts) addAll(one.clause);
+    return named;
+}
+
+std::vector<Answer> explain(const Lab& lab, const Subject& subject) {
+    constexpr std::size_t kMostQuestions = 5;
+    std::vector<Answer> answers;
+    for (Answer& one : why::answersAbout(why::Inquiry(lab), subject)) {
+        // A further question is offered only if it has a real answer of its own.
+        const bool isNews = !one.isGeneric() && std::ranges::none_of(answers, [&one](const Answer& known) {
+            return known.facts == one.facts &&
+                   (known.goal.kind != Goal::Kind::None || one.goal.kind == Goal::Kind::None);
+        });
+        if (answers.empty() || (isNews && answers.size() < kMostQuestions)) answers.push_back(std::move(one));
+    }
+    return answers;
+}
+
+bool isPathOfRun(const Lab& lab, const std::string& path) {
+    const why::Inquiry q(lab);
+    const auto hasIt = [&](ServerId s) { return q.server(s).tree().find(path) != nullptr; };
+    return any(serversWith(q.all, hasIt)) ||
+           q.trace.newest({{EventKind::ClientRequest, EventKind::ClientReply}},
+                          [&](const Event& e) { return q.textOf(e) == path; }) ||
+           why::lastCommitted(q, {}, Zxid{INT64_MAX}, [&](const Txn& txn) { return why::changes(txn, path, false); });
+}
+
+}  // namespace zab

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/explain/inquiry.h"
+
+#include <algorithm>
+
+namespace zab::why {
+
+Facts& Facts::operator+=(const Facts& more) {
+    for (const Fact& one : more.m_all)
+        if (std::ranges::count(m_all, one) == 0) m_all.push_back(one);
+    return *this;
+}
+
+Facts Facts::first(std::size_t count) const {
+    Facts some = *this;
+    some.m_all.resize(std::min(count, m_all.size()));
+    return some;
+}
+
+Facts Facts::last(std::size_t count) const {
+    Facts some = *this;
+    some.m_all.erase(some.m_all.begin(), some.m_all.end() - static_cast<std::ptrdiff_t>(std::min(count, m_all.size())));
+    return some;
+}
+
+Facts Facts::newestFirst() const {
+    Facts sorted = *this;
+    std::ranges::stable_sort(sorted.m_all, std::greater(), &Fact::event);
+    return sorted;
+}
+
+bool Facts::has(ClauseId id) const {
+    return std::ranges::any_of(m_all, [id](const Fact& one) { return one.clause.id == id; });
+}
+
+void Facts::group(const Facts& one) {
+    if (one.empty()) return;
+    const Fact& added = one.m_all.front();
+    for (Fact& known : m_all) {
+        auto* servers = std::get_if<ServerSet>(&known.clause.values.front());
+        if (known.clause.id != added.clause.id || !servers ||
+            !std::equal(known.clause.values.begin() + 1, known.clause.values.end(), added.clause.values.begin() + 1))
+            continue;
+        *servers = *servers + std::get<ServerSet>(added.clause.values.front());
+        known.event = std::max(known.event, added.event);
+        return;
+    }
+    *this += one;
+}
+
+Facts decided(const Event* e) { return e && e->rule != RuleId::None ? fact(e, Decided, e->actor) : Facts(); }
+
+Answers& operator+=(Answers& some, const Answers& more) {
+    for (const Answer& one : more)
+        if (std::ranges::count(some, one.question, &Answer::question) == 0) some.push_back(one);
+    return some;
+}
+
+ServerId workingLeaderOf(const Reach& reach, ServerId s) {
+    const ServerId leader = s && reach.serving.has(s) ? reach.replica(s).leader() : ServerId();
+    if (!leader || !reach.serving.has(leader) || !reach.leading(leader)) return {};
+    const bool isInTouch = s == leader || (reach.linked(s, leader) && reach.learnerAt(leader, s));
+    return isInTouch && reach.isQuorumFor(leader, reach.teamOf(leader)) ? leader : ServerId();
+}
+
+Answers Inquiry::answer(Clause question, const Facts& facts, Goal goal) const {
+    const Facts told = facts.empty() ? fact(trace.firstKept() > 0 ? Forgotten : Unexplained) : facts;
+    return {{std::move(question), told.first(Answer::kMostFacts).all(), std::move(goal)}};
+}
+
+const Event* Inquiry::last(EventKind kind, ActorId actor, const Event* before, const Fits& fits) const {
+    return trace.newest({{kind}, actor, before ? before->id : trace.size()}, fits);
+}
+
+const Event* Inquiry::among(const Event& e, const Fits& fits) const {
+    constexpr int kLongestChain = 24;
+    const Event* link = &e;
+    for (int links = 0; link && links < kLongestChain; ++links, link = causeOf(*link))
+        if (fits(*link)) return link;
+    return nullptr;
+}
+
+ServerId Inquiry::reference() const {
+    if (workingLeader) return workingLeader;
+    const auto rank = [this](ServerId s) { return std::pair(replica(s).disk().currentEpoch, server(s).applied()); };
+    ServerId best;
+    (up + frozen).forEach([&](ServerId s) {
+        if (!best || rank(s) > rank(best)) best = s;
+    });
+    return best;
+}
+
+ClientId Inquiry::ownerOf(SessionId session) const {
+    if (!session) return {};
+    for (const auto& one : world.clients()) {
+        const Client& c = one->client;
+        if (c.lastSession() == session || (c.isLinked() && server(c.server()).sessionOf(c.id()) == session))
+            return c.id();
+    }
+    const Event* opened = last(K::SessionOpened, {}, nullptr,
+                               [session](const Event& e) { return fields::Session{e}.session() == session; });
+    return opened ? opened->peer.client() : ClientId();
+}
+
+const Event* Inquiry::crashOf(ClientId c, const Event* before) const {
+    return last(K::Command, {}, before, [&](const Event& e) {
+        const auto* crash = std::get_if<CrashClient>(trace.command(e));
+        return crash && crash->client <= c && c <= std::max(crash->client, crash->last);
+    });
+}
+
+const std::vector<Countdown>& Inquiry::countdowns() const {
+    if (!m_countdowns) m_countdowns = countdownsOf(world);
+    return *m_countdowns;
+}
+
+Facts Inquiry::timeoutOf(ActorId owner) const {
+    for (const Countdown& one : countdowns()) {
+        if (one.owner != owner) continue;
+        const SimTime left = one.deadline - world.now();
+        switch (one.kind) {
+            case Countdown::Kind::GivesUpOnLeader: return fact(WaitsForLeader, owner, left);
+            case Countdown::Kind::StepsDown: return fact(StepsDownIn, owner, left);
+            case Countdown::Kind::StopsWaiting: return fact(StopsWaitingIn, owner, left);
+            case Countdown::Kind::GivesUpOnServer: return fact(WaitsForServer, owner, left);
+            case Countdown::Kind::SessionExpires: break;
+        }
+    }
+    return {};
+}
+
+Facts Inquiry::sessionTimeoutOf(ClientId c) const {
+    for (const Countdown& one : countdowns())
+        if (one.owner == ActorId(c) && one.kind == Countdown::Kind::SessionExpires)
+            return fact(SessionLeft, c, one.deadline - world.now());
+    return {};
+}
+
+}  // namespace zab::why

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One look at a run, and the few conditions from which all answers are composed.
+#pragma once
+
+#include "engine/simulator/lab/lab.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/obstacle.h"
+#include "engine/simulator/verdicts/replies.h"
+#include "engine/teaching/explain/explanation.h"
+
+namespace zab::why {
+
+using enum ClauseId;
+using K = EventKind;
+
+/// From here on, an fsync is worth naming as a reason.
+constexpr SimTime kSlowDisk = msec(50);
+
+/// Facts in the order in which they are told. Adding one twice has no effect.
+class Facts {
+public:
+    Facts() = default;
+    Facts(const Event* event, Clause clause) : m_all{{std::move(clause), event ? event->id : kNoEvent}} {}
+    /// Those of the first answer, if there is one.
+    explicit Facts(const std::vector<Answer>& answers)
+        : m_all(answers.empty() ? std::vector<Fact>() : answers.front().facts) {}
+    Facts& operator+=(const Facts& more);
+    friend Facts operator+(Facts some, const Facts& more) { return some += more; }
+    [[nodiscard]] Facts first(std::size_t count = 1) const;
+    [[nodiscard]] Facts last(std::size_t count) const;
+    [[nodiscard]] Facts newestFirst() const;
+    bool has(ClauseId id) const;
+    /// Merges `one`, whose first value is a set of servers, into a fact that says the same of other servers.
+    void group(const Facts& one);
+    bool empty() const { return m_all.empty(); }
+    const std::vector<Fact>& all() const { return m_all; }
+
+private:
+    std::vector<Fact> m_all;
+};
+
+template <class... Values>
+Facts fact(ClauseId id, const Values&... values) {
+    return {nullptr, clauseOf(id, values...)};
+}
+template <class... Values>
+Facts fact(const Event* event, ClauseId id, const Values&... values) {
+    return {event, clauseOf(id, values...)};
+}
+inline ServerSet only(ServerId s) { return ServerSet() + s; }
+/// The event's own rule, with its operands. Nothing if it has none.
+Facts decided(const Event* e);
+
+/// Questions that do not fit the moment are left out, so an empty list is a normal result.
+using Answers = std::vector<Answer>;
+Answers& operator+=(Answers& some, const Answers& more);
+inline Answers operator+(Answers some, const Answers& more) { return some += more; }
+
+/// The leader with a quorum that the server serves under and is in touch with, which may be itself. 0 if there is
+/// none. With different zoo.cfg files, there can be two such leaders.
+ServerId workingLeaderOf(const Reach& reach, ServerId s);
+
+struct Inquiry : Reach {
+    explicit Inquiry(const Lab& lab) : Reach(lab.world()), lab(lab), trace(lab.trace()) {}
+
+    Answers answer(Clause question, const Facts& facts, Goal goal = {}) const;
+
+    // The past
+    using Fits = std::function<bool(const Event&)>;
+    const Event* last(EventKind kind, ActorId actor = {}, const Event* before = nullptr, const Fits& fits = {}) const;
+    /// The event itself, or the nearest of its last few causes that fits.
+    const Event* among(const Event& e, const Fits& fits) const;
+    const Event* causeOf(const Event& e) const { return trace.find(e.cause); }
+    const std::string& textOf(const Event& e) const { return trace.text(e.text); }
+
+    // The present
+    const Server& server(ServerId s) const { return world.host(s).server; }
+    ServerSet votersFor(ServerId s) const { return votersOf(world.configOf(s), all); }
+    int needed(ServerId s, ServerSet have = {}) const { return quorumSize(world.configOf(s), have); }
+    /// The server whose tree speaks for the ensemble, even if none serves. 0 if none is running.
+    ServerId reference() const;
+    ClientId ownerOf(SessionId session) const;
+
+    /// Why these servers do not run.
+    Facts stopped(ServerSet servers) const;
+    /// Why `from` is not in touch with those of `servers` that are down, frozen, cut off from it or waiting for TCP to
+    /// resend. The newest fault comes first, because the others had not been enough.
+    Facts apart(ActorId from, ServerSet servers) const;
+    /// Only the cuts of apart().
+    Facts cutOff(ActorId from, ServerSet servers) const;
+    /// Only the waits for TCP of apart().
+    Facts delayed(ActorId from, ServerSet servers) const;
+    /// Which of these servers have a full or a slow disk.
+    Facts diskTrouble(ServerSet servers) const;
+    /// The voters that `s` is in touch with, and why the others are missing. Nothing if they make a quorum.
+    Facts lackOfQuorum(ServerId s) const;
+    /// The timeout that is running out for `owner`, other than that of a session.
+    Facts timeoutOf(ActorId owner) const;
+    Facts sessionTimeoutOf(ClientId c) const;
+    /// The faults that had come between `from` and these servers when `at` happened, the newest first. One that was
+    /// over by then counts only if it lasted beyond `since`, and ended less than a timeout ago.
+    /// `hit` gets the servers that they had taken away.
+    Facts faultsBefore(const Event& at, ActorId from, ServerSet servers, const Event* since,
+                       ServerSet* hit = nullptr) const;
+    /// The command that has ended the client's process last.
+    const Event* crashOf(ClientId c, const Event* before = nullptr) const;
+
+    const Lab& lab;
+    const Trace& trace;
+
+private:
+    const std::vector<Countdown>& countdowns() const;
+    mutable std::optional<std::vector<Countdown>> m_countdowns;
+};
+
+}  // namespace zab::why

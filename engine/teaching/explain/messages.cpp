@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a link carries, why a message was sent, and why it has not arrived.
+#include "engine/teaching/explain/questions.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+ClauseId purposeOf(const Event& sent) {
+    using M = MessageType;
+    switch (sent.message) {
+        case M::FollowerInfo:
+        case M::ObserverInfo: return ReportsEpoch;
+        case M::LeaderInfo: return AnnouncesEpoch;
+        case M::AckEpoch: return AcceptsEpoch;
+        case M::NewLeader: return EndsHistory;
+        case M::UpToDate: return AllowsServing;
+        case M::Request: return ForwardsRequest;
+        case M::Proposal: return Proposes;
+        case M::Ack: return fields::Write{sent}.zxid().counter() == 0 ? ConfirmsHistory : Acknowledges;
+        case M::Commit:
+        case M::CommitAndActivate:
+        case M::Inform:
+        case M::InformAndActivate: return Commits;
+        case M::Ping: return PingsLearner;
+        case M::Revalidate: return Revalidates;
+        case M::Sync: return EndsSync;
+        case M::Disconnect: return ClosesConnection;
+        case M::ClientConnect:
+        case M::ClientConnected: return OpensSession;
+        case M::ClientRequest:
+        case M::ClientReply: return CarriesCall;
+        case M::ClientPing: return KeepsSessionAlive;
+        case M::ClientWatchEvent: return Notifies;
+        case M::ServiceCall:
+        case M::ServiceAnswer: return CallsInstance;
+        default: return sent.message >= M::EurekaRegister ? TalksToEureka : Unexplained;
+    }
+}
+
+/// The packet waits at a cut, or in the socket of a frozen process.
+bool isHeld(const Inquiry& q, const Event& sent) {
+    const auto has = [&](const std::vector<PendingInput>& packets) {
+        return std::ranges::any_of(
+            packets, [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.cause == sent.id; });
+    };
+    bool isFound = false;
+    q.all.forEach([&](ServerId a) {
+        isFound = isFound || has(q.world.host(a).frozen);
+        (q.all - only(a)).forEach([&](ServerId b) { isFound = isFound || has(q.world.line(a, b).held); });
+    });
+    return isFound || std::ranges::any_of(q.world.clients(),
+                                          [&](const auto& host) { return has(host->held) || has(host->arrived); });
+}
+
+Answers aboutHeldMessage(const Inquiry& q, const Event& sent) {
+    const ActorId from = sent.actor, to = sent.peer;
+    if (!isHeld(q, sent) || (from.isClient() && to.isClient())) return {};
+    Facts facts = to.isServer() ? q.cutOff(from, only(to.server())) : q.cutOff(to, only(from.server()));
+    if (!facts.empty()) facts += fact(CutIsSilent);
+    else facts = to.isServer() ? q.stopped(only(to.server())) : troubleOf(q, to.client());
+    return q.answer(clauseOf(WhyNotArrived, from, to, sent.message), facts,
+                    {Goal::Kind::Arrive, to, {}, {}, fields::Packet{sent}.number()});
+}
+
+Answers aboutSending(const Inquiry& q, const Event& sent) {
+    using M = MessageType;
+    if (sent.message == M::Notification)
+        if (Answers vote = aboutVoteEvent(q, sent, sent.actor.server()); !vote.empty()) return vote;
+    if (sent.message == M::Diff || sent.message == M::Trunc || sent.message == M::Snap)
+        return aboutSynchronization(
+            q, q.last(K::SyncPlanned, sent.actor, &sent, [&](const Event& e) { return e.peer == sent.peer; }));
+    const ClauseId purpose = purposeOf(sent);
+    const bool isOfWrite = purpose == Proposes || purpose == Acknowledges || purpose == Commits;
+    const Write write(q, isOfWrite ? fields::Write{sent}.zxid() : Zxid());
+    const Event* cause = q.causeOf(sent);
+    Facts facts = write.origin(q);
+    if (purpose == Commits) facts += write.fate(q).first();
+    if (purpose == ClosesConnection && cause && sent.actor.isServer())
+        facts += q.faultsBefore(sent, sent.peer, only(sent.actor.server()), &sent);
+    facts += fact(&sent, purpose);
+    if (!isOfWrite && cause && cause->actor == sent.actor) facts += decided(cause);
+    const Event* lost = q.trace.newest({{K::PacketLost}, sent.actor, q.trace.size(), sent.id},
+                                       [&](const Event& e) { return e.cause == sent.id; });
+    return q.answer(clauseOf(WhySent, sent.actor, sent.peer, sent.message), facts.first(2) + decided(lost) + facts) +
+           aboutWrite(q, write.zxid);
+}
+
+}  // namespace
+
+Answers aboutLink(const Inquiry& q, ServerId a, ServerId b) {
+    const auto follows = [&q](ServerId s, ServerId leader) {
+        return (q.up + q.frozen).has(s) && q.learning(s) && q.replica(s).leader() == leader;
+    };
+    const ServerId learner = follows(a, b) ? a : follows(b, a) ? b : ServerId(), leader = learner == a ? b : a;
+    if (q.linked(a, b)) {
+        const Facts use = !learner                       ? fact(OnlyForVotes, a, b)
+                          : q.learnerAt(leader, learner) ? fact(CarriesWrites, leader, learner)
+                                                         : Facts();
+        return q.answer(clauseOf(WhyLink, a, b), q.stopped(only(a) + b) + q.delayed(a, only(b)) +
+                                                     (use.empty() ? fact(FollowsOverIt, learner, leader) : use));
+    }
+    const Facts cut = q.cutOff(a, only(b));
+    if (learner)
+        return q.answer(clauseOf(WhyCut, a, b), cut + fact(CutIsSilent) + q.timeoutOf(learner),
+                        {Goal::Kind::Serves, learner}) +
+               aboutRole(q, learner);
+    const ServerId outsider = a == q.workingLeader ? b : b == q.workingLeader ? a : ServerId();
+    if (outsider && q.up.has(outsider))
+        return q.answer(clauseOf(WhyCut, a, b), cut + fact(NeedsLeadersWord, outsider, q.workingLeader),
+                        {Goal::Kind::Serves, outsider});
+    for (const ServerId s : {a, b}) {
+        if (!q.up.has(a) || !q.up.has(b) || q.replica(s).state() != ServerState::Looking) continue;
+        const ServerSet others = q.linkedWith(s, q.up) - only(s);
+        const Facts need = q.workingLeader && !q.isQuorumFor(s, others) ? fact(NeedsQuorumsWord, s, q.workingLeader)
+                                                                        : q.lackOfQuorum(s).first();
+        if (!need.empty())
+            return q.answer(clauseOf(WhyCut, a, b), cut + need, {Goal::Kind::Serves, s}) + aboutRole(q, s);
+    }
+    return q.answer(clauseOf(WhyCut, a, b), cut + fact(OnlyForVotes, a, b));
+}
+
+Answers aboutMessage(const Inquiry& q, const Event& sent) { return aboutHeldMessage(q, sent) + aboutSending(q, sent); }
+
+}  // namespace zab::why

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The questions, by subject. A function that returns Answers answers whole questions, and one that returns Facts gives
+// a chain of reasons that several questions share.
+#pragma once
+
+#include "engine/teaching/explain/inquiry.h"
+
+namespace zab::why {
+
+// elections.cpp
+/// The fault, and then how the server noticed it. `looking` is a StateChanged event.
+Facts whyRoleEnded(const Inquiry& q, const Event* looking);
+/// The newest StateChanged to LOOKING.
+const Event* lastLooking(const Inquiry& q, ServerId s, const Event* before = nullptr);
+/// The faults that had taken the leader's quorum away by then. If they had left one, its disks are the only suspects.
+Facts faultsOfQuorum(const Inquiry& q, ServerId leader, const Event& at);
+/// What ended the term in which a leader did `inTerm`. `successor`: the next LeaderEstablished, if there is one.
+Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor);
+Facts howLeaderWon(const Inquiry& q, ServerId leader);
+/// Why the server has chosen its present leader or candidate.
+Facts whyChosen(const Inquiry& q, ServerId s);
+Facts electionProgress(const Inquiry& q, ServerId s);
+Answers aboutVoteEvent(const Inquiry& q, const Event& e, ServerId voter);
+Answers aboutBallot(const Inquiry& q, ServerId owner, ServerId voter);
+bool isEmptySynchronization(const Event& planned);
+Answers aboutSynchronization(const Inquiry& q, const Event* planned);
+
+// servers.cpp
+Facts whyNoLeader(const Inquiry& q);
+/// The main question only.
+Answers aboutRole(const Inquiry& q, ServerId s);
+Answers aboutServer(const Inquiry& q, ServerId s);
+Answers aboutEnsemble(const Inquiry& q);
+
+// writes.cpp
+/// What is known of one zxid.
+struct Write {
+    Write(const Inquiry& q, Zxid zxid);
+    explicit operator bool() const { return txn || proposed; }
+    bool isLost() const;
+    /// Whose request it is.
+    Facts origin(const Inquiry& q) const;
+    /// Why it is committed, lost or still open.
+    Facts fate(const Inquiry& q) const;
+
+    Zxid zxid;
+    TxnRef txn;  ///< null if no log has it anymore
+    const Event *proposed = nullptr, *committed = nullptr;
+    const Event* successor = nullptr;  ///< the first LeaderEstablished of a later epoch
+    ServerId leader;                   ///< where it is outstanding
+    const Outstanding* outstanding = nullptr;
+    bool isCommitted = false;
+};
+/// The newest committed write that `fits`, in (after, upTo]. `isComplete`: all writes in that range were looked at.
+TxnRef lastCommitted(const Inquiry& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
+                     bool* isComplete = nullptr);
+/// Whether it creates, sets or deletes that znode, or else one of its children.
+bool changes(const Txn& txn, std::string_view path, bool isOfChildren);
+/// Why the server has not applied that committed write.
+Facts whyBehind(const Inquiry& q, ServerId s, Zxid zxid);
+Answers aboutWrite(const Inquiry& q, Zxid zxid, ServerId holder = {}, ServerId voter = {});
+
+// sessions.cpp
+/// The fault, and then how the connection ended. `lost` is a ClientDisconnected event.
+Facts whyDisconnected(const Inquiry& q, const Event& lost);
+Facts whyNotConnected(const Inquiry& q, ClientId c);
+/// What keeps the client from keeping its session alive; nothing if all is well.
+Facts troubleOf(const Inquiry& q, ClientId c);
+/// The trouble, and how long the session still lasts.
+Facts whySessionLasts(const Inquiry& q, ClientId c);
+Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session);
+bool isSessionAlive(const Inquiry& q, SessionId session);
+Answers aboutSession(const Inquiry& q, ClientId c);
+Answers aboutConnection(const Inquiry& q, ClientId c);
+
+// requests.cpp
+/// The write of a ClientRequest or ClientReply event; not valid if no leader has made one.
+Write writeBehind(const Inquiry& q, const Event& e);
+Answers aboutOpenRequest(const Inquiry& q, ClientId c);
+Answers aboutReply(const Inquiry& q, const Event* reply);
+
+// znodes.cpp
+/// The committed write that the server's copy of the znode lacks; 0 if there is none.
+Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isOfChildren);
+Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path);
+Answers aboutNotification(const Inquiry& q, const Event& received);
+Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path);
+/// The watch has fired, and the znode has changed again unnoticed.
+Answers aboutSpentWatch(const Inquiry& q, const Event* received);
+
+// recipes.cpp
+Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path);
+/// Whether a recipe of the client works at that path, so that the requests and watches there are not the user's own.
+bool isOfRecipe(const Client& client, std::string_view path);
+Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path);
+/// `first`: the name of the registry whose answer comes first. Without it, those that went wrong do.
+Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first = {});
+Answers aboutEureka(const Inquiry& q, ServerId s);
+
+// messages.cpp
+Answers aboutLink(const Inquiry& q, ServerId a, ServerId b);
+Answers aboutMessage(const Inquiry& q, const Event& sent);
+
+}  // namespace zab::why

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Why it is or is not a client's turn in a recipe, and why a lookup of a service came out as it did.
+#include "engine/teaching/explain/questions.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace zab::why {
+namespace {
+
+/// -1 if the znode is not sequential.
+int sequenceNumberOf(std::string_view name) {
+    constexpr std::size_t kDigits = 10;
+    int number = -1;
+    if (name.size() >= kDigits) std::from_chars(name.data() + name.size() - kDigits, name.data() + name.size(), number);
+    return number;
+}
+
+/// The znodes that the part has to wait for, the first in line first. A reader waits only for writers.
+std::vector<std::string> znodesAhead(const DataTree& tree, const RecipePart& part) {
+    std::vector<std::string> ahead = tree.childPaths(part.path);
+    std::erase_if(ahead, [&part](const std::string& child) {
+        const int number = sequenceNumberOf(child);
+        const bool isShared = part.role == RecipeRole::Read && child.find("__WRIT__") == std::string::npos &&
+                              child.find("__lock__") == std::string::npos;
+        return number < 0 || number >= part.number || isShared;
+    });
+    std::ranges::sort(ahead, {}, sequenceNumberOf);
+    return ahead;
+}
+
+Facts lastDecisionAt(const Inquiry& q, ClientId c, const std::string& path) {
+    return decided(q.trace.newest({{K::Decided, K::RecipeCreated, K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure,
+                                    K::RecipeReleased, K::RecipeLost},
+                                   c},
+                                  [&](const Event& e) { return e.rule != RuleId::None && q.textOf(e) == path; }));
+}
+
+Facts whyRecipeWaits(const Inquiry& q, ClientId c) {
+    if (!troubleOf(q, c).empty() && q.client(c).state() != Client::State::Connected) return whyNotConnected(q, c);
+    return troubleOf(q, c) + Facts(aboutOpenRequest(q, c));
+}
+
+Facts whyBehindInLine(const Inquiry& q, ClientId c, const RecipePart& part, const std::vector<std::string>& ahead,
+                      ClientId holder, SessionId session) {
+    const Event* waits = q.last(K::RecipeWaits, c);
+    const int own = static_cast<int>(part.number);
+    const Facts behind = ahead.size() == 1 ? fact(waits, BehindInLine, c, own, holder, sequenceNumberOf(ahead.front()))
+                                           : fact(waits, BehindSeveral, c, own, static_cast<int>(ahead.size()), holder);
+    if (q.client(holder).lastSession() != session) return behind + fact(BelongsToOldSession, ahead.front(), holder);
+    const Facts trouble = troubleOf(q, holder).first(), left = q.sessionTimeoutOf(holder);
+    if (trouble.empty()) return behind + fact(HasNotLeft, holder, part.path);
+    return behind + (left.empty() ? whySessionLasts(q, holder) : trouble + left);
+}
+
+/// Why the znode that the holder had waited for is gone. Nothing if it did not have to wait.
+Facts whyLineMoved(const Inquiry& q, const RecipePart& part, const Event* acquired) {
+    const Event* seen = acquired ? q.last(K::ClientReply, acquired->actor, acquired) : nullptr;
+    const TxnRef gone = !seen ? nullptr : lastCommitted(q, part.token, fields::Call{*seen}.zxid(), [&](const Txn& txn) {
+        return !isCreate(bodyOf(txn).op()) && changes(txn, part.path, true);
+    });
+    if (!gone) return {};
+    const ClientId before = bodyOf(*gone).op() == OpCode::CloseSession ? q.ownerOf(gone->session) : ClientId();
+    return before ? whySessionEnded(q, before, gone->session) : Write(q, gone->zxid).origin(q);
+}
+
+Answers aboutPlaceInLine(const Inquiry& q, ClientId c, const RecipePart& part, const DataTree& tree) {
+    const bool isHolding = part.state == RecipeState::Holding;
+    Goal goal{Goal::Kind::Acquire, c, {}, part.path};
+    const Clause notItsTurn = clauseOf(WhyNotItsTurn, c, part.path);
+    if (!tree.find(part.znode)) {
+        const Facts ended = isSessionAlive(q, part.session) ? Facts() : whySessionEnded(q, c, part.session).first(2);
+        const Facts gone = ended.empty() ? fact(ZnodeIsGone, c, part.path) : ended;
+        const bool isUntold = !ended.empty() && q.client(c).isAlive() && !q.client(c).isClosing() &&
+                              q.client(c).session() == part.session;
+        if (isHolding)
+            return q.answer(clauseOf(WhyStillBelieves, c, part.path),
+                            gone + fact(isUntold ? DoesNotKnow : HasNotNoticed, c),
+                            isUntold ? Goal{Goal::Kind::Learn, c} : Goal());
+        return q.answer(notItsTurn, gone + whyRecipeWaits(q, c), goal);
+    }
+    const std::vector<std::string> ahead = znodesAhead(tree, part);
+    if (isHolding) {
+        const bool isFirst = ahead.empty() && part.role != RecipeRole::Read;
+        const Facts first =
+            isFirst ? fact(q.last(K::RecipeAcquired, c), FirstInLine, c, part.path, static_cast<int>(part.number))
+                    : lastDecisionAt(q, c, part.path);
+        const Facts risk = troubleOf(q, c).first() + q.sessionTimeoutOf(c);
+        const Facts moved = isFirst && risk.empty() ? whyLineMoved(q, part, q.last(K::RecipeAcquired, c)) : Facts();
+        return q.answer(clauseOf(WhyHolds, c, part.path), moved.first(2) + first + risk);
+    }
+    if (ahead.empty()) {
+        const bool wasHolding = part.state == RecipeState::Unsure && part.acquired;
+        return q.answer(
+            notItsTurn,
+            (wasHolding ? lastDecisionAt(q, c, part.path) : fact(FirstButUntold, c, part.path)) + whyRecipeWaits(q, c),
+            goal);
+    }
+    const SessionId session = tree.find(ahead.front())->ephemeralOwner;
+    const ClientId holder = q.ownerOf(session);
+    goal.other = holder;
+    return q.answer(notItsTurn,
+                    holder ? whyBehindInLine(q, c, part, ahead, holder, session) : lastDecisionAt(q, c, part.path),
+                    goal);
+}
+
+/// Why a registry still has an instance whose process has ended.
+Facts whyStillListed(const Inquiry& q, Registry registry, const std::string& address, const Event& answered) {
+    const Event* ended =
+        q.last(K::ServiceEnded, {}, &answered, [&](const Event& e) { return q.textOf(e).ends_with(' ' + address); });
+    if (!ended) return {};
+    const Facts gone = fact(ended, ProviderIsGone, ended->actor, address);
+    if (registry != Registry::Eureka)
+        return gone + (q.crashOf(ended->actor.client(), &answered) ? fact(ListedUntilExpiry) : Facts()) +
+               q.sessionTimeoutOf(ended->actor.client());
+    const CapView cap = q.lab.view().cap;
+    const CapClientView* client = findBy(cap.clients, answered.actor.client(), &CapClientView::id);
+    const CapServerView* server = client ? findBy(cap.servers, client->eurekaServer, &CapServerView::id) : nullptr;
+    const CapLeaseView* lease = server ? findBy(server->leases, address, &CapLeaseView::instance) : nullptr;
+    if (!lease) return gone;
+    if (lease->expiry > q.world.now())
+        return gone + fact(LeaseLeft, server->id, address, lease->expiry - q.world.now());
+    return server->selfPreserving ? gone + fact(SelfPreserving, server->id) : gone;
+}
+
+Facts whyLookupEnded(const Inquiry& q, ClientId c, Registry registry, const LookupAnswer& answer) {
+    const auto ofLookup = [&](const Event& e) { return fields::Lookup{e}.number() == answer.lookup; };
+    const Event* e = q.trace.newest({{K::LookupAnswered, K::LookupRefused}, c}, ofLookup);
+    if (!e) return {};
+    if (!answer.instances) {
+        const Event* lost = registry == Registry::Eureka ? nullptr : q.last(K::ClientDisconnected, c, e);
+        return decided(e) + (lost ? whyDisconnected(q, *lost) : q.faultsBefore(*e, c, q.all, nullptr));
+    }
+    const auto gone = std::ranges::find(*answer.instances, JudgedInstance::Verdict::Gone, &JudgedInstance::verdict);
+    const Facts listed = gone == answer.instances->end() ? Facts() : whyStillListed(q, registry, gone->address, *e);
+    if (!listed.empty()) return listed.all().size() > 1 ? listed : listed + decided(e);
+    const Facts faults = answer.outcome == LookupOutcome::Stale ? q.faultsBefore(*e, c, q.all, nullptr) : Facts();
+    return decided(e) + decided(q.last(K::LookupJudged, c, nullptr, ofLookup)) + faults;
+}
+
+}  // namespace
+
+Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path) {
+    const RecipePart* part = q.client(c).recipes().find(path);
+    const ServerId s = q.reference();
+    if (!part) {  // a real client's, or that of a process that has ended
+        for (const std::string& znode :
+             s ? q.server(s).tree().ephemeralsOf(q.client(c).lastSession()) : std::vector<std::string>())
+            if (parentPath(znode) == path) return aboutZnode(q, s, znode);
+        return {};
+    }
+    const bool isOver = part->state == RecipeState::Done || part->state == RecipeState::Lost;
+    if (isChain(part->kind) && !isOver && s && !part->znode.empty() && q.server(s).applied() >= part->token)
+        return aboutPlaceInLine(q, c, *part, q.server(s).tree());
+    if (isChain(part->kind) && !isOver && part->state != RecipeState::Holding)
+        return q.answer(clauseOf(WhyNotItsTurn, c, path),
+                        (part->znode.empty() ? fact(NotInLineYet, c, path) : Facts()) + whyRecipeWaits(q, c),
+                        {Goal::Kind::Acquire, c, {}, path});
+    const Facts waits = part->state == RecipeState::Done ? Facts() : whyRecipeWaits(q, c);
+    return q.answer(clauseOf(WhyPart, c, path), lastDecisionAt(q, c, path) + waits);
+}
+
+bool isOfRecipe(const Client& client, std::string_view path) {
+    for (std::size_t i = 0; i < client.recipes().size(); ++i) {
+        const std::string& own = client.recipes().part(i).path;
+        if (path == own || path.starts_with(own + '/')) return true;
+    }
+    return false;
+}
+
+Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path) {
+    const RecipePart* part = q.client(c).recipes().find(path);
+    const int number = part && isChain(part->kind) ? sequenceNumberOf(part->watches) : -1;
+    const Answers watch =
+        number >= 0 && number < part->number
+            ? q.answer(clauseOf(WhyWatches, c), fact(q.last(K::RecipeWaits, c), WatchesPredecessor, c, number))
+            : Answers();
+    return part ? watch + aboutWaiter(q, c, path) : watch;
+}
+
+Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first) {
+    Answers answers;
+    for (const Registry registry : {Registry::Eureka, Registry::ZooKeeperCache, Registry::ZooKeeper}) {
+        const LookupAnswer* answer = q.lab.services().lastAnswer(c, static_cast<std::int32_t>(registry));
+        if (!answer) continue;
+        const Answers one = q.answer(clauseOf(WhyLookup, c, std::string(registryTitle(registry))),
+                                     whyLookupEnded(q, c, registry, *answer));
+        const bool comesFirst =
+            first.empty() ? answer->outcome != LookupOutcome::Fresh : first == registryName(registry);
+        answers = comesFirst ? one + answers : answers + one;
+    }
+    return answers;
+}
+
+Answers aboutEureka(const Inquiry& q, ServerId s) {
+    const CapView cap = q.lab.view().cap;
+    const CapServerView* server = findBy(cap.servers, s, &CapServerView::id);
+    if (!server) return {};
+    if (!server->eureka) return q.answer(clauseOf(WhyListed, s), fact(EurekaIsDown, s));
+    const Facts leases = server->selfPreserving ? fact(SelfPreserving, s)
+                                                : fact(HoldsLeases, s, static_cast<int>(server->leases.size()));
+    return q.answer(clauseOf(WhyListed, s), fact(EurekaHasNoLeader) + leases + q.cutOff(s, q.all));
+}
+
+}  // namespace zab::why

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where a request is held up, and why its reply was what it was.
+#include "engine/teaching/explain/questions.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+const Event* requestOf(const Inquiry& q, ClientId c, std::int64_t xid, const Event* before) {
+    return q.last(K::ClientRequest, c, before, [xid](const Event& e) { return fields::Call{e}.xid() == xid; });
+}
+
+/// The write that a leader has made of the request; not valid if there is none.
+Write writeOf(const Inquiry& q, const Event* request, SessionId session) {
+    const auto isIt = [&](const Event& e) {
+        return fields::Proposal{{e}}.session() == session &&
+               fields::Proposal{{e}}.xid() == fields::Call{*request}.xid();
+    };
+    const Event* proposed =
+        request ? q.trace.newest({{K::ProposalMade}, {}, q.trace.size(), request->id}, isIt) : nullptr;
+    return {q, proposed ? fields::Write{*proposed}.zxid() : Zxid()};
+}
+
+Facts whereRequestIs(const Inquiry& q, ClientId c, const Event* request, const Write& write) {
+    const ServerId s = q.client(c).server(), leader = q.replica(s).leader();
+    const fields::Call call{*request};
+    const auto lastStep = [&](EventKind kind) {
+        return q.trace.newest({{kind}, s, q.trace.size(), request->id}, [&](const Event& e) {
+            return fields::Call{e}.xid() == call.xid() && fields::Call{e}.session() == q.client(c).session();
+        });
+    };
+    const Facts toServer = q.apart(c, only(s));
+    if (const Event* sent = lastStep(K::ReplySent)) return fact(sent, ReplyInFlight, c, s) + toServer + q.timeoutOf(c);
+    const Event* received = lastStep(K::RequestReceived);
+    if (!received) return fact(request, RequestInFlight, c, s) + toServer + q.timeoutOf(c);
+    if (!toServer.empty()) return toServer + q.timeoutOf(c);
+    if (!q.serving.has(s) && !q.server(s).isReadOnly())
+        return whyRoleEnded(q, lastLooking(q, s)).first(2) + fact(HasNotNoticed, c);
+    if (write && !write.isCommitted) return write.fate(q);
+    if (write && q.server(s).applied() < write.zxid) return whyBehind(q, s, write.zxid);
+    if (const std::optional<Clause> obstacle = obstacleOf(q, c); obstacle && obstacle->id == BehindWrite)
+        return Facts(nullptr, *obstacle) + Write(q, std::get<Zxid>(obstacle->values.back())).fate(q);
+    if (const Event* forwarded = lastStep(K::RequestForwarded); forwarded && leader)
+        return fact(forwarded, AwaitsLeader, s, leader) + q.apart(s, only(leader)) + q.timeoutOf(c);
+    return fact(received, StillWorking, s);
+}
+
+Facts whyUnanswered(const Inquiry& q, const Event& reply) {
+    const ClientId c = reply.actor.client();
+    const fields::Call call{reply};
+    const Event* request = requestOf(q, c, call.xid(), &reply);
+    if (call.error() == ErrorCode::SessionExpired) {
+        const SessionId session = call.session() ? call.session() : q.client(c).lastSession();
+        if (Facts ended = whySessionEnded(q, c, session); !ended.empty()) return ended;
+        if (const Event* gaveUp =
+                q.last(K::Decided, c, &reply, [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; }))
+            return decided(gaveUp);
+    }
+    const Event* lost = q.trace.newest({{K::ClientDisconnected, K::ClientRefused}, c, reply.id});
+    const Facts cause = lost ? whyDisconnected(q, *lost) : Facts();
+    const auto isRequest = [&](const Event& e) {
+        return e.message == MessageType::ClientRequest && fields::Packet{e}.xid() == call.xid();
+    };
+    if (request && !q.trace.newest({{K::PacketSent}, c, reply.id, request->id}, isRequest))
+        return cause.first(2) + fact(&reply, NeverSent, c, call.error());
+    if (!isWrite(call.op())) return cause;
+    const Write write = writeOf(q, request, call.session());
+    const bool hasEffect = write.isCommitted && write.txn && bodyOf(*write.txn).error() == ErrorCode::Ok;
+    if (hasEffect)
+        return cause.first(2) +
+               fact(write.committed ? write.committed : write.successor, CommittedUntold, write.zxid, c);
+    if (write.isLost()) return cause.first(2) + fact(write.successor, Lost, write.zxid, write.successor->actor);
+    return cause.first(2) + fact(OutcomeUnknown, call.error());
+}
+
+/// The newest write to the znode that was committed when the server replied without it.
+TxnRef writeMissedBy(const Inquiry& q, const Event& sent, const std::string& path, bool isOfChildren) {
+    const Event *commit = q.last(K::Committed, {}, &sent), *term = q.last(K::LeaderEstablished, {}, &sent);
+    const Zxid committed = std::max(commit ? fields::Write{*commit}.zxid() : Zxid(),
+                                    term ? fields::Established{*term}.lastZxid() : Zxid());
+    return lastCommitted(q, fields::Call{sent}.zxid(), committed,
+                         [&](const Txn& txn) { return changes(txn, path, isOfChildren); });
+}
+
+Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
+    const ClientId c = reply.actor.client();
+    const ServerId s = sent.actor.server();
+    const fields::Call call{reply};
+    const std::string& path = q.textOf(reply);
+    const bool isOfChildren = isGetChildren(call.op());
+    const auto goalOf = [&](Zxid zxid) {
+        return Goal{Goal::Kind::ReadNew, c, zxid, path, static_cast<std::int64_t>(call.op())};
+    };
+    if (const TxnRef missed = writeMissedBy(q, sent, path, isOfChildren)) {
+        const Write write(q, missed->zxid);
+        const Event* decision = write.committed ? write.committed : write.successor;
+        Facts cause = decision ? q.faultsBefore(sent, s, only(decision->actor.server()), write.proposed) : Facts();
+        if (cause.empty()) cause = fact(decision, CommitCameLater, s, write.zxid);
+        return q.answer(clauseOf(WhyOldRead, c, path),
+                        fact(&sent, ReadLackedWrite, s, write.zxid) + cause + write.origin(q), goalOf(write.zxid));
+    }
+    const auto isChange = [&](const Txn& txn) { return changes(txn, path, isOfChildren); };
+    Facts facts =
+        call.error() == ErrorCode::Ok ? Facts() : Facts(&reply, rejectionOf(c, call.op(), path, s, call.error()));
+    facts += fact(&sent, ReadLocally, s, call.zxid());
+    const TxnRef later = lastCommitted(q, call.zxid(), Zxid{INT64_MAX}, isChange);
+    if (const TxnRef source = lastCommitted(q, {}, call.zxid(), isChange);
+        source && (!later || call.error() == ErrorCode::Ok))
+        facts += Write(q, source->zxid).origin(q);
+    if (later) facts += fact(Write(q, later->zxid).committed, ChangedSince, path, later->zxid);
+    return q.answer(clauseOf(WhyRead, c, path), facts, later ? goalOf(later->zxid) : Goal());
+}
+
+}  // namespace
+
+Write writeBehind(const Inquiry& q, const Event& e) {
+    const ClientId c = e.actor.client();
+    const fields::Call call{e};
+    const Event* request = e.kind == K::ClientRequest ? &e : requestOf(q, c, call.xid(), &e);
+    return isWrite(call.op()) ? writeOf(q, request, call.session() ? call.session() : q.client(c).session())
+                              : Write(q, {});
+}
+
+Answers aboutOpenRequest(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    if (client.outstanding() == 0 || client.state() == Client::State::Dead) return {};
+    const bool isSent = !client.pending().empty();
+    const std::int32_t xid = (isSent ? client.pending() : client.outgoing()).front().body->xid;
+    const Event* request = requestOf(q, c, xid, nullptr);
+    if (!request) return {};  // the library's own, such as setWatches
+    const Clause question = clauseOf(WhyWaiting, c);
+    const Goal reply{Goal::Kind::Reply, c, {}, {}, xid};
+    if (q.isFrozen(c)) return q.answer(question, troubleOf(q, c), reply);
+    if (client.state() != Client::State::Connected)
+        return q.answer(question, whyNotConnected(q, c).first(2) + (isSent ? Facts() : fact(request, RequestQueued, c)),
+                        reply);
+    const Write write = writeOf(q, request, client.session());
+    const bool isOpen = write && !write.isCommitted && !write.isLost();
+    return q.answer(question, whereRequestIs(q, c, request, write),
+                    isOpen ? Goal{Goal::Kind::Commit, c, write.zxid} : reply) +
+           aboutWrite(q, write.zxid);
+}
+
+Answers aboutReply(const Inquiry& q, const Event* reply) {
+    if (!reply) return {};
+    const ClientId c = reply->actor.client();
+    const fields::Call call{*reply};
+    const Clause failed = clauseOf(WhyError, c, call.error()),
+                 succeeded = clauseOf(WhySucceeded, c, std::string(opName(call.op())));
+    const Event* request = requestOf(q, c, call.xid(), reply);
+    const Write write = writeBehind(q, *reply);
+    const Event* sent =
+        q.among(*reply, [&](const Event& e) { return e.kind == K::ReplySent && fields::Call{e}.xid() == call.xid(); });
+    if (call.error() == ErrorCode::ConnectionLoss || (call.error() == ErrorCode::SessionExpired && !sent))
+        return q.answer(failed, whyUnanswered(q, *reply)) + aboutWrite(q, write.zxid);
+    const ServerId s = sent ? sent->actor.server() : ServerId();
+    const bool isOfPath = call.op() == OpCode::GetData || call.op() == OpCode::Exists || isGetChildren(call.op());
+    if (sent && isOfPath && (call.error() == ErrorCode::Ok || call.error() == ErrorCode::NoNode))
+        return aboutRead(q, *reply, *sent);
+    if (call.error() != ErrorCode::Ok) {
+        const std::string& path = q.textOf(*reply);
+        Facts facts(reply, rejectionOf(c, call.op(), path, s, call.error()));
+        if (!write) return q.answer(failed, facts + decided(q.causeOf(sent ? *sent : *reply)));
+        const TxnRef earlier = lastCommitted(
+            q, {}, write.zxid, [&](const Txn& txn) { return changes(txn, path, call.error() == ErrorCode::NotEmpty); });
+        if (earlier) facts += Write(q, earlier->zxid).origin(q);
+        return q.answer(failed, facts + fact(write.proposed, CheckedByLeader));
+    }
+    if (!sent) return q.answer(succeeded, {});
+    if (write)
+        return q.answer(succeeded,
+                        write.origin(q) + write.fate(q).first() + fact(sent, RepliedAfterApply, s, write.zxid));
+    if (call.op() != OpCode::Sync) return q.answer(succeeded, fact(sent, ReadLocally, s, call.zxid()));
+    const Event* forwarded = request ? q.trace.newest({{K::RequestForwarded}, s, sent->id, request->id},
+                                                      [&](const Event& e) {
+                                                          return fields::Call{e}.xid() == call.xid() &&
+                                                                 fields::Call{e}.session() == call.session();
+                                                      })
+                                     : nullptr;
+    const Event* state = q.last(K::StateChanged, s, sent);
+    if (forwarded) return q.answer(succeeded, fact(sent, Synced, c, s, forwarded->peer));
+    return q.answer(succeeded, q.leading(s) && state == q.last(K::StateChanged, s)
+                                   ? fact(sent, SyncedAtLeader, c, s)
+                                   : fact(sent, ReadLocally, s, call.zxid()));
+}
+
+}  // namespace zab::why

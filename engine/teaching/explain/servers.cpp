@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Why a server has its role, and why the ensemble serves or does not.
+#include "engine/teaching/explain/questions.h"
+
+namespace zab::why {
+namespace {
+
+using enum Goal::Kind;
+
+/// What set off the election that gave the server its role. An ensemble's first start needs no telling.
+Facts triggerOf(const Inquiry& q, ServerId s) {
+    const Event* looking = lastLooking(q, s);
+    const Facts facts = whyRoleEnded(q, looking).first();
+    const bool isFirstStart =
+        !facts.empty() && facts.all().front().clause.id == Started && !q.last(K::LeaderEstablished, {}, looking);
+    return isFirstStart ? Facts() : facts;
+}
+
+bool isEstablished(const Inquiry& q, ServerId s) { return q.leading(s) && q.leading(s)->established; }
+
+Facts whyQuorumIsGone(const Inquiry& q, ServerId leader) {
+    const ServerSet team = votersOf(q.world.configOf(leader), q.teamOf(leader)), missing = q.votersFor(leader) - team;
+    Facts cause = q.apart(leader, missing);
+    if (cause.empty()) cause = fact(NotFollowing, missing - q.followersOf(leader), leader);
+    return fact(LeadsTooFew, leader, team.count(), q.needed(leader, team)) + cause.first(2);
+}
+
+Facts quorumOf(const Inquiry& q, ServerId leader) {
+    ServerSet team = votersOf(q.world.configOf(leader), q.teamOf(leader));
+    if (const ServerSet serving = team - (q.all - q.serving); q.isQuorumFor(leader, serving)) team = serving;
+    return fact(KeepsQuorum, leader, team.count(), q.needed(leader, team));
+}
+
+Facts timeoutOrUnaware(const Inquiry& q, ServerId s) {
+    const Facts timeout = q.timeoutOf(s);
+    return timeout.empty() ? fact(HasNotNoticed, s) : timeout;
+}
+
+Answers aboutStopped(const Inquiry& q, ServerId s) {
+    const Goal goal{Serves, s};
+    if (q.frozen.has(s)) return q.answer(clauseOf(WhyFrozen, s), q.stopped(only(s)) + fact(FrozenMeans, s), goal);
+    const Event* stop = q.trace.newest({{K::ServerCrashed, K::ServerExited, K::ServerRefused}, s});
+    Facts facts = stop ? q.stopped(only(s)) + decided(stop) : fact(NeverStarted, s);
+    if (const Durable& disk = q.replica(s).disk();
+        stop && stop->kind == K::ServerCrashed && disk.currentEpoch && !disk.log.empty())
+        facts += fact(KeepsOnDisk, s, disk.last());
+    return q.answer(clauseOf(WhyDown, s), facts, goal);
+}
+
+Facts whyLooking(const Inquiry& q, ServerId s) {
+    const Facts ended = whyRoleEnded(q, lastLooking(q, s));
+    const bool isObserver = q.replica(s).isObserver();
+    if (const Facts lack = q.lackOfQuorum(s); !lack.empty()) return lack;
+    const ServerSet near = votersOf(q.world.configOf(s), q.linkedWith(s, q.up));
+    const Facts delays = q.delayed(s, near);
+    if (const ServerId leader = q.workingLeader) {
+        if (!q.linked(s, leader)) return q.apart(s, only(leader)) + fact(NeedsLeadersWord, s, leader);
+        const bool hearsQuorum = q.isQuorumFor(s, near - only(s));
+        return (!hearsQuorum     ? q.apart(s, q.votersFor(s))
+                : delays.empty() ? ended
+                                 : delays)
+                   .first(2) +
+               fact(NeedsQuorumsWord, s, leader);
+    }
+    if (isObserver) return ended.first() + fact(IsObserver, s) + whyNoLeader(q);
+    const ServerId candidate = std::get<Looking>(q.replica(s).role()).proposal.leader;
+    const ServerSet busy = serversWith(near, [&](ServerId other) {
+        return q.replica(other).state() != ServerState::Looking && q.replica(other).leader() != candidate;
+    });
+    if (!q.isQuorumFor(s, near - busy)) return ended.first() + electionProgress(q, s) + fact(NotLooking, busy);
+    if (!delays.empty()) return ended.first() + electionProgress(q, s) + delays;
+    const Facts gone = candidate ? q.apart(s, only(candidate)) : Facts();
+    return ended.first(gone.empty() ? 2 : 1) + electionProgress(q, s) + gone;
+}
+
+/// What became of the previous leader, and of the servers that would have won a tie against this one.
+Facts whyElectionWasOpen(const Inquiry& q, ServerId s) {
+    const Event *term = q.last(K::LeaderEstablished, s), *elected = q.last(K::LeaderElected, s);
+    const Event* previous = term ? q.last(K::LeaderEstablished, {}, term) : nullptr;
+    Facts facts = whyTermEnded(q, previous, term).first();
+    if (facts.empty()) facts = triggerOf(q, s);
+    const ServerSet rivals = serversWith(
+        q.votersFor(s), [&](ServerId other) { return other > s && (!previous || previous->actor != other); });
+    if (elected) facts.group(q.faultsBefore(*elected, s, rivals, elected).first());
+    return facts;
+}
+
+Answers aboutLeader(const Inquiry& q, ServerId s) {
+    const Goal goal{Leads, s};
+    if (!isEstablished(q, s)) {
+        const Facts lack = q.lackOfQuorum(s);
+        const ServerSet near = votersOf(q.world.configOf(s), q.linkedWith(s, q.up));
+        const Facts hindrance = lack.empty() ? q.delayed(s, near) + q.diskTrouble(near) : q.apart(s, q.votersFor(s));
+        const Facts cause = hindrance.empty() ? howLeaderWon(q, s) : hindrance.first() + q.timeoutOf(s);
+        return q.answer(clauseOf(WhyNotServing, s), electionProgress(q, s) + cause, goal);
+    }
+    if (!q.serving.has(s)) return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
+    if (!q.isQuorumFor(s, q.teamOf(s)))
+        return q.answer(clauseOf(WhyStillLeads, s), whyQuorumIsGone(q, s) + timeoutOrUnaware(q, s), goal);
+    return q.answer(clauseOf(WhyLeads, s), whyElectionWasOpen(q, s) + howLeaderWon(q, s) + quorumOf(q, s));
+}
+
+Answers aboutLearner(const Inquiry& q, ServerId s) {
+    const ServerId leader = q.replica(s).leader();
+    const Goal goal{Serves, s};
+    Facts lost = q.apart(s, only(leader));
+    if (lost.has(HaveCrashed) && !q.passes(leader, s)) lost += fact(CloseCannotArrive, s, leader);
+    if (lost.empty() && !q.leading(leader)) lost = fact(q.last(K::StateChanged, leader), IsNotLeading, leader);
+    if (!q.serving.has(s)) {
+        Facts waits = lost + q.timeoutOf(s);
+        if (waits.empty())
+            waits = q.replica(s).writesFile() || q.replica(s).fsyncing()
+                        ? fact(WaitsForDisk, s) + q.diskTrouble(only(s))
+                        : electionProgress(q, leader);
+        return q.answer(clauseOf(WhyNotServing, s),
+                        fact(q.last(K::LeaderElected, s), MustSynchronize, s, leader) + waits, goal);
+    }
+    const Clause stillFollows = clauseOf(WhyStillFollows, s, leader);
+    if (lost.empty() && !q.learnerAt(leader, s)) {
+        const Event* dropped =
+            q.last(K::ConnectionClosed, leader, nullptr, [s](const Event& e) { return e.peer == s; });
+        return q.answer(stillFollows, (dropped ? decided(q.causeOf(*dropped)) : Facts()) + timeoutOrUnaware(q, s),
+                        goal);
+    }
+    if (!lost.empty()) return q.answer(stillFollows, lost + timeoutOrUnaware(q, s), goal);
+    if (!q.isQuorumFor(leader, q.teamOf(leader)))
+        return q.answer(stillFollows, whyQuorumIsGone(q, leader) + timeoutOrUnaware(q, leader), goal);
+    return q.answer(clauseOf(WhyFollows, s, leader), triggerOf(q, s) + whyChosen(q, s));
+}
+
+/// A server that keeps starting over is in the middle of some attempt at any moment, which explains nothing.
+Facts whyItKeepsFailing(const Inquiry& q, ServerId s) {
+    constexpr int kFewest = 3, kMostCounted = 100;
+    int attempts = 0;
+    q.trace.newest({{K::StateChanged, K::ServerServing, K::ServerStarted, K::DiskFreed}, s}, [&](const Event& e) {
+        if (e.kind != K::StateChanged) return true;
+        return fields::State{e}.state() == ServerState::Looking && ++attempts == kMostCounted;
+    });
+    const Facts disks = q.diskTrouble(only(s));
+    if (attempts < kFewest || disks.empty() || !q.lackOfQuorum(s).empty()) return {};
+    return disks.first() + whyRoleEnded(q, lastLooking(q, s)).first() + fact(KeepsFailing, s, attempts);
+}
+
+Answers aboutNotLeading(const Inquiry& q, ServerId s) {
+    if (q.leading(s) || !q.up.has(s)) return {};
+    const Clause question = clauseOf(WhyNotLeader, s);
+    if (q.replica(s).isObserver()) return q.answer(question, fact(IsObserver, s));
+    Facts facts = whyChosen(q, s);
+    if (q.replica(s).state() == ServerState::Looking) {
+        const bool isInElection = !q.workingLeader && q.lackOfQuorum(s).empty();
+        facts = isInElection ? facts + electionProgress(q, s) : whyLooking(q, s);
+    } else if (!facts.empty() && facts.all().front().clause.id == JoinedLeader) {
+        facts = triggerOf(q, s) + facts;
+        if (q.workingLeader == q.replica(s).leader() && s > q.workingLeader) facts += fact(LeaderStays);
+    }
+    return q.answer(question, facts, {Leads, s});
+}
+
+/// The oldest write that a leader has not committed.
+Answers aboutOpenWrite(const Inquiry& q, ServerId s) {
+    const Leading* role = q.leading(s);
+    return role && !role->outstanding.empty() ? aboutWrite(q, role->outstanding.front().txn->zxid) : Answers();
+}
+
+/// Of those that may win, the one with the best vote.
+ServerId frontRunner(const Inquiry& q) {
+    const auto rank = [&q](ServerId s) {
+        return std::tuple(q.leading(s) && !q.leading(s)->established, q.replica(s).state() == ServerState::Looking,
+                          q.replica(s).disk().currentEpoch, q.replica(s).lastProcessed(), s);
+    };
+    ServerId best;
+    q.candidates().forEach([&](ServerId s) {
+        if (!best || rank(s) > rank(best)) best = s;
+    });
+    return best;
+}
+
+}  // namespace
+
+Facts whyNoLeader(const Inquiry& q) {
+    if (const std::optional<Clause> obstacle = obstacleToElection(q)) {
+        const ServerId first = firstOf(q.up);
+        const Facts cuts = obstacle->id == TooFewLinked ? q.cutOff(first, q.up).first() : Facts();
+        return Facts(nullptr, *obstacle) + cuts + q.stopped(first ? q.votersFor(first) : q.all);
+    }
+    const ServerId s = frontRunner(q);
+    if (!s) return {};
+    const bool isElecting = q.replica(s).state() == ServerState::Looking || (q.leading(s) && !isEstablished(q, s));
+    const Facts role(aboutRole(q, s));
+    const Facts vacancy = isElecting ? whyTermEnded(q, q.last(K::LeaderEstablished), nullptr).first() : Facts();
+    if (vacancy.empty()) return role;
+    return vacancy + (q.leading(s)
+                          ? role
+                          : role.last(role.has(Restarted) || role.has(LostItsLeader) ? role.all().size() - 1 : 2));
+}
+
+Answers aboutRole(const Inquiry& q, ServerId s) {
+    if (!q.up.has(s)) return aboutStopped(q, s);
+    if (const Facts loop = whyItKeepsFailing(q, s); !loop.empty())
+        return q.answer(clauseOf(WhyNotServing, s), loop, {Serves, s});
+    if (q.leading(s)) return aboutLeader(q, s);
+    if (q.learning(s)) return aboutLearner(q, s);
+    if (q.replica(s).state() == ServerState::Looking)
+        return q.answer(clauseOf(WhyLooking, s), whyLooking(q, s), {Serves, s});
+    return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
+}
+
+Answers aboutServer(const Inquiry& q, ServerId s) {
+    Answers answers = aboutRole(q, s) + aboutNotLeading(q, s);
+    if (!(q.up + q.frozen).has(s)) return answers + (q.workingLeader ? aboutRole(q, q.workingLeader) : Answers());
+    answers += aboutOpenWrite(q, s);
+    if (const ServerId ahead = mostAdvanced(q); ahead && q.server(ahead).applied() > q.server(s).applied())
+        if (const TxnRef newest = lastCommitted(q, q.server(s).applied(), q.server(ahead).applied(), {}))
+            answers +=
+                q.answer(clauseOf(WhyBehind, s, newest->zxid), whyBehind(q, s, newest->zxid), {Apply, s, newest->zxid});
+
+    if (const Event* joined = q.learning(s) ? q.last(K::StateChanged, s) : nullptr) {
+        const Event* plan = q.trace.newest({{K::SyncPlanned}, {}, q.trace.size(), joined->id},
+                                           [s](const Event& e) { return e.peer == s; });
+        if (plan && !isEmptySynchronization(*plan)) answers += aboutSynchronization(q, plan);
+    }
+    if (const ServerId leader = q.replica(s).leader(); leader && leader != s) answers += aboutRole(q, leader);
+    return answers;
+}
+
+Answers aboutEnsemble(const Inquiry& q) {
+    const ServerId leader = q.workingLeader;
+    Answers answers = leader ? aboutRole(q, leader) : q.answer(clauseOf(WhyNoLeader), whyNoLeader(q), {AnyLeader});
+    const ServerSet absent = leader ? q.all - q.inService() : ServerSet();
+    if (const Facts cause = leader ? q.apart(leader, absent) : Facts(); !cause.empty()) {
+        const Answers stillServing = q.answer(clauseOf(WhyStillServing), cause.first(2) + quorumOf(q, leader));
+        const Event* established = q.last(K::LeaderEstablished, leader);
+        const bool isNewer = established && std::ranges::any_of(cause.all(), [&](const Fact& one) {
+                                 return one.event > established->id;
+                             });
+        answers = isNewer ? stillServing + answers : answers + stillServing;
+    }
+    q.up.forEach([&](ServerId s) {
+        if (!q.leading(s)) return;
+        answers += aboutRole(q, s);
+        if (s != leader) answers += aboutOpenWrite(q, s);
+    });
+    if (const ServerId s = firstOf(absent - (q.all - q.up))) answers += aboutRole(q, s);
+    const Event* proposed = q.world.traffic().isOn ? nullptr : q.last(K::ProposalMade);
+    const Zxid newest = proposed ? fields::Write{*proposed}.zxid() : Zxid();
+    return leader || !Write(q, newest).isCommitted ? answers + aboutWrite(q, newest) : answers;
+}
+
+}  // namespace zab::why

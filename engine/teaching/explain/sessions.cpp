@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Why a client is connected or not, and why its session lasts or has ended.
+#include "engine/teaching/explain/questions.h"
+
+namespace zab::why {
+namespace {
+
+/// The faults that had cut the server off from a working quorum by then.
+Facts faultsBehindServer(const Inquiry& q, ServerId s, const Event& at) {
+    const Event* state = q.last(K::StateChanged, s, &at);
+    if (!state) return {};
+    if (fields::State{*state}.state() == ServerState::Looking) return whyRoleEnded(q, state).first();
+    const ServerId leader = fields::State{*state}.leader() ? fields::State{*state}.leader() : s;
+    const Facts toLeader = q.faultsBefore(at, s, only(leader), state);
+    return (toLeader.empty() ? faultsOfQuorum(q, leader, at) : toLeader).first();
+}
+
+/// Why the leader did not hear of the client before it expired its session.
+Facts whySilent(const Inquiry& q, ClientId c, SessionId session, const Event& expired) {
+    const Event* connected = q.last(K::ClientConnected, c, &expired,
+                                    [session](const Event& e) { return fields::Session{e}.session() == session; });
+    if (!connected) return {};
+    const ServerId s = connected->peer.server(), leader = expired.actor.server();
+    const Facts toLeader = q.faultsBefore(expired, c, only(leader), connected);
+    const Facts toServer = q.faultsBefore(expired, c, only(s), connected);
+    // A crash of its server does no harm to a client that can reach another one.
+    const bool canMove = toServer.empty() || toServer.all().front().clause.id == Crashed;
+    Facts facts = canMove ? toLeader + toServer : toServer;
+    if (facts.empty()) facts = q.faultsBefore(expired, s, only(leader), connected);
+    if (const Event* lost = q.trace.newest({{K::ClientDisconnected}, c, expired.id, connected->id});
+        lost && facts.empty())
+        facts = whyDisconnected(q, *lost);
+    return facts.first();
+}
+
+Facts whyNoServerServes(const Inquiry& q, ClientId c) {
+    if (!any(q.linkedWith(c, q.all))) return q.cutOff(c, q.all);
+    return q.workingLeader ? q.apart(c, q.inService()) : whyNoLeader(q);
+}
+
+Answers aboutWorkingConnection(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    const ServerId s = client.server();
+    const Clause question = clauseOf(WhyConnected, c, s);
+    const Event* attempt = q.last(K::ClientConnecting, c);
+    if (!attempt || client.isReal()) return q.answer(question, fact(AnyServerWillDo));
+    const Event* command =
+        q.among(*attempt, [&](const Event& e) { return e.kind == K::Command && e.time == attempt->time; });
+    const auto* connect = command ? std::get_if<ConnectClient>(q.trace.command(*command)) : nullptr;
+    const Facts picked =
+        connect && connect->server == s ? fact(command, ToldToConnect, c, s) : fact(attempt, PickedFromList, c, s);
+    const Event* lost = q.last(K::ClientDisconnected, c, attempt);
+    if (!lost || fields::Session{*lost}.session() != client.session())
+        return q.answer(question, picked + fact(AnyServerWillDo));
+    const Facts cause = connect ? Facts() : whyDisconnected(q, *lost).first();
+    return q.answer(question, cause + picked + fact(q.last(K::ClientConnected, c), TookSessionAlong, c, s));
+}
+
+}  // namespace
+
+Facts whyDisconnected(const Inquiry& q, const Event& lost) {
+    const ClientId c = lost.actor.client();
+    const ServerId s = lost.peer.server();
+    const Event* attempt = q.last(K::ClientConnecting, c, &lost);
+    const EventId since = attempt ? attempt->id : 0;
+    const Facts fault = q.faultsBefore(lost, c, only(s), attempt);
+    const Event* cause = q.causeOf(lost);
+    if (cause && cause->rule == RuleId::ClientHeardNothing) {
+        const SimTime silence = fields::Silence{*cause}.length();
+        const Event* stuck = q.trace.newest({{K::Decided}, s, lost.id, since}, [&](const Event& e) {
+            return e.rule == RuleId::PingWaitsForOwnWrite && e.peer == c && lost.time - e.time <= silence;
+        });
+        if (stuck && fault.empty())
+            return faultsBehindServer(q, s, lost) + fact(cause, SilentBehindRequest, c, s, silence);
+        return fault + fact(cause, ClientGaveUp, c, s, silence);
+    }
+    if (cause && cause->rule != RuleId::None && cause->actor == c)
+        return (fault.empty() ? faultsBehindServer(q, s, lost) : fault) + decided(cause);
+    if (const Event* command = q.among(lost, [](const Event& e) { return e.kind == K::Command; });
+        command && command->time == lost.time && fault.empty())
+        return fact(command, Acted);
+    const Facts ended = fact(&lost, ConnectionEnded, c, s);
+    const Event* closing = q.among(lost, [&](const Event& e) { return e.kind == K::PacketSent; });
+    if (!closing || (!fault.empty() && fault.all().front().clause.id == Crashed)) return fault + ended;
+    // The server closes its clients just before it says that it is LOOKING.
+    constexpr EventId kOneStep = 256;
+    const Event* looking = q.trace.newest({{K::StateChanged}, s, closing->id + kOneStep, since}, [&](const Event& e) {
+        return fields::State{e}.state() == ServerState::Looking && e.time <= closing->time;
+    });
+    if (looking) return whyRoleEnded(q, looking).first() + fact(&lost, ClosedItsClients, c, s);
+    const Event* reason = q.among(*closing, [&](const Event& e) {
+        return e.time == closing->time && (e.kind == K::SessionClosed || e.kind == K::Command ||
+                                           e.kind == K::FaultInjected || e.rule != RuleId::None);
+    });
+    if (!reason) return fault + ended;
+    if (reason->kind == K::SessionClosed)
+        return whySessionEnded(q, c, fields::Session{*reason}.session()).first(2) + ended;
+    if (reason->rule == RuleId::ClientServerNotServing)
+        return faultsBehindServer(q, s, *reason) + fact(&lost, ClosedItsClients, c, s);
+    if (reason->rule != RuleId::None) return fault + decided(reason);
+    return fault + fact(reason, reason->kind == K::Command ? Acted : Followed) + ended;
+}
+
+Facts whyNotConnected(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    if (q.isFrozen(c) || client.state() == Client::State::Dead) return troubleOf(q, c);
+    if (client.state() == Client::State::Idle) return fact(NeverConnected, c);
+    if (const std::optional<Clause> obstacle = obstacleOf(q, c);
+        obstacle && (client.isLinked() || obstacle->id == NoServer)) {
+        const Facts stuck(nullptr, *obstacle);
+        if (obstacle->id == NoServer) return stuck + whyNoServerServes(q, c);
+        const ServerId s = client.server(), leader = q.replica(s).leader();
+        if (obstacle->id == SessionLacksAcks) return stuck + q.apart(leader, q.votersFor(leader));
+        if (obstacle->id == SessionNeedsLeader) return stuck + q.apart(s, only(leader));
+        return q.apart(c, only(s)) + stuck + q.timeoutOf(c);
+    }
+    Facts facts;
+    const Event* lost = q.trace.newest({{K::ClientDisconnected, K::ClientConnected}, c});
+    if (lost && lost->kind == K::ClientDisconnected) facts = whyDisconnected(q, *lost).first(2);
+    if (const Event* refused = q.last(K::ClientRefused, c); refused && (!lost || lost->id < refused->id)) {
+        const auto isAhead = [](const Event& e) { return e.rule == RuleId::ClientAheadRefused; };
+        facts = q.among(*refused, isAhead) ? facts.first() + decided(q.among(*refused, isAhead))
+                : facts.empty()            ? whyDisconnected(q, *refused).first(2)
+                                           : facts;
+    }
+    if (client.isReal()) return facts.empty() ? fact(AwaitsConnection, c, client.server()) : facts;
+    if (!any(q.serving) && !client.canBeReadOnly()) return facts + fact(NobodyServes) + whyNoLeader(q);
+    if (client.next()) return facts + fact(TriesNext, c, client.next(), client.retryAt() - q.world.now());
+    return client.state() == Client::State::Connecting
+               ? facts + fact(q.last(K::ClientConnecting, c), AwaitsConnection, c, client.server())
+               : facts;
+}
+
+Facts troubleOf(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    if (client.state() == Client::State::Dead) return fact(q.crashOf(c), ClientHasCrashed, c);
+    if (q.isFrozen(c)) return fact(q.last(K::ClientFrozen, c), ClientIsFrozen, c);
+    if (!client.isAlive()) return {};
+    if (client.state() != Client::State::Connected) {
+        const bool isStranded = q.workingLeader && !any(q.linkedWith(c, q.inService()));
+        return (isStranded ? whyNoServerServes(q, c) : whyNotConnected(q, c)).first();
+    }
+    const ServerId s = client.server();
+    const Facts toServer = q.apart(c, only(s));
+    return toServer.empty() && q.workingLeader ? q.apart(s, only(q.workingLeader)) : toServer;
+}
+
+bool isSessionAlive(const Inquiry& q, SessionId session) {
+    const ServerId s = q.reference();
+    return session && (!s || q.server(s).tree().sessionTimeout(session));
+}
+
+Facts whySessionLasts(const Inquiry& q, ClientId c) {
+    const Facts trouble = troubleOf(q, c).first();
+    const SessionId session = q.client(c).lastSession();
+    const SimTime timeout = q.client(c).negotiated();
+    if (trouble.empty() && q.workingLeader && q.client(c).isAlive()) return fact(KeepsPinging, c, timeout);
+    if (!q.workingLeader) return trouble + fact(CannotExpire, c) + whyNoLeader(q).first();
+    if (!q.server(q.workingLeader).canExpire(session))
+        return trouble + fact(q.last(K::SessionExpired, q.workingLeader), ExpiryNotCommitted, c, q.workingLeader);
+    const Event* established = q.last(K::LeaderEstablished, q.workingLeader);
+    const bool hasRestarted = established && !trouble.empty() && established->id > trouble.all().front().event &&
+                              q.world.now() - established->time < timeout + q.world.config().tickTime;
+    return trouble +
+           (hasRestarted ? fact(established, TimeoutRestarted, q.workingLeader) : fact(LeaderCannotTell, c, timeout)) +
+           q.sessionTimeoutOf(c);
+}
+
+Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session) {
+    const auto isIt = [session](const Event& e) { return fields::Session{e}.session() == session; };
+    const Event* closed = nullptr;
+    q.last(K::SessionClosed, {}, nullptr, [&](const Event& e) {
+        if (isIt(e)) closed = &e;  // the first server to close it
+        return closed && closed->time - e.time > sec(120);
+    });
+    const TxnRef close = lastCommitted(q, {}, Zxid{INT64_MAX}, [session](const Txn& txn) {
+        return txn.session == session && bodyOf(txn).op() == OpCode::CloseSession;
+    });
+    const Event* proposed = close ? Write(q, close->zxid).proposed : nullptr;
+    if (close && close->xid != 0) return fact(proposed, ClosedItself, c);
+    // A deposed leader expires sessions too, so only the expiry behind the committed write counts.
+    const Event* expired =
+        q.last(K::SessionExpired, proposed ? proposed->actor : ActorId(), proposed ? proposed : closed, isIt);
+    const Event* rule = expired ? q.causeOf(*expired) : nullptr;
+    if (!rule) return {};
+    if (rule->rule != RuleId::SessionExpires) return decided(rule);
+    return whySilent(q, c, session, *expired) +
+           fact(expired, NotHeard, c, expired->actor, fields::Expiry{{*expired}}.timeout());
+}
+
+Answers aboutSession(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    const SessionId session = client.lastSession();
+    if (!session) return {};
+    const bool isReadOnly = client.apiState() == ClientState::ReadOnly;
+    if (isSessionAlive(q, session) && client.state() != Client::State::Expired) {
+        const bool isAtRisk = client.isAlive() && !troubleOf(q, c).empty();
+        return q.answer(clauseOf(WhySessionLives, c), whySessionLasts(q, c),
+                        isAtRisk ? Goal{Goal::Kind::Connected, c, {}, {}, session.value} : Goal());
+    }
+    Facts facts = whySessionEnded(q, c, session);
+    if (facts.empty() && (isReadOnly || client.isAlive()))
+        return {};  // a local session, or one that is only in the new leader's log
+    if (!facts.empty() && q.reference() && isSessionAlive(q, session)) facts += fact(ExpiryIsOpen, c);
+    if (client.isAlive() && !client.isReal() && client.session() == session && !client.isClosing())
+        return q.answer(clauseOf(WhySessionEnded, c), facts + fact(DoesNotKnow, c), {Goal::Kind::Learn, c});
+    return q.answer(clauseOf(WhySessionEnded, c), facts, client.isReal() ? Goal() : Goal{Goal::Kind::Connected, c});
+}
+
+Answers aboutConnection(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    const Goal goal{Goal::Kind::Connected, c};
+    if (client.state() == Client::State::AuthFailed)
+        return q.answer(
+            clauseOf(WhyNotConnected, c),
+            decided(q.last(K::Decided, c, nullptr, [](const Event& e) { return e.rule == RuleId::ClientAuthFails; })),
+            goal);
+    if (client.state() == Client::State::Closed && isSessionAlive(q, client.lastSession())) {
+        const Event* lost =
+            q.last(K::Decided, c, nullptr, [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; });
+        return q.answer(clauseOf(WhyNotConnected, c),
+                        lost && client.lastCall().op() != OpCode::CloseSession
+                            ? decided(lost)
+                            : fact(q.last(K::ClientRequest, c), ClosedItself, c),
+                        goal);
+    }
+    if (!client.isAlive() && client.state() != Client::State::Dead) return {};
+    if (client.state() != Client::State::Connected)
+        return q.answer(clauseOf(WhyNotConnected, c), whyNotConnected(q, c), goal);
+    const ServerId s = client.server();
+    if (client.apiState() == ClientState::ReadOnly && q.up.has(s) && q.server(s).isReadOnly())
+        return q.answer(clauseOf(WhyReadOnly, c), fact(ServesReadOnly, c, s) + q.lackOfQuorum(s),
+                        {Goal::Kind::Serves, s});
+    const bool isUseless = !q.linked(c, s) || !workingLeaderOf(q, s);
+    if (!isUseless || client.isReal() || q.isFrozen(c)) return aboutWorkingConnection(q, c);
+    const ServerId leader = q.replica(s).leader();
+    Facts cause = q.apart(c, only(s)), timeout = q.timeoutOf(c);
+    if (cause.empty() && leader) cause = q.apart(s, only(leader));
+    if (cause.empty() && leader) cause = q.apart(leader, q.votersFor(leader));
+    if (timeout.empty()) timeout = q.timeoutOf(s);
+    if (timeout.empty() && leader) timeout = q.timeoutOf(leader);
+    return q.answer(clauseOf(WhyStays, c), cause.first() + fact(StaysUntilSilent) + timeout, goal);
+}
+
+}  // namespace zab::why

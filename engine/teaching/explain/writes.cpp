@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Why a write is committed, lost or still open, and why a server lacks it.
+#include "engine/teaching/explain/questions.h"
+#include "engine/zookeeper/ops/multi.h"
+#include "engine/zookeeper/ops/sessions.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+/// How many readable records of the file have a zxid up to this one. O(log records).
+std::size_t recordsUpTo(const LogFile& file, Zxid zxid) {
+    std::size_t low = 0, high = file.readable();
+    while (low < high) {
+        const std::size_t middle = low + (high - low) / 2;
+        if (file.records[middle]->zxid <= zxid) low = middle + 1;
+        else high = middle;
+    }
+    return low;
+}
+
+TxnRef recordOf(const TxnLog& log, Zxid zxid) {
+    for (const LogFile& file : log.files())
+        if (const std::size_t count = recordsUpTo(file, zxid); count > 0 && file.records[count - 1]->zxid == zxid)
+            return file.records[count - 1];
+    return nullptr;
+}
+
+bool hasOnDisk(const Inquiry& q, ServerId s, Zxid zxid) {
+    const TxnLog& log = q.replica(s).disk().log;
+    return recordOf(log, zxid) && log.lastSynced() >= zxid;
+}
+
+bool bodyChanges(const TxnBody& body, std::string_view path, bool isOfChildren) {
+    const auto isHit = [&](std::string_view changed) {
+        return isOfChildren ? changed != "/" && parentPath(changed) == path : changed == path;
+    };
+    if (body.error() != ErrorCode::Ok) return false;
+    if (const auto* multi = body.as<ops::MultiTxn>())
+        return std::ranges::any_of(multi->parts,
+                                   [&](const TxnBody& part) { return bodyChanges(part, path, isOfChildren); });
+    if (const auto* close = body.as<ops::CloseSessionTxn>()) return std::ranges::any_of(close->paths, isHit);
+    const OpCode op = body.op();
+    const bool isStructural = isCreate(op) || op == OpCode::Delete || op == OpCode::DeleteContainer;
+    return (isStructural || (op == OpCode::SetData && !isOfChildren)) && isHit(body.path());
+}
+
+/// Where the ACKs of these servers are. All of them follow the leader and are in touch with it.
+Facts ackProgress(const Inquiry& q, const Write& w, ServerSet servers) {
+    Facts facts;
+    servers.forEach([&](ServerId s) {
+        const auto isFor = [&](const PendingInput& in, ActorId from, ActorId to, MessageType type) {
+            return in.from == from && in.to == to && messageType(in.message) == type &&
+                   messageZxid(in.message) == w.zxid;
+        };
+        const Replica& replica = q.replica(s);
+        if (replica.disk().dataLogDirFull) facts.group(q.diskTrouble(only(s)).first());
+        else if (q.expects([&](const PendingInput& in) { return isFor(in, w.leader, s, MessageType::Proposal); }))
+            facts.group(fact(w.proposed, ProposalInFlight, only(s), w.zxid));
+        else if (q.expects([&](const PendingInput& in) { return isFor(in, s, w.leader, MessageType::Ack); }))
+            facts.group(fact(AckInFlight, only(s)));
+        else if (replica.fsyncing()) facts.group(fact(q.last(K::FsyncStarted, s), StillLogging, only(s)));
+        else if (!replica.serving()) facts += fact(MustSynchronize, s, w.leader);
+    });
+    const Facts disks =
+        q.diskTrouble(serversWith(servers, [&](ServerId s) { return q.world.host(s).dataLogDir.fsync >= kSlowDisk; }));
+    const Facts delays = q.delayed(w.leader, servers);
+    return disks.empty() && delays.empty() ? facts : facts.first() + delays + disks;
+}
+
+Facts whyNoAcks(const Inquiry& q, const Write& w, ServerSet missing) {
+    const ServerSet near = q.linkedWith(w.leader, q.up), team = q.followersOf(w.leader) + w.leader;
+    const ServerSet working = missing - (missing - team), strangers = missing - team - (missing - near);
+    const Facts faults =
+        q.apart(w.leader, missing + w.leader) + (any(strangers) ? fact(NotFollowing, strangers, w.leader) : Facts());
+    if (!q.up.has(w.leader)) return q.stopped(only(w.leader));
+    const bool canCommit = q.isQuorumFor(w.leader, w.outstanding->acks + working);
+    return canCommit && any(working) ? ackProgress(q, w, working) : faults + ackProgress(q, w, working);
+}
+
+Facts whyOutstanding(const Inquiry& q, const Write& w) {
+    const EnsembleConfig& config = q.world.configOf(w.leader);
+    const ServerSet acks = w.outstanding->other ? w.outstanding->acks : votersOf(config, w.outstanding->acks);
+    const AckTally tally = ackTally(config, w.outstanding->other.get(), acks);
+    if (const Zxid oldest = q.leading(w.leader)->outstanding.front().txn->zxid; tally.counted >= tally.needed)
+        return oldest < w.zxid ? fact(WaitsForOlder, w.zxid, oldest) + Write(q, oldest).fate(q) : Facts();
+    const Facts count = any(acks) ? fact(w.proposed, HasAcks, acks, w.zxid, tally.needed)
+                                  : fact(w.proposed, HasNoAcks, w.zxid, tally.needed);
+    return count + whyNoAcks(q, w, q.votersFor(w.leader) - acks);
+}
+
+ServerSet acksOf(const Inquiry& q, const Write& w) {
+    ServerSet acks;
+    q.trace.newest({{K::AckCounted}, w.committed->actor, w.committed->id, w.proposed->id}, [&](const Event& e) {
+        if (fields::Write{e}.zxid() == w.zxid) acks.add(e.peer.server());
+        return false;
+    });
+    return acks;
+}
+
+Facts whyCommitted(const Inquiry& q, const Write& w) {
+    if (w.committed && w.committed->rule != RuleId::AckQuorumCommits) return decided(w.committed);
+    if (w.committed && w.proposed) {
+        const ServerSet acks = acksOf(q, w);
+        const bool isSameList = !q.world.config().reconfigEnabled && !q.last(K::ZooCfgChanged);
+        return isSameList ? fact(w.committed, HadQuorum, acks, w.zxid, acks.count(),
+                                 q.votersFor(w.committed->actor.server()).count())
+                          : fact(w.committed, CommittedBy, w.zxid, acks);
+    }
+    if (!w.successor || (!w.proposed && q.trace.firstKept() > 0)) return {};
+    return fact(w.successor, Survived, w.zxid, w.successor->actor) + fact(AdoptsHistory);
+}
+
+Facts whyLost(const Inquiry& q, const Write& w) {
+    const Facts lost = fact(w.successor, Lost, w.zxid, w.successor->actor);
+    if (w.committed) {
+        const auto isWipe = [&q](const Event& e) { return std::get_if<WipeDisk>(q.trace.command(e)) != nullptr; };
+        const Event* wipe = q.trace.newest({{K::Command}, {}, w.successor->id, w.committed->id}, isWipe);
+        return fact(w.committed, LostCommitted, w.zxid) +
+               (wipe ? fact(wipe, Wiped, std::get<WipeDisk>(*q.trace.command(*wipe)).server) : Facts()) + lost;
+    }
+    const ServerSet holders = serversWith(q.all, [&](ServerId s) {
+        return hasOnDisk(q, s, w.zxid) && q.replica(s).disk().currentEpoch == w.zxid.epoch();
+    });
+    const Facts never = w.proposed ? fact(w.proposed, NeverCommitted, w.zxid, w.proposed->actor) : Facts();
+    return whyTermEnded(q, w.proposed, w.successor).first() + lost +
+           (any(holders) ? fact(StillHolds, holders, w.zxid) : never);
+}
+
+Facts whyUndecided(const Inquiry& q, const Write& w) {
+    const ServerSet holders = serversWith(q.all, [&](ServerId s) { return hasOnDisk(q, s, w.zxid); });
+    return whyTermEnded(q, w.proposed, w.successor).first() + fact(w.proposed, Undecided, w.zxid) +
+           (any(holders) ? fact(LoggedBy, holders, w.zxid) : fact(LoggedByNobody, w.zxid));
+}
+
+Answers aboutMissingAck(const Inquiry& q, const Write& w, ServerId voter) {
+    const Clause question = clauseOf(WhyNoAck, voter, w.zxid);
+    if (q.replica(voter).isObserver()) return q.answer(question, fact(IsObserver, voter));
+    if (w.outstanding && !w.outstanding->acks.has(voter))
+        return q.answer(question, q.apart(w.leader, only(voter)) + whyNoAcks(q, w, only(voter)),
+                        {Goal::Kind::Commit, {}, w.zxid});
+    if (!w.committed || !w.proposed || acksOf(q, w).has(voter)) return {};
+    return q.answer(question, q.faultsBefore(*w.committed, w.committed->actor, only(voter), w.proposed) +
+                                  fact(w.committed, AckNotNeeded, w.zxid, voter));
+}
+
+}  // namespace
+
+Write::Write(const Inquiry& q, Zxid zxid) : zxid(zxid) {
+    if (zxid.value <= 0 || zxid.counter() == 0) return;
+    q.all.forEach([&](ServerId s) {
+        if (!txn) txn = recordOf(q.replica(s).disk().log, zxid);
+        const Leading* role = (q.up + q.frozen).has(s) ? q.leading(s) : nullptr;
+        if (!role) return;
+        const auto found =
+            std::ranges::lower_bound(role->outstanding, zxid, {}, [](const Outstanding& o) { return o.txn->zxid; });
+        if (found != role->outstanding.end() && found->txn->zxid == zxid)
+            leader = s, outstanding = &*found, txn = found->txn;
+    });
+    const Event* term = q.last(K::LeaderEstablished, {}, nullptr, [&](const Event& e) {
+        if (fields::Established{e}.epoch() > zxid.epoch()) successor = &e;
+        return fields::Established{e}.epoch() <= zxid.epoch();
+    });
+    const auto isIt = [zxid](const Event& e) { return fields::Write{e}.zxid() == zxid; };
+    const ActorId proposer = term && fields::Established{*term}.epoch() == zxid.epoch() ? term->actor : ActorId();
+    // A leader's zxids ascend, so the search ends at the first older one.
+    const auto find = [&](EventKind kind) {
+        const Event* e = q.last(kind, proposer, nullptr, [&](const Event& one) {
+            return isIt(one) || (proposer != ActorId() && fields::Write{one}.zxid() < zxid);
+        });
+        return e && isIt(*e) ? e : nullptr;
+    };
+    proposed = find(K::ProposalMade);
+    committed = find(K::Committed);
+    if (!*this) return;
+    const bool isInherited =
+        successor && fields::Established{*successor}.lastZxid() >= zxid &&
+        q.lab.checker().wasCommitted(zxid, txn ? txn->digest : fields::Proposal{{*proposed}}.payload());
+    isCommitted = successor ? isInherited || (committed && committed->id > successor->id)
+                            : committed || (!outstanding && zxid <= q.lab.checker().lastCommitted());
+}
+
+bool Write::isLost() const { return *this && successor && !isCommitted; }
+
+Facts Write::origin(const Inquiry& q) const {
+    const ClientId client = q.ownerOf(txn        ? txn->session
+                                      : proposed ? fields::Proposal{{*proposed}}.session()
+                                                 : SessionId());
+    if (!client) return {};
+    if (!txn) {
+        const fields::Proposal proposal{{*proposed}};
+        const Event* request = q.last(K::ClientRequest, client, proposed,
+                                      [&](const Event& e) { return fields::Call{e}.xid() == proposal.xid(); });
+        if (!request || proposal.xid() == 0 || q.textOf(*request).empty()) return {};
+        return fact(proposed, WriteIs, zxid, client, std::string(opName(fields::Call{*request}.op())),
+                    q.textOf(*request));
+    }
+    const TxnBody& body = bodyOf(*txn);
+    if (body.error() != ErrorCode::Ok) return fact(proposed, WriteFails, zxid, client, body.error());
+    if (body.op() == OpCode::CreateSession) return fact(proposed, WriteOpens, zxid, client);
+    if (body.op() == OpCode::CloseSession) return fact(proposed, WriteCloses, zxid, client);
+    return body.path().empty() ? Facts()
+                               : fact(proposed, WriteIs, zxid, client, std::string(opName(body.op())), body.path());
+}
+
+Facts Write::fate(const Inquiry& q) const {
+    if (!*this) return {};
+    if (isCommitted) return whyCommitted(q, *this);
+    if (successor) return whyLost(q, *this);
+    return outstanding ? whyOutstanding(q, *this) : whyUndecided(q, *this);
+}
+
+bool changes(const Txn& txn, std::string_view path, bool isOfChildren) {
+    return bodyChanges(bodyOf(txn), path, isOfChildren);
+}
+
+TxnRef lastCommitted(const Inquiry& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
+                     bool* isComplete) {
+    constexpr int kMostRecords = 20'000;  // about a millisecond
+    // Between two leaders, the newest committed write may be only in the log of a server that lags or is down.
+    const Zxid newest = q.lab.checker().lastCommitted();
+    ServerId s = q.reference();
+    if (!s || q.server(s).applied() < newest)
+        if (const ServerSet holders = serversWith(
+                q.all, [&](ServerId one) { return recordOf(q.replica(one).disk().log, newest) != nullptr; });
+            any(holders) && !(s && holders.has(s)))
+            s = firstOf(holders);
+    if (!s) return nullptr;
+    const std::vector<LogFile>& files = q.replica(s).disk().log.files();
+    int records = 0;
+    Zxid oldest = q.server(s).applied().next();
+    bool hasGap = false;
+    for (auto file = files.rbegin(); file != files.rend(); ++file) {
+        for (std::size_t i = recordsUpTo(*file, upTo); i-- > 0;) {
+            const TxnRef& txn = file->records[i];
+            if (txn->zxid <= after || ++records > kMostRecords) return nullptr;
+            hasGap = hasGap || (txn->zxid.next() < oldest && oldest.counter() > 1);
+            oldest = txn->zxid;
+            if ((!fits || fits(*txn)) && q.lab.checker().wasCommitted(txn->zxid, txn->digest)) return txn;
+        }
+    }
+    // A snapshot from a leader or a purge leaves a gap in the log.
+    const bool hasSnapshot = q.last(K::SnapshotLoaded, s, nullptr, [](const Event& e) { return e.peer.isServer(); });
+    if (isComplete)
+        *isComplete = !hasGap && !hasSnapshot && oldest.counter() <= 1 && q.trace.firstKept() == 0 &&
+                      q.lab.checker().violations().empty();
+    return nullptr;
+}
+
+Facts whyBehind(const Inquiry& q, ServerId s, Zxid zxid) {
+    if (!q.up.has(s)) return q.stopped(only(s));
+    const ServerId own = q.replica(s).leader(), newest = q.workingLeader;
+    const Facts fromNewest = newest ? q.apart(s, only(newest)) : Facts();
+    if (!q.serving.has(s))
+        return (fromNewest.empty() ? whyRoleEnded(q, lastLooking(q, s)).first() : fromNewest) +
+               (q.learning(s) && own == newest ? fact(MustSynchronize, s, own) : fact(OutOfService, s));
+    if (newest && own != newest) return fromNewest + fact(q.last(K::LeaderEstablished, newest), InOldEpoch, s, newest);
+    if (q.replica(s).lastProcessed() >= zxid) return fact(NotAppliedYet, s, zxid);
+    Facts facts = q.apart(s, only(own)) + fact(Write(q, zxid).committed, CommitInFlight, s, zxid);
+    if (own != s && q.world.line(own, s).latency > q.world.scenario().network.latency)
+        facts += fact(SlowLink, own, s, q.world.line(own, s).latency);
+    return facts;
+}
+
+Answers aboutWrite(const Inquiry& q, Zxid zxid, ServerId holder, ServerId voter) {
+    const Write w(q, zxid);
+    if (!w) return {};
+    const Answers ofAck = voter ? aboutMissingAck(q, w, voter) : Answers();
+    const Facts fate = w.fate(q);
+    if (w.isLost()) return ofAck + q.answer(clauseOf(WhyLost, zxid), fate + w.origin(q));
+    if (!w.isCommitted)
+        return ofAck + q.answer(clauseOf(WhyNotCommitted, zxid), fate + w.origin(q), {Goal::Kind::Commit, {}, zxid});
+    const auto aboutLag = [&](ServerId s) {
+        const bool isBehind = s && (q.up + q.frozen).has(s) && q.server(s).applied() < zxid;
+        return isBehind ? q.answer(clauseOf(WhyBehind, s, zxid), whyBehind(q, s, zxid), {Goal::Kind::Apply, s, zxid})
+                        : Answers();
+    };
+    Answers answers =
+        ofAck + aboutLag(holder) + q.answer(clauseOf(WhyCommitted, zxid), fate.empty() ? fate : w.origin(q) + fate);
+    q.all.forEach([&](ServerId s) { answers += aboutLag(s); });
+    return answers;
+}
+
+}  // namespace zab::why

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Why a znode is as a server has it, and why a watch on it has fired or has not.
+#include "engine/teaching/explain/questions.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+/// `isLogComplete`: the log has all committed writes, and none of them is of that znode.
+Facts whyNotCreated(const Inquiry& q, const std::string& path, bool isLogComplete) {
+    const Event* attempt = q.trace.newest({{K::ClientRequest, K::ClientReply}}, [&](const Event& e) {
+        const OpCode op = fields::Call{e}.op();
+        return op == OpCode::Multi || (isCreate(op) && path.starts_with(q.textOf(e)) &&
+                                       path.find_first_not_of("0123456789", q.textOf(e).size()) == std::string::npos);
+    });
+    const bool hasRealClient =
+        std::ranges::any_of(q.world.clients(), [](const auto& host) { return host->client.isReal(); });
+    const bool isCertain = isLogComplete || (!attempt && !hasRealClient && q.trace.firstKept() == 0);
+    const Facts never = isCertain ? fact(NeverCreated, path) : Facts();
+    if (!attempt || q.textOf(*attempt) != path) return never;
+    if (const Write write = writeBehind(q, *attempt); write && !write.isCommitted)
+        return write.origin(q) + write.fate(q);
+    if (attempt->kind == K::ClientRequest) return never + Facts(aboutOpenRequest(q, attempt->actor.client()));
+    return fields::Call{*attempt}.error() == ErrorCode::Ok
+               ? never
+               : never + fact(attempt, CreateFailed, attempt->actor, fields::Call{*attempt}.error()) +
+                     Facts(aboutReply(q, attempt));
+}
+
+/// The oldest write to the znode that a leader has not committed yet; not valid if there is none.
+Write openWriteTo(const Inquiry& q, ServerId s, const std::string& path) {
+    for (const ServerId other : {q.replica(s).leader(), q.world.leader()}) {
+        const Leading* role = other && q.up.has(other) ? q.leading(other) : nullptr;
+        if (!role) continue;
+        const auto open =
+            std::ranges::find_if(role->outstanding, [&](const Outstanding& o) { return changes(*o.txn, path, false); });
+        if (open != role->outstanding.end()) return {q, open->txn->zxid};
+    }
+    return {q, Zxid()};
+}
+
+Facts whyZnodeIsMissing(const Inquiry& q, ServerId s, const std::string& path) {
+    const auto isChange = [&](const Txn& txn) { return changes(txn, path, false); };
+    bool isComplete = false;
+    const TxnRef last = lastCommitted(q, {}, Zxid{INT64_MAX}, isChange, &isComplete);
+    if (!last) return whyNotCreated(q, path, isComplete);
+    const Write write(q, last->zxid);
+    if (last->zxid > q.server(s).applied())
+        return fact(write.committed, LacksWrite, s, path, last->zxid) + whyBehind(q, s, last->zxid);
+    const OpCode op = bodyOf(*last).op();
+    if (isCreate(op) || op == OpCode::SetData) return fact(LoadedUncommitted, s, q.server(s).applied());
+    const ClientId owner = op == OpCode::CloseSession ? q.ownerOf(last->session) : ClientId();
+    const Facts deleted = fact(write.committed ? write.committed : write.successor, DeletedBy, path, last->zxid);
+    if (owner) return whySessionEnded(q, owner, last->session).first(2) + deleted;
+    const auto isCleanUp = [](const Event& e) {
+        return e.rule == RuleId::ContainerIsEmpty || e.rule == RuleId::TtlIsOver;
+    };
+    return deleted + (op == OpCode::DeleteContainer && write.proposed ? decided(q.among(*write.proposed, isCleanUp))
+                                                                      : write.origin(q));
+}
+
+Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path, const Znode& znode) {
+    const Clause question = clauseOf(WhyValue, s, path);
+    if (znode.mzxid.value == 0) return q.answer(question, fact(BuiltIn, path));
+    const Write write(q, znode.mzxid);
+    if (write && !write.isCommitted)
+        return q.answer(question, fact(LoadedUncommitted, s, write.zxid) + write.origin(q) + write.fate(q)) +
+               aboutWrite(q, write.zxid);
+    const ClientId owner = znode.isEphemeral() ? q.ownerOf(znode.ephemeralOwner) : ClientId();
+    const Event* created = Write(q, znode.czxid).committed;
+    const bool isOfOldSession = owner && q.client(owner).lastSession() != znode.ephemeralOwner;
+    const Facts kind = owner ? fact(created, isOfOldSession ? BelongsToOldSession : BelongsTo, path, owner)
+                       : znode.ephemeralOwner ? Facts()
+                                              : fact(created, IsPersistent, path);
+    const Facts origin = write.origin(q);
+    const Answers value = q.answer(question, origin +
+                                                 (origin.empty() || znode.mzxid != znode.czxid
+                                                      ? fact(write.committed, LastApplied, s, path, write.zxid)
+                                                      : Facts()) +
+                                                 kind);
+    if (!owner) return value;
+    const Goal deleted{Goal::Kind::Delete, owner, {}, path};
+    if (isOfOldSession) {  // its process has come back with a new session
+        const Event* crash = q.crashOf(owner);
+        const Facts cause = crash && created && crash->id > created->id ? fact(crash, ClientCrashed, owner) : Facts();
+        return q.answer(clauseOf(WhyStillThere, path), kind + cause, deleted) + value;
+    }
+    if (troubleOf(q, owner).empty() && q.client(owner).isAlive()) return value + aboutSession(q, owner);
+    const Facts left = q.sessionTimeoutOf(owner), lasts = whySessionLasts(q, owner);
+    const Facts facts =
+        lasts.has(TimeoutRestarted) && !left.empty() ? lasts : kind + (left.empty() ? lasts : lasts.first() + left);
+    return q.answer(clauseOf(WhyStillThere, path), facts, deleted) + value + aboutSession(q, owner);
+}
+
+bool isChildEvent(const Event& e) { return fields::Watch{{e}}.type() == WatchEventType::NodeChildrenChanged; }
+
+/// The WatchFired behind a ClientWatchEvent, and the write that the server was applying then.
+std::pair<const Event*, Zxid> firingOf(const Inquiry& q, const Event& received) {
+    const Event* fired = q.among(received, [](const Event& e) { return e.kind == K::WatchFired; });
+    if (!fired || fired->rule == RuleId::WatchMissedMeanwhile) return {fired, {}};
+    const Event* applied = q.last(K::TxnApplied, fired->actor, fired);
+    return {fired, applied ? fields::Write{*applied}.zxid() : Zxid()};
+}
+
+bool hasWatch(const Client& client, const std::string& path, bool isOfChildren) {
+    const ClientWatches& watches = client.watches();
+    if (watches.of(ClientWatchKind::Persistent).contains(path) || !watches.of(ClientWatchKind::Recursive).empty())
+        return true;
+    return isOfChildren ? watches.child().contains(path)
+                        : watches.data().contains(path) || watches.exist().contains(path);
+}
+
+}  // namespace
+
+Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isOfChildren) {
+    const TxnRef missed = lastCommitted(q, q.server(s).applied(), Zxid{INT64_MAX},
+                                        [&](const Txn& txn) { return changes(txn, path, isOfChildren); });
+    if (missed) return missed->zxid;
+    // A log that begins after a snapshot does not have it, but the tree tells of a znode that still exists.
+    const ServerId ahead = mostAdvanced(q);
+    return ahead && q.server(ahead).tree().find(path) ? writeMissingAt(q, s, path, isOfChildren) : Zxid();
+}
+
+Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path) {
+    if (!s) s = q.reference();
+    if (!s) return q.answer(clauseOf(WhyNoLeader), whyNoLeader(q), {Goal::Kind::AnyLeader});
+    if (!(q.up + q.frozen).has(s)) return aboutRole(q, s);
+    const auto aboutLag = [&](ServerId at) {
+        const Zxid missed = (q.up + q.frozen).has(at) ? missedWrite(q, at, path, false) : Zxid();
+        if (missed.value == 0) return Answers();
+        return q.answer(clauseOf(q.server(at).tree().find(path) ? WhyOldValue : WhyMissing, at, path),
+                        fact(Write(q, missed).committed, LacksWrite, at, path, missed) + whyBehind(q, at, missed),
+                        {Goal::Kind::Apply, at, missed});
+    };
+    const Write open = openWriteTo(q, s, path);
+    Answers answers = aboutLag(s);
+    if (const Znode* znode = q.server(s).tree().find(path); answers.empty())
+        answers = znode ? aboutExistingZnode(q, s, path, *znode)
+                        : q.answer(clauseOf(WhyMissing, s, path),
+                                   open ? open.origin(q) + open.fate(q) : whyZnodeIsMissing(q, s, path),
+                                   open ? Goal{Goal::Kind::Commit, {}, open.zxid} : Goal());
+    answers += aboutWrite(q, open.zxid);
+    constexpr int kMostWatchers = 3;
+    int watchers = 0;
+    for (const auto& host : q.world.clients()) {
+        const Client& client = host->client;
+        if (watchers == kMostWatchers || !client.isAlive() || isOfRecipe(client, path)) continue;
+        const Answers watch = aboutWatch(q, client.id(), path);
+        watchers += watch.empty() ? 0 : 1;
+        answers += watch;
+    }
+    q.all.forEach([&](ServerId other) { answers += aboutLag(other); });
+    return answers;
+}
+
+Answers aboutNotification(const Inquiry& q, const Event& received) {
+    const ClientId c = received.actor.client();
+    const std::string& path = q.textOf(received);
+    const auto [fired, zxid] = firingOf(q, received);
+    Facts facts = decided(fired);
+    if (zxid.value != 0)
+        facts = Write(q, zxid).origin(q) +
+                fact(fired, WatchFiredAt, c, path, zxid, std::string(watchEventName(fields::Watch{{received}}.type())));
+    if (fired && !q.client(c).isReal() && !hasWatch(q.client(c), path, isChildEvent(received)))
+        facts += fact(WatchIsSpent, c, path);
+    return q.answer(clauseOf(WhyNotified, c, path), facts);
+}
+
+Answers aboutSpentWatch(const Inquiry& q, const Event* received) {
+    if (!received) return {};
+    const ClientId c = received->actor.client();
+    const Client& client = q.client(c);
+    const std::string& path = q.textOf(*received);
+    const bool isOfChildren = isChildEvent(*received);
+    const auto [fired, zxid] = firingOf(q, *received);
+    if (zxid.value == 0 || !client.isAlive() || client.isReal() || hasWatch(client, path, isOfChildren)) return {};
+    const auto isSetAgain = [&](const Event& e) { return e.peer == c && q.textOf(e) == path; };
+    if (q.trace.newest({{K::WatchSet}, {}, q.trace.size(), fired->id}, isSetAgain)) return {};
+    const TxnRef missed =
+        lastCommitted(q, zxid, Zxid{INT64_MAX}, [&](const Txn& txn) { return changes(txn, path, isOfChildren); });
+    if (!missed) return {};
+    const OpCode read = isOfChildren ? OpCode::GetChildren : OpCode::GetData;
+    return q.answer(
+        clauseOf(WhyNotNotified, c, path),
+        fact(fired, WatchSpent, c, zxid) + fact(Write(q, missed->zxid).committed, NotSetAgain, c, path, missed->zxid),
+        {Goal::Kind::ReadNew, c, missed->zxid, path, static_cast<std::int64_t>(read)});
+}
+
+Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path) {
+    const Client& client = q.client(c);
+    const ClientWatches& watches = client.watches();
+    const bool ofData = watches.data().contains(path) || watches.exist().contains(path),
+               ofChildren = watches.child().contains(path);
+    if (!ofData && !ofChildren) {
+        const Event* received =
+            q.last(K::ClientWatchEvent, c, nullptr, [&](const Event& e) { return q.textOf(e) == path; });
+        return received ? aboutSpentWatch(q, received) + aboutNotification(q, *received) : Answers();
+    }
+    const Clause question = clauseOf(WhyNotNotified, c, path);
+    const Goal goal{Goal::Kind::Notify, c, {}, path};
+    if (client.state() != Client::State::Connected)
+        return q.answer(question, whyNotConnected(q, c).first(2) + fact(WatchNeedsConnection, c), goal);
+    const ServerId s = client.server();
+    const Event* news = q.trace.newest({{K::WatchFired, K::ClientWatchEvent}}, [&](const Event& e) {
+        return (e.actor == c || e.peer == c) && q.textOf(e) == path;
+    });
+    const Event* connected = q.last(K::ClientConnected, c);
+    if (news && news->kind == K::WatchFired && connected && news->id > connected->id)
+        return q.answer(question, fact(news, NotificationInFlight, c, s) + troubleOf(q, c), goal);
+    for (const bool isOfChildren : {false, true}) {
+        const Zxid missed = (isOfChildren ? ofChildren : ofData) && q.server(s).serves()
+                                ? missedWrite(q, s, path, isOfChildren)
+                                : Zxid();
+        if (missed.value != 0)
+            return q.answer(question,
+                            fact(Write(q, missed).committed, LacksWrite, s, path, missed) + whyBehind(q, s, missed),
+                            goal);
+    }
+    const WatchTable::Table& table =
+        ofData ? q.server(s).watches().dataWatches() : q.server(s).watches().childWatches();
+    const auto set = table.find(path);
+    if (set == table.end() || !set->second.contains(client.session()))
+        return q.answer(question, troubleOf(q, c).first() + fact(WatchNeedsConnection, c), goal);
+    return q.answer(question,
+                    fact(ofData ? WatchesDataOnly : WatchesChildrenOnly, c, path) + fact(WatchStillSet, s, c, path));
+}
+
+}  // namespace zab::why
