@@ -60,7 +60,9 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
     }
     const bool progressed = m_progress != batch.progress;
     m_progress = std::move(batch.progress);   // whoever hears of events or of the view may ask for it
+    m_copyOfRun.reset();   // until the trace and the view are of its moment, too
     updateEvents(batch);
+    m_copyOfRun = std::move(batch.copyOfRun);
     if (batch.view) {
         m_view = std::move(batch.view);
         emit viewChanged();

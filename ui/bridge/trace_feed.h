@@ -26,6 +26,8 @@ public:
     const Trace& trace() const { return m_trace; }
     /// Never null: an empty view before the first batch.
     const std::shared_ptr<const ClusterView>& view() const { return m_view; }
+    /// At the moment of view(); null unless it has been asked for. See ExplainerClient.
+    const std::shared_ptr<const Lab>& copyOfRun() const { return m_copyOfRun; }
     const Progress& progress() const { return m_progress; }
     const MyIds& myIds() const { return m_progress.myIds; }
     /// The other future of a comparison; empty while there is none. It tells of a batch just before this one does, and has none beside itself.
@@ -65,6 +67,7 @@ private:
     QElapsedTimer m_sinceTake;
     Trace m_trace;
     std::shared_ptr<const ClusterView> m_view;
+    std::shared_ptr<const Lab> m_copyOfRun;
     Progress m_progress;
     std::uint64_t m_run = 0;
     std::uint64_t m_answered = 0;

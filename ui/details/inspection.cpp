@@ -228,7 +228,7 @@ Inspection inspectPacket(const Selection& s, const Trace& trace, const ClusterVi
 Inspection inspectProposal(const Selection& s, const Trace& trace, const ClusterView& cluster) {
     Inspection i;
     i.badge = zxidText(s.zxid);
-    i.title = tr("proposal from %1").arg(actorText(s.server, trace));
+    i.title = tr("on %1").arg(actorText(s.server, trace));
     for (const ServerView& v : cluster.servers) {
         if (v.id != s.server) continue;
         for (const ProposalView& p : v.outstanding) {

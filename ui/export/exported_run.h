@@ -47,6 +47,8 @@ public:
     const Batch& now() const { return m_replay.now(); }
     const Batch& goTo(RunPlace place) { return ask(SeekToPlace{place}); }
     const Batch& goBehind(EventId event) { return ask(SeekToEvent{event}); }
+    /// The same as now(), with Batch::copyOfRun.
+    const Batch& withCopyOfRun() { return ask(SendCopies{}); }
     /// That one of Progress::branches, alone unless its file compares it.
     void show(int id);
 

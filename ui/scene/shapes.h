@@ -74,7 +74,7 @@ struct HitTarget {
     HitKind kind = HitKind::None;
     ServerId server{};             ///< Server and everything in its card; Link: the smaller id
     ServerId other{};              ///< Link: the larger id; HeardLamp, AckLamp: whose
-    std::uint64_t sequence = 0;    ///< Packet; ClientCall: xid; ClientThread: 1 sends, 2 calls back; WatchStep: 1, 2 or 3
+    std::uint64_t sequence = 0;    ///< Packet; ClientCall: xid; ClientThread: 1 sends, 2 calls back; WatchStep: 1, 2 or 3; Value: the client whose watch it is
     Zxid zxid{};                   ///< LogCell, Proposal, AckLamp
     ClientId client{};
     EventId event = kNoEvent;      ///< Decision; Packet: its PacketSent event; Proposal: the last decision about it; WatchStep: what happened

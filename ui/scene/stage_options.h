@@ -42,6 +42,7 @@ struct StageOptions {
     std::vector<std::string> paths;        ///< znodes of which each server shows what it holds
     std::shared_ptr<const Differences> differences;   ///< to the future on the other stage; null: nothing is compared
     std::vector<Evidence::Spot> evidence;  ///< what has decided the question whose answer is shown
+    std::vector<Evidence::Spot> named;     ///< what the explanation in the details drawer speaks of
     ConditionBadge badge;
     bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
     ServerId treeServer{1};                ///< whose tree the Tree view shows

@@ -109,6 +109,14 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
         if (options.words) addToState(*thing, ViewText::tr("This decided the answer."));
     }
+    for (const Evidence::Spot& spot : options.named) {
+        ShapeGroup* thing = thingOf(spot, scene);
+        if (!thing || thing->target == options.selected) continue;
+        rings.push_back(ringAround(*thing, "named ", theme.color(Ink::Accent), scene.scale));
+        rings.back().shapes.front().strokeWidth = 2.5 * scene.scale;
+        rings.back().shapes.front().dash = {1, 2};
+        if (options.words) addToState(*thing, ViewText::tr("The explanation names this."));
+    }
     for (ShapeGroup& thing : scene.things) {
         const HitTarget& t = thing.target;
         if (t && (t == options.selected || (t == options.hovered && t.kind != HitKind::Link)))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rings that any view gets around its things: selection, the evidence for an answer, and differences between branches.
+// Rings that any view gets around its things: selection, the evidence for an answer, what an explanation names, and
+// differences between branches.
 #pragma once
 
 #include "ui/views/kit/view_input.h"

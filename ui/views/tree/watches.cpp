@@ -168,8 +168,16 @@ void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnod
     const double pitch = box.height() / static_cast<double>(watches.size());
     double top = -0.1;
     for (const auto& [band, watchers] : watches) {
-        canvas.begin(keyOf("watches", path, static_cast<int>(band)));
-        drawWatchBand(canvas, band, lineOf(box, top, pitch - 0.15, 0.25), watchBandWordings(band, watchers, ids));
+        const QRectF line = lineOf(box, top, pitch - 0.15, 0.25);
+        const auto [client, server] =
+            watchers.first.empty() ? std::pair(ClientId(), ServerId()) : watchers.first.front();
+        const HitTarget watch{.kind = HitKind::Value,
+                              .server = server,
+                              .sequence = static_cast<std::uint64_t>(client.value),
+                              .path = path};
+        canvas.begin(keyOf("watches", path, static_cast<int>(band)), client ? watch : HitTarget(), line);
+        if (client && canvas.hasWords()) canvas.describe(watchBandName(band), watcherNames(watchers, true, ids));
+        drawWatchBand(canvas, band, line, watchBandWordings(band, watchers, ids));
         top += pitch;
     }
 }

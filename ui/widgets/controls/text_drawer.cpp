@@ -5,6 +5,7 @@
 #include "ui/widgets/controls/frame_button.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -37,6 +38,9 @@ TextDrawer::TextDrawer() : m_head(new QHBoxLayout), m_name(new ElidedLabel(Qt::E
     m_page->document()->setDocumentMargin(0);
     connect(close, &QToolButton::clicked, this, &TextDrawer::closeWanted);
     connect(m_page, &QTextBrowser::anchorClicked, this, &TextDrawer::linkClicked);
+    connect(m_page->verticalScrollBar(), &QScrollBar::valueChanged, this, &TextDrawer::placeButtons);
+    connect(m_page->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, this,
+            &TextDrawer::placeButtons, Qt::QueuedConnection);
 }
 
 void TextDrawer::addToHead(QWidget* widget, int stretch) { m_head->insertWidget(m_head->count() - 1, widget, stretch); }
@@ -52,6 +56,30 @@ void TextDrawer::setPage(const QString& html, int textPixels, bool keepsPlace) {
     const int scrolled = keepsPlace ? m_page->verticalScrollBar()->value() : 0;
     m_page->setHtml(html);
     m_page->verticalScrollBar()->setValue(scrolled);
+}
+
+void TextDrawer::setButtons(const QStringList& labels) {
+    while (m_buttons.size() < labels.size()) {
+        const QUrl link(QStringLiteral("button:%1").arg(m_buttons.size()));
+        m_buttons << new QPushButton(m_page->viewport());
+        m_buttons.back()->setFocusPolicy(Qt::TabFocus);
+        m_buttons.back()->setCursor(Qt::ArrowCursor);
+        m_buttons.back()->setStyleSheet(QStringLiteral("font-weight: 600; padding: 0;"));
+        connect(m_buttons.back(), &QPushButton::clicked, this, [this, link] { emit linkClicked(link); });
+    }
+    for (qsizetype i = 0; i < m_buttons.size(); ++i) {
+        m_buttons[i]->setText(labels.value(i));
+        m_buttons[i]->setVisible(i < labels.size());
+    }
+    placeButtons();
+}
+
+void TextDrawer::placeButtons() {
+    for (qsizetype i = 0; i < m_buttons.size(); ++i) {
+        const QRect label = paragraphWithAnchor(*m_page->document(), QStringLiteral("button%1").arg(i));
+        m_buttons[i]->setGeometry(
+            label.marginsAdded(kButtonPadding).translated(0, -m_page->verticalScrollBar()->value()));
+    }
 }
 
 void TextDrawer::reveal(const QString& firstAnchor, const QString& lastAnchor) {

@@ -6,6 +6,7 @@
 
 class QHBoxLayout;
 class QLabel;
+class QPushButton;
 class QTextBrowser;
 
 namespace zab {
@@ -20,19 +21,28 @@ signals:
     void linkClicked(const QUrl& link);
 
 protected:
+    /// How far a button reaches beyond its paragraph. The page leaves room for that.
+    static constexpr QMargins kButtonPadding{12, 7, 12, 7};
+
     /// Between the name and the close button.
     void addToHead(QWidget* widget, int stretch = 0);
     void setName(const QString& name);
     /// `keepsPlace`: it is about the same subject as before, so it does not scroll.
     void setPage(const QString& html, int textPixels, bool keepsPlace);
+    /// Lays real buttons over the page's paragraphs with the anchors "button0", "button1" and so on. A click on one is
+    /// reported as the link "button:0".
+    void setButtons(const QStringList& labels);
     /// Scrolls as little as it must to show the paragraphs from one anchor to the other, or as many as fit.
     void reveal(const QString& firstAnchor, const QString& lastAnchor);
     [[nodiscard]] QTextBrowser& page() const { return *m_page; }
 
 private:
+    void placeButtons();
+
     QHBoxLayout* m_head;
     QLabel* m_name;
     QTextBrowser* m_page;
+    QList<QPushButton*> m_buttons;
     QString m_html;
 };
 

@@ -3,14 +3,19 @@
 
 #include "engine/simulator/lab/milestone.h"
 #include "ui/bridge/observed_client.h"
+#include "ui/details/answer_words.h"
 #include "ui/details/evidence_of.h"
+#include "ui/narration/narrator.h"
 #include "ui/text/event_text.h"
 #include "ui/text/observation_words.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/inspect/drawer_html.h"
 #include "ui/widgets/inspect/evidence_html.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
 
 #include <QFile>
 #include <QTextBrowser>
@@ -18,8 +23,8 @@
 namespace zab {
 namespace {
 
-/// With nothing selected, the newest key moment is explained, or the newest decision if the steps are smaller. So
-/// stepping alone already answers "why?".
+/// With nothing selected, the folded parts follow the newest key moment, or the newest decision if the steps are
+/// smaller.
 Selection newestDecision(const Trace& trace, bool stepsFinely) {
     constexpr EventId kNewestEvents = 400;
     const EventId first = std::max(trace.firstKept(), trace.size() - kNewestEvents);
@@ -40,14 +45,6 @@ QString demoOf(const Selection& selection) {
     return QFile::exists(path) ? path : QString();
 }
 
-QString paragraphHtml(const QString& html, const char* style = "") {
-    return QStringLiteral("<p class='%1'>%2</p>").arg(QLatin1String(style), html);
-}
-
-QString linkHtml(const QString& target, const QString& text, const char* style = "") {
-    return QStringLiteral("<a class='%1' href='%2'>%3</a>").arg(QLatin1String(style), target, text.toHtmlEscaped());
-}
-
 QString eventListHtml(const QString& title, const std::vector<Inspection::Link>& events) {
     QString html, when;
     for (const Inspection::Link& e : events) {
@@ -61,13 +58,34 @@ QString eventListHtml(const QString& title, const std::vector<Inspection::Link>&
            QStringLiteral("<table cellspacing='0'>%1</table>").arg(html);
 }
 
+QString storyHtml(const std::vector<EventId>& story, const Trace& trace) {
+    QString rows, before;
+    int number = 0;
+    std::size_t index = 0;
+    for (const QString& sentence : Narrator(trace).story(story)) {
+        const QString link = linkHtml(QStringLiteral("event:%1").arg(story[index++]), sentence, "plain");
+        if (std::exchange(before, sentence) != sentence)
+            rows += QStringLiteral("<tr><td class='soft'>%1</td><td>%2</td></tr>").arg(++number).arg(link);
+    }
+    return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
+}
+
+bool isRuleOrProperty(const Selection& selection) {
+    return selection.kind == Selection::Kind::Variant || selection.kind == Selection::Kind::Property;
+}
+
 }  // namespace
 
-DetailsPanel::DetailsPanel(Shell& shell) : m_shell(shell), m_title(new ElidedLabel) {
+DetailsPanel::DetailsPanel(Shell& shell) : m_shell(shell), m_answers(shell, this), m_title(new ElidedLabel) {
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     addToHead(m_title, 1);
     connect(this, &TextDrawer::closeWanted, this, [&shell] { shell.hide("details"); });
     connect(this, &TextDrawer::linkClicked, this, &DetailsPanel::follow);
+
+    connect(&m_answers, &AnswerPage::changed, this, [this] { showPage(true); });
+    // Two parts of one card are the same selection, but different subjects.
+    connect(&shell.part<TwinStages>().stage(), &StageView::targetClicked, this, &DetailsPanel::refresh,
+            Qt::QueuedConnection);
 
     constexpr int kReadingMs = 150;  // nobody reads faster
     m_soon.setSingleShot(true);
@@ -79,11 +97,26 @@ DetailsPanel::DetailsPanel(Shell& shell) : m_shell(shell), m_title(new ElidedLab
     });
 }
 
-void DetailsPanel::showEvent(QShowEvent*) { refresh(); }
+void DetailsPanel::showEvent(QShowEvent*) {
+    m_answers.setActive(true);
+    refresh();
+}
+
+// While the window is being destroyed, the engine and the views may be gone.
+void DetailsPanel::hideEvent(QHideEvent*) {
+    QTimer::singleShot(0, this, [this] { m_answers.setActive(isVisible()); });
+}
+
+const std::vector<EventId>* DetailsPanel::storyOfAnswer() const {
+    const std::optional<Asking>& asking = m_shell.progress().asking;
+    const bool isAnswer = asking && asking->stage == Asking::Stage::Revealed &&
+                          m_shell.bench.lens.selection() == Selection::ofEvent(asking->question->evidence.event);
+    return isAnswer ? &asking->question->evidence.story : nullptr;
+}
 
 Selection DetailsPanel::subject() const {
     const Selection& selected = m_shell.bench.lens.selection();
-    if (selected.kind != Selection::Kind::None || m_shell.progress().asks) return selected;
+    if (selected.kind != Selection::Kind::None || hasOpenQuestion(m_shell.progress())) return selected;
     if (m_shell.showsReal()) {
         const StepSize size = m_shell.part<RunActions>().engineSize().value_or(StepSize::Milestone);
         const Event* step = real::lastStepOf(m_shell.bench.feed.trace(), size);
@@ -93,16 +126,8 @@ Selection DetailsPanel::subject() const {
 }
 
 void DetailsPanel::inspectRun(const Selection& subject) {
-    const Trace& trace = m_shell.bench.feed.trace();
-    const ClusterView& view = *m_shell.bench.feed.view();
-    const Progress& progress = m_shell.progress();
-    m_inspection = inspect(subject, trace, view);
-    const std::optional<Asking>& asking = progress.asking;
-    const bool isAnswer = asking && asking->stage == Asking::Stage::Revealed &&
-                          subject == Selection::ofEvent(asking->question->evidence.event);
-    m_explanation =
-        isAnswer ? explainAnswer(asking->question->evidence.story, trace) : explain(subject, m_inspection, trace, view);
-    if (progress.asks) m_explanation.next.clear();  // it could give the answer away
+    m_inspection = inspect(subject, m_shell.bench.feed.trace(), *m_shell.bench.feed.view());
+    m_answers.update(!hasOpenQuestion(m_shell.progress()) && !storyOfAnswer() && !isRuleOrProperty(subject));
     m_evidence.reset();
 }
 
@@ -111,7 +136,7 @@ void DetailsPanel::inspectReal(const Selection& subject) {
     const TraceFeed& feed = m_shell.bench.feed;
     const real::ObservedRun* run = m_shell.part<ObservedClient>().run();
     m_inspection = {};
-    m_explanation = {};
+    m_answers.update(false);
     if (subject.kind == Selection::Kind::Znode) {
         m_inspection = inspect(subject, feed.trace(), *feed.view());
         m_inspection.also.clear();
@@ -140,55 +165,80 @@ void DetailsPanel::refresh() {
     const QString before = m_inspection.badge + m_inspection.title;
     if (m_shell.showsReal()) inspectReal(subject());
     else inspectRun(subject());
-    setName(m_inspection.isEmpty() ? tr("Details") : m_inspection.badge);
-    m_title->setText(m_inspection.title);
-    setPage(html(), m_shell.mode.layout().textPixels, before == m_inspection.badge + m_inspection.title);
+    const bool isOfEnsemble = !m_evidence && m_shell.bench.lens.selection().kind == Selection::Kind::None;
+    setName(isOfEnsemble ? tr("Ensemble") : m_inspection.isEmpty() ? tr("Details") : m_inspection.badge);
+    m_title->setText(isOfEnsemble || (m_answers.shown() && m_answers.isAboutPart()) ? QString() : m_inspection.title);
+    showPage(isOfEnsemble || before == m_inspection.badge + m_inspection.title);
+}
+
+// An answer is for the whole class to read, while the lines of a real log need the room.
+int DetailsPanel::textPixels() const { return m_shell.mode.layout().textPixels * (m_evidence ? 7 : 8) / 7; }
+
+void DetailsPanel::showPage(bool keepsPlace) {
+    setPage(html(), textPixels(), keepsPlace);
+    setButtons(m_answers.repairLabels());
     page().setAccessibleName(tr("Details"));
-    page().setAccessibleDescription(toText(m_inspection));
+    page().setAccessibleDescription((m_answers.reasonText() + QLatin1Char('\n') + toText(m_inspection)).trimmed());
 }
 
 QString DetailsPanel::html() const {
     const Theme& theme = m_shell.bench.appearance.theme();
-    QString page =
+    const auto color = [&theme](Ink ink) { return theme.color(ink).name(); };
+    const QString style =
         QStringLiteral(
-            "<style>a { color: %1; text-decoration: none; } .plain { color: %2; } .soft { color: %3; }"
-            "p { margin: 4px 0; } p.heading { font-weight: 700; margin: 10px 0 6px 0; }"
-            "p.fold { font-weight: 600; margin: 12px 0 4px 0; } td { padding: 0 10px 5px 0; }</style>")
-            .arg(theme.color(Ink::Accent).name(), theme.color(Ink::Text).name(), theme.color(Ink::TextSoft).name());
-    if (m_evidence) return page + evidenceStyle(theme) + stateHtml() + *m_evidence;
-    if (m_inspection.isEmpty())
-        return page +
-               paragraphHtml(tr("Click a server, packet, or znode to see an explanation of its state.").toHtmlEscaped(),
-                             "soft");
-    QString rows;
-    int number = 0;
-    for (const auto& [event, sentence] : m_explanation.steps) {
-        const QString text = event == kNoEvent ? sentence.toHtmlEscaped()
-                                               : linkHtml(QStringLiteral("event:%1").arg(event), sentence, "plain");
-        const QString label =
-            m_explanation.steps.size() > 1 ? QStringLiteral("<td class='soft'>%1</td>").arg(++number) : QString();
-        rows += QStringLiteral("<tr>%1<td>%2</td></tr>").arg(label, text);
-    }
-    if (!rows.isEmpty())
-        page += paragraphHtml(m_explanation.question.toHtmlEscaped(), "heading") +
-                QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
-    if (!demoOf(m_shell.bench.lens.selection()).isEmpty())
-        page += paragraphHtml(linkHtml(QStringLiteral("demo:"), tr("Open the demo at the violation")));
-    if (!m_explanation.next.isEmpty())
-        page += paragraphHtml(tr("What happens next").toHtmlEscaped(), "heading") +
-                paragraphHtml(m_explanation.next.toHtmlEscaped());
-    // Without a story, the state is all there is to see.
-    page += rows.isEmpty() ? stateHtml() : fold("state", tr("State"), stateHtml());
-    return page + fold("events", tr("All events"), eventsHtml()) +
-           fold("source", tr("In the ZooKeeper source code"), sourceHtml());
+            "<style>a { color: %1; text-decoration: none; } .plain { color: %2; } .soft { color: %3; } .mark { color: %1; }"
+            "p { margin: 3px 0; } p.heading, p.question { font-weight: 700; margin: 10px 0 3px 0; }"
+            "p.question { font-size: %4px; margin-top: 0; } p.related { font-weight: 600; }"
+            "p.fold { font-weight: 600; margin: 10px 0 4px 0; } td { padding: 0 10px 5px 0; }"
+            "td.button { color: transparent; font-weight: 600; white-space: nowrap; padding: %5px %6px; }"
+            "td.outcome { padding: 0 0 0 8px; } a.fold { color: %3; } a.open { color: %2; }</style>")
+            .arg(color(Ink::Accent), color(Ink::Text), color(Ink::TextSoft))
+            .arg(textPixels() * 9 / 8)
+            .arg(kButtonPadding.top() + 2)
+            .arg(kButtonPadding.left());
+    if (m_evidence) return style + evidenceStyle(theme) + stateHtml() + *m_evidence;
+    const QString reason = reasonHtml();
+    return style + reason + foldsHtml(reason.isEmpty() && !m_answers.isWaiting());
 }
 
-QString DetailsPanel::fold(const char* name, const QString& title, const QString& content) const {
-    if (content.isEmpty()) return {};
-    const bool isOpen = m_unfolded.contains(QLatin1String(name));
-    const QString link = linkHtml(QStringLiteral("fold:") + QLatin1String(name),
-                                  QStringLiteral("%1  %2").arg(QChar(isOpen ? 0x25be : 0x25b8)).arg(title), "plain");
-    return paragraphHtml(link, "fold") + (isOpen ? content : QString());
+QString DetailsPanel::reasonHtml() const {
+    const Selection& selection = m_shell.bench.lens.selection();
+    if (const std::vector<EventId>* story = storyOfAnswer())
+        return paragraphHtml(tr("Why is that the answer?").toHtmlEscaped(), "question") +
+               storyHtml(*story, m_shell.bench.feed.trace());
+    if (isRuleOrProperty(selection) && !m_inspection.why.isEmpty()) {
+        const QString demo =
+            demoOf(selection).isEmpty()
+                ? QString()
+                : paragraphHtml(linkHtml(QStringLiteral("demo:"), tr("Open the demo at the violation")));
+        return paragraphHtml(tr("What does this mean?").toHtmlEscaped(), "question") +
+               paragraphHtml(m_inspection.why.toHtmlEscaped()) + demo;
+    }
+    if (hasOpenQuestion(m_shell.progress()))
+        return paragraphHtml(AnswerWords::openQuestionNote().toHtmlEscaped(), "soft");
+    if (m_answers.shown() || m_answers.isWaiting()) return m_answers.html();
+    return m_inspection.facts.empty()
+               ? paragraphHtml(tr("This does not exist at this point in the run.").toHtmlEscaped(), "soft")
+               : QString();
+}
+
+// Without a reason, the state is all there is to see.
+QString DetailsPanel::foldsHtml(bool isStateOpen) const {
+    QStringList links;
+    QString unfolded;
+    const auto fold = [&](const char* name, const QString& title, const QString& content) {
+        if (content.isEmpty()) return;
+        const bool isOpen = m_unfolded.contains(QLatin1String(name));
+        links << linkHtml(QStringLiteral("fold:") + QLatin1String(name),
+                          QStringLiteral("%1\u00a0%2").arg(QChar(isOpen ? 0x25be : 0x25b8), title),
+                          isOpen ? "open" : "fold");
+        if (isOpen) unfolded += content;
+    };
+    if (!isStateOpen) fold("state", tr("State"), stateHtml());
+    fold("events", tr("Events"), eventsHtml());
+    fold("source", tr("Source code"), sourceHtml());
+    return (isStateOpen ? stateHtml() : QString()) + paragraphHtml(links.join(QLatin1String("&nbsp;&nbsp; ")), "fold") +
+           unfolded;
 }
 
 QString DetailsPanel::stateHtml() const {
@@ -232,6 +282,7 @@ QString DetailsPanel::sourceHtml() const {
 void DetailsPanel::follow(const QUrl& link) {
     const QString kind = link.scheme(), value = link.path();
     Lens& lens = m_shell.bench.lens;
+    m_answers.follow(link);
     if (kind == QLatin1String("section")) emit sectionWanted(value);
     if (kind == QLatin1String("goto")) m_shell.bench.client.seekToEvent(value.toLongLong());
     if (kind == QLatin1String("event")) lens.select(Selection::ofEvent(value.toLongLong()));

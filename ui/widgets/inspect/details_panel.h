@@ -2,8 +2,9 @@
 // The details drawer: a short answer to "why?" first. State, events and ZooKeeper's source are folded below it.
 #pragma once
 
-#include "ui/details/explanation.h"
+#include "ui/details/inspection.h"
 #include "ui/widgets/controls/text_drawer.h"
+#include "ui/widgets/inspect/answer_page.h"
 
 #include <QSet>
 #include <QTimer>
@@ -20,9 +21,9 @@ public:
     explicit DetailsPanel(Shell& shell);
 
     const Inspection& inspection() const { return m_inspection; }
-    /// The selection, or what is explained in its place when there is none.
+    /// The selection, or the newest decision when there is none.
     Selection subject() const;
-    const Explanation& explanation() const { return m_explanation; }
+    const AnswerPage& answers() const { return m_answers; }
     /// Does what a click on that link does, such as "fold:state".
     void follow(const QUrl& link);
 
@@ -32,11 +33,17 @@ signals:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
     void refresh();
+    void showPage(bool keepsPlace);
+    int textPixels() const;
     QString html() const;
-    QString fold(const char* name, const QString& title, const QString& content) const;
+    QString reasonHtml() const;
+    QString foldsHtml(bool isStateOpen) const;
+    /// The events that led to the answer of a lesson's question, if that is what is selected; else nullptr.
+    const std::vector<EventId>* storyOfAnswer() const;
     QString stateHtml() const;
     QString eventsHtml() const;
     QString sourceHtml() const;
@@ -45,7 +52,7 @@ private:
 
     Shell& m_shell;
     Inspection m_inspection;
-    Explanation m_explanation;
+    AnswerPage m_answers;
     QSet<QString> m_unfolded;
     std::optional<QString> m_evidence;  ///< while a real ensemble is shown: the lines behind the subject
     QLabel* m_title;

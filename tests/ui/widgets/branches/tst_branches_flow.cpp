@@ -202,19 +202,17 @@ private slots:
         QVERIFY(down(kA) == "5" && down(kB) == "2");
         click("details");
         QVERIFY(details().isVisible() && at(kA).isVisible() && at(kB).isVisible());
-        const auto storyOfS5 = [this](std::size_t side) {
+        const auto reasonOfS5 = [this](std::size_t side) {
             clickServer(side, ServerId{5});
-            return details().explanation();
+            return details().answers().reasonText();
         };
-        const auto tellsOfCrash = [](const Explanation::Step& step) { return step.sentence.contains("crash S5"); };
-        const Explanation inB = storyOfS5(kB);
+        const QString inB = reasonOfS5(kB);
         QCOMPARE(details().inspection().badge, "S5");
-        QVERIFY(!inB.steps.empty() && std::ranges::none_of(inB.steps, tellsOfCrash));
-        const Explanation inA = storyOfS5(kA);
+        QVERIFY2(inB.startsWith("Why is S5 the leader?"), qPrintable(inB));
+        const QString inA = reasonOfS5(kA);
         QCOMPARE(details().inspection().badge, "S5");
-        QVERIFY(std::ranges::any_of(inA.steps, tellsOfCrash));
-        QVERIFY(inA.question == "Why is S5 down?" && inB.question != inA.question);
-        QVERIFY(storyOfS5(kB) == inB);
+        QVERIFY2(inA.startsWith("Why is S5 down? S5 has crashed."), qPrintable(inA));
+        QCOMPARE(reasonOfS5(kB), inB);
         QVERIFY(details().isVisible() && progress().comparison);
         QVERIFY(qAbs(at(kA).width() - at(kB).width()) <= 1);
     }

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The explainer's answers in the current language, for the details drawer and for zab explain.
+#pragma once
+
+#include "engine/runtime/host/batch.h"
+#include "engine/teaching/explain/explanation.h"
+
+#include <QCoreApplication>
+
+namespace zab {
+
+/// All texts are plain: a path in them is a user's.
+struct AnswerWords {
+    /// A question, a forecast, or a repair's label.
+    static QString of(const Clause& clause, const Trace& trace);
+    static QString of(const Fact& fact, const Trace& trace);
+
+    static QString forecastHeading() { return tr("If you do nothing"); }
+    static QString repairsHeading() { return tr("What would change that"); }
+    static QString actionsAheadNote() { return tr("This leaves out the actions that come later in this run."); }
+    static QString questionAheadNote() { return tr("Forecasts are hidden while the lesson has a question ahead."); }
+    static QString openQuestionNote() { return tr("Explanations are hidden until the open question is answered."); }
+
+    Q_DECLARE_TR_FUNCTIONS(zab::AnswerWords)
+};
+
+/// A lesson or a quiz has asked something, and any explanation could give the answer away.
+bool hasOpenQuestion(const Progress& progress);
+/// The number of the lesson that teaches what the answer is about; 0 if there is none.
+int lessonBehind(const Answer& answer);
+
+}  // namespace zab

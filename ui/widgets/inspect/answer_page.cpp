@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/inspect/answer_page.h"
+
+#include "ui/course/curriculum.h"
+#include "ui/details/answer_words.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/inspect/drawer_html.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_controller.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+
+#include <QRegularExpression>
+
+namespace zab {
+namespace {
+
+/// `part` is what was clicked within the selected thing, such as one ballot in a server's box.
+Subject subjectOf(const Selection& selection, const HitTarget& part) {
+    using Kind = Subject::Kind;
+    switch (selection.kind) {
+        case Selection::Kind::Server:
+            if (part.kind == HitKind::HeardLamp) return {Kind::Vote, part.server, part.other};
+            if (part.kind == HitKind::Tally) return {Kind::Vote, part.server, part.server};
+            return {part.kind == HitKind::Eureka ? Kind::Eureka : Kind::Server, selection.server};
+        case Selection::Kind::Client:
+            if (part.kind == HitKind::Answer)
+                return {.kind = Kind::Reply, .actor = selection.client, .path = part.path};
+            return {Kind::Client, selection.client};
+        case Selection::Kind::Link: return {Kind::Link, selection.server, selection.other};
+        case Selection::Kind::Packet:
+        case Selection::Kind::Event: return {.kind = Kind::Event, .event = selection.event};
+        case Selection::Kind::Proposal:
+            return {Kind::Write, selection.server, part.kind == HitKind::AckLamp ? part.other : ServerId(),
+                    selection.zxid};
+        case Selection::Kind::Znode:
+            if (part.sequence != 0)
+                return {
+                    .kind = Kind::Watch, .actor = ClientId{static_cast<int>(part.sequence)}, .path = selection.path};
+            return {.kind = Kind::Znode, .actor = selection.server, .path = selection.path};
+        case Selection::Kind::RecipePart:
+            return {.kind = part.kind == HitKind::RecipeArrow ? Kind::Watch : Kind::Waiter,
+                    .actor = selection.client,
+                    .path = selection.path};
+        default: return {};
+    }
+}
+
+/// No line breaks between a number and its unit, or after the slash of a short path.
+QString sentenceMarkup(const QString& text) {
+    static const QRegularExpression whole(
+        QStringLiteral(R"((\d[\d.]* (?:µs|ms|s|min)\b|(?<=^| )/[!-~]{1,24}(?![!-~])))"));
+    return text.toHtmlEscaped().replace(whole, QStringLiteral("<nobr>\\1</nobr>"));
+}
+
+const CourseLesson* courseLessonBehind(const Answer* answer) {
+    return answer ? findBy(courseLessons(), lessonBehind(*answer), &CourseLesson::number) : nullptr;
+}
+
+}  // namespace
+
+AnswerPage::AnswerPage(Shell& shell, QObject* parent)
+    : QObject(parent), m_shell(shell), m_explainer(shell.bench.client, shell.bench.feed, this) {
+    connect(&m_explainer, &ExplainerClient::outlookArrived, this, &AnswerPage::changed);
+}
+
+void AnswerPage::setActive(bool isActive) {
+    m_explainer.setActive(isActive);
+    if (!isActive) update(false);
+}
+
+Subject AnswerPage::subject() const {
+    const Selection& selection = m_shell.bench.lens.selection();
+    const HitTarget& part = m_shell.part<TwinStages>().stage().selection();
+    return subjectOf(selection, StageController::selectionOf(part) == selection ? part : HitTarget());
+}
+
+void AnswerPage::update(bool isWanted) {
+    if (isWanted && std::exchange(m_subject, subject()) != m_subject) {
+        m_chosen.reset();
+        m_asked.reset();
+    }
+    m_answers = isWanted ? m_explainer.explain(m_subject) : std::vector<Answer>();
+    const auto chosen = std::ranges::find_if(m_answers, [this](const Answer& one) { return one.question == m_chosen; });
+    m_shown = chosen == m_answers.end() ? 0 : static_cast<std::size_t>(chosen - m_answers.begin());
+    m_explainer.lookAhead(m_shell.progress().asksLater ? nullptr : shown());
+    highlight();
+}
+
+void AnswerPage::highlight() {
+    std::vector<Evidence::Spot> spots;
+    if (const Answer* answer = shown())
+        for (const ActorId actor : answer->actors()) spots.push_back({actor, m_subject.zxid});
+    m_shell.part<TwinStages>().stage().set(&StageOptions::named, std::move(spots));
+}
+
+QString AnswerPage::reasonText() const {
+    const Answer* answer = shown();
+    if (!answer) return {};
+    const Trace& trace = m_shell.bench.feed.trace();
+    QStringList sentences{AnswerWords::of(answer->question, trace)};
+    for (const Fact& fact : answer->facts) sentences << AnswerWords::of(fact, trace);
+    return paragraphText(sentences);
+}
+
+QString AnswerPage::html() const {
+    const Answer* answer = shown();
+    if (!answer) return {};
+    const Trace& trace = m_shell.bench.feed.trace();
+    QString page = returnHtml() + paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)), "question");
+    for (const Fact& fact : answer->facts) {
+        const QString target = QStringLiteral("goto:%1").arg(fact.event), text = AnswerWords::of(fact, trace);
+        page += paragraphHtml(
+            fact.event == kNoEvent
+                ? sentenceMarkup(text)
+                : QStringLiteral("<a class='plain' href='%1' title='%2'>%3<span class='mark'>&nbsp;↩</span></a>")
+                      .arg(target, tr("Go to this step").toHtmlEscaped(), sentenceMarkup(text)));
+    }
+    return page + outlookHtml() + relatedHtml();
+}
+
+QString AnswerPage::returnHtml() const {
+    const bool isEarlier = m_asked && m_asked->branch == m_shell.progress().branch.id &&
+                           m_shell.bench.feed.view()->step < m_asked->at.step;
+    return isEarlier ? paragraphHtml(linkHtml(QStringLiteral("return:"), tr("Back to where you asked")), "related")
+                     : QString();
+}
+
+QString AnswerPage::outlookHtml() const {
+    const Trace& trace = m_shell.bench.feed.trace();
+    const std::optional<Outlook>& ahead = outlook();
+    QString page = paragraphHtml(AnswerWords::forecastHeading().toHtmlEscaped(), "heading");
+    if (m_shell.progress().asksLater) return paragraphHtml(AnswerWords::questionAheadNote().toHtmlEscaped(), "soft");
+    if (ahead ? ahead->forecast.empty() : shown()->goal.kind == Goal::Kind::None) return {};
+    if (!ahead) return page + paragraphHtml(QStringLiteral("…"), "soft");
+    QStringList lines;
+    for (const Clause& line : ahead->forecast) lines << sentenceMarkup(AnswerWords::of(line, trace));
+    page += paragraphHtml(lines.join(QLatin1String("<br>")));
+    if (m_shell.progress().actsLater) page += paragraphHtml(AnswerWords::actionsAheadNote().toHtmlEscaped(), "soft");
+    if (ahead->repairs.empty()) return page;
+    QString rows;
+    for (std::size_t i = 0; i < ahead->repairs.size(); ++i) {
+        const Repair& repair = ahead->repairs[i];
+        rows += QStringLiteral(
+                    "<tr><td class='button' valign='middle'><a name='button%1'>%2</a></td>"
+                    "<td class='outcome' width='100%' valign='middle'>%3</td></tr>")
+                    .arg(QString::number(i), AnswerWords::of(repair.label, trace).toHtmlEscaped(),
+                         sentenceMarkup(AnswerWords::of(repair.outcome, trace)));
+    }
+    return page + paragraphHtml(AnswerWords::repairsHeading().toHtmlEscaped(), "heading") +
+           QStringLiteral("<table width='100%' cellspacing='0'>%1</table>").arg(rows);
+}
+
+QStringList AnswerPage::repairLabels() const {
+    QStringList labels;
+    if (const std::optional<Outlook>& ahead = outlook(); ahead && shown())
+        for (const Repair& repair : ahead->repairs) labels << AnswerWords::of(repair.label, m_shell.bench.feed.trace());
+    return labels;
+}
+
+QString AnswerPage::relatedHtml() const {
+    const Trace& trace = m_shell.bench.feed.trace();
+    QString links;
+    for (std::size_t i = 0; i < m_answers.size(); ++i)
+        if (i != m_shown)
+            links += paragraphHtml(
+                linkHtml(QStringLiteral("question:%1").arg(i), AnswerWords::of(m_answers[i].question, trace)),
+                "related");
+    if (const CourseLesson* lesson = m_shell.progress().branch.tells ? nullptr : courseLessonBehind(shown()))
+        links += paragraphHtml(
+            linkHtml(QStringLiteral("lesson:"), tr("Lesson %1: %2").arg(lesson->number).arg(lessonText(lesson->title))),
+            "related");
+    return links.isEmpty() ? links : paragraphHtml(tr("Related").toHtmlEscaped(), "heading") + links;
+}
+
+void AnswerPage::follow(const QUrl& link) {
+    const std::size_t index = link.path().toUInt();
+    if (link.scheme() == QLatin1String("goto") && returnHtml().isEmpty())
+        m_asked = {m_shell.progress().branch.id, {m_shell.bench.feed.view()->step, m_shell.bench.feed.view()->now}};
+    if (link.scheme() == QLatin1String("return") && m_asked) m_shell.bench.client.ask(SeekToPlace{m_asked->at});
+    if (link.scheme() == QLatin1String("question") && index < m_answers.size()) {
+        m_chosen = m_answers[index].question;
+        update(true);
+        emit changed();
+    }
+    if (link.scheme() == QLatin1String("button") && outlook() && index < outlook()->repairs.size())
+        for (const Command& command : std::vector(outlook()->repairs[index].commands))
+            m_shell.bench.client.execute(command);
+    if (const CourseLesson* lesson = link.scheme() == QLatin1String("lesson") ? courseLessonBehind(shown()) : nullptr)
+        m_shell.documents.open(lesson->path);
+}
+
+}  // namespace zab

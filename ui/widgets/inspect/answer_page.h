@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The upper part of the details drawer: the reason, the forecast, the repairs and the related questions.
+#pragma once
+
+#include "engine/runs/document/branch_info.h"
+#include "ui/bridge/explainer_client.h"
+#include "ui/lens/lens.h"
+
+#include <QUrl>
+
+namespace zab {
+
+class Shell;
+
+class AnswerPage : public QObject {
+    Q_OBJECT
+public:
+    AnswerPage(Shell& shell, QObject* parent);
+
+    /// It costs the engine a copy of the run for each frame, so it is on only while the drawer is open.
+    void setActive(bool isActive);
+    /// Asks again about the selection, or shows nothing.
+    void update(bool isWanted);
+    /// The engine has not sent the run yet.
+    bool isWaiting() const { return !m_explainer.hasRun(); }
+    /// nullptr if there is none.
+    const Answer* shown() const { return m_answers.empty() ? nullptr : &m_answers[m_shown]; }
+    const std::optional<Outlook>& outlook() const { return m_explainer.outlook(); }
+    /// It is about a part of the selection, such as a ballot, which the selection's title does not describe.
+    bool isAboutPart() const {
+        return m_subject.kind == Subject::Kind::Vote || m_subject.kind == Subject::Kind::Eureka;
+    }
+    QString html() const;
+    /// For the buttons that html() leaves room for.
+    QStringList repairLabels() const;
+    /// For screen readers: the question and its answer.
+    QString reasonText() const;
+    /// Does what a click on one of its links does.
+    void follow(const QUrl& link);
+
+signals:
+    void changed();
+
+private:
+    Subject subject() const;
+    void highlight();
+    QString returnHtml() const;
+    QString outlookHtml() const;
+    QString relatedHtml() const;
+
+    Shell& m_shell;
+    ExplainerClient m_explainer;
+    Subject m_subject;
+    std::vector<Answer> m_answers;
+    std::optional<Clause> m_chosen;  ///< a related question that the user has clicked
+    std::size_t m_shown = 0;
+    struct Place {
+        int branch = 0;
+        RunPlace at;
+    };
+    std::optional<Place> m_asked;  ///< where the run was before the user followed a reason to its step
+};
+
+}  // namespace zab
