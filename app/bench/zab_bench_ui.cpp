@@ -3,6 +3,7 @@
 #include "app/bench/zab_bench.h"
 #include "app/desktop/bench_figures.h"
 #include "engine/script/player/played_run.h"
+#include "engine/teaching/explain/outlook.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -97,6 +98,34 @@ QJsonObject longRun(EventId events) {
     return out;
 }
 
+/// The reason and the outlook for the ensemble, each server, each client and a znode, on five servers under traffic: at
+/// the end of a long run, and then during a failover and a partition.
+QJsonObject explanations(EventId events) {
+    const auto scriptOf = [](const std::string& text) {
+        return std::get<Script>(parseScript("servers 5\n" + text, "bench"));
+    };
+    const Script start = scriptOf("start all\nrun 1s\ntraffic on\n");
+    Lab lab(start.scenario);
+    bool hasFailed = false;
+    for (const Statement& statement : start.statements) carryOut(statement, lab, hasFailed);
+    goOn(lab, events);
+    std::vector<Subject> subjects{{}, {.kind = Subject::Kind::Znode, .path = "/zookeeper"}};
+    for (int s = 1; s <= 5; ++s) subjects.push_back({Subject::Kind::Server, ServerId{s}});
+    for (const auto& host : lab.world().clients()) subjects.push_back({Subject::Kind::Client, host->client.id()});
+    std::vector<double> reasons, outlooks;
+    for (const char* fault :
+         {"run 1s", "crash S5\nrun 300ms", "run 5s\nstart S5\nrun 5s\npartition S1 S2 S3 | S4 S5\nrun 2s",
+          "run 20s\nheal all\nrun 20s\ncrash S1\ncrash S2\ncrash S3\nrun 2s"}) {
+        for (const Statement& statement : scriptOf(fault).statements) carryOut(statement, lab, hasFailed);
+        for (const Subject& subject : subjects) {
+            std::vector<Answer> answers;
+            reasons.push_back(millisecondsOf([&] { answers = explain(lab, subject); }));
+            outlooks.push_back(millisecondsOf([&] { finishSlices(outlookOf(lab, answers.front())); }));
+        }
+    }
+    return {{"reasonMilliseconds", medianAndWorst(reasons)}, {"forecastMilliseconds", medianAndWorst(outlooks)}};
+}
+
 /// What zablab measures, which stands beside this program; empty, and one sentence why.
 QJsonObject measureWindow(EventId events, QString& problem) {
     const QString program =
@@ -135,6 +164,7 @@ UiBench benchUi(EventId events) {
     const QJsonObject hours = longRun(events);
     same = same && hours["seek"]["sameState"].toBool();
     out["longRun"] = hours;
+    out["explain"] = explanations(events);
     QString problem;
     const QJsonObject window = measureWindow(events, problem);
     for (auto part = window.begin(); part != window.end(); ++part) out[part.key()] = part.value();

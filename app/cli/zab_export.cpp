@@ -2,11 +2,10 @@
 #include "app/cli/zab_export.h"
 
 #include "app/cli/zab_files.h"
+#include "app/cli/zab_opened_run.h"
 #include "engine/core/files/files.h"
 #include "engine/core/platform/console.h"
 #include "engine/core/platform/signals.h"
-#include "engine/script/player/played_branches.h"
-#include "ui/bridge/moment_text.h"
 #include "ui/export/lecture.h"
 #include "ui/export/sequences.h"
 #include "ui/export/video.h"
@@ -15,7 +14,6 @@
 #include "ui/paint/svg.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
-#include "ui/text/own_translations.h"
 #include "ui/theme/fonts.h"
 
 #include <QBuffer>
@@ -68,28 +66,13 @@ private:
     }
 
     bool open() {
-        std::string view;
-        if (hasMoment(m_words.file) && !QFileInfo::exists(m_words.file)) {
-            auto read = readMoment(m_words.file);
-            auto* moment = std::get_if<SharedMoment>(&read);
-            if (!moment) return m_problem = engineSentence(std::get<Phrase>(read)), false;
-            for (const ToldRun& run : moment->runs) addOwnTranslations(*run.file);
-            view = moment->view;
-            m_exportedRun = std::make_unique<ExportedRun>(OpenMoment{1, std::move(*moment), true});
-        } else {
-            std::optional<Document> document = readDocument(m_words.file, m_problem);
-            const std::optional<std::size_t> which =
-                document && m_words.branch ? chooseBranch(*document, m_words.branch, m_problem) : std::nullopt;
-            if (!document || !m_problem.isEmpty()) return false;
-            view = which ? std::string() : document->view;
-            m_damage = document->damage, m_isScript = document->isScript;
-            BranchResults branches;
-            if (!which && isOfFile(document->futures.front().info)) branches = resultsOf(scriptOfAll(*document));
-            m_exportedRun = std::make_unique<ExportedRun>(OpenDocument{1, std::move(*document)}, std::move(branches));
-            if (which) m_exportedRun->show(m_exportedRun->now().progress.branches.at(*which).id);
-        }
-        if (!view.empty())
-            m_look.view = parseView(view, m_exportedRun->now().progress.branch.script->scenario.ensemble.serverCount());
+        OpenedRun opened = openRun(m_words.file, m_words.branch, m_problem);
+        if (!opened.run) return false;
+        m_exportedRun = std::move(opened.run);
+        m_damage = opened.damage, m_isScript = opened.isScript;
+        if (!opened.view.empty())
+            m_look.view =
+                parseView(opened.view, m_exportedRun->now().progress.branch.script->scenario.ensemble.serverCount());
         return true;
     }
 

@@ -4,6 +4,7 @@
 #include "app/cli/zab_bench_words.h"
 #include "app/cli/zab_chaos.h"
 #include "app/cli/zab_check.h"
+#include "app/cli/zab_explain.h"
 #include "app/cli/zab_explore.h"
 #include "app/cli/zab_export.h"
 #include "app/cli/zab_incident.h"
@@ -49,6 +50,7 @@ struct Subcommand {
 /// In the order of the help.
 constexpr Subcommand kSubcommands[] = {
     {"run", runHelp, parseThen<parseRunOptions, runFile>},
+    {"explain", explainHelp, explainFile, true},
     {"serve", serveHelp, [](const QStringList& words, Language&) { return serve(words); }, true},
     {"test", testHelp, parseThen<parseTestOptions, testProgram>, true},
     {"incident", incidentHelp, explainIncident, true},

@@ -355,6 +355,7 @@ private slots:
         const QJsonObject o = QJsonDocument::fromJson(r.out.toUtf8()).object();
         QCOMPARE(o["events"].toInt(), 20000);
         const QMap<QString, QStringList> times{{"copy", {"milliseconds"}},
+                                               {"explain", {"reasonMilliseconds", "forecastMilliseconds"}},
                                                {"seek", {"milliseconds"}},
                                                {"handOver", {"engineMilliseconds", "windowMilliseconds"}},
                                                {"frame", {"milliseconds", "glideMilliseconds"}},

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/zab_explain.h"
+
+#include "app/cli/zab_files.h"
+#include "app/cli/zab_opened_run.h"
+#include "app/cli/zab_syntax.h"
+#include "engine/core/platform/console.h"
+#include "engine/script/language/words.h"
+#include "engine/simulator/lab/lab.h"
+#include "engine/simulator/verdicts/clauses.h"
+#include "engine/teaching/explain/outlook.h"
+#include "ui/details/answer_words.h"
+#include "ui/text/language.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+namespace zab {
+namespace {
+
+struct ExplainWords {
+    QString file, at = QStringLiteral("end"), language;
+    std::optional<QString> subject, branch;
+    bool isJson = false;
+};
+
+const Syntax<ExplainWords>& explainSyntax() {
+    static const Syntax<ExplainWords> syntax{
+        .usage = "zab explain FILE [SUBJECT] [OPTION]...",
+        .summary = QT_TRANSLATE_NOOP("zab",
+                                     "Says why something in a run is as it is, what happens next, and what\n"
+                                     "would change that. SUBJECT is a server (S2), a client (C1), a link\n"
+                                     "(S1-S2), a zxid (1.4), or a path. Without one, it explains the ensemble."),
+        .options =
+            {
+                {"--at", "POINT",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "A point in the run: start, end (default), here, text3, mark2,\nstep839, or 4.2s"),
+                 [](auto& o, auto& in) { o.at = in.value(); }},
+                {"--json", "", QT_TRANSLATE_NOOP("zab", "Print the answers as JSON"),
+                 [](auto& o, auto&) { o.isJson = true; }},
+                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
+                 [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--branch", "B",
+                 QT_TRANSLATE_NOOP("zab", "Use this branch of the file (by name, or by number starting at 1)"),
+                 [](auto& o, auto& in) { o.branch = in.value(); }},
+            },
+        .operand =
+            [](auto& o, auto& in) {
+                if (o.file.isEmpty()) o.file = in.word();
+                else if (!o.subject) o.subject = in.word();
+                else
+                    in.fail(
+                        QCoreApplication::translate("zab", "zab explain takes one subject, so '%1' is one too many.")
+                            .arg(in.word().left(40)));
+            },
+    };
+    return syntax;
+}
+
+ExplainWords parseExplainWords(const QStringList& words, QString& problem) {
+    ExplainWords read;
+    WordReader reader(words, problem);
+    readWords(explainSyntax(), reader, read);
+    if (read.file.isEmpty())
+        reader.fail(QCoreApplication::translate("zab", "No file given. Usage: zab explain FILE [SUBJECT]"));
+    if (!read.language.isEmpty() && !Language::exists(read.language))
+        reader.fail(
+            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    return read;
+}
+
+/// Nothing if the word names no subject that this run could have.
+std::optional<Subject> subjectNamed(const QString& typed, const Lab& lab) {
+    using Kind = Subject::Kind;
+    if (typed.startsWith(QLatin1Char('/'))) {
+        std::string path = typed.toStdString();
+        if (path.size() > 1 && path.back() == '/') path.pop_back();
+        if (!isValidPath(path) || !isPathOfRun(lab, path)) return {};
+        return Subject{.kind = Kind::Znode, .path = path};
+    }
+    const QString word = typed.normalized(QString::NormalizationForm_KC).trimmed().toUpper();
+    const auto server = [&lab](const QString& name) {
+        const ServerId s = lab.trace().myIds().named(name.toStdString());
+        return lab.world().config().has(s) ? s : ServerId();
+    };
+    static const QRegularExpression client(QStringLiteral("^C(\\d{1,5})$")), link(QStringLiteral("^(S\\d+)-(S\\d+)$"));
+    if (const auto found = client.match(word); found.hasMatch())
+        return Subject{Kind::Client, ClientId{found.captured(1).toInt()}};
+    if (const auto found = link.match(word); found.hasMatch())
+        return Subject{Kind::Link, server(found.captured(1)), server(found.captured(2))};
+    if (const std::optional<Zxid> zxid = script::parseZxid(word.toStdString()))
+        return Subject{.kind = Kind::Write, .zxid = *zxid};
+    return server(word) ? std::optional(Subject{Kind::Server, server(word)}) : std::nullopt;
+}
+
+class ExplanationPrinter {
+public:
+    ExplanationPrinter(const Batch& still, const std::vector<Answer>& answers)
+        : m_still(still), m_trace(still.trace), m_isHidden(hasOpenQuestion(still.progress)) {
+        for (const Answer& answer : m_isHidden ? std::vector<Answer>() : answers)
+            m_answers.emplace_back(
+                answer, still.progress.asksLater ? Outlook() : finishSlices(outlookOf(*still.copyOfRun, answer)));
+    }
+
+    QString text() const {
+        if (m_isHidden) return AnswerWords::openQuestionNote() + '\n';
+        QStringList blocks;
+        for (const auto& [answer, outlook] : m_answers) {
+            QStringList lines{words(answer.question)};
+            for (const Fact& fact : answer.facts) lines << "  " + AnswerWords::of(fact, m_trace);
+            // A further question repeats the forecast only if it has a goal of its own.
+            if (!outlook.forecast.empty() && (blocks.isEmpty() || answer.goal.kind != Goal::Kind::None)) {
+                lines << "  " + AnswerWords::forecastHeading();
+                for (const Clause& line : outlook.forecast) lines << "    " + words(line);
+            }
+            if (blocks.isEmpty() && !outlook.forecast.empty() && m_still.progress.actsLater)
+                lines << "    " + AnswerWords::actionsAheadNote();
+            if (blocks.isEmpty() && m_still.progress.asksLater) lines << "  " + AnswerWords::questionAheadNote();
+            if (!outlook.repairs.empty()) lines << "  " + AnswerWords::repairsHeading();
+            for (const Repair& repair : outlook.repairs)
+                lines << "    [" + words(repair.label) + "] " + words(repair.outcome);
+            for (QString& line : lines) line = printable(line);
+            blocks << lines.join('\n') + '\n';
+        }
+        return blocks.join('\n');
+    }
+
+    QJsonObject json() const {
+        QJsonArray answers;
+        for (const auto& [answer, outlook] : m_answers) {
+            QJsonArray facts, forecast, repairs;
+            for (const Fact& fact : answer.facts) facts << jsonOf(fact);
+            for (const Clause& line : outlook.forecast) forecast << jsonOf(line);
+            for (const Repair& repair : outlook.repairs) repairs << jsonOf(repair);
+            answers << QJsonObject{{"question", jsonOf(answer.question)},
+                                   {"facts", facts},
+                                   {"isGeneric", answer.isGeneric()},
+                                   {"forecast", forecast},
+                                   {"repairs", repairs}};
+        }
+        return {{"step", qint64{m_still.view->step}},
+                {"timeUs", qint64{m_still.view->now.us}},
+                {"hasOpenQuestion", m_isHidden},
+                {"hasQuestionAhead", m_still.progress.asksLater},
+                {"hasActionsAhead", m_still.progress.actsLater},
+                {"answers", answers}};
+    }
+
+private:
+    struct JsonValue {
+        const MyIds& ids;
+        QJsonValue operator()(ActorId actor) const { return fromStd(ids.name(actor)); }
+        QJsonValue operator()(ServerSet servers) const {
+            QJsonArray names;
+            servers.forEach([&](ServerId s) { names << fromStd(ids.name(s)); });
+            return names;
+        }
+        QJsonValue operator()(Zxid zxid) const { return fromStd(toString(zxid)); }
+        QJsonValue operator()(SimTime time) const { return QJsonObject{{"us", qint64{time.us}}}; }
+        QJsonValue operator()(int number) const { return number; }
+        QJsonValue operator()(ErrorCode error) const { return fromStd(errorName(error)); }
+        QJsonValue operator()(MessageType type) const { return fromStd(messageName(type)); }
+        QJsonValue operator()(const std::string& text) const { return fromStd(text); }
+    };
+
+    QString words(const Clause& clause) const { return AnswerWords::of(clause, m_trace); }
+
+    QJsonObject jsonOf(const Clause& clause) const {
+        static constexpr const char* kNames[] = {
+#define ZAB_CLAUSE(id, ...) #id,
+#include "engine/simulator/verdicts/clauses_list.h"
+#undef ZAB_CLAUSE
+        };
+        QJsonArray values;
+        for (const Clause::Value& value : clause.values) values << std::visit(JsonValue{m_trace.myIds()}, value);
+        return {{"id", kNames[static_cast<std::size_t>(clause.id)]}, {"values", values}, {"text", words(clause)}};
+    }
+
+    QJsonObject jsonOf(const Fact& fact) const {
+        QJsonObject out = jsonOf(fact.clause);
+        out["text"] = AnswerWords::of(fact, m_trace);
+        if (fact.event == kNoEvent) return out;
+        out["event"] = qint64{fact.event};
+        out["step"] = qint64{m_still.copyOfRun->stepOf(fact.event)};
+        return out;
+    }
+
+    QJsonObject jsonOf(const Repair& repair) const {
+        QJsonArray lines;
+        for (const Command& command : repair.commands) lines << fromStd(formatCommand(command, m_trace.myIds()));
+        return {{"label", jsonOf(repair.label)}, {"commands", lines}, {"outcome", jsonOf(repair.outcome)}};
+    }
+
+    const Batch& m_still;
+    const Trace& m_trace;
+    bool m_isHidden;
+    std::vector<std::pair<Answer, Outlook>> m_answers;
+};
+
+}  // namespace
+
+QString explainHelp() { return helpOf(explainSyntax()); }
+
+int explainFile(const QStringList& words, Language& texts) {
+    QString problem;
+    const ExplainWords read = parseExplainWords(words, problem);
+    const OpenedRun opened = problem.isEmpty() ? openRun(read.file, read.branch, problem) : OpenedRun();
+    const std::optional<RunPlace> place = opened.run ? opened.run->placeNamed(read.at, problem) : std::nullopt;
+    if (!place) return badInput(problem);
+    opened.run->goTo(*place);
+    const Batch& still = opened.run->withCopyOfRun();
+    if (!read.language.isEmpty()) texts.use(read.language);
+    const std::optional<Subject> subject = read.subject ? subjectNamed(*read.subject, *still.copyOfRun) : Subject();
+    const std::vector<Answer> answers = subject ? explain(*still.copyOfRun, *subject) : std::vector<Answer>();
+    if (answers.empty())
+        return badInput(QCoreApplication::translate(
+                            "zab", "'%1' is not a server, client, link, write or znode of this run at this point.")
+                            .arg(read.subject.value_or(QString()).left(80)));
+    const ExplanationPrinter printer(still, answers);
+    if (read.isJson) platform::print(stdout, QJsonDocument(printer.json()).toJson().toStdString());
+    else platform::ConsoleStream(stdout) << printer.text();
+    for (const BranchFailure& remark : opened.run->remarks())
+        platform::ConsoleStream(stderr) << printable(sentenceOf(remark)) << '\n';
+    if (opened.damage) return badInput(damageSentence(*opened.damage));
+    return opened.run->hasFailed() ? kExpectationFailed : kAllGood;
+}
+
+}  // namespace zab
