@@ -101,7 +101,8 @@ int serve(const QStringList& words) {
     QObject::connect(&serving, &Serving::complains,
                      [&](const Phrase& what) { complain(what), code = kExpectationFailed; });
     QObject::connect(&serving, &Serving::warns, complain);
-    QObject::connect(&serving, &Serving::fails, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
+    QObject::connect(&serving, &Serving::fails, QCoreApplication::instance(), &QCoreApplication::quit,
+                     Qt::QueuedConnection);
     if (const Phrase why = serving.start(); !why.empty()) return complain(why);
     if (!QHostAddress(address).isLoopback())
         platform::ConsoleStream(stderr)

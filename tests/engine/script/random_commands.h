@@ -119,7 +119,7 @@ public:
         }
         return out;
     }
-    int between(int low, int high) { return low + static_cast<int>(m_random.below(high - low + 1)); }
+    int between(int low, int high) { return static_cast<int>(low + m_random.below(std::int64_t{high} - low + 1)); }
     bool chance(int in) { return m_random.below(in) == 0; }
     SimTime time() {
         constexpr std::int64_t units[] = {1, 1000, 1000000};
