@@ -16703,10 +16703,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%3 号最小，但它由旧会话 %2 创建，而不是 %1。%2 一过期，锁就在不知不觉中丢失。</translation>
     </message>
     <message>
-        <source>The client considers session %1 LOST and no longer has its place in line (sequence number %2). Other clients may have had their turn in the meantime.</source>
-        <translation>对这个客户端来说，会话 %1 已结束（LOST），编号 %2 失去了位置。此后可能已轮到过别人。</translation>
-    </message>
-    <message>
         <source>The client has been disconnected for %2 (the session timeout is %3), so Curator reports LOST based on its own clock. Session %1 may still be alive on the servers.</source>
         <translation>已断开 %2，会话超时是 %3：Curator 按自己的时钟报告 LOST。服务器可能仍保留着会话 %1。</translation>
     </message>
@@ -17089,6 +17085,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Only the leader can handle this request, so it is forwarded to %1.</source>
         <translation>这个请求只能由 leader 处理，所以被转发给 %1。</translation>
+    </message>
+    <message>
+        <source>The client considers session %1 LOST, so it stops holding or waiting. Other clients may have had their turn in the meantime.</source>
+        <translation>对这个客户端来说，会话 %1 已结束（LOST），所以它不再持有或等待。此后可能已轮到过别人。</translation>
     </message>
 </context>
 <context>
@@ -19776,10 +19776,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 与其他投票成员都没有联系，而过半需要 %2 个。</translation>
     </message>
     <message>
-        <source>%1 has lost its quorum (voters: %2 working, %3 needed), so it can commit no new write.</source>
-        <translation>%1 已不再过半（投票成员：%2 个正常，需要 %3 个），所以无法提交新的写操作。</translation>
-    </message>
-    <message>
         <source>%1 are not LOOKING, so they cast no new votes yet.</source>
         <translation>%1 不处于 LOOKING 状态，所以暂时不会投出新的选票。</translation>
     </message>
@@ -20604,10 +20600,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 仍是 leader。</translation>
     </message>
     <message>
-        <source>%2 keeps serving clients.</source>
-        <translation>%2 继续为客户端服务。</translation>
-    </message>
-    <message>
         <source>%2 keeps its connection and its session.</source>
         <translation>%2 保持连接和会话。</translation>
     </message>
@@ -20827,6 +20819,38 @@ Screenshots: %1, saved in %2</source>
         <source>In %1, the working leader ends %2&apos;s session too.</source>
         <translation>%1 后，正常工作的 leader 也结束 %2 的会话。</translation>
     </message>
+    <message>
+        <source>%1 has not seen its connection to %2 close yet.</source>
+        <translation>%1 还没有发现与 %2 的连接已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 lacks a quorum (voters: %2 working, %3 needed), so it can commit no new write for now.</source>
+        <translation>%1 目前未过半（投票成员：%2 个正常，需要 %3 个），所以暂时无法提交新的写操作。</translation>
+    </message>
+    <message>
+        <source>%1 is a container, which ZooKeeper deletes some time after its last child is gone (children now: %2).</source>
+        <translation>%1 是容器节点，最后一个子节点消失后，ZooKeeper 过一段时间就会删除它（当前子节点数：%2）。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session expires only after %2 without any contact.</source>
+        <translation>要连续 %2 没有任何联系，%1 的会话才会过期。</translation>
+    </message>
+    <message>
+        <source>%1 gave up at %2 without ever learning of a place in line there.</source>
+        <translation>%1 在 %2 已经放弃，始终没有得知自己在那里排上了队。</translation>
+    </message>
+    <message>
+        <source>This is %1&apos;s %2 request for %3.</source>
+        <translation>这是 %1 对 %3 的 %2 请求。</translation>
+    </message>
+    <message>
+        <source>This is the reply to %1&apos;s %2 request for %3.</source>
+        <translation>这是对 %1 的 %2 请求（%3）的应答。</translation>
+    </message>
+    <message>
+        <source>%2 serves clients, with no change of its role.</source>
+        <translation>%2 为客户端服务，角色不变。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>
@@ -20845,6 +20869,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>session expires in %1 s</source>
         <translation>会话 %1 s 后过期</translation>
+    </message>
+    <message>
+        <source>less than 1 ms</source>
+        <translation>不到 1 ms</translation>
     </message>
 </context>
 <context>

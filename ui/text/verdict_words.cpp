@@ -37,6 +37,7 @@ struct ClauseValueText {
     QString operator()(int number) const { return QString::number(number); }
     QString operator()(ErrorCode error) const { return QString::fromUtf8(errorName(error)); }
     QString operator()(SimTime time) const {
+        if (id >= ClauseId::WillLead && time < msec(1)) return VerdictText::tr("less than 1 ms");
         const bool isExact = id == ClauseId::QuorumFsync || id == ClauseId::Fsync || time < msec(1);
         // A timeout reads "10 s". An outage reads as in its chart, and so do the times in a forecast.
         const bool isTimeout = id >= ClauseId::Decided && (id < ClauseId::WillLead || id >= ClauseId::KeepsLeading);

@@ -79,7 +79,7 @@ ZAB_CLAUSE(WillArrive, QT_TRANSLATE_NOOP("Verdict", "In %1, it reaches %2."))
 
 // What holds for the time that the copy was played, which is the first value
 ZAB_CLAUSE(KeepsLeading, QT_TRANSLATE_NOOP("Verdict", "%2 remains the leader."))
-ZAB_CLAUSE(KeepsServing, QT_TRANSLATE_NOOP("Verdict", "%2 keeps serving clients."))
+ZAB_CLAUSE(KeepsServing, QT_TRANSLATE_NOOP("Verdict", "%2 serves clients, with no change of its role."))
 ZAB_CLAUSE(KeepsSession, QT_TRANSLATE_NOOP("Verdict", "%2 keeps its connection and its session."))
 ZAB_CLAUSE(NoRoleChanges, QT_TRANSLATE_NOOP("Verdict", "No server changes its role in the next %1."))
 ZAB_CLAUSE(WontElect, QT_TRANSLATE_NOOP("Verdict", "Even after %1, there is no working leader."))

@@ -26,6 +26,7 @@ ZAB_CLAUSE(Retransmits,
                "Verdict", "The link between %1 and %2 is not cut, but TCP resends their delayed packets only in %3."))
 ZAB_CLAUSE(CloseCannotArrive,
            QT_TRANSLATE_NOOP("Verdict", "The link is also cut, so %1 has not seen its connection to %2 close."))
+ZAB_CLAUSE(CloseInFlight, QT_TRANSLATE_NOOP("Verdict", "%1 has not seen its connection to %2 close yet."))
 ZAB_CLAUSE(DisksAreFull, QT_TRANSLATE_NOOP("Verdict", "The disks of %1 are full."),
            QT_TRANSLATE_NOOP("Verdict", "%1's disk is full."))
 ZAB_CLAUSE(SlowDataDir, QT_TRANSLATE_NOOP("Verdict", "Writing an epoch or a snapshot takes %2 on %1."))
@@ -85,8 +86,8 @@ ZAB_CLAUSE(InTouchWithOnly,
 ZAB_CLAUSE(InTouchWithNobody,
            QT_TRANSLATE_NOOP("Verdict", "%1 is in touch with no other voter, and a quorum needs %2."))
 ZAB_CLAUSE(LeadsTooFew,
-           QT_TRANSLATE_NOOP("Verdict",
-                             "%1 has lost its quorum (voters: %2 working, %3 needed), so it can commit no new write."))
+           QT_TRANSLATE_NOOP(
+               "Verdict", "%1 lacks a quorum (voters: %2 working, %3 needed), so it can commit no new write for now."))
 ZAB_CLAUSE(NotLooking, QT_TRANSLATE_NOOP("Verdict", "%1 are not LOOKING, so they cast no new votes yet."),
            QT_TRANSLATE_NOOP("Verdict", "%1 is not LOOKING, so it casts no new vote yet."))
 ZAB_CLAUSE(NeedsLeadersWord,
@@ -223,6 +224,10 @@ ZAB_CLAUSE(LoadedUncommitted,
            QT_TRANSLATE_NOOP("Verdict", "%1 loaded write %2 from its own log, but that write is not committed."))
 ZAB_CLAUSE(LacksWrite, QT_TRANSLATE_NOOP("Verdict", "%1 has not applied write %3, which changed %2."))
 ZAB_CLAUSE(IsPersistent, QT_TRANSLATE_NOOP("Verdict", "%1 is persistent, so it stays until a client deletes it."))
+ZAB_CLAUSE(IsContainer,
+           QT_TRANSLATE_NOOP(
+               "Verdict",
+               "%1 is a container, which ZooKeeper deletes some time after its last child is gone (children now: %2)."))
 ZAB_CLAUSE(BelongsTo, QT_TRANSLATE_NOOP("Verdict", "%1 is ephemeral, and lasts as long as %2's session."))
 ZAB_CLAUSE(BelongsToOldSession,
            QT_TRANSLATE_NOOP("Verdict",
@@ -284,6 +289,7 @@ ZAB_CLAUSE(AwaitsConnection, QT_TRANSLATE_NOOP("Verdict", "%1 has asked %2 for a
 ZAB_CLAUSE(NobodyServes, QT_TRANSLATE_NOOP("Verdict", "No server accepts new connections until there is a leader."))
 ZAB_CLAUSE(KeepsPinging,
            QT_TRANSLATE_NOOP("Verdict", "Each request or ping from %1 restarts its session timeout of %2."))
+ZAB_CLAUSE(NeedsFullTimeout, QT_TRANSLATE_NOOP("Verdict", "%1's session expires only after %2 without any contact."))
 ZAB_CLAUSE(LeaderCannotTell,
            QT_TRANSLATE_NOOP(
                "Verdict",
@@ -342,6 +348,8 @@ ZAB_CLAUSE(HasNotLeft, QT_TRANSLATE_NOOP("Verdict", "%1 has not given up its pla
 ZAB_CLAUSE(FirstButUntold,
            QT_TRANSLATE_NOOP("Verdict", "No znode is in %1's way at %2, but %1 has not found that out yet."))
 ZAB_CLAUSE(NotInLineYet, QT_TRANSLATE_NOOP("Verdict", "%1 does not know of a znode of its own under %2 yet."))
+ZAB_CLAUSE(NeverInLine,
+           QT_TRANSLATE_NOOP("Verdict", "%1 gave up at %2 without ever learning of a place in line there."))
 ZAB_CLAUSE(ZnodeIsGone, QT_TRANSLATE_NOOP("Verdict", "%1's znode under %2 has been deleted."))
 ZAB_CLAUSE(ProviderIsGone, QT_TRANSLATE_NOOP("Verdict", "The list named %2, although its provider, %1, had stopped."))
 ZAB_CLAUSE(ListedUntilExpiry,
@@ -423,6 +431,8 @@ ZAB_CLAUSE(
 ZAB_CLAUSE(CarriesCall,
            QT_TRANSLATE_NOOP(
                "Verdict", "A client sends all requests over one connection, and gets the replies in the same order."))
+ZAB_CLAUSE(IsRequest, QT_TRANSLATE_NOOP("Verdict", "This is %1's %2 request for %3."))
+ZAB_CLAUSE(IsReply, QT_TRANSLATE_NOOP("Verdict", "This is the reply to %1's %2 request for %3."))
 ZAB_CLAUSE(
     KeepsSessionAlive,
     QT_TRANSLATE_NOOP(

@@ -29,14 +29,15 @@ const Event* endOfRole(const Inquiry& q, const Event& looking) {
 /// Why a leader that was still running had let its learner go.
 Facts whyLeaderLeft(const Inquiry& q, const Event& lost, const Event* joined) {
     const auto isReason = [&](const Event& e) {
-        const bool dropsIt = e.rule == RuleId::LearnerSyncLimit || e.rule == RuleId::LearnerReadTimeout ||
-                             e.rule == RuleId::AckEpochMoreRecent || e.rule == RuleId::LearnerHasNewerList;
-        return e.kind == K::Decided ? dropsIt && e.peer == lost.actor
-                                    : fields::State{e}.state() == ServerState::Looking;
+        if (e.kind == K::StateChanged) return fields::State{e}.state() == ServerState::Looking;
+        const Event* rule = e.peer == lost.actor ? q.causeOf(e) : nullptr;
+        return rule && (rule->rule == RuleId::LearnerSyncLimit || rule->rule == RuleId::LearnerReadTimeout ||
+                        rule->rule == RuleId::AckEpochMoreRecent);
     };
-    const Event* e =
-        q.trace.newest({{K::StateChanged, K::Decided}, lost.peer, lost.id, joined ? joined->id : 0}, isReason);
-    return e && e->kind == K::StateChanged ? whyRoleEnded(q, e) : decided(e);
+    const EventId since = joined ? joined->id : 0;
+    const Event* e = q.trace.newest({{K::StateChanged, K::ConnectionClosed}, lost.peer, lost.id, since}, isReason);
+    if (e) return e->kind == K::StateChanged ? whyRoleEnded(q, e) : decided(q.causeOf(*e));
+    return decided(q.among(lost, [](const Event& one) { return one.rule == RuleId::LearnerHasNewerList; }));
 }
 
 /// The vote with which the server began the round that it was in at that event.
@@ -137,7 +138,7 @@ Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor
 
 Facts howLeaderWon(const Inquiry& q, ServerId leader) {
     const Event* elected = presentDecision(q, leader);
-    if (const Facts given = roleWithoutElection(q, leader); !given.empty() || !elected) return given;
+    if (Facts given = roleWithoutElection(q, leader); !given.empty() || !elected) return given;
     const Vote winner = voteIn(*elected);
     std::optional<Vote> second;
     ServerSet tied = only(leader);
@@ -166,7 +167,7 @@ Facts whyChosen(const Inquiry& q, ServerId s) {
         return changed && changed->kind == K::VoteChanged ? ranking(q, *changed, s) : Facts();
     }
     const Event* elected = presentDecision(q, s);
-    if (const Facts given = roleWithoutElection(q, s); !given.empty() || !elected) return given;
+    if (Facts given = roleWithoutElection(q, s); !given.empty() || !elected) return given;
     const Event* rule = q.causeOf(*elected);
     if (rule && (rule->rule == RuleId::ElectionJoinsRunningRound || rule->rule == RuleId::ElectionJoinsOutOfElection))
         return fact(elected, JoinedLeader, s, fields::Vote{*elected}.candidate());

@@ -72,6 +72,13 @@ Answers aboutClient(const Inquiry& q, ClientId c) {
            ofNotification;
 }
 
+/// A recipe's requests are means to its end, so the questions about the client cover those.
+Answers aboutLastReply(const Inquiry& q, ClientId c, const std::string& registry) {
+    const Event* reply = q.last(K::ClientReply, c);
+    const bool isOwn = !reply || !isOfRecipe(q.client(c), q.textOf(*reply));
+    return aboutLookups(q, c, registry) + (isOwn ? aboutOpenRequest(q, c) + aboutReply(q, reply) : Answers());
+}
+
 /// Its own rule, or that of the decision that it belongs to, and the action from which it follows.
 Answers aboutAnyEvent(const Inquiry& q, const Event& e) {
     if (e.kind == K::Command) return q.answer(clauseOf(WhyHappened), fact(&e, Acted));
@@ -147,10 +154,7 @@ Answers answersAbout(const Inquiry& q, const Subject& subject) {
         case Kind::Ensemble: return aboutEnsemble(q);
         case Kind::Server: return s ? aboutServer(q, s) : Answers();
         case Kind::Client: return c ? aboutClient(q, c) : Answers();
-        case Kind::Reply:
-            return c ? aboutLookups(q, c, subject.path) + aboutOpenRequest(q, c) +
-                           aboutReply(q, q.last(K::ClientReply, c)) + aboutClient(q, c)
-                     : Answers();
+        case Kind::Reply: return c ? aboutLastReply(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Link: return s && subject.other && s != subject.other ? aboutLink(q, s, subject.other) : Answers();
         case Kind::Vote: return s && subject.other ? aboutBallot(q, s, subject.other) + aboutServer(q, s) : Answers();
         case Kind::Write: return aboutWrite(q, subject.zxid, s, subject.other);

@@ -94,10 +94,10 @@ Facts Inquiry::cutOff(ActorId from, ServerSet servers) const {
     return facts;
 }
 
-Facts Inquiry::delayed(ActorId from, ServerSet servers) const {
+Facts Inquiry::delayed(ActorId from, ServerSet servers, SimTime longerThan) const {
     const PendingInput* last = nullptr;
     expects([&](const PendingInput& in) {
-        if (in.kind != InputKind::Packet || in.leaves <= std::max(world.now(), in.departs)) return false;
+        if (in.kind != InputKind::Packet || in.leaves <= std::max(world.now() + longerThan, in.departs)) return false;
         const ActorId other = in.from == from ? in.to : in.to == from ? in.from : ActorId();
         if (!servers.has(other.server()) || !linked(from, other) || world.isVoid(in)) return false;
         // Votes matter only in an election, and other packets only on a connection that is still in use.
@@ -118,8 +118,14 @@ Facts Inquiry::delayed(ActorId from, ServerSet servers) const {
 }
 
 Facts Inquiry::apart(ActorId from, ServerSet servers) const {
-    const ServerSet running = servers - (all - up);
-    return (stopped(servers) + cutOff(from, running)).newestFirst() + delayed(from, running);
+    // A server that was cut off before it stopped was lost by the cut.
+    const ServerSet lostByStop = serversWith(servers - up, [&](ServerId s) {
+        const Event* cut = linked(from, s) ? nullptr : lastCut(*this, from, s, trace.size()).began;
+        return !cut || cut->id > stopped(only(s)).all().front().event;
+    });
+    const Facts causes = stopped(lostByStop) + cutOff(from, servers - lostByStop);
+    return causes.newestFirst().first() + causes.widestFirst() + delayed(from, servers - (all - up)) +
+           stopped(servers - lostByStop);
 }
 
 Facts Inquiry::diskTrouble(ServerSet servers) const {
@@ -168,8 +174,13 @@ Facts Inquiry::faultsBefore(const Event& at, ActorId from, ServerSet servers, co
             return std::pair(!spell.ended, spell.began->id * (spell.ended ? 1 : -1));
         };
         Spell cause;
-        for (const Spell& spell : {lastStop(*this, s, at), own, lastCut(*this, from, s, at.id), Spell{drop, drop}})
+        const Spell cut = lastCut(*this, from, s, at.id);
+        for (const Spell& spell : {lastStop(*this, s, at), own, cut, Spell{drop, drop}})
             if (counts(spell) && (!cause.began || rank(spell) > rank(cause))) cause = spell;
+        // A cut that has been healed still did the harm if the next fault came while it lasted.
+        if (cause.began && counts(cut) && cut.ended && cut.began->id < cause.began->id &&
+            cause.began->id < cut.ended->id)
+            cause = cut;
         if (cause.began) causes.emplace_back(cause.began, s);
         if (cause.began && hit) hit->add(s);
     });

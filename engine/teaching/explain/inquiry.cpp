@@ -29,6 +29,15 @@ Facts Facts::newestFirst() const {
     return sorted;
 }
 
+Facts Facts::widestFirst() const {
+    Facts sorted = newestFirst();
+    std::ranges::stable_sort(sorted.m_all, std::greater(), [](const Fact& one) {
+        const auto* servers = std::get_if<ServerSet>(&one.clause.values.front());
+        return servers ? servers->count() : 1;
+    });
+    return sorted;
+}
+
 bool Facts::has(ClauseId id) const {
     return std::ranges::any_of(m_all, [id](const Fact& one) { return one.clause.id == id; });
 }
@@ -78,6 +87,12 @@ const Event* Inquiry::among(const Event& e, const Fits& fits) const {
     for (int links = 0; link && links < kLongestChain; ++links, link = causeOf(*link))
         if (fits(*link)) return link;
     return nullptr;
+}
+
+ServerSet Inquiry::activeTeam(ServerId leader) const {
+    const SimTime oneRetry = world.scenario().network.retransmit;  // as for any lost packet
+    return serversWith(votersOf(world.configOf(leader), teamOf(leader)),
+                       [&](ServerId s) { return s == leader || delayed(leader, only(s), oneRetry).empty(); });
 }
 
 ServerId Inquiry::reference() const {

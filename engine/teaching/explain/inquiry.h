@@ -29,6 +29,8 @@ public:
     [[nodiscard]] Facts first(std::size_t count = 1) const;
     [[nodiscard]] Facts last(std::size_t count) const;
     [[nodiscard]] Facts newestFirst() const;
+    /// By the number of servers that each is about.
+    [[nodiscard]] Facts widestFirst() const;
     bool has(ClauseId id) const;
     /// Merges `one`, whose first value is a set of servers, into a fact that says the same of other servers.
     void group(const Facts& one);
@@ -77,6 +79,8 @@ struct Inquiry : Reach {
     const Server& server(ServerId s) const { return world.host(s).server; }
     ServerSet votersFor(ServerId s) const { return votersOf(world.configOf(s), all); }
     int needed(ServerId s, ServerSet have = {}) const { return quorumSize(world.configOf(s), have); }
+    /// The voters of the leader's team, without those whose packets have long to wait for TCP.
+    ServerSet activeTeam(ServerId leader) const;
     /// The server whose tree speaks for the ensemble, even if none serves. 0 if none is running.
     ServerId reference() const;
     ClientId ownerOf(SessionId session) const;
@@ -84,12 +88,12 @@ struct Inquiry : Reach {
     /// Why these servers do not run.
     Facts stopped(ServerSet servers) const;
     /// Why `from` is not in touch with those of `servers` that are down, frozen, cut off from it or waiting for TCP to
-    /// resend. The newest fault comes first, because the others had not been enough.
+    /// resend. The newest fault comes first, because the others had not been enough, and then the widest.
     Facts apart(ActorId from, ServerSet servers) const;
     /// Only the cuts of apart().
     Facts cutOff(ActorId from, ServerSet servers) const;
     /// Only the waits for TCP of apart().
-    Facts delayed(ActorId from, ServerSet servers) const;
+    Facts delayed(ActorId from, ServerSet servers, SimTime longerThan = {}) const;
     /// Which of these servers have a full or a slow disk.
     Facts diskTrouble(ServerSet servers) const;
     /// The voters that `s` is in touch with, and why the others are missing. Nothing if they make a quorum.

@@ -64,6 +64,38 @@ Answers aboutHeldMessage(const Inquiry& q, const Event& sent) {
                     {Goal::Kind::Arrive, to, {}, {}, fields::Packet{sent}.number()});
 }
 
+bool isInFlight(const Inquiry& q, const Event& sent) {
+    return q.world.pending().find(
+               [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.cause == sent.id; }) != nullptr;
+}
+
+/// What had happened to the sender of a CLOSE. A rule of its own is told with any message.
+Facts whyClosed(const Inquiry& q, const Event& sent) {
+    if (sent.actor.isClient()) {
+        const Event* crash = q.crashOf(sent.actor.client(), &sent);
+        return crash && crash->time == sent.time ? fact(crash, ClientCrashed, sent.actor) : Facts();
+    }
+    // A server closes its connections just before it reports its crash or its new state.
+    constexpr EventId kOneStep = 256;
+    const Event* change =
+        q.trace.newest({{K::ServerCrashed, K::ServerExited, K::StateChanged}, sent.actor, sent.id + kOneStep},
+                       [&](const Event& e) { return e.time <= sent.time; });
+    if (!change) return {};
+    if (change->kind == K::ServerCrashed) return fact(change, Crashed, only(sent.actor.server()));
+    if (change->kind == K::ServerExited) return decided(change);
+    return fields::State{*change}.state() == ServerState::Looking ? whyRoleEnded(q, change).last(2) : Facts();
+}
+
+Facts callIn(const Inquiry& q, const Event& sent) {
+    const bool isRequest = sent.actor.isClient();
+    const ActorId c = isRequest ? sent.actor : sent.peer;
+    const Event* request = q.last(K::ClientRequest, c, &sent,
+                                  [&](const Event& e) { return fields::Call{e}.xid() <= fields::Packet{sent}.xid(); });
+    if (!request || fields::Call{*request}.xid() != fields::Packet{sent}.xid() || q.textOf(*request).empty()) return {};
+    return fact(request, isRequest ? IsRequest : IsReply, c, std::string(opName(fields::Call{*request}.op())),
+                q.textOf(*request));
+}
+
 Answers aboutSending(const Inquiry& q, const Event& sent) {
     using M = MessageType;
     if (sent.message == M::Notification)
@@ -77,8 +109,10 @@ Answers aboutSending(const Inquiry& q, const Event& sent) {
     const Event* cause = q.causeOf(sent);
     Facts facts = write.origin(q);
     if (purpose == Commits) facts += write.fate(q).first();
-    if (purpose == ClosesConnection && cause && sent.actor.isServer())
-        facts += q.faultsBefore(sent, sent.peer, only(sent.actor.server()), &sent);
+    if (purpose == ClosesConnection) facts += whyClosed(q, sent);
+    if (purpose == CarriesCall) facts += callIn(q, sent);
+    if (sent.peer.isServer() && q.frozen.has(sent.peer.server()) && purpose != ClosesConnection && isInFlight(q, sent))
+        facts += q.stopped(only(sent.peer.server()));
     facts += fact(&sent, purpose);
     if (!isOfWrite && cause && cause->actor == sent.actor) facts += decided(cause);
     const Event* lost = q.trace.newest({{K::PacketLost}, sent.actor, q.trace.size(), sent.id},
@@ -98,8 +132,8 @@ Answers aboutLink(const Inquiry& q, ServerId a, ServerId b) {
         const Facts use = !learner                       ? fact(OnlyForVotes, a, b)
                           : q.learnerAt(leader, learner) ? fact(CarriesWrites, leader, learner)
                                                          : Facts();
-        return q.answer(clauseOf(WhyLink, a, b), q.stopped(only(a) + b) + q.delayed(a, only(b)) +
-                                                     (use.empty() ? fact(FollowsOverIt, learner, leader) : use));
+        return q.answer(clauseOf(WhyLink, a, b), (use.empty() ? fact(FollowsOverIt, learner, leader) : use) +
+                                                     q.stopped(only(a) + b) + q.delayed(a, only(b)));
     }
     const Facts cut = q.cutOff(a, only(b));
     if (learner)

@@ -69,6 +69,8 @@ Facts troubleOf(const Inquiry& q, ClientId c);
 /// The trouble, and how long the session still lasts.
 Facts whySessionLasts(const Inquiry& q, ClientId c);
 Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session);
+/// The client cannot keep its session alive, not even by moving to another server.
+bool isSessionDoomed(const Inquiry& q, ClientId c);
 bool isSessionAlive(const Inquiry& q, SessionId session);
 Answers aboutSession(const Inquiry& q, ClientId c);
 Answers aboutConnection(const Inquiry& q, ClientId c);

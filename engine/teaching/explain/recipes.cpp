@@ -49,7 +49,11 @@ Facts whyBehindInLine(const Inquiry& q, ClientId c, const RecipePart& part, cons
                                            : fact(waits, BehindSeveral, c, own, static_cast<int>(ahead.size()), holder);
     if (q.client(holder).lastSession() != session) return behind + fact(BelongsToOldSession, ahead.front(), holder);
     const Facts trouble = troubleOf(q, holder).first(), left = q.sessionTimeoutOf(holder);
-    if (trouble.empty()) return behind + fact(HasNotLeft, holder, part.path);
+    const Client& other = q.client(holder);
+    if (!isSessionDoomed(q, holder))
+        return behind + (other.outstanding() > 0 && other.lastCall().op() == OpCode::Delete
+                             ? Facts(aboutOpenRequest(q, holder))
+                             : fact(HasNotLeft, holder, part.path));
     return behind + (left.empty() ? whySessionLasts(q, holder) : trouble + left);
 }
 
@@ -109,7 +113,7 @@ Facts whyStillListed(const Inquiry& q, Registry registry, const std::string& add
     const Event* ended =
         q.last(K::ServiceEnded, {}, &answered, [&](const Event& e) { return q.textOf(e).ends_with(' ' + address); });
     if (!ended) return {};
-    const Facts gone = fact(ended, ProviderIsGone, ended->actor, address);
+    Facts gone = fact(ended, ProviderIsGone, ended->actor, address);
     if (registry != Registry::Eureka)
         return gone + (q.crashOf(ended->actor.client(), &answered) ? fact(ListedUntilExpiry) : Facts()) +
                q.sessionTimeoutOf(ended->actor.client());
@@ -156,6 +160,9 @@ Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path) {
         return q.answer(clauseOf(WhyNotItsTurn, c, path),
                         (part->znode.empty() ? fact(NotInLineYet, c, path) : Facts()) + whyRecipeWaits(q, c),
                         {Goal::Kind::Acquire, c, {}, path});
+    if (isChain(part->kind) && part->state == RecipeState::Lost && part->number < 0)
+        return q.answer(clauseOf(WhyNotItsTurn, c, path), fact(q.last(K::RecipeLost, c), NeverInLine, c, path) +
+                                                              troubleOf(q, c).first() + lastDecisionAt(q, c, path));
     const Facts waits = part->state == RecipeState::Done ? Facts() : whyRecipeWaits(q, c);
     return q.answer(clauseOf(WhyPart, c, path), lastDecisionAt(q, c, path) + waits);
 }

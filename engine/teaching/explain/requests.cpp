@@ -57,8 +57,14 @@ Facts whyUnanswered(const Inquiry& q, const Event& reply) {
                 q.last(K::Decided, c, &reply, [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; }))
             return decided(gaveUp);
     }
-    const Event* lost = q.trace.newest({{K::ClientDisconnected, K::ClientRefused}, c, reply.id});
-    const Facts cause = lost ? whyDisconnected(q, *lost) : Facts();
+    // The attempts that have failed since it lost its connection are no further cause.
+    const Event* lost = nullptr;
+    q.trace.newest({{K::ClientDisconnected, K::ClientRefused, K::ClientConnected}, c, reply.id},
+                   [&lost](const Event& e) {
+                       if (e.kind != K::ClientConnected) lost = &e;
+                       return e.kind == K::ClientConnected;
+                   });
+    Facts cause = lost ? whyDisconnected(q, *lost) : Facts();
     const auto isRequest = [&](const Event& e) {
         return e.message == MessageType::ClientRequest && fields::Packet{e}.xid() == call.xid();
     };

@@ -18,15 +18,22 @@ Facts triggerOf(const Inquiry& q, ServerId s) {
 
 bool isEstablished(const Inquiry& q, ServerId s) { return q.leading(s) && q.leading(s)->established; }
 
+/// Those that the first fact is about.
+ServerSet serversIn(const Facts& one) {
+    const auto* servers = one.empty() ? nullptr : std::get_if<ServerSet>(&one.all().front().clause.values.front());
+    return servers ? *servers : ServerSet();
+}
+
 Facts whyQuorumIsGone(const Inquiry& q, ServerId leader) {
-    const ServerSet team = votersOf(q.world.configOf(leader), q.teamOf(leader)), missing = q.votersFor(leader) - team;
+    const ServerSet team = q.activeTeam(leader), missing = q.votersFor(leader) - team;
     Facts cause = q.apart(leader, missing);
     if (cause.empty()) cause = fact(NotFollowing, missing - q.followersOf(leader), leader);
-    return fact(LeadsTooFew, leader, team.count(), q.needed(leader, team)) + cause.first(2);
+    return fact(LeadsTooFew, leader, team.count(), q.needed(leader, team)) +
+           cause.first(!any(missing - serversIn(cause)) ? 1 : 2);
 }
 
 Facts quorumOf(const Inquiry& q, ServerId leader) {
-    ServerSet team = votersOf(q.world.configOf(leader), q.teamOf(leader));
+    ServerSet team = q.activeTeam(leader);
     if (const ServerSet serving = team - (q.all - q.serving); q.isQuorumFor(leader, serving)) team = serving;
     return fact(KeepsQuorum, leader, team.count(), q.needed(leader, team));
 }
@@ -40,17 +47,17 @@ Answers aboutStopped(const Inquiry& q, ServerId s) {
     const Goal goal{Serves, s};
     if (q.frozen.has(s)) return q.answer(clauseOf(WhyFrozen, s), q.stopped(only(s)) + fact(FrozenMeans, s), goal);
     const Event* stop = q.trace.newest({{K::ServerCrashed, K::ServerExited, K::ServerRefused}, s});
-    Facts facts = stop ? q.stopped(only(s)) + decided(stop) : fact(NeverStarted, s);
-    if (const Durable& disk = q.replica(s).disk();
-        stop && stop->kind == K::ServerCrashed && disk.currentEpoch && !disk.log.empty())
-        facts += fact(KeepsOnDisk, s, disk.last());
+    const Durable& disk = q.replica(s).disk();
+    const bool hasData = disk.currentEpoch && !disk.log.empty();
+    Facts facts = stop || hasData ? q.stopped(only(s)) + decided(stop) : fact(NeverStarted, s);
+    if (hasData && (!stop || stop->kind == K::ServerCrashed)) facts += fact(KeepsOnDisk, s, disk.last());
     return q.answer(clauseOf(WhyDown, s), facts, goal);
 }
 
 Facts whyLooking(const Inquiry& q, ServerId s) {
     const Facts ended = whyRoleEnded(q, lastLooking(q, s));
     const bool isObserver = q.replica(s).isObserver();
-    if (const Facts lack = q.lackOfQuorum(s); !lack.empty()) return lack;
+    if (Facts lack = q.lackOfQuorum(s); !lack.empty()) return lack;
     const ServerSet near = votersOf(q.world.configOf(s), q.linkedWith(s, q.up));
     const Facts delays = q.delayed(s, near);
     if (const ServerId leader = q.workingLeader) {
@@ -95,7 +102,7 @@ Answers aboutLeader(const Inquiry& q, ServerId s) {
         return q.answer(clauseOf(WhyNotServing, s), electionProgress(q, s) + cause, goal);
     }
     if (!q.serving.has(s)) return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
-    if (!q.isQuorumFor(s, q.teamOf(s)))
+    if (!q.isQuorumFor(s, q.activeTeam(s)))
         return q.answer(clauseOf(WhyStillLeads, s), whyQuorumIsGone(q, s) + timeoutOrUnaware(q, s), goal);
     return q.answer(clauseOf(WhyLeads, s), whyElectionWasOpen(q, s) + howLeaderWon(q, s) + quorumOf(q, s));
 }
@@ -104,7 +111,7 @@ Answers aboutLearner(const Inquiry& q, ServerId s) {
     const ServerId leader = q.replica(s).leader();
     const Goal goal{Serves, s};
     Facts lost = q.apart(s, only(leader));
-    if (lost.has(HaveCrashed) && !q.passes(leader, s)) lost += fact(CloseCannotArrive, s, leader);
+    if (lost.has(HaveCrashed)) lost += fact(q.passes(leader, s) ? CloseInFlight : CloseCannotArrive, s, leader);
     if (lost.empty() && !q.leading(leader)) lost = fact(q.last(K::StateChanged, leader), IsNotLeading, leader);
     if (!q.serving.has(s)) {
         Facts waits = lost + q.timeoutOf(s);
@@ -122,8 +129,9 @@ Answers aboutLearner(const Inquiry& q, ServerId s) {
         return q.answer(stillFollows, (dropped ? decided(q.causeOf(*dropped)) : Facts()) + timeoutOrUnaware(q, s),
                         goal);
     }
-    if (!lost.empty()) return q.answer(stillFollows, lost + timeoutOrUnaware(q, s), goal);
-    if (!q.isQuorumFor(leader, q.teamOf(leader)))
+    if (!lost.empty())
+        return q.answer(stillFollows, lost.has(CloseInFlight) ? lost : lost + timeoutOrUnaware(q, s), goal);
+    if (!q.isQuorumFor(leader, q.activeTeam(leader)))
         return q.answer(stillFollows, whyQuorumIsGone(q, leader) + timeoutOrUnaware(q, leader), goal);
     return q.answer(clauseOf(WhyFollows, s, leader), triggerOf(q, s) + whyChosen(q, s));
 }
@@ -131,13 +139,14 @@ Answers aboutLearner(const Inquiry& q, ServerId s) {
 /// A server that keeps starting over is in the middle of some attempt at any moment, which explains nothing.
 Facts whyItKeepsFailing(const Inquiry& q, ServerId s) {
     constexpr int kFewest = 3, kMostCounted = 100;
+    const Facts disks = q.diskTrouble(only(s));
+    if (disks.empty()) return {};
     int attempts = 0;
     q.trace.newest({{K::StateChanged, K::ServerServing, K::ServerStarted, K::DiskFreed}, s}, [&](const Event& e) {
         if (e.kind != K::StateChanged) return true;
         return fields::State{e}.state() == ServerState::Looking && ++attempts == kMostCounted;
     });
-    const Facts disks = q.diskTrouble(only(s));
-    if (attempts < kFewest || disks.empty() || !q.lackOfQuorum(s).empty()) return {};
+    if (attempts < kFewest || !q.lackOfQuorum(s).empty()) return {};
     return disks.first() + whyRoleEnded(q, lastLooking(q, s)).first() + fact(KeepsFailing, s, attempts);
 }
 
@@ -186,7 +195,7 @@ Facts whyNoLeader(const Inquiry& q) {
     const ServerId s = frontRunner(q);
     if (!s) return {};
     const bool isElecting = q.replica(s).state() == ServerState::Looking || (q.leading(s) && !isEstablished(q, s));
-    const Facts role(aboutRole(q, s));
+    Facts role(aboutRole(q, s));
     const Facts vacancy = isElecting ? whyTermEnded(q, q.last(K::LeaderEstablished), nullptr).first() : Facts();
     if (vacancy.empty()) return role;
     return vacancy + (q.leading(s)
@@ -227,7 +236,8 @@ Answers aboutEnsemble(const Inquiry& q) {
     const ServerId leader = q.workingLeader;
     Answers answers = leader ? aboutRole(q, leader) : q.answer(clauseOf(WhyNoLeader), whyNoLeader(q), {AnyLeader});
     const ServerSet absent = leader ? q.all - q.inService() : ServerSet();
-    if (const Facts cause = leader ? q.apart(leader, absent) : Facts(); !cause.empty()) {
+    if (const Facts cause = leader ? q.apart(leader, absent) : Facts();
+        !cause.empty() && q.isQuorumFor(leader, q.activeTeam(leader))) {
         const Answers stillServing = q.answer(clauseOf(WhyStillServing), cause.first(2) + quorumOf(q, leader));
         const Event* established = q.last(K::LeaderEstablished, leader);
         const bool isNewer = established && std::ranges::any_of(cause.all(), [&](const Fact& one) {

@@ -79,7 +79,8 @@ Facts whyDisconnected(const Inquiry& q, const Event& lost) {
     if (const Event* command = q.among(lost, [](const Event& e) { return e.kind == K::Command; });
         command && command->time == lost.time && fault.empty())
         return fact(command, Acted);
-    const Facts ended = fact(&lost, ConnectionEnded, c, s);
+    const Facts ended =
+        lost.kind == K::ClientDisconnected ? fact(&lost, ConnectionEnded, c, s) : Facts();  // or an attempt failed
     const Event* closing = q.among(lost, [&](const Event& e) { return e.kind == K::PacketSent; });
     if (!closing || (!fault.empty() && fault.all().front().clause.id == Crashed)) return fault + ended;
     // The server closes its clients just before it says that it is LOOKING.
@@ -127,7 +128,8 @@ Facts whyNotConnected(const Inquiry& q, ClientId c) {
     if (!any(q.serving) && !client.canBeReadOnly()) return facts + fact(NobodyServes) + whyNoLeader(q);
     if (client.next()) return facts + fact(TriesNext, c, client.next(), client.retryAt() - q.world.now());
     return client.state() == Client::State::Connecting
-               ? facts + fact(q.last(K::ClientConnecting, c), AwaitsConnection, c, client.server())
+               ? facts.first() + fact(q.last(K::ClientConnecting, c), AwaitsConnection, c, client.server()) +
+                     q.apart(c, only(client.server()))
                : facts;
 }
 
@@ -145,6 +147,10 @@ Facts troubleOf(const Inquiry& q, ClientId c) {
     return toServer.empty() && q.workingLeader ? q.apart(s, only(q.workingLeader)) : toServer;
 }
 
+bool isSessionDoomed(const Inquiry& q, ClientId c) {
+    return !q.client(c).isAlive() || q.isFrozen(c) || (q.workingLeader && !any(q.linkedWith(c, q.inService())));
+}
+
 bool isSessionAlive(const Inquiry& q, SessionId session) {
     const ServerId s = q.reference();
     return session && (!s || q.server(s).tree().sessionTimeout(session));
@@ -155,7 +161,9 @@ Facts whySessionLasts(const Inquiry& q, ClientId c) {
     const SessionId session = q.client(c).lastSession();
     const SimTime timeout = q.client(c).negotiated();
     if (trouble.empty() && q.workingLeader && q.client(c).isAlive()) return fact(KeepsPinging, c, timeout);
-    if (!q.workingLeader) return trouble + fact(CannotExpire, c) + whyNoLeader(q).first();
+    if (!q.workingLeader)
+        return (isSessionDoomed(q, c) ? trouble : Facts()) + fact(NeedsFullTimeout, c, timeout) +
+               fact(CannotExpire, c) + whyNoLeader(q).first();
     if (!q.server(q.workingLeader).canExpire(session))
         return trouble + fact(q.last(K::SessionExpired, q.workingLeader), ExpiryNotCommitted, c, q.workingLeader);
     const Event* established = q.last(K::LeaderEstablished, q.workingLeader);
@@ -235,6 +243,8 @@ Answers aboutConnection(const Inquiry& q, ClientId c) {
     if (!isUseless || client.isReal() || q.isFrozen(c)) return aboutWorkingConnection(q, c);
     const ServerId leader = q.replica(s).leader();
     Facts cause = q.apart(c, only(s)), timeout = q.timeoutOf(c);
+    if (cause.has(HaveCrashed) && q.passes(s, c))
+        return q.answer(clauseOf(WhyStays, c), cause + fact(CloseInFlight, c, s), goal);
     if (cause.empty() && leader) cause = q.apart(s, only(leader));
     if (cause.empty() && leader) cause = q.apart(leader, q.votersFor(leader));
     if (timeout.empty()) timeout = q.timeoutOf(s);

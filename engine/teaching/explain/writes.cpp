@@ -27,6 +27,17 @@ TxnRef recordOf(const TxnLog& log, Zxid zxid) {
     return nullptr;
 }
 
+/// A leader's zxids ascend, so its events are bisected. `term` is its LeaderEstablished event.
+const Event* eventOfWrite(const Inquiry& q, EventKind kind, Zxid zxid, const Event& term) {
+    for (EventId low = term.id, high = q.trace.size(), middle = high; low < high; middle = low + (high - low + 1) / 2) {
+        const Event* e = q.trace.newest({{kind}, term.actor, middle, low});
+        if (e && fields::Write{*e}.zxid() == zxid) return e;
+        if (e && fields::Write{*e}.zxid() > zxid) high = e->id;
+        else low = middle;
+    }
+    return nullptr;
+}
+
 bool hasOnDisk(const Inquiry& q, ServerId s, Zxid zxid) {
     const TxnLog& log = q.replica(s).disk().log;
     return recordOf(log, zxid) && log.lastSynced() >= zxid;
@@ -162,14 +173,10 @@ Write::Write(const Inquiry& q, Zxid zxid) : zxid(zxid) {
         if (fields::Established{e}.epoch() > zxid.epoch()) successor = &e;
         return fields::Established{e}.epoch() <= zxid.epoch();
     });
-    const auto isIt = [zxid](const Event& e) { return fields::Write{e}.zxid() == zxid; };
-    const ActorId proposer = term && fields::Established{*term}.epoch() == zxid.epoch() ? term->actor : ActorId();
-    // A leader's zxids ascend, so the search ends at the first older one.
+    const bool isOfTerm = term && fields::Established{*term}.epoch() == zxid.epoch();
     const auto find = [&](EventKind kind) {
-        const Event* e = q.last(kind, proposer, nullptr, [&](const Event& one) {
-            return isIt(one) || (proposer != ActorId() && fields::Write{one}.zxid() < zxid);
-        });
-        return e && isIt(*e) ? e : nullptr;
+        return isOfTerm ? eventOfWrite(q, kind, zxid, *term)
+                        : q.last(kind, {}, nullptr, [zxid](const Event& e) { return fields::Write{e}.zxid() == zxid; });
     };
     proposed = find(K::ProposalMade);
     committed = find(K::Committed);

@@ -17,7 +17,7 @@ Facts whyNotCreated(const Inquiry& q, const std::string& path, bool isLogComplet
     const bool hasRealClient =
         std::ranges::any_of(q.world.clients(), [](const auto& host) { return host->client.isReal(); });
     const bool isCertain = isLogComplete || (!attempt && !hasRealClient && q.trace.firstKept() == 0);
-    const Facts never = isCertain ? fact(NeverCreated, path) : Facts();
+    Facts never = isCertain ? fact(NeverCreated, path) : Facts();
     if (!attempt || q.textOf(*attempt) != path) return never;
     if (const Write write = writeBehind(q, *attempt); write && !write.isCommitted)
         return write.origin(q) + write.fate(q);
@@ -71,14 +71,15 @@ Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path
     const Event* created = Write(q, znode.czxid).committed;
     const bool isOfOldSession = owner && q.client(owner).lastSession() != znode.ephemeralOwner;
     const Facts kind = owner ? fact(created, isOfOldSession ? BelongsToOldSession : BelongsTo, path, owner)
+                       : znode.isContainer()  ? fact(created, IsContainer, path, static_cast<int>(znode.numChildren))
                        : znode.ephemeralOwner ? Facts()
                                               : fact(created, IsPersistent, path);
     const Facts origin = write.origin(q);
-    const Answers value = q.answer(question, origin +
-                                                 (origin.empty() || znode.mzxid != znode.czxid
-                                                      ? fact(write.committed, LastApplied, s, path, write.zxid)
-                                                      : Facts()) +
-                                                 kind);
+    Answers value = q.answer(question, origin +
+                                           (origin.empty() || znode.mzxid != znode.czxid
+                                                ? fact(write.committed, LastApplied, s, path, write.zxid)
+                                                : Facts()) +
+                                           kind);
     if (!owner) return value;
     const Goal deleted{Goal::Kind::Delete, owner, {}, path};
     if (isOfOldSession) {  // its process has come back with a new session
@@ -86,7 +87,7 @@ Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path
         const Facts cause = crash && created && crash->id > created->id ? fact(crash, ClientCrashed, owner) : Facts();
         return q.answer(clauseOf(WhyStillThere, path), kind + cause, deleted) + value;
     }
-    if (troubleOf(q, owner).empty() && q.client(owner).isAlive()) return value + aboutSession(q, owner);
+    if (!isSessionDoomed(q, owner)) return value + aboutSession(q, owner);
     const Facts left = q.sessionTimeoutOf(owner), lasts = whySessionLasts(q, owner);
     const Facts facts =
         lasts.has(TimeoutRestarted) && !left.empty() ? lasts : kind + (left.empty() ? lasts : lasts.first() + left);
@@ -193,8 +194,10 @@ Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path) {
     const bool ofData = watches.data().contains(path) || watches.exist().contains(path),
                ofChildren = watches.child().contains(path);
     if (!ofData && !ofChildren) {
+        constexpr EventId kRecentEvents = 100'000;  // under traffic, an older notification is not worth the search
         const Event* received =
-            q.last(K::ClientWatchEvent, c, nullptr, [&](const Event& e) { return q.textOf(e) == path; });
+            q.trace.newest({{K::ClientWatchEvent}, c, q.trace.size(), q.trace.size() - kRecentEvents},
+                           [&](const Event& e) { return q.textOf(e) == path; });
         return received ? aboutSpentWatch(q, received) + aboutNotification(q, *received) : Answers();
     }
     const Clause question = clauseOf(WhyNotNotified, c, path);
@@ -217,6 +220,8 @@ Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path) {
                             fact(Write(q, missed).committed, LacksWrite, s, path, missed) + whyBehind(q, s, missed),
                             goal);
     }
+    if (const Write open = ofData ? openWriteTo(q, s, path) : Write(q, Zxid()))
+        return q.answer(question, open.origin(q) + open.fate(q), goal);
     const WatchTable::Table& table =
         ofData ? q.server(s).watches().dataWatches() : q.server(s).watches().childWatches();
     const auto set = table.find(path);

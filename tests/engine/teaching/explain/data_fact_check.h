@@ -201,6 +201,9 @@ private:
             case LoadedUncommitted: return !isCommitted(zxid(2)) && server(1).lastProcessed >= zxid(2);
             case LacksWrite:
                 return m_lab.world().host(actor(1).server()).server.applied() < zxid(3) && hasChanged(zxid(3), text(2));
+            case IsContainer:
+                return anyZnode(text(1),
+                                [this](const Znode& z) { return z.isContainer() && z.numChildren == number(2); });
             case IsPersistent: return anyZnode(text(1), [](const Znode& z) { return !z.ephemeralOwner; });
             case BelongsTo:
                 return anyZnode(text(1), [this](const Znode& z) { return z.ephemeralOwner == client(2).lastSession; });
@@ -272,7 +275,7 @@ private:
                            m_event->id);
             case ClientGaveUp:
             case SilentBehindRequest: return isRule(RuleId::ClientHeardNothing, actor(1)) && isOfServer();
-            case ConnectionEnded: return hasEnded();
+            case ConnectionEnded: return is(K::ClientDisconnected, actor(1)) && isOfServer();
             case ClosedItsClients:
                 return hasEnded() && find(K::StateChanged, actor(2), [](const Event& e) {
                            return fields::State{e}.state() == ServerState::Looking;
@@ -295,6 +298,8 @@ private:
     std::optional<bool> ofSessions() const {
         const auto isOwn = [this] { return hasHad(actor(1), fields::Session{*m_event}.session()); };
         switch (m_clause.id) {
+            case NeedsFullTimeout:
+                return m_lab.world().clients().at(actor(1).client().value - 1)->client.negotiated() == get<SimTime>(2);
             case KeepsPinging: return client().alive && !client().frozen && isSessionLive(client());
             case LeaderCannotTell: return workingLeaders() > 0 && isSessionLive(client());
             case TimeoutRestarted: return is(K::LeaderEstablished, actor(1)) && isWorkingLeader(server(1));
@@ -322,6 +327,10 @@ private:
         const auto isSame = [&](const Event& e) { return fields::Call{e}.xid() == call.xid() && e.id > m_event->id; };
         const auto failsWith = [&](ErrorCode error) { return is(K::ClientReply, actor(1)) && call.error() == error; };
         switch (m_clause.id) {
+            case IsRequest:
+            case IsReply:
+                return is(K::ClientRequest, actor(1)) && opName(call.op()) == text(2) &&
+                       m_trace.text(m_event->text) == text(3);
             case RequestQueued: return client().outgoingSize > 0 && !client().connected;
             case RequestInFlight:
                 return is(K::ClientRequest, actor(1)) && !find(K::RequestReceived, actor(2), [&](const Event& e) {
@@ -389,6 +398,7 @@ private:
             case EurekaIsDown: return !findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->eureka;
             case HasNotLeft: return placeOf(actor(1), *recipeIn(m_view, text(2))) >= 0;
             case FirstButUntold: return part()->state != RecipeState::Holding;
+            case NeverInLine: return is(K::RecipeLost, actor(1)) && part()->znode.empty();
             case NotInLineYet: return part()->znode.empty();
             case ZnodeIsGone:
                 return count([&](const ServerView& s) {

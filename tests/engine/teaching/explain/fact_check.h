@@ -82,6 +82,8 @@ private:
                            in.leaves == m_view.now + get<SimTime>(3);
                 });
             case CloseCannotArrive: return blocks(actor(2), actor(1)) && server(1).leader == actor(2);
+            case CloseInFlight:
+                return !isRunning(server(2)) && (actor(1).isServer() ? server(1).leader : client().server) == actor(2);
             case DisksAreFull: return each([](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; });
             case SlowDataDir:
                 return each(

@@ -110,6 +110,19 @@ private slots:
         QCOMPARE(details().answers().shown()->question.id, ClauseId::WhyFollows);
     }
 
+    void aCloseBlamesItsSender() {
+        m_window->shell().bench.client.execute(FreezeServer{ServerId{5}, true});
+        clickPower(4);
+        const Event* close =
+            m_window->feed().trace().newest({{EventKind::PacketSent}, ServerId{4}},
+                                            [](const Event& e) { return e.message == MessageType::Disconnect; });
+        QVERIFY(close);
+        shell().bench.lens.select(Selection::ofEvent(close->id));
+        shell().show("details");
+        expect("S4 crashed.");
+        QVERIFY(!says("was frozen"));
+    }
+
     void aWatchIsASubjectOfItsOwn() {
         click("write");
         click("run.play");
