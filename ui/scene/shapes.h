@@ -55,6 +55,7 @@ enum class HitKind {
     Eureka, ///< the Eureka server beside a ZooKeeper server
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
+    Watch,   ///< the band of a client's watch on a znode
     Answer,  ///< what a client was told
     ElectionStage,  ///< goes to the stage whose number is `sequence`
     StepBy,  ///< Next steps by exchange (`sequence` 0) or by vote (1)
@@ -74,11 +75,11 @@ struct HitTarget {
     HitKind kind = HitKind::None;
     ServerId server{};             ///< Server and everything in its card; Link: the smaller id
     ServerId other{};              ///< Link: the larger id; HeardLamp, AckLamp: whose
-    std::uint64_t sequence = 0;    ///< Packet; ClientCall: xid; ClientThread: 1 sends, 2 calls back; WatchStep: 1, 2 or 3; Value: the client whose watch it is
+    std::uint64_t sequence = 0;    ///< Packet; ClientCall: xid; ClientThread: 1 sends, 2 calls back; WatchStep: 1, 2 or 3
     Zxid zxid{};                   ///< LogCell, Proposal, AckLamp
     ClientId client{};
     EventId event = kNoEvent;      ///< Decision; Packet: its PacketSent event; Proposal: the last decision about it; WatchStep: what happened
-    std::string path{};            ///< WatchStep: kind and path of the watch; Property, Variant: its name; Value: the znode
+    std::string path{};            ///< WatchStep: kind and path of the watch; Property, Variant: its name; Value, Watch: the znode
     bool operator==(const HitTarget&) const = default;
     explicit operator bool() const { return kind != HitKind::None; }
 };

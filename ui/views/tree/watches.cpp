@@ -171,10 +171,7 @@ void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnod
         const QRectF line = lineOf(box, top, pitch - 0.15, 0.25);
         const auto [client, server] =
             watchers.first.empty() ? std::pair(ClientId(), ServerId()) : watchers.first.front();
-        const HitTarget watch{.kind = HitKind::Value,
-                              .server = server,
-                              .sequence = static_cast<std::uint64_t>(client.value),
-                              .path = path};
+        const HitTarget watch{.kind = HitKind::Watch, .server = server, .client = client, .path = path};
         canvas.begin(keyOf("watches", path, static_cast<int>(band)), client ? watch : HitTarget(), line);
         if (client && canvas.hasWords()) canvas.describe(watchBandName(band), watcherNames(watchers, true, ids));
         drawWatchBand(canvas, band, line, watchBandWordings(band, watchers, ids));

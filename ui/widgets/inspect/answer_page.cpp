@@ -35,9 +35,7 @@ Subject subjectOf(const Selection& selection, const HitTarget& part) {
             return {Kind::Write, selection.server, part.kind == HitKind::AckLamp ? part.other : ServerId(),
                     selection.zxid};
         case Selection::Kind::Znode:
-            if (part.sequence != 0)
-                return {
-                    .kind = Kind::Watch, .actor = ClientId{static_cast<int>(part.sequence)}, .path = selection.path};
+            if (part.kind == HitKind::Watch) return {.kind = Kind::Watch, .actor = part.client, .path = selection.path};
             return {.kind = Kind::Znode, .actor = selection.server, .path = selection.path};
         case Selection::Kind::RecipePart:
             return {.kind = part.kind == HitKind::RecipeArrow ? Kind::Watch : Kind::Waiter,

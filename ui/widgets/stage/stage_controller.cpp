@@ -153,6 +153,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::Property: return Selection::ofProperty(t.path);
         case HitKind::Variant: return Selection::ofVariant(t.path);
         case HitKind::Value:
+        case HitKind::Watch:
         case HitKind::RecipeZnode: return Selection::ofZnode(t.server, t.path);
         case HitKind::RecipeResource:
         case HitKind::RecipeTitle: return {};

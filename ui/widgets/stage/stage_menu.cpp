@@ -255,6 +255,7 @@ QMenu* StageView::menuFor(const HitTarget& target) {
         case HitKind::ClientCall:
         case HitKind::ClientEvent:
         case HitKind::ClientCallback:
+        case HitKind::Watch:
         case HitKind::WatchStep: d->fillClientMenu(menu, target.client); break;
         case HitKind::Decision: break;
         default:

@@ -125,9 +125,7 @@ private slots:
 
     void aWatchIsASubjectOfItsOwn() {
         click("write");
-        click("run.play");
         click("watch");
-        click("run.play");
         showView("tree");
         const auto isWatch = [](const ShapeGroup& thing) { return thing.key.startsWith("watches"); };
         clickOn(HitTarget(std::ranges::find_if(stage().scene().things, isWatch)->target));
