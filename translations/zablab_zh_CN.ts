@@ -20777,23 +20777,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Even after %1, there is no working leader.</source>
-        <translation>即使过了 %1，仍然没有正常工作的 leader。</translation>
+        <translation>即使过了 %1，也没有正常工作的 leader。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not a working leader.</source>
-        <translation>即使过了 %1，%2 不是正常工作的 leader。</translation>
+        <translation>即使过了 %1，%2 也不是正常工作的 leader。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not serving under a working leader.</source>
-        <translation>即使过了 %1，%2 没有在正常工作的 leader 之下提供服务。</translation>
+        <translation>即使过了 %1，%2 也没有在正常工作的 leader 之下提供服务。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not connected to a server with a working leader.</source>
-        <translation>即使过了 %1，%2 没有连接到有正常 leader 的服务器。</translation>
+        <translation>即使过了 %1，%2 也没有连接到有正常 leader 的服务器。</translation>
     </message>
     <message>
         <source>Even after %1, %2 has not resumed this session under a working leader.</source>
-        <translation>即使过了 %1，%2 没能在正常工作的 leader 之下恢复这个会话。</translation>
+        <translation>即使过了 %1，%2 也没能在正常工作的 leader 之下恢复这个会话。</translation>
     </message>
     <message>
         <source>Speed up disks</source>

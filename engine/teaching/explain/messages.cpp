@@ -39,6 +39,12 @@ ClauseId purposeOf(const Event& sent) {
     }
 }
 
+/// nullptr unless it is on the wire, or waits for TCP to resend it.
+const PendingInput* inFlight(const Inquiry& q, const Event& sent) {
+    return q.world.pending().find(
+        [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.cause == sent.id; });
+}
+
 /// The packet waits at a cut, or in the socket of a frozen process.
 bool isHeld(const Inquiry& q, const Event& sent) {
     const auto has = [&](const std::vector<PendingInput>& packets) {
@@ -56,17 +62,17 @@ bool isHeld(const Inquiry& q, const Event& sent) {
 
 Answers aboutHeldMessage(const Inquiry& q, const Event& sent) {
     const ActorId from = sent.actor, to = sent.peer;
-    if (!isHeld(q, sent) || (from.isClient() && to.isClient())) return {};
+    if (from.isClient() && to.isClient()) return {};
+    const Clause question = clauseOf(WhyNotArrived, from, to, sent.message);
+    const Goal goal{Goal::Kind::Arrive, to, {}, {}, fields::Packet{sent}.number()};
+    if (const PendingInput* in = inFlight(q, sent);
+        in && in->leaves > std::max(q.world.now(), in->departs) && q.linked(from, to))
+        return q.answer(question, fact(Retransmits, from, to, in->leaves - q.world.now()), goal);
+    if (!isHeld(q, sent)) return {};
     Facts facts = to.isServer() ? q.cutOff(from, only(to.server())) : q.cutOff(to, only(from.server()));
     if (!facts.empty()) facts += fact(CutIsSilent);
     else facts = to.isServer() ? q.stopped(only(to.server())) : troubleOf(q, to.client());
-    return q.answer(clauseOf(WhyNotArrived, from, to, sent.message), facts,
-                    {Goal::Kind::Arrive, to, {}, {}, fields::Packet{sent}.number()});
-}
-
-bool isInFlight(const Inquiry& q, const Event& sent) {
-    return q.world.pending().find(
-               [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.cause == sent.id; }) != nullptr;
+    return q.answer(question, facts, goal);
 }
 
 /// What had happened to the sender of a CLOSE. A rule of its own is told with any message.
@@ -111,10 +117,10 @@ Answers aboutSending(const Inquiry& q, const Event& sent) {
     if (purpose == Commits) facts += write.fate(q).first();
     if (purpose == ClosesConnection) facts += whyClosed(q, sent);
     if (purpose == CarriesCall) facts += callIn(q, sent);
-    if (sent.peer.isServer() && q.frozen.has(sent.peer.server()) && purpose != ClosesConnection && isInFlight(q, sent))
+    if (sent.peer.isServer() && q.frozen.has(sent.peer.server()) && purpose != ClosesConnection && inFlight(q, sent))
         facts += q.stopped(only(sent.peer.server()));
     facts += fact(&sent, purpose);
-    if (!isOfWrite && cause && cause->actor == sent.actor) facts += decided(cause);
+    if (!isOfWrite && purpose != ForwardsRequest && cause && cause->actor == sent.actor) facts += decided(cause);
     const Event* lost = q.trace.newest({{K::PacketLost}, sent.actor, q.trace.size(), sent.id},
                                        [&](const Event& e) { return e.cause == sent.id; });
     return q.answer(clauseOf(WhySent, sent.actor, sent.peer, sent.message), facts.first(2) + decided(lost) + facts) +

@@ -156,6 +156,9 @@ Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path) {
     const bool isOver = part->state == RecipeState::Done || part->state == RecipeState::Lost;
     if (isChain(part->kind) && !isOver && s && !part->znode.empty() && q.server(s).applied() >= part->token)
         return aboutPlaceInLine(q, c, *part, q.server(s).tree());
+    // No running server has its znode, so the line cannot be seen, and the outage is all there is to explain.
+    if (isChain(part->kind) && !isOver && !part->znode.empty() && q.client(c).state() != Client::State::Connected)
+        return aboutConnection(q, c);
     if (isChain(part->kind) && !isOver && part->state != RecipeState::Holding)
         return q.answer(clauseOf(WhyNotItsTurn, c, path),
                         (part->znode.empty() ? fact(NotInLineYet, c, path) : Facts()) + whyRecipeWaits(q, c),

@@ -104,7 +104,10 @@ Answers aboutLeader(const Inquiry& q, ServerId s) {
     if (!q.serving.has(s)) return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
     if (!q.isQuorumFor(s, q.activeTeam(s)))
         return q.answer(clauseOf(WhyStillLeads, s), whyQuorumIsGone(q, s) + timeoutOrUnaware(q, s), goal);
-    return q.answer(clauseOf(WhyLeads, s), whyElectionWasOpen(q, s) + howLeaderWon(q, s) + quorumOf(q, s));
+    const Facts won = howLeaderWon(q, s);
+    const bool isForgotten = won.empty() && q.trace.firstKept() > 0;
+    return q.answer(clauseOf(WhyLeads, s),
+                    (isForgotten ? fact(Forgotten) : whyElectionWasOpen(q, s) + won) + quorumOf(q, s));
 }
 
 Answers aboutLearner(const Inquiry& q, ServerId s) {

@@ -85,6 +85,8 @@ private slots:
             {"S1 closed C1's connection, because"});
         row("a watch whose write is open", "C2 get /a watch\nrun 1s\nfsync all 2s\nC1 set /a \"v2\"\nrun 1s", "C2",
             {"Why wasn't C2 notified about /a?\n  Write 1.4 is", "C2 is notified about /a."});
+        row("a real client", "C201 opens S1 from \"127.0.0.1:5000\" timeout 20000\nrun 1s\ncrash S5\nrun 100ms", "C201",
+            {"S1 closed C201's connection", "That depends on a real client"});
         row("a harmless cut", "cut S1-S2", "s1-s2", {"Neither S1 nor S2 follows the other"});
     }
     void givesTheReason() {
