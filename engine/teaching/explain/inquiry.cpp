@@ -96,7 +96,7 @@ ServerSet Inquiry::activeTeam(ServerId leader) const {
 }
 
 ServerId Inquiry::reference() const {
-    if (workingLeader) return workingLeader;
+    if (workingLeader) return mostAdvanced(*this);  // a follower may apply a write before the leader does
     const auto rank = [this](ServerId s) { return std::pair(replica(s).disk().currentEpoch, server(s).applied()); };
     ServerId best;
     (up + frozen).forEach([&](ServerId s) {

@@ -365,22 +365,25 @@ private:
         }
     }
 
-    /// The sequence number of the client's znode in line, as the servers have it; -1 if they have none.
-    std::int64_t placeOf(ActorId c, const RecipeView& recipe) const {
-        std::int64_t lowest = -1;
-        for (const RecipeZnodeView& znode : recipe.znodes)
-            if (lowest < 0 && znode.owner == c.client()) lowest = znode.number;
-        return lowest;
+    /// On any server, since the view of a recipe may show the tree of one that is cut off.
+    bool anyChild(const std::string& path, const std::function<bool(const std::string&, const Znode&)>& fits) const {
+        return count([&](const ServerView& s) {
+                   return s.tree.find(path) &&
+                          std::ranges::any_of(s.tree.childPaths(path), [&](const std::string& child) {
+                              return fits(child, *s.tree.find(child));
+                          });
+               }) > 0;
     }
 
     std::optional<bool> ofRecipes() const {
         const auto part = [this]() {
             return findBy(recipeIn(m_view, text(2))->parts, actor(1).client(), &RecipePartView::client);
         };
-        const auto hasNumber = [this](std::int64_t n) {
-            return std::ranges::any_of(m_view.recipes, [n](const RecipeView& r) {
-                return findBy(r.znodes, n, &RecipeZnodeView::number) != nullptr;
-            });
+        const auto hasNumber = [this](int n) {
+            const auto isIt = [n](const std::string& child, const Znode&) {
+                return child.ends_with('0' + std::to_string(n));
+            };
+            return std::ranges::any_of(m_view.recipes, [&](const RecipeView& r) { return anyChild(r.path, isIt); });
         };
         switch (m_clause.id) {
             case FirstInLine:
@@ -396,7 +399,10 @@ private:
                 return std::ssize(findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->leases) ==
                        number(2);
             case EurekaIsDown: return !findBy(m_view.cap.servers, actor(1).server(), &CapServerView::id)->eureka;
-            case HasNotLeft: return placeOf(actor(1), *recipeIn(m_view, text(2))) >= 0;
+            case HasNotLeft:
+                return anyChild(text(2), [this](const std::string&, const Znode& z) {
+                    return z.ephemeralOwner == client().lastSession;
+                });
             case FirstButUntold: return part()->state != RecipeState::Holding;
             case NeverInLine: return is(K::RecipeLost, actor(1)) && part()->znode.empty();
             case NotInLineYet: return part()->znode.empty();
