@@ -200,8 +200,8 @@ function(zab_take_sources)
 endfunction()
 
 if(EMSCRIPTEN)  # these need sockets or processes, and no batch gets them
-    zab_take_sources(ui/phones/* ui/widgets/classroom/phone_* ui/widgets/attach/* ui/widgets/sandbox/gateway_panel
-        ui/widgets/files/export_process ui/export/video ui/export/lecture* ui/export/web_page ui/export/sequences
+    zab_take_sources(ui/features/phones/* ui/widgets/classroom/phone_* ui/widgets/attach/* ui/widgets/sandbox/gateway_panel
+        ui/widgets/files/export_process ui/features/export/video ui/features/export/lecture* ui/features/export/web_page ui/features/export/sequences
         engine/core/platform/posix/child_process engine/core/platform/posix/event_loop engine/core/platform/posix/signals)
 endif()
 
@@ -266,16 +266,16 @@ include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 # Ninja starts the batches in the order of their libraries. The longest come first, so that no core idles at the end.
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    zab_batch(zab_ui phone_server COLD GLOB ui/phones/phone_server)  # its library includes the system's headers
-    zab_batch(zab_ui widgets COLD GLOB ui/phones/* ui/widgets/*)
+    zab_batch(zab_ui phone_server COLD GLOB ui/features/phones/phone_server)  # its library includes the system's headers
+    zab_batch(zab_ui widgets COLD GLOB ui/features/phones/* ui/widgets/*)
 
     zab_library(zab_export zab_ui_core GIF::GIF)
-    zab_batch(zab_export export COLD GLOB ui/export/*)
+    zab_batch(zab_export export COLD GLOB ui/features/export/*)
 
     zab_library(zab_ui_core zab_host zab_resources Qt6::Gui)
-    target_compile_definitions(zab_ui_core PRIVATE QT_STATICPLUGIN)  # for ui/theme/icon_plugin.h
-    zab_batch(zab_ui_core pixels HOT GLOB ui/paint/pixels)
-    zab_batch(zab_ui_core views GLOB ui/paint/* ui/scene/* ui/theme/* ui/timeline/* ui/views/*)
+    target_compile_definitions(zab_ui_core PRIVATE QT_STATICPLUGIN)  # for ui/drawing/theme/icon_plugin.h
+    zab_batch(zab_ui_core pixels HOT GLOB ui/drawing/paint/pixels)
+    zab_batch(zab_ui_core views GLOB ui/drawing/paint/* ui/drawing/scene/* ui/drawing/theme/* ui/views/timeline/* ui/views/*)
     zab_batch(zab_ui_core models COLD GLOB ui/*)
 endif()
 

@@ -20,7 +20,7 @@ TABLE = ROOT / "resources" / "text_ids.tsv"
 FOLDERS = ("lessons", "questions", "scenarios", "exhibits", "challenges")
 HEAD = "# Written by translations/text_ids.py: the id of each text, and the digests of its wordings, newest last.\n"
 REMOVED = "-"
-# Matches each string and each comment, as ui/text/text_ids.cpp does.
+# Matches each string and each comment, as ui/words/text/text_ids.cpp does.
 TOKEN = re.compile(
     r'(?:(?<!\S)(title|branch|say|ask|reveal|option|believes|try|hint|note|goal|remember|impossible)[ \t]+)?'
     r'"((?:[^"\\\n]|\\.)*)"|#.*'

@@ -4,7 +4,7 @@
 #include "app/cli/common/zab_options.h"
 #include "app/testing/assignments/assignment.h"
 #include "engine/core/platform/console.h"
-#include "ui/text/language.h"
+#include "ui/words/text/language.h"
 
 #include <QDir>
 

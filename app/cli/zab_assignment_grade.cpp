@@ -7,7 +7,7 @@
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/signals.h"
 #include "engine/script/language/fault_lines.h"
-#include "ui/files/whole_file.h"
+#include "ui/features/files/whole_file.h"
 
 #include <QDir>
 #include <QElapsedTimer>

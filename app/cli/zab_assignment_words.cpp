@@ -3,7 +3,7 @@
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_assignment.h"
 #include "app/cli/zab_test.h"
-#include "ui/text/language.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QThread>

@@ -6,9 +6,9 @@
 #include "app/cli/zab_check_codes.h"
 #include "engine/core/platform/console.h"
 #include "engine/teaching/lesson_check/lesson_check.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
-#include "ui/text/text_ids.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/text_ids.h"
 
 #include <QCoreApplication>
 #include <QDir>

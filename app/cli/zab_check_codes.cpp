@@ -6,10 +6,10 @@
 #include "engine/script/language/challenge.h"
 #include "engine/script/language/spelling.h"
 #include "engine/teaching/lesson_check/challenge_check.h"
-#include "ui/bridge/moment_text.h"
-#include "ui/course/challenges.h"
-#include "ui/files/lab_file.h"
-#include "ui/text/engine_text.h"
+#include "ui/bridge/share_code.h"
+#include "ui/features/course/challenges.h"
+#include "ui/features/files/lab_file.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -9,8 +9,8 @@
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/verdicts/clauses.h"
 #include "engine/teaching/explain/outlook.h"
-#include "ui/details/answer_words.h"
-#include "ui/text/language.h"
+#include "ui/words/details/answer_words.h"
+#include "ui/words/text/language.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 #include "app/cli/zab_explore.h"
 
 #include "app/cli/common/zab_syntax.h"
-#include "ui/text/property_words.h"
+#include "ui/words/text/property_words.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

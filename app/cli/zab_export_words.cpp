@@ -2,9 +2,9 @@
 // What stands behind "zab export".
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_export.h"
-#include "ui/bridge/moment_text.h"
-#include "ui/text/language.h"
+#include "ui/bridge/share_code.h"
 #include "ui/views/views.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -7,10 +7,10 @@
 #include "engine/core/platform/signals.h"
 #include "engine/core/platform/standard_input.h"
 #include "engine/real_ensemble/incident/incident_json.h"
-#include "ui/incidents/recreation.h"
-#include "ui/incidents/summary.h"
-#include "ui/incidents/tree_listing.h"
-#include "ui/text/language.h"
+#include "ui/words/incidents/recreation.h"
+#include "ui/words/incidents/summary.h"
+#include "ui/words/incidents/tree_listing.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>

@@ -20,7 +20,7 @@
 #include "engine/core/platform/desktop.h"
 #include "engine/core/platform/event_loop.h"
 #include "engine/core/platform/signals.h"
-#include "ui/text/language.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -11,11 +11,11 @@
 #include "engine/script/player/played_branches.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/question.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/transcript.h"
-#include "ui/text/difference_words.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/narration/transcript.h"
+#include "ui/words/text/difference_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

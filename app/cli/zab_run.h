@@ -2,7 +2,7 @@
 // zab run: plays a file and narrates it.
 #pragma once
 
-#include "ui/narration/interest_filter.h"
+#include "ui/words/narration/interest_filter.h"
 
 #include <QStringList>
 

@@ -7,7 +7,7 @@
 #include "engine/core/platform/console.h"
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/signals.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
 #include <QHostAddress>

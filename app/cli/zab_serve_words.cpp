@@ -6,9 +6,9 @@
 #include "engine/runtime/serve/data_dir.h"
 #include "engine/runtime/serve/served_scenario.h"
 #include "engine/script/language/zoo_cfg.h"
-#include "ui/files/files_beside.h"
-#include "ui/files/lab_file.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/files/files_beside.h"
+#include "ui/features/files/lab_file.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
 #include <QHostAddress>

@@ -8,8 +8,8 @@
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/signals.h"
 #include "engine/script/language/fault_lines.h"
-#include "ui/files/whole_file.h"
-#include "ui/text/language.h"
+#include "ui/features/files/whole_file.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

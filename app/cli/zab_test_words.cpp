@@ -4,8 +4,8 @@
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_test.h"
 #include "engine/script/language/words.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/language.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

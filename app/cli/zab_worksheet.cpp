@@ -4,10 +4,10 @@
 #include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_syntax.h"
 #include "engine/core/platform/console.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/language.h"
-#include "ui/text/worksheet_file.h"
-#include "ui/theme/fonts.h"
+#include "ui/drawing/theme/fonts.h"
+#include "ui/features/worksheet/worksheet_file.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/language.h"
 
 #include <QCoreApplication>
 

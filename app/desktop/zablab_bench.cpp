@@ -9,7 +9,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/replay.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/timeline/timeline_view.h"

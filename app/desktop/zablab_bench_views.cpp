@@ -3,7 +3,7 @@
 
 #include "app/desktop/bench_figures.h"
 #include "engine/simulator/lab/lab.h"
-#include "ui/paint/frame_painter.h"
+#include "ui/drawing/paint/frame_painter.h"
 #include "ui/views/kit/motion.h"
 #include "ui/views/views.h"
 #include "ui/widgets/controls/run_plot.h"

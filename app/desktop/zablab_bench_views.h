@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QJsonObject>
 

@@ -3,7 +3,7 @@
 
 #include "app/desktop/bench_figures.h"
 #include "engine/core/platform/console.h"
-#include "ui/text/language.h"
+#include "ui/words/text/language.h"
 #include "ui/views/views.h"
 
 #include <QCommandLineParser>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/web/image_export.h"
 
-#include "ui/export/still_pictures.h"
-#include "ui/files/whole_file.h"
-#include "ui/paint/stage_painter.h"
-#include "ui/paint/svg.h"
+#include "ui/drawing/paint/stage_painter.h"
+#include "ui/drawing/paint/svg.h"
+#include "ui/features/export/still_pictures.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/export_action.h"
 #include "ui/widgets/shell/shell.h"

@@ -4,7 +4,7 @@
 #include "app/desktop/zablab_bench_views.h"
 #include "engine/core/platform/browser.h"
 #include "engine/script/player/played_run.h"
-#include "ui/bridge/moment_text.h"
+#include "ui/bridge/share_code.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"

@@ -3,13 +3,13 @@
 #include "app/web/page_services.h"
 #include "app/web/probe.h"
 #include "engine/core/platform/browser.h"
-#include "ui/course/link.h"
-#include "ui/text/language.h"
-#include "ui/theme/icons.h"
+#include "ui/drawing/theme/icons.h"
+#include "ui/features/course/link.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/window/main_window.h"
+#include "ui/words/text/language.h"
 
 #include <QApplication>
 #include <QDir>

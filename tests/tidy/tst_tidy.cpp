@@ -94,7 +94,7 @@ Problems oneBridge(const SourceFile& file) {
 
 /// Whether the header's source file creates or steps a run.
 bool playsARun(const QString& header) {
-    static const QRegularExpression wrapper("^(engine/(bug_search|script/player|real_ensemble/recreation)/|ui/(bridge/replay|incidents/recreation))");
+    static const QRegularExpression wrapper("^(engine/(bug_search|script/player|real_ensemble/recreation)/|ui/(bridge/replay|words/incidents/recreation))");
     static const QRegularExpression plays(R"(\b(Lab|PlayedRun|Replay) \w+( =|[({])|<(Lab|PlayedRun)>\(|stepInput\(|[pP]layer(\.|->)next\()");
     QFile source(ZAB_SOURCE_DIR "/" + header.chopped(2) + ".cpp");
     return header.contains(wrapper) || (source.open(QIODevice::ReadOnly) && QString::fromUtf8(source.readAll()).contains(plays));
@@ -102,7 +102,7 @@ bool playsARun(const QString& header) {
 
 /// A function can hide a simulation from oneBridge(), so this rule looks behind each include.
 Problems noSimulationInViews(const SourceFile& file) {
-    static const QRegularExpression draws("^ui/(views|scene|paint|timeline|comparison|details|models|narration)/"), include("^#include \"(.+\\.h)\"");
+    static const QRegularExpression draws("^ui/(views|drawing|models|words/(comparison|details|narration))/"), include("^#include \"(.+\\.h)\"");
     if (!file.path.contains(draws)) return {};
     Problems problems;
     const QStringList lines = file.lines();
@@ -341,27 +341,27 @@ QList<NamedRule> rules() {
         {"no simulation in views", noSimulationInViews, {"ui/views/locks/x.cpp", "#include \"engine/teaching/worksheet/worksheet.h\"\n"}},
         {"no threads in widgets", noThreadsInWidgets, {"ui/widgets/hunt/x.h", "QThreadPool m_pool;\n"}},
         {"no nested event loops", noNestedEventLoops, {"ui/widgets/x.cpp", "QInputDialog::getDouble(q);\n"}},
-        {"one platform folder", onePlatformFolder, {"ui/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
-        {"trivial thread-locals", trivialThreadLocals, {"ui/text/x.cpp", "thread_local std::string name;\n"}},
-        {"named operands", namedOperands, {"ui/text/x.cpp", "e.args = {1};\nreturn e.args[0];\n"}},
+        {"one platform folder", onePlatformFolder, {"ui/features/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
+        {"trivial thread-locals", trivialThreadLocals, {"ui/words/text/x.cpp", "thread_local std::string name;\n"}},
+        {"named operands", namedOperands, {"ui/words/text/x.cpp", "e.args = {1};\nreturn e.args[0];\n"}},
         {"no alias of operands", namedOperands, {"tests/x.h", "const auto& operands = e->args;\n"}},
-        {"no numbered operand", namedOperands, {"ui/text/x.cpp", "fields::all(e)[i];\nfields::all(e).at(2);\n"}},
+        {"no numbered operand", namedOperands, {"ui/words/text/x.cpp", "fields::all(e)[i];\nfields::all(e).at(2);\n"}},
         {"one console", oneConsole, {"app/cli/x.cpp", "QTextStream out(stdout);\n"}},
         {"standard library only", standardLibraryOnly, {"engine/zookeeper/zab/x.cpp", "#include <QString>\n"}},
         {"no clock", noClockNoChance, {"engine/simulator/world/x.cpp", "auto t = std::chrono::steady_clock::now();\n"}},
         {"no chance", noClockNoChance, {"engine/simulator/world/x.cpp", "std::uniform_int_distribution<int> d(1, 6);\n"}},
         {"no floating point", noFloatingPoint, {"engine/simulator/world/x.cpp", "double ratio = 0.5;\n"}},
         {"hash order", hashOrder, {"engine/zookeeper/tree/x.h", "std::unordered_map<int, int> m_all;\n"}},
-        {"licence line", licenceLine, {"ui/lens/x.h", "#pragma once\n"}},
-        {"#pragma once", pragmaOnce, {"ui/lens/x.h", spdx + "int x();\n"}},
-        {"no promises", noPromises, {"ui/lens/x.h", "// TO" "DO later\n"}},
+        {"licence line", licenceLine, {"ui/models/lens/x.h", "#pragma once\n"}},
+        {"#pragma once", pragmaOnce, {"ui/models/lens/x.h", spdx + "int x();\n"}},
+        {"no promises", noPromises, {"ui/models/lens/x.h", "// TO" "DO later\n"}},
         {"no machine paths", noMachinePaths, {"README.md", "see /hom" "e/someone/zablab\n"}},
         {"cited sections", citedSections, {"engine/zookeeper/zab/x.h", "// as in \u00a799.9\n"}},
         {"no re-entrancy", noReentrancy, {"ui/widgets/x.cpp", "qApp->processEvents();\n"}},
         {"plot header", plotHeaderInUnitsOnly, {"ui/widgets/x.h", "#include <qcustomplot.h>\n"}},
         {"translated texts", translatedTexts, {"ui/widgets/x.cpp", "label->setText(\"Servers\");\n"}},
-        {"file length", fileLength, {"ui/lens/x.h", QString("\n").repeated(kMaxFileLines + 1)}},
-        {"function length", functionLength, {"ui/lens/x.cpp", "void f() {\n" + QString("    g();\n").repeated(kMaxFunctionLines) + "}\n"}},
+        {"file length", fileLength, {"ui/models/lens/x.h", QString("\n").repeated(kMaxFileLines + 1)}},
+        {"function length", functionLength, {"ui/models/lens/x.cpp", "void f() {\n" + QString("    g();\n").repeated(kMaxFunctionLines) + "}\n"}},
     };
 }
 
@@ -401,6 +401,7 @@ private slots:
         for (const SourceFile& file : allFiles())
             if (file.isCpp()) QVERIFY2(++sources[file.folder()] <= 45, qPrintable(file.folder() + " has more than 45 sources: split it"));
         QVERIFY(QDir(ZAB_SOURCE_DIR "/engine").entryList(QDir::Dirs | QDir::NoDotAndDotDot).size() <= 9);
+        QVERIFY(QDir(ZAB_SOURCE_DIR "/ui").entryList(QDir::Dirs | QDir::NoDotAndDotDot).size() <= 8);
     }
 
     void longFilesExist() {

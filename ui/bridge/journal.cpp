@@ -2,7 +2,7 @@
 #include "ui/bridge/journal.h"
 
 #include "engine/core/files/files.h"
-#include "ui/text/text_ids.h"
+#include "ui/words/text/text_ids.h"
 
 #include <QDir>
 #include <QMutex>

@@ -3,7 +3,7 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/observation_words.h"
+#include "ui/words/text/observation_words.h"
 
 namespace zab {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/cap_models.h"
 
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QCoreApplication>
 

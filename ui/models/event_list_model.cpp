@@ -2,7 +2,7 @@
 #include "ui/models/event_list_model.h"
 
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "engine/simulator/trace/trace.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 
 #include <QAbstractTableModel>
 

@@ -6,7 +6,7 @@
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
 #include "ui/models/row_table.h"
-#include "ui/text/property_words.h"
+#include "ui/words/text/property_words.h"
 
 #include <vector>
 

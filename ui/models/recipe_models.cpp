@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/recipe_models.h"
 
-#include "ui/text/recipe_words.h"
+#include "ui/words/text/recipe_words.h"
 
 #include <algorithm>
 

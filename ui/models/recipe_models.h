@@ -4,7 +4,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "ui/models/row_table.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
 

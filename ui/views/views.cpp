@@ -2,8 +2,6 @@
 #include "ui/views/views.h"
 
 #include "engine/core/base/kind_table.h"
-#include "ui/narration/step_caption.h"
-#include "ui/text/event_text.h"
 #include "ui/views/all/all_view.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
@@ -16,6 +14,8 @@
 #include "ui/views/overview/overview_view.h"
 #include "ui/views/tree/tree_view.h"
 #include "ui/views/writes/writes_view.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
 namespace {

@@ -5,7 +5,7 @@
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/lab/view_kind.h"
 #include "engine/simulator/trace/trace.h"
-#include "ui/scene/stage_options.h"
+#include "ui/drawing/scene/stage_options.h"
 
 namespace zab {
 

@@ -2,11 +2,11 @@
 #include "app/cli/common/zab_files.h"
 
 #include "app/cli/common/zab_warnings.h"
-#include "ui/files/files_beside.h"
-#include "ui/files/lab_file.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/own_translations.h"
-#include "ui/text/text_ids.h"
+#include "ui/features/files/files_beside.h"
+#include "ui/features/files/lab_file.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/own_translations.h"
+#include "ui/words/text/text_ids.h"
 
 #include <QCoreApplication>
 

@@ -2,9 +2,9 @@
 #include "app/cli/common/zab_opened_run.h"
 
 #include "app/cli/common/zab_files.h"
-#include "ui/bridge/moment_text.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/own_translations.h"
+#include "ui/bridge/share_code.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/own_translations.h"
 
 #include <QFileInfo>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/runs/document/document.h"
-#include "ui/export/exported_run.h"
+#include "ui/features/export/exported_run.h"
 
 namespace zab {
 

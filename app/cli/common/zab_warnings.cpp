@@ -5,7 +5,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/console.h"
 #include "engine/script/language/script.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 namespace zab {
 

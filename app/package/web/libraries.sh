@@ -36,7 +36,7 @@ build_qt6-base() {
     # The plugin draws on a 2D canvas, but its build assumes OpenGL.
     sed -i 's/qwasmopenglcontext\./qwasmbackingstore./g' "$plugin/CMakeLists.txt"
     sed -i '/#include.*\(qwasmopenglcontext\|qopengltextureblitter\)/d' "$plugin"/qwasm{integration.cpp,window.h}
-    # QPainter and ui/paint are fast only with the desktop's pixel format, so the canvas gets a converted copy.
+    # QPainter and ui/drawing/paint are fast only with the desktop's pixel format, so the canvas gets a converted copy.
     sed -i -e 's/Format_RGBA8888;/Format_ARGB32_Premultiplied;/; s/DataArray(m_image,/DataArray(converted,/' \
         -e 's/^    QRect imageRect = m_image.rect();$/& const QImage converted = m_image.rgbSwapped();/' \
         "$plugin/qwasmbackingstore.cpp"

@@ -6,7 +6,7 @@
 #include "engine/runtime/serve/serving.h"
 #include "engine/script/language/words.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 namespace zab {
 namespace {

@@ -7,7 +7,7 @@
 #include "engine/runtime/serve/serving.h"
 #include "engine/script/language/fault_lines.h"
 #include "engine/script/language/line_reader.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 #include <algorithm>
 

@@ -3,10 +3,10 @@
 
 #include "engine/runs/document/document.h"
 #include "engine/simulator/lab/view_kind.h"
-#include "ui/files/lab_file.h"
-#include "ui/files/whole_file.h"
-#include "ui/lens/view_state.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/files/lab_file.h"
+#include "ui/features/files/whole_file.h"
+#include "ui/models/lens/view_state.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
 #include <QFile>

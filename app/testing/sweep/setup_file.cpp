@@ -6,8 +6,8 @@
 #include "engine/script/zkcli/exchange.h"
 #include "engine/script/zkcli/input.h"
 #include "engine/zookeeper/tree/paths.h"
-#include "ui/files/lab_file.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/files/lab_file.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
 

@@ -5,7 +5,7 @@
 #include "app/testing/sweep/failure_document.h"
 #include "app/testing/sweep/fault_plan.h"
 #include "engine/core/platform/signals.h"
-#include "ui/files/whole_file.h"
+#include "ui/features/files/whole_file.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -7,7 +7,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/runtime/serve/serving.h"
 #include "engine/script/language/fault_lines.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the engine says to a person, as a value: refusals, errors of scripts, goals that were missed. It is put into words where it is
-// read: the command line says it in English (english), the window in the language of the moment (ui/text/engine_text.h).
+// read: the command line says it in English (english), the window in the language of the moment (ui/words/text/engine_text.h).
 #pragma once
 
 #include <concepts>

@@ -10,7 +10,7 @@
 
 namespace zab {
 
-/// Traces store these numbers, so add new kinds at the end. Each has a row below and one in ui/text/recipe_table.cpp.
+/// Traces store these numbers, so add new kinds at the end. Each has a row below and one in ui/words/text/recipe_table.cpp.
 enum class RecipeKind : std::uint8_t { Lock, ReadWriteLock, Election, Barrier, DoubleBarrier, Queue, Group, Config, Service, Count_ };
 
 /// What the client itself believes. Whether it is right is another question: a paused holder believes that it holds.

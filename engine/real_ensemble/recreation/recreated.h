@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An incident as .lab commands for the simulator, and how the simulated run differs from it. ui/incidents adds the
-// words.
+// An incident as .lab commands for the simulator, and how the simulated run differs from it. ui/words/incidents adds
+// the words.
 #pragma once
 
 #include "engine/core/base/slices.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How an action came out, as a value without words. engine/simulator/verdicts computes it, and ui/text says it.
+// How an action came out, as a value without words. engine/simulator/verdicts computes it, and ui/words/text says it.
 #pragma once
 
 #include "engine/core/base/event.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One sentence about the present state, as a value without words: ui/text/caption_words.h says it.
+// One sentence about the present state, as a value without words: ui/words/text/caption_words.h says it.
 #pragma once
 
 #include "engine/core/base/types.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Why something in a run is as it is, and why it is not otherwise. Values without words: ui/text says them.
+// Why something in a run is as it is, and why it is not otherwise. Values without words: ui/words/text says them.
 #pragma once
 
 #include "engine/simulator/trace/verdict.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run as a page to be filled in: what is done, in order, and what comes of it. Data with all answers;
-// ui/text/worksheet_html.h leaves them out.
+// ui/features/worksheet/worksheet_html.h leaves them out.
 #pragma once
 
 #include "engine/core/base/slices.h"

@@ -4,7 +4,7 @@
 #include "engine/script/player/played_run.h"
 #include "tests/app/zab_process.h"
 #include "tests/engine/script_of.h"
-#include "ui/text/worksheet_html.h"
+#include "ui/features/worksheet/worksheet_html.h"
 
 #include <QtTest>
 

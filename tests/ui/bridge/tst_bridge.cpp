@@ -4,7 +4,7 @@
 #include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 
 #include <QSignalSpy>
 #include <QtTest>

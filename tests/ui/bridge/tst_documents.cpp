@@ -4,11 +4,11 @@
 #include "engine/core/base/prng.h"
 #include "engine/runs/document/document.h"
 #include "tests/engine/teaching/badges/improvisation.h"
-#include "ui/bridge/moment_text.h"
 #include "ui/bridge/replay.h"
-#include "ui/narration/step_caption.h"
-#include "ui/paint/svg.h"
+#include "ui/bridge/share_code.h"
+#include "ui/drawing/paint/svg.h"
 #include "ui/views/views.h"
+#include "ui/words/narration/step_caption.h"
 
 #include <QtTest>
 

@@ -3,7 +3,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "tests/engine/zookeeper/tree/requests.h"
 #include "ui/models/event_list_model.h"
-#include "ui/details/inspection.h"
+#include "ui/words/details/inspection.h"
 #include "ui/models/znode_tree_model.h"
 
 #include <QAbstractItemModelTester>

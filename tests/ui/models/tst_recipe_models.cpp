@@ -4,10 +4,10 @@
 #include "engine/teaching/badges/captions.h"
 #include "engine/script/player/script_player.h"
 #include "tests/engine/script_of.h"
-#include "tests/ui/scene/recipe_samples.h"
-#include "ui/details/inspection.h"
+#include "tests/ui/drawing/scene/recipe_samples.h"
+#include "ui/words/details/inspection.h"
 #include "ui/models/recipe_models.h"
-#include "ui/text/recipe_words.h"
+#include "ui/words/text/recipe_words.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>

@@ -2,8 +2,8 @@
 // The rules that every picture has to keep.
 #pragma once
 
-#include "tests/ui/theme/color_vision.h"
-#include "ui/scene/shapes.h"
+#include "tests/ui/drawing/theme/color_vision.h"
+#include "ui/drawing/scene/shapes.h"
 #include "ui/views/kit/ring.h"
 
 #include <QSet>

@@ -5,8 +5,8 @@
 #include "engine/simulator/lab/lab.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
-#include "ui/details/client_story.h"
-#include "ui/scene/stage_news.h"
+#include "ui/drawing/scene/stage_news.h"
+#include "ui/words/details/client_story.h"
 
 #include <QDirIterator>
 #include <QFile>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The All view: it can be read, its rows stay put, and everything on it is the engine's.
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/event_text.h"
 #include "ui/views/all/all_view.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/stage_words.h"
 
 using namespace zab;
 

@@ -4,7 +4,7 @@
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/bridge/moment_text.h"
+#include "ui/bridge/share_code.h"
 
 using namespace zab;
 

@@ -2,8 +2,8 @@
 // The Election view over random runs: it can be read, and its ballots are the engine's.
 #include "engine/simulator/lab/step_ends.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/stage_words.h"
-#include "ui/theme/server_colors.h"
+#include "ui/drawing/theme/server_colors.h"
+#include "ui/words/text/stage_words.h"
 
 using namespace zab;
 

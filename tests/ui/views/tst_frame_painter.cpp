@@ -2,7 +2,7 @@
 // The quick painter of the window draws the same picture as the painter of the exports, and stays inside its area.
 #include "tests/systems.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/paint/frame_painter.h"
+#include "ui/drawing/paint/frame_painter.h"
 
 using namespace zab;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Situations from unscripted lectures, in the Writes, Tree, Locks, Logs and CAP views.
 #include "tests/ui/views/view_fixture.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/kit/motion.h"
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/recipe_words.h"
 
 using namespace zab;
 

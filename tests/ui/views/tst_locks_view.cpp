@@ -2,10 +2,10 @@
 // The Locks view draws the line, the watches and the notifications that the engine has, and stays legible.
 #include "engine/simulator/lab/lock_cost.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/kit/parts.h"
 #include "ui/views/locks/shown_recipe.h"
+#include "ui/words/text/recipe_words.h"
+#include "ui/words/text/stage_words.h"
 
 using namespace zab;
 

@@ -2,7 +2,7 @@
 // The Logs view over random runs and over each kind of recovery: it can be read, and what it says of an entry is true.
 #include "engine/simulator/trace/event_fields.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/stage_words.h"
+#include "ui/words/text/stage_words.h"
 
 #include <set>
 

@@ -3,8 +3,8 @@
 // are the engine's.
 #include "engine/simulator/world/command.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/stage_words.h"
 
 using namespace zab;
 

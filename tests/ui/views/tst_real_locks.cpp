@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real programs name their znodes as they like, and get their locks wrong. The views and the caption show how.
 #include "tests/ui/views/view_fixture.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/step_caption.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/narration/step_caption.h"
 
 using namespace zab;
 

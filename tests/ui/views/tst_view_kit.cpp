@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What all views share: the colors of candidates, the look of crashed and frozen servers, and shortened texts.
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/text_fit.h"
-#include "ui/theme/server_colors.h"
+#include "ui/drawing/scene/text_fit.h"
+#include "ui/drawing/theme/server_colors.h"
 
 using namespace zab;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Writes view over random runs: it can be read, and its queues and ACK counters are the engine's.
 #include "tests/ui/views/view_fixture.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/stage_words.h"
 
 using namespace zab;
 

@@ -4,10 +4,10 @@
 
 #include "tests/ui/views/legibility.h"
 #include "tests/ui/views/moments.h"
-#include "ui/paint/picture.h"
-#include "ui/paint/stage_painter.h"
-#include "ui/text/language.h"
+#include "ui/drawing/paint/picture.h"
+#include "ui/drawing/paint/stage_painter.h"
 #include "ui/views/views.h"
+#include "ui/words/text/language.h"
 
 #include <QRegularExpression>
 #include <QtTest>

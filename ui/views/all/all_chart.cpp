@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The chart's heading, and the chart itself as shapes for pictures that are made without widgets.
-#include "ui/text/event_text.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/all/all_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/marks.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
 namespace {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/playback/pacing.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/event_text.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/kit/ballot_box.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/folded_servers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -2,7 +2,7 @@
 // The All view: votes, FIFO queues, ACKs, znodes and lock waiters at once, above a chart of the commits.
 #pragma once
 
-#include "ui/scene/run_chart.h"
+#include "ui/drawing/scene/run_chart.h"
 #include "ui/views/kit/parts.h"
 
 namespace zab {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/scene/stage_words.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/session_time.h"
 #include "ui/views/locks/lock_picture.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/scene/stage_words.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/scene/stage_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

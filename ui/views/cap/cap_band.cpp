@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/cap/cap_band.h"
 
-#include "ui/scene/stage_words.h"
-#include "ui/text/eureka_words.h"
 #include "ui/views/cap/cap_answers.h"
 #include "ui/views/cap/cap_listings.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/words/text/eureka_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

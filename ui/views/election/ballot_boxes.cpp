@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/ballot_boxes.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/election/election_controls.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/election/vote_ring.h"
 #include "ui/views/kit/folded_servers.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/election_controls.h"
 
-#include "ui/scene/stage_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

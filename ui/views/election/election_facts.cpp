@@ -4,7 +4,7 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "engine/zookeeper/zab/variants.h"
-#include "ui/text/property_words.h"
+#include "ui/words/text/property_words.h"
 
 #include <map>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/panel_of_step.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/election/vote_comparison.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -2,9 +2,9 @@
 #include "ui/views/election/vote_comparison.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/vote_ring.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/election/votes_in_flight.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

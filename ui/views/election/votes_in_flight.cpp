@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/votes_in_flight.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/words/text/stage_words.h"
 
 #include <set>
 

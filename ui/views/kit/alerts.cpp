@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/alerts.h"
 
-#include "ui/scene/stage_words.h"
-#include "ui/text/caption_words.h"
-#include "ui/text/property_words.h"
+#include "ui/words/text/caption_words.h"
+#include "ui/words/text/property_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

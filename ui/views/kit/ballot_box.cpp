@@ -2,8 +2,8 @@
 #include "ui/views/kit/ballot_box.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/candidates.h"
+#include "ui/words/text/stage_words.h"
 
 #include <map>
 

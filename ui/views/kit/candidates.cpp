@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/candidates.h"
 
-#include "ui/scene/stage_words.h"
-#include "ui/theme/server_colors.h"
+#include "ui/drawing/theme/server_colors.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

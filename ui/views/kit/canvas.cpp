@@ -2,8 +2,8 @@
 #include "ui/views/kit/canvas.h"
 
 #include "engine/simulator/world/command.h"
-#include "ui/scene/text_fit.h"
-#include "ui/theme/server_colors.h"
+#include "ui/drawing/scene/text_fit.h"
+#include "ui/drawing/theme/server_colors.h"
 
 #include <QLineF>
 

@@ -3,7 +3,7 @@
 // text is ever too small: a view drops detail when it has too few em.
 #pragma once
 
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 
 #include <initializer_list>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/fault_mark.h"
 
-#include "ui/text/fault_words.h"
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/fault_words.h"
 
 namespace zab {
 

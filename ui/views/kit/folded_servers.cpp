@@ -2,7 +2,7 @@
 #include "ui/views/kit/folded_servers.h"
 
 #include "engine/simulator/world/command.h"
-#include "ui/scene/stage_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -3,8 +3,8 @@
 
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "engine/zookeeper/zab/quorum.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

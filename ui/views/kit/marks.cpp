@@ -2,9 +2,9 @@
 #include "ui/views/kit/marks.h"
 
 #include "engine/runs/compare/difference.h"
-#include "ui/text/difference_words.h"
-#include "ui/theme/server_colors.h"
+#include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/parts.h"
+#include "ui/words/text/difference_words.h"
 
 namespace zab {
 namespace {

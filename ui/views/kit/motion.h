@@ -2,7 +2,7 @@
 // The one animation of all views. It matches the things of two scenes by their keys, so no view has animation code.
 #pragma once
 
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 
 namespace zab {
 

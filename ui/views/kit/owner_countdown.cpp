@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/owner_countdown.h"
 
-#include "ui/text/verdict_words.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/session_time.h"
+#include "ui/words/text/verdict_words.h"
 
 namespace zab {
 

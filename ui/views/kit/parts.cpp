@@ -3,8 +3,8 @@
 
 #include "engine/simulator/world/command.h"
 #include "engine/zookeeper/wire/codes.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/words/text/stage_words.h"
 
 #include <cmath>
 

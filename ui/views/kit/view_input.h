@@ -4,7 +4,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
-#include "ui/scene/stage_options.h"
+#include "ui/drawing/scene/stage_options.h"
 
 #include <algorithm>
 

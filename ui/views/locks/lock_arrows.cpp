@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Between the rows: who owns which znode, who watches which, and the notifications of the last change. A link between
 // neighbors is a straight arrow. Longer ones share a rail for each znode, so that a herd does not become a tangle.
-#include "ui/scene/stage_words.h"
 #include "ui/views/locks/lock_picture.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lower row: what the clients believe, and their buttons. Also the folds of both rows.
 #include "engine/simulator/world/command.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/real_words.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/locks/lock_picture.h"
+#include "ui/words/text/real_words.h"
+#include "ui/words/text/recipe_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

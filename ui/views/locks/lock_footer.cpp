@@ -2,9 +2,9 @@
 // Below the clients: a warning that two real programs hold the lock, the protected resource, or how many clients a
 // handover wakes with and without the herd.
 #include "engine/simulator/lab/lock_cost.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
+#include "ui/words/text/recipe_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -2,7 +2,7 @@
 #include "ui/views/locks/lock_line.h"
 
 #include "engine/zookeeper/client/recipes/recipe_context.h"
-#include "ui/text/recipe_words.h"
+#include "ui/words/text/recipe_words.h"
 
 #include <unordered_map>
 

@@ -2,8 +2,8 @@
 // The upper row: what the servers have.
 #include "engine/real_ensemble/observed/seen_tree.h"
 #include "engine/zookeeper/client/recipes/recipe_context.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/locks/lock_picture.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

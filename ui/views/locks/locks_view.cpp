@@ -3,10 +3,10 @@
 
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "engine/real_ensemble/observed/seen_tree.h"
-#include "ui/text/recipe_table.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/views/locks/shown_recipe.h"
+#include "ui/words/text/recipe_table.h"
+#include "ui/words/text/recipe_words.h"
 
 #include <cmath>
 

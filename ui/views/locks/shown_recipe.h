@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 
 namespace zab {
 

@@ -2,8 +2,8 @@
 #include "ui/views/logs/log_epochs.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/logs/log_cells.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

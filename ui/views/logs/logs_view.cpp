@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/logs_view.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/ping_pulse.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/views/logs/log_epochs.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -3,11 +3,11 @@
 
 #include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/recipe_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab::overview {
 namespace {

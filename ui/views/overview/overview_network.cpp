@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_network.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/ping_pulse.h"
+#include "ui/words/text/stage_words.h"
 
 #include <cmath>
 #include <set>

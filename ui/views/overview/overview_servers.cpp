@@ -2,11 +2,11 @@
 #include "ui/views/overview/overview_servers.h"
 
 #include "engine/real_ensemble/observed/live_roles.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/verdict_words.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/stage_words.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <cmath>
 

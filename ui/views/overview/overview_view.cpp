@@ -2,10 +2,10 @@
 #include "ui/views/overview/overview_view.h"
 
 #include "engine/simulator/world/command.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/overview/overview_clients.h"
 #include "ui/views/overview/overview_network.h"
 #include "ui/views/overview/overview_servers.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab::overview {
 namespace {

@@ -3,9 +3,9 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/tree/tree_facts.h"
 #include "ui/views/tree/watches.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

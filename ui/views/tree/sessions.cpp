@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/sessions.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/tree_facts.h"
 #include "ui/views/tree/tree_view.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

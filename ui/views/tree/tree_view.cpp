@@ -3,11 +3,11 @@
 
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "engine/real_ensemble/observed/seen_tree.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/sessions.h"
 #include "ui/views/tree/tree_facts.h"
 #include "ui/views/tree/znodes.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -2,9 +2,9 @@
 #include "ui/views/tree/znodes.h"
 
 #include "engine/real_ensemble/observed/seen_tree.h"
-#include "ui/scene/stage_words.h"
-#include "ui/text/real_words.h"
 #include "ui/views/tree/tree_facts.h"
+#include "ui/words/text/real_words.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/ack_counters.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -2,10 +2,10 @@
 #include "ui/views/writes/fifo_queues.h"
 
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/lost_messages.h"
 #include "ui/views/writes/server_contents.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

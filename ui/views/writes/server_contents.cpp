@@ -3,10 +3,10 @@
 
 #include "engine/zookeeper/client/traffic_job.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_view.h"
 
-#include "ui/scene/stage_words.h"
 #include "ui/views/kit/folded_servers.h"
 #include "ui/views/kit/network_sides.h"
 #include "ui/views/writes/ack_counters.h"
 #include "ui/views/writes/fifo_queues.h"
 #include "ui/views/writes/server_contents.h"
 #include "ui/views/writes/write_clients.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {

@@ -3,16 +3,16 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/files/whole_file.h"
-#include "ui/narration/step_caption.h"
-#include "ui/text/caption_words.h"
-#include "ui/text/command_words.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/widgets/authoring/lesson_recorder_editor.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/controls/save_dialog.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/caption_words.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QAction>
 #include <QBoxLayout>

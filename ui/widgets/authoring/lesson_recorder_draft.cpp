@@ -3,11 +3,11 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/files/whole_file.h"
-#include "ui/plans/ensemble_plan.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/files/whole_file.h"
+#include "ui/features/plans/ensemble_plan.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/shell/documents.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QDir>
 #include <QPointer>

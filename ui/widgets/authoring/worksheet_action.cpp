@@ -5,12 +5,12 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/browser.h"
 #include "ui/bridge/lab_client.h"
-#include "ui/files/whole_file.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/worksheet_file.h"
+#include "ui/features/files/whole_file.h"
+#include "ui/features/worksheet/worksheet_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QAction>
 #include <QDir>

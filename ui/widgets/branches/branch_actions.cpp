@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/branches/branch_actions.h"
 
-#include "ui/comparison/comparison_words.h"
-#include "ui/course/curriculum.h"
-#include "ui/text/branch_words.h"
-#include "ui/text/command_words.h"
+#include "ui/features/course/curriculum.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/command_words.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

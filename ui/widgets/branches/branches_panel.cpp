@@ -2,11 +2,11 @@
 #include "ui/widgets/branches/branches_panel.h"
 
 #include "ui/bridge/lab_client.h"
-#include "ui/bridge/moment_text.h"
+#include "ui/bridge/share_code.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/branch_words.h"
 #include "ui/widgets/branches/branch_actions.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/words/text/branch_words.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>

@@ -3,9 +3,9 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/comparison/comparison_words.h"
-#include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <QMouseEvent>
 #include <QTextDocument>

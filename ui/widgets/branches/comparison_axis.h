@@ -2,8 +2,8 @@
 // One axis of time with a track for each of two branches. Its cursor moves both.
 #pragma once
 
-#include "ui/comparison/comparison_scene.h"
-#include "ui/paint/stage_painter.h"
+#include "ui/drawing/paint/stage_painter.h"
+#include "ui/views/comparison/comparison_scene.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -2,14 +2,14 @@
 #include "ui/widgets/branches/comparison_panel.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/comparison/comparison_words.h"
-#include "ui/lens/lens.h"
-#include "ui/text/branch_words.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/branches/comparison_axis.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/shell/actions.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/text/branch_words.h"
 
 #include <QBoxLayout>
 #include <QDialog>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Branches, and comparing two of them.
-#include "ui/comparison/comparison_words.h"
-#include "ui/text/property_words.h"
 #include "ui/widgets/branches/branch_actions.h"
 #include "ui/widgets/branches/branches_panel.h"
 #include "ui/widgets/branches/comparison_panel.h"
 #include "ui/widgets/shell/features.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/text/property_words.h"
 
 #include <algorithm>
 

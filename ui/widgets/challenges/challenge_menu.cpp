@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/challenges/challenge_menu.h"
 
-#include "ui/bridge/moment_text.h"
-#include "ui/course/study_record.h"
-#include "ui/text/engine_text.h"
+#include "ui/bridge/share_code.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -2,7 +2,7 @@
 // Opens the shipped challenges, and records which ones the user has won.
 #pragma once
 
-#include "ui/course/challenges.h"
+#include "ui/features/course/challenges.h"
 
 #include <QObject>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/challenges/goal_bar.h"
 
-#include "ui/details/answer_words.h"
-#include "ui/text/command_words.h"
-#include "ui/text/engine_text.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/details/answer_words.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The presenter view and the phones of a class.
 #include "engine/core/platform/browser.h"
-#include "ui/course/poll.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/classroom/phone_votes.h"
 #include "ui/widgets/classroom/presenter_screens.h"
 #include "ui/widgets/classroom/presenter_window.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/phone_cover.h"
 
-#include "ui/phones/qr_code.h"
+#include "ui/features/phones/qr_code.h"
 #include "ui/widgets/classroom/presenter_window.h"
 
 #include <QApplication>

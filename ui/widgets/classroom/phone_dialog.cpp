@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/phone_dialog.h"
 
-#include "ui/phones/local_addresses.h"
+#include "ui/features/phones/local_addresses.h"
 
 #include <QDialogButtonBox>
 #include <QEvent>

@@ -2,7 +2,7 @@
 #include "ui/widgets/classroom/phone_room.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/phones/phone_server.h"
+#include "ui/features/phones/phone_server.h"
 #include "ui/widgets/classroom/phone_cover.h"
 #include "ui/widgets/classroom/phone_dialog.h"
 #include "ui/widgets/controls/appearance.h"

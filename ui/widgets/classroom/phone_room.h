@@ -3,8 +3,8 @@
 // an address.
 #pragma once
 
-#include "ui/phones/phone_question.h"
-#include "ui/phones/phone_site.h"
+#include "ui/features/phones/phone_question.h"
+#include "ui/features/phones/phone_site.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QElapsedTimer>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/phone_votes.h"
 
-#include "ui/course/poll.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/classroom/phone_room.h"
 #include "ui/widgets/classroom/presenter_window.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 namespace zab {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/presenter_votes.h"
 
-#include "ui/course/poll.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/questions/hand_count.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QProgressBar>
 #include <QSpinBox>

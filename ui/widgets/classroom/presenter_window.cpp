@@ -2,16 +2,16 @@
 #include "ui/widgets/classroom/presenter_window.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/course/lecture_cues.h"
-#include "ui/course/poll.h"
-#include "ui/text/branch_words.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/lecture_cues.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/classroom/class_copy.h"
 #include "ui/widgets/classroom/presenter_votes.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/widgets/shell/actions.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QKeyEvent>
 #include <QScrollArea>

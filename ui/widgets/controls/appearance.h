@@ -2,8 +2,8 @@
 // Theme, text size and language of the whole program, switched at run time and remembered.
 #pragma once
 
-#include "ui/text/language.h"
-#include "ui/theme/theme.h"
+#include "ui/words/text/language.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QObject>
 #include <QString>

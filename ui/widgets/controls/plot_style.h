@@ -2,7 +2,7 @@
 // How every plot of the window looks, apart from its lines and bars.
 #pragma once
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 class QCustomPlot;
 class QHeaderView;

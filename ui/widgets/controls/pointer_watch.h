@@ -2,7 +2,7 @@
 // Tells the lens what is under the pointer in a widget, so that the other views light it up.
 #pragma once
 
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 
 #include <QMouseEvent>
 #include <QPointer>

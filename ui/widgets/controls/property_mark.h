@@ -2,7 +2,7 @@
 // The symbol of a safety property: a disc with a check mark if it holds, a diamond with a cross if it is violated.
 #pragma once
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 class QPainter;
 

@@ -2,7 +2,7 @@
 // The letters of menus, dialogs and panels that a class sees on the projector.
 #pragma once
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QAbstractScrollArea>
 #include <QApplication>

@@ -2,8 +2,8 @@
 // A QCustomPlot over simulated time, with round axes, a line at each fault and a measured band for each outage.
 #pragma once
 
-#include "ui/scene/run_chart.h"
-#include "ui/theme/theme.h"
+#include "ui/drawing/scene/run_chart.h"
+#include "ui/drawing/theme/theme.h"
 
 class QCustomPlot;
 class QWidget;

@@ -2,7 +2,7 @@
 #include "ui/widgets/controls/save_dialog.h"
 
 #include "engine/core/platform/browser.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>

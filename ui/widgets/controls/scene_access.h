@@ -2,7 +2,7 @@
 // Pictures of shapes for screen readers: one child for every drawn thing, with its name and its state.
 #pragma once
 
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 
 #include <QWidget>
 

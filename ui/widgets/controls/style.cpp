@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/controls/style.h"
 
-#include "ui/theme/icons.h"
+#include "ui/drawing/theme/icons.h"
 
 #include <QHash>
 

@@ -2,7 +2,7 @@
 // The look of the standard widgets around the stage: calm cards on a quiet ground.
 #pragma once
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QString>
 

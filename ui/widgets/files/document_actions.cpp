@@ -3,15 +3,15 @@
 
 #include "engine/core/platform/browser.h"
 #include "ui/bridge/lab_client.h"
-#include "ui/bridge/moment_text.h"
+#include "ui/bridge/share_code.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/files/whole_file.h"
-#include "ui/text/branch_words.h"
-#include "ui/text/event_text.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <QAbstractButton>
 #include <QAction>

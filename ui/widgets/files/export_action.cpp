@@ -4,7 +4,7 @@
 #include "engine/core/platform/browser.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/files/whole_file.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/controls/save_dialog.h"

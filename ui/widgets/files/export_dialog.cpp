@@ -4,7 +4,7 @@
 #include "engine/core/platform/browser.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/script/language/script.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

@@ -2,8 +2,8 @@
 #include "ui/widgets/files/share_codes.h"
 
 #include "engine/core/platform/browser.h"
-#include "ui/bridge/moment_text.h"
-#include "ui/course/link.h"
+#include "ui/bridge/share_code.h"
+#include "ui/features/course/link.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QClipboard>

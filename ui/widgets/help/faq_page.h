@@ -2,7 +2,7 @@
 // "Questions people ask": a searchable list, the answer, and the way to the moment of a run that shows it.
 #pragma once
 
-#include "ui/course/faq.h"
+#include "ui/features/course/faq.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/help/legend_dialog.h"
 
-#include "ui/paint/stage_painter.h"
-#include "ui/scene/shape_builder.h"
-#include "ui/scene/stage_words.h"
-#include "ui/theme/server_colors.h"
-#include "ui/timeline/timeline_pen.h"
+#include "ui/drawing/paint/stage_painter.h"
+#include "ui/drawing/scene/shape_builder.h"
+#include "ui/words/text/stage_words.h"
+#include "ui/drawing/theme/server_colors.h"
+#include "ui/views/timeline/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
 
 #include <QDialogButtonBox>

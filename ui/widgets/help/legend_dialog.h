@@ -2,7 +2,7 @@
 // What colours and signs on the stage mean, drawn by the same code as the stage.
 #pragma once
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QDialog>
 

@@ -2,7 +2,7 @@
 #include "ui/widgets/help/manual_window.h"
 
 #include "engine/core/platform/browser.h"
-#include "ui/theme/fonts.h"
+#include "ui/drawing/theme/fonts.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/shell/system_keys.h"

@@ -4,7 +4,7 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/tree/paths.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
 namespace {

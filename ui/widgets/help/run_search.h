@@ -4,8 +4,8 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
-#include "ui/lens/lens.h"
-#include "ui/search/search_words.h"
+#include "ui/features/search/search_words.h"
+#include "ui/models/lens/lens.h"
 
 #include <QDeadlineTimer>
 #include <QHash>

@@ -3,12 +3,12 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/text/event_text.h"
 
 #include <QFileInfo>
 #include <QHeaderView>

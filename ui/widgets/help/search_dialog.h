@@ -3,7 +3,7 @@
 // typed it lists the lessons.
 #pragma once
 
-#include "ui/search/search_index.h"
+#include "ui/features/search/search_index.h"
 #include "ui/widgets/help/run_search.h"
 #include "ui/widgets/shell/documents.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/home/home_card.h"
 
-#include "ui/theme/icons.h"
+#include "ui/drawing/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
 
 #include <QPainter>

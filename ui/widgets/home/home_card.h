@@ -2,7 +2,7 @@
 // A large button of Home: a title, a line below it and, for a topic, a tinted picture above.
 #pragma once
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QAbstractButton>
 

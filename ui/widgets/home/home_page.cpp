@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/home/home_page.h"
 
-#include "ui/course/study_record.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"

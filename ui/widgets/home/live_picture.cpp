@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/home/live_picture.h"
 
-#include "ui/scene/stage_words.h"
-#include "ui/theme/icons.h"
-#include "ui/theme/server_colors.h"
+#include "ui/drawing/theme/icons.h"
+#include "ui/drawing/theme/server_colors.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/words/text/stage_words.h"
 
 #include <QPainter>
 #include <QToolButton>

@@ -2,7 +2,7 @@
 // What chaos is asked for: which seeds, how large, how long.
 #pragma once
 
-#include "ui/plans/hunt_plan.h"
+#include "ui/features/plans/hunt_plan.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 // What the explorer is asked for: where it begins, which faults it may use, when it is enough.
 #pragma once
 
-#include "ui/plans/hunt_plan.h"
+#include "ui/features/plans/hunt_plan.h"
 
 #include <QWidget>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/hunt/hunt_dialog.h"
 
-#include "ui/text/engine_text.h"
-#include "ui/text/property_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/property_words.h"
 #include "ui/widgets/controls/tick_menu.h"
 #include "ui/widgets/hunt/chaos_page.h"
 #include "ui/widgets/hunt/explore_page.h"

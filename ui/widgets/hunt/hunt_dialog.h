@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/bridge/hunt_client.h"
-#include "ui/plans/hunt_plan.h"
+#include "ui/features/plans/hunt_plan.h"
 
 #include <QDialog>
 

@@ -3,11 +3,11 @@
 
 #include "engine/zookeeper/storage/data_file_name.h"
 #include "ui/bridge/observed_client.h"
-#include "ui/incidents/recreation.h"
-#include "ui/text/engine_text.h"
 #include "ui/widgets/incidents/summary_panel.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/timeline/timeline_view.h"
+#include "ui/words/incidents/recreation.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QDir>
 #include <QFileInfo>

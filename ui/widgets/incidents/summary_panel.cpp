@@ -2,11 +2,11 @@
 #include "ui/widgets/incidents/summary_panel.h"
 
 #include "ui/bridge/observed_client.h"
-#include "ui/incidents/lesson_links.h"
-#include "ui/text/real_words.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/inspect/evidence_html.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/incidents/lesson_links.h"
+#include "ui/words/text/real_words.h"
 
 #include <QClipboard>
 #include <QFileInfo>

@@ -2,8 +2,8 @@
 // The side drawer with an incident's summary. A click on a statement goes to its moment and shows its lines.
 #pragma once
 
-#include "ui/incidents/summary.h"
 #include "ui/widgets/controls/text_drawer.h"
+#include "ui/words/incidents/summary.h"
 
 namespace zab {
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/answer_page.h"
 
-#include "ui/course/curriculum.h"
-#include "ui/details/answer_words.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
+#include "ui/features/course/curriculum.h"
 #include "ui/widgets/inspect/drawer_html.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/details/answer_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QRegularExpression>
 

@@ -4,7 +4,7 @@
 
 #include "engine/runs/document/branch_info.h"
 #include "ui/bridge/explainer_client.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 
 #include <QUrl>
 

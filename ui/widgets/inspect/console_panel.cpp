@@ -7,8 +7,8 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
 
 #include <QKeyEvent>

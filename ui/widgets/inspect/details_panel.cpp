@@ -3,12 +3,6 @@
 
 #include "engine/simulator/lab/milestone.h"
 #include "ui/bridge/observed_client.h"
-#include "ui/details/answer_words.h"
-#include "ui/details/evidence_of.h"
-#include "ui/narration/narrator.h"
-#include "ui/text/event_text.h"
-#include "ui/text/observation_words.h"
-#include "ui/text/property_words.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/inspect/drawer_html.h"
 #include "ui/widgets/inspect/evidence_html.h"
@@ -16,6 +10,12 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/details/answer_words.h"
+#include "ui/words/details/evidence_of.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/observation_words.h"
+#include "ui/words/text/property_words.h"
 
 #include <QFile>
 #include <QTextBrowser>

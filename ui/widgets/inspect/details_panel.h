@@ -2,9 +2,9 @@
 // The details drawer: a short answer to "why?" first. State, events and ZooKeeper's source are folded below it.
 #pragma once
 
-#include "ui/details/inspection.h"
 #include "ui/widgets/controls/text_drawer.h"
 #include "ui/widgets/inspect/answer_page.h"
+#include "ui/words/details/inspection.h"
 
 #include <QSet>
 #include <QTimer>

@@ -3,8 +3,8 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/event_text.h"
-#include "ui/timeline/pointing.h"
+#include "ui/words/text/event_text.h"
+#include "ui/views/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/pointer_watch.h"

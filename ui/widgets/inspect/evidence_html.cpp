@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/evidence_html.h"
 
-#include "ui/text/real_words.h"
+#include "ui/words/text/real_words.h"
 
 #include <QRegularExpression>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/real_ensemble/observed/evidence.h"
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 namespace zab {
 

@@ -3,7 +3,7 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/property_mark.h"
 

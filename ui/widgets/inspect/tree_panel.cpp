@@ -2,9 +2,9 @@
 #include "ui/widgets/inspect/tree_panel.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
-#include "ui/text/event_text.h"
-#include "ui/timeline/pointing.h"
+#include "ui/models/lens/lens.h"
+#include "ui/words/text/event_text.h"
+#include "ui/views/timeline/pointing.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/pointer_watch.h"
 

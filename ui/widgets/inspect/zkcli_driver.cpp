@@ -3,8 +3,8 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
-#include "ui/plans/request_plan.h"
+#include "ui/features/plans/request_plan.h"
+#include "ui/models/lens/lens.h"
 
 #include <algorithm>
 

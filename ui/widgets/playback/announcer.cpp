@@ -2,12 +2,12 @@
 #include "ui/widgets/playback/announcer.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/comparison/comparison_words.h"
-#include "ui/narration/step_caption.h"
-#include "ui/text/caption_words.h"
-#include "ui/text/event_text.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/caption_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <QAccessibleWidget>
 

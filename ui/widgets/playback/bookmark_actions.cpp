@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/bookmark_actions.h"
 
-#include "ui/text/event_text.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/event_text.h"
 
 #include <QInputDialog>
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/caption_bar.h"
 
-#include "ui/comparison/comparison_words.h"
-#include "ui/narration/step_caption.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/scrubber.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/narration/step_caption.h"
 
 #include <QBoxLayout>
 #include <QEvent>

@@ -2,10 +2,10 @@
 #include "ui/widgets/playback/scrubber.h"
 
 #include "engine/core/base/event_traits.h"
-#include "ui/narration/narrator.h"
-#include "ui/text/command_words.h"
-#include "ui/text/event_text.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <QMouseEvent>
 #include <QPainter>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/core/base/event.h"
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QSlider>
 

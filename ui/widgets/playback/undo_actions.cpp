@@ -2,8 +2,8 @@
 #include "ui/widgets/playback/undo_actions.h"
 
 #include "ui/bridge/lab_client.h"
-#include "ui/text/command_words.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/command_words.h"
 
 namespace zab {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/hand_count.h"
 
-#include "ui/course/poll.h"
+#include "ui/features/course/poll.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lessons, their questions, and studying alone.
-#include "ui/course/poll.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/property_words.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/option_row.h"
@@ -10,6 +8,8 @@
 #include "ui/widgets/questions/question_actions.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/features.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/property_words.h"
 
 #include <QFileInfo>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/lesson_menus.h"
 
-#include "ui/course/study_record.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QFileInfo>
 

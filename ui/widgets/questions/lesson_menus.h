@@ -2,7 +2,7 @@
 // The lessons by topic, with the finished ones marked, and what to do at the end of one.
 #pragma once
 
-#include "ui/course/curriculum.h"
+#include "ui/features/course/curriculum.h"
 
 #include <QObject>
 

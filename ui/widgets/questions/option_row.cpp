@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/option_row.h"
 
-#include "ui/course/poll.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/questions/hand_count.h"
@@ -10,6 +9,7 @@
 #include "ui/widgets/questions/question_actions.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QHBoxLayout>
 #include <QSpinBox>

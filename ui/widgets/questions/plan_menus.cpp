@@ -2,12 +2,12 @@
 #include "ui/widgets/questions/plan_menus.h"
 
 #include "engine/core/platform/error_text.h"
-#include "ui/files/whole_file.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QDir>
 

@@ -2,7 +2,7 @@
 // The lesson plans as menus, and the clock of the class: of the plan that was begun, else of the open lesson.
 #pragma once
 
-#include "ui/course/curriculum.h"
+#include "ui/features/course/curriculum.h"
 #include "ui/widgets/shell/action_spec.h"
 
 #include <QElapsedTimer>

@@ -2,14 +2,14 @@
 #include "ui/widgets/questions/question_actions.h"
 
 #include "engine/teaching/quiz/quiz.h"
-#include "ui/course/poll.h"
-#include "ui/text/command_words.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/engine_text.h"
 
 namespace zab {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/study_mode.h"
 
-#include "ui/course/poll.h"
-#include "ui/course/study_record.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/course/poll.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QSettings>
 

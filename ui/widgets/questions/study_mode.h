@@ -2,7 +2,7 @@
 // Studying alone: a question waits for the student's answer, a wrong answer gets a hint first, and comes back later.
 #pragma once
 
-#include "ui/course/curriculum.h"
+#include "ui/features/course/curriculum.h"
 
 #include <QObject>
 

@@ -4,7 +4,7 @@
 #include "engine/simulator/world/command.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/tick_menu.h"
 #include "ui/widgets/recipes/cap_setup.h"

@@ -3,7 +3,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/compared_cells.h"
 #include "ui/widgets/controls/plot_style.h"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Locks view and the CAP view.
-#include "ui/details/recipe_inspection.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/inspect/details_panel.h"
@@ -10,6 +9,7 @@
 #include "ui/widgets/shell/features.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/details/recipe_inspection.h"
 
 #include <QBoxLayout>
 #include <QFrame>

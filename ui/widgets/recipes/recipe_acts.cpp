@@ -4,11 +4,11 @@
 #include "engine/runs/compare/difference.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/plans/contest_plan.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
-#include "ui/text/recipe_words.h"
-#include "ui/theme/icons.h"
+#include "ui/features/plans/contest_plan.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/recipe_words.h"
+#include "ui/drawing/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
 
 #include <QInputDialog>

@@ -2,9 +2,9 @@
 #include "ui/widgets/recipes/recipe_comparison.h"
 
 #include "engine/runs/compare/difference.h"
-#include "ui/paint/stage_painter.h"
-#include "ui/scene/recipe_compare.h"
-#include "ui/text/recipe_words.h"
+#include "ui/drawing/paint/stage_painter.h"
+#include "ui/drawing/scene/recipe_compare.h"
+#include "ui/words/text/recipe_words.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

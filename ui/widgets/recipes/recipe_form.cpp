@@ -4,8 +4,8 @@
 #include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/recipe_table.h"
 #include "ui/widgets/controls/frame_button.h"
+#include "ui/words/text/recipe_table.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -2,7 +2,7 @@
 // The form that starts a recipe: which one, where, how many clients take part, and its options.
 #pragma once
 
-#include "ui/plans/contest_plan.h"
+#include "ui/features/plans/contest_plan.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -2,12 +2,12 @@
 #include "ui/widgets/recipes/recipe_futures.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/recipe_words.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/compared_cells.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"
+#include "ui/words/text/recipe_words.h"
 
 #include <QGridLayout>
 #include <QHeaderView>

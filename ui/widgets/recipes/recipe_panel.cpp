@@ -3,9 +3,9 @@
 
 #include "engine/runs/compare/difference.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
-#include "ui/text/event_text.h"
-#include "ui/text/recipe_words.h"
+#include "ui/models/lens/lens.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/recipe_words.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/models/recipe_models.h"
-#include "ui/plans/contest_plan.h"
+#include "ui/features/plans/contest_plan.h"
 #include "ui/widgets/recipes/recipe_acts.h"
 #include "ui/widgets/recipes/table_panel.h"
 

@@ -4,7 +4,7 @@
 
 #include "engine/simulator/lab/cluster_view.h"
 #include "ui/models/recipe_models.h"
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QWidget>
 

@@ -4,10 +4,9 @@
 #include "engine/zookeeper/tree/paths.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
-#include "ui/plans/request_plan.h"
-#include "ui/text/event_text.h"
-#include "ui/theme/icons.h"
+#include "ui/drawing/theme/icons.h"
+#include "ui/features/plans/request_plan.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/sandbox/request_editor.h"
@@ -15,6 +14,7 @@
 #include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/menu_commands.h"
+#include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
 #include <QMenu>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/simulator/world/command.h"
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>

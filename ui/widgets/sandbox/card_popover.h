@@ -2,7 +2,7 @@
 // A small box of controls that stays with one card of the view.
 #pragma once
 
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 
 #include <QFrame>
 

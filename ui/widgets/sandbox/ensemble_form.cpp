@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/ensemble_form.h"
 
-#include "ui/theme/theme.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QLabel>
 #include <QPainter>

@@ -2,7 +2,7 @@
 // The fields of a new ensemble. None comes or goes with a choice.
 #pragma once
 
-#include "ui/plans/ensemble_plan.h"
+#include "ui/features/plans/ensemble_plan.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>

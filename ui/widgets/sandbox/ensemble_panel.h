@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/runtime/host/batch.h"
-#include "ui/plans/ensemble_plan.h"
+#include "ui/features/plans/ensemble_plan.h"
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"
 

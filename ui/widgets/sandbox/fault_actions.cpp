@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/fault_actions.h"
 
-#include "ui/plans/side_plan.h"
-#include "ui/text/command_words.h"
-#include "ui/text/event_text.h"
+#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <QMenu>
 

@@ -3,11 +3,11 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/phones/local_addresses.h"
-#include "ui/text/event_text.h"
+#include "ui/features/phones/local_addresses.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/event_text.h"
 
 #include <QAction>
 #include <QCheckBox>

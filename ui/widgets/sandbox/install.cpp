@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the user does to an ensemble: requests, faults, set-up and real clients.
 #include "engine/core/platform/browser.h"
-#include "ui/plans/side_plan.h"
+#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/sandbox/call_actions.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"

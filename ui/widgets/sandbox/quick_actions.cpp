@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/quick_actions.h"
 
-#include "ui/text/event_text.h"
 #include "ui/widgets/sandbox/call_actions.h"
 #include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
 namespace {

@@ -2,7 +2,7 @@
 // Write, Read, Watch, Lock, Release and Add client: one click each, with no dialog.
 #pragma once
 
-#include "ui/plans/request_plan.h"
+#include "ui/features/plans/request_plan.h"
 
 #include <QObject>
 

@@ -4,12 +4,12 @@
 #include "engine/script/language/script.h"
 #include "engine/zookeeper/ops/create.h"
 #include "engine/zookeeper/tree/paths.h"
-#include "ui/plans/request_plan.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/event_text.h"
-#include "ui/theme/icons.h"
+#include "ui/drawing/theme/icons.h"
+#include "ui/features/plans/request_plan.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>

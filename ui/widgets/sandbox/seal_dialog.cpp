@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/seal_dialog.h"
 
-#include "ui/text/property_words.h"
+#include "ui/words/text/property_words.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

@@ -2,7 +2,7 @@
 // Chooses the rules of the protocol that a new run does without.
 #pragma once
 
-#include "ui/plans/seal_plan.h"
+#include "ui/features/plans/seal_plan.h"
 
 #include <QDialog>
 

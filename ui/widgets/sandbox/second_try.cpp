@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/second_try.h"
 
-#include "ui/plans/side_plan.h"
-#include "ui/text/event_text.h"
+#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/event_text.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // Sends a planned request. If a cut link dooms it only because of its timing, offers to try it at a better time.
 #pragma once
 
-#include "ui/plans/request_plan.h"
+#include "ui/features/plans/request_plan.h"
 
 #include <QObject>
 

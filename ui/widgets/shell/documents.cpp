@@ -4,15 +4,15 @@
 #include "engine/core/platform/browser.h"
 #include "engine/runtime/host/batch.h"
 #include "ui/bridge/lab_client.h"
-#include "ui/bridge/moment_text.h"
+#include "ui/bridge/share_code.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/files/files_beside.h"
-#include "ui/files/lab_file.h"
-#include "ui/files/whole_file.h"
+#include "ui/features/files/files_beside.h"
+#include "ui/features/files/lab_file.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/models/property_model.h"
-#include "ui/text/engine_text.h"
-#include "ui/text/own_translations.h"
-#include "ui/text/text_ids.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/own_translations.h"
+#include "ui/words/text/text_ids.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -2,8 +2,8 @@
 #include "ui/widgets/shell/shell.h"
 
 #include "engine/core/base/phrases.h"
-#include "ui/files/whole_file.h"
-#include "ui/text/engine_text.h"
+#include "ui/features/files/whole_file.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QDir>
 #include <QMenuBar>

@@ -2,7 +2,7 @@
 // The stage for screen readers.
 #include "ui/widgets/controls/scene_access.h"
 #include "ui/widgets/stage/stage_private.h"
-#include "ui/scene/stage_words.h"
+#include "ui/words/text/stage_words.h"
 
 #include <QMenu>
 

@@ -4,8 +4,8 @@
 #include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
-#include "ui/scene/stage_news.h"
+#include "ui/models/lens/lens.h"
+#include "ui/drawing/scene/stage_news.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/stage/stage_view.h"
 

@@ -2,9 +2,9 @@
 // Between the stage and the rest of the window: views and decisions in, clicks and commands out.
 #pragma once
 
-#include "ui/details/client_story.h"
-#include "ui/lens/lens.h"
-#include "ui/scene/stage_options.h"
+#include "ui/words/details/client_story.h"
+#include "ui/models/lens/lens.h"
+#include "ui/drawing/scene/stage_options.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QObject>

@@ -3,15 +3,15 @@
 
 #include "engine/script/language/script.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/comparison/comparison_words.h"
-#include "ui/narration/step_caption.h"
-#include "ui/text/branch_words.h"
-#include "ui/text/event_text.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/widgets/stage/stage_view.h"
+#include "ui/words/comparison/comparison_words.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/event_text.h"
 
 #include <QAction>
 #include <QStyle>

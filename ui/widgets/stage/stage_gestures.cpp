@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Dragging a client onto a server, and choosing the sides of a partition. Both work on the cards of any view.
-#include "ui/scene/stage_words.h"
 #include "ui/widgets/stage/stage_private.h"
+#include "ui/words/text/stage_words.h"
 
 #include <QPainter>
 

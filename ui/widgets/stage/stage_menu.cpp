@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What can be done to a thing on the stage.
 #include "ui/views/views.h"
-#include "ui/scene/stage_words.h"
-#include "ui/theme/icons.h"
+#include "ui/words/text/stage_words.h"
+#include "ui/drawing/theme/icons.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/stage/menu_commands.h"
 #include "ui/widgets/stage/stage_private.h"

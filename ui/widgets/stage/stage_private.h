@@ -2,8 +2,8 @@
 // What the parts of StageView share: the picture, and what the mouse and the keyboard are doing.
 #pragma once
 
-#include "ui/paint/frame_painter.h"
-#include "ui/plans/side_plan.h"
+#include "ui/drawing/paint/frame_painter.h"
+#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/step_motion.h"
 

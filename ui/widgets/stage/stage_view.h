@@ -6,8 +6,8 @@
 #include "engine/simulator/lab/view_kind.h"
 #include "engine/simulator/trace/trace.h"
 #include "engine/simulator/world/command.h"
-#include "ui/scene/stage_options.h"
-#include "ui/theme/theme.h"
+#include "ui/drawing/scene/stage_options.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QWidget>
 

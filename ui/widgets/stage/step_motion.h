@@ -2,7 +2,7 @@
 // The clock of the motion between two steps.
 #pragma once
 
-#include "ui/scene/shapes.h"
+#include "ui/drawing/scene/shapes.h"
 
 #include <QElapsedTimer>
 

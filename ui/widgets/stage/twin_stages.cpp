@@ -2,12 +2,12 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 #include "ui/bridge/trace_feed.h"
-#include "ui/comparison/comparison_words.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_frame.h"
 #include "ui/widgets/stage/stage_view.h"
+#include "ui/words/comparison/comparison_words.h"
 
 #include <QAction>
 #include <QMouseEvent>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/simulator/lab/view_kind.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

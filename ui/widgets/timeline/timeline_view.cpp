@@ -3,7 +3,7 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/paint/timeline_painter.h"
+#include "ui/drawing/paint/timeline_painter.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/pointer_watch.h"
 #include "ui/widgets/controls/scene_access.h"

@@ -3,8 +3,8 @@
 // other follows.
 #pragma once
 
-#include "ui/paint/stage_painter.h"
-#include "ui/timeline/timeline_scene.h"
+#include "ui/drawing/paint/stage_painter.h"
+#include "ui/views/timeline/timeline_scene.h"
 #include "ui/widgets/shell/workbench.h"
 
 #include <QWidget>

@@ -2,7 +2,7 @@
 #include "ui/widgets/window/preferences.h"
 
 #include "engine/core/platform/browser.h"
-#include "ui/theme/fonts.h"
+#include "ui/drawing/theme/fonts.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QSettings>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecturer's own file in the real window: its lines `translate` count, and it becomes a worksheet with its key.
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/text/engine_text.h"
 #include "ui/widgets/authoring/worksheet_action.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QAction>
 #include <QFileDialog>

@@ -2,7 +2,7 @@
 // Challenges in the window: each one is won with the clicks that its last hint describes.
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
-#include "ui/course/study_record.h"
+#include "ui/features/course/study_record.h"
 
 #include <QClipboard>
 #include <QLabel>

@@ -5,7 +5,7 @@
 #include "tests/ui/widgets/questions/question_window.h"
 #include "tests/waiting.h"
 #include "ui/bridge/journal.h"
-#include "ui/lens/view_state.h"
+#include "ui/models/lens/view_state.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/export_action.h"
 

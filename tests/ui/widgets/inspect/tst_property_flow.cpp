@@ -5,7 +5,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/text/property_words.h"
+#include "ui/words/text/property_words.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/property_panel.h"
 #include "ui/widgets/playback/run_actions.h"

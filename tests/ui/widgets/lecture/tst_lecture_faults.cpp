@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A crash, a partition and a dragged client do what the picture implies, through the real window.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
-#include "ui/text/branch_words.h"
+#include "ui/words/text/branch_words.h"
 
 using namespace zab;
 

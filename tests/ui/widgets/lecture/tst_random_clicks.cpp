@@ -3,8 +3,8 @@
 // when it replays the saved document. ZAB_SEED=N runs one seed, and ZAB_ALL=1 runs many.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/bridge/replay.h"
-#include "ui/narration/step_caption.h"
 #include "ui/views/views.h"
+#include "ui/words/narration/step_caption.h"
 
 #include <QRegularExpression>
 #include <QTabBar>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecturer wants steady traffic with everything on one screen, and crashes servers while it runs.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
-#include "ui/text/event_text.h"
 #include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/plot_panel.h"
+#include "ui/words/text/event_text.h"
 
 #include <QLineEdit>
 

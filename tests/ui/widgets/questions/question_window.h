@@ -4,7 +4,7 @@
 
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/course/poll.h"
+#include "ui/features/course/poll.h"
 #include "ui/widgets/questions/option_tile.h"
 
 namespace zab {

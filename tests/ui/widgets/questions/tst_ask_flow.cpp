@@ -3,7 +3,7 @@
 #include "engine/teaching/quiz/quiz.h"
 #include "tests/engine/teaching/quiz/quiz_states.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/text/engine_text.h"
+#include "ui/words/text/engine_text.h"
 
 using namespace zab;
 

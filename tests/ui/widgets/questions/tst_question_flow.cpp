@@ -3,13 +3,13 @@
 #include "tests/ui/widgets/classroom/phone_clients.h"
 #include "tests/ui/widgets/questions/question_window.h"
 #include "tests/waiting.h"
-#include "ui/course/curriculum.h"
-#include "ui/narration/step_caption.h"
+#include "ui/features/course/curriculum.h"
 #include "ui/widgets/classroom/class_copy.h"
 #include "ui/widgets/classroom/phone_room.h"
 #include "ui/widgets/classroom/presenter_screens.h"
 #include "ui/widgets/classroom/presenter_window.h"
 #include "ui/widgets/questions/plan_menus.h"
+#include "ui/words/narration/step_caption.h"
 
 #include <QAccessible>
 #include <QMenu>

@@ -2,7 +2,7 @@
 // Alone at home, through the real window: a question waits, a hint comes before the answer, and what was wrong comes
 // back.
 #include "tests/ui/widgets/questions/question_window.h"
-#include "ui/course/study_record.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
 

@@ -5,7 +5,7 @@
 #include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
+#include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/recipes/cap_panel.h"
 #include "ui/widgets/recipes/cap_setup.h"

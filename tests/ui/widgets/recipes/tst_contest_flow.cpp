@@ -2,7 +2,7 @@
 // Contests through the real window: every recipe is started by the form, its acts are tried, and whoever dies stands in line until its session is over.
 #include "tests/ui/widgets/recipes/recipe_window.h"
 #include "tests/waiting.h"
-#include "ui/text/recipe_words.h"
+#include "ui/words/text/recipe_words.h"
 #include "ui/widgets/recipes/recipe_form.h"
 
 #include <QAction>

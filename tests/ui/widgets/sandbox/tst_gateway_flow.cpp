@@ -2,7 +2,7 @@
 // A real client at the window's gateway: it is served at the pace of the lab, and what it has sent is part of the run.
 #include "engine/zookeeper/wire/jute.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/timeline/timeline.h"
+#include "ui/views/timeline/timeline.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/sandbox/gateway_panel.h"
 #include "ui/widgets/shell/documents.h"

@@ -2,8 +2,8 @@
 // What is seen is the answer: the letters that the real window paints, on a desk and on a projector.
 #include "engine/script/language/script.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/text/recipe_words.h"
 #include "ui/widgets/shell/documents.h"
+#include "ui/words/text/recipe_words.h"
 
 using namespace zab;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a lecturer does, through the real window: an election by steps, a crash and a recovery by clicks, back and forth.
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/text/event_text.h"
+#include "ui/words/text/event_text.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/event_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"

@@ -3,7 +3,7 @@
 #include "tests/app/zab_process.h"
 #include "tests/systems.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/theme/fonts.h"
+#include "ui/drawing/theme/fonts.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
 

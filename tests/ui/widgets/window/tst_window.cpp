@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a lecturer relies on without thinking of it: nothing jumps, questions come before answers, answers say yes or no.
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/details/inspection.h"
+#include "ui/words/details/inspection.h"
 #include "ui/widgets/controls/calm_menu.h"
 #include "ui/widgets/help/legend_dialog.h"
 #include "ui/widgets/inspect/console_panel.h"

@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Captions: each in a run of its own, word for word; all against the engine in random runs; when one comes and goes.
+#include "engine/teaching/badges/captioner.h"
+#include "engine/teaching/badges/situations.h"
+#include "tests/engine/script_of.h"
+#include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/engine/teaching/badges/judge.h"
+#include "ui/words/text/caption_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/language.h"
+
+#include <QDir>
+#include <QFile>
+#include <QRegularExpression>
+#include <QtTest>
+
+#include <map>
+#include <set>
+
+using namespace zab;
+using namespace zab::tests;
+using caption::kSituations;
+
+namespace {
+
+/// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the caption at the end, or where
+/// "# The proof" begins.
+const QString kRuns = QStringLiteral(ZAB_SOURCE_DIR "/tests/engine/teaching/badges/runs/");
+
+std::string contentOf(const QString& path) {
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly)) qFatal("%s is missing", qPrintable(path));
+    return file.readAll().toStdString();
+}
+
+void give(Lab& lab, const std::string& line) {
+    const auto parsed = parseLine(line, lab.scenario());
+    if (const auto* statement = std::get_if<Statement>(&parsed)) lab.execute(std::get<Command>(statement->what), line);
+}
+
+/// Has every caption judged that holds, also those that a more instructive one hides.
+struct Audience {
+    std::set<std::string_view> situations;
+    std::map<CaptionId, Caption> sentences;
+    QMap<CaptionId, QString> refuted;
+    SimTime told, untold;
+
+    void look(const Lab& lab, const QString& run) {
+        const ClusterView view = lab.view();
+        const caption::Facts facts(lab, view);
+        if (view.now > m_then)
+            (std::ranges::any_of(m_before, [](const auto& said) { return said.has_value(); }) ? told : untold) +=
+                view.now - m_then;
+        m_then = view.now;
+        for (std::size_t i = 0; i < m_before.size(); ++i) {
+            const caption::Said said = kSituations[i].of(facts);
+            const bool isNew = std::exchange(m_before[i], said) != said;
+            if (!said) continue;
+            situations.insert(kSituations[i].name);
+            sentences.emplace(said->id, *said);
+            const Judge judge(lab, *said);
+            const char* fault = !judge.isTrue() ? "is false" : nullptr;
+            if (!fault && isNew && !judge.comesTrue()) fault = "turns out false";
+            if (fault && !refuted.contains(said->id))
+                refuted[said->id] =
+                    QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(captionText(*said, MyIds()), fault);
+        }
+    }
+
+    void watchScript(OwnPlayer& player, const QString& run) {
+        for (m_steps = 0; !player.atEnd(); glance(player.lab(), run))
+            if (player.next() == Unit::Failed)
+                qFatal("%s: %s", qPrintable(run), qPrintable(engineSentence(player.problem())));
+        look(player.lab(), run);
+    }
+
+    void watchFor(Lab& lab, SimTime span, const QString& run) {
+        const SimTime end = lab.world().now() + span;
+        look(lab, run);
+        for (m_steps = 0; m_steps < 2 * kCloseSteps && lab.stepInput(end);) glance(lab, run);
+        lab.advanceTo(end);
+    }
+
+    void watchImprovisation(std::uint64_t seed) {
+        Improvisation lecturer(seed);
+        OwnPlayer player(scriptOf(lecturer.opening()));
+        if (!player.play()) qFatal("%s", qPrintable(engineSentence(player.problem())));
+        for (int i = 0; i < 45; ++i) {
+            give(player.lab(), lecturer.act(player.lab().view().leader));
+            watchFor(player.lab(), lecturer.pause(), QString("seed %1").arg(seed));
+        }
+    }
+
+private:
+    static constexpr int kCloseSteps = 200;
+    /// Not after pings, and seldom where a load or a server that tries in vain does the same over and over.
+    void glance(const Lab& lab, const QString& run) {
+        bool matters = false;
+        for (EventId id = std::exchange(m_events, lab.trace().size()); id < m_events; ++id)
+            matters = matters || !isNoise(lab.trace().at(id));
+        if (matters && (++m_steps < kCloseSteps || m_steps % 50 == 0)) look(lab, run);
+    }
+
+    int m_steps = 0;
+    EventId m_events = 0;
+    std::array<caption::Said, std::size(kSituations)> m_before;
+    SimTime m_then;
+};
+
+/// Three servers at rest, and what is shown of them.
+struct Screen : OwnPlayer {
+    Screen() : OwnPlayer(scriptOf("servers 3\nstart all\nrun 1s\n")) { play(); }
+    QString after(SimTime span, SimTime wallSpan = {}, bool playing = true) {
+        const SimTime end = own.world().now() + span;
+        while (span.us > 0 && own.stepInput(end)) {}
+        own.advanceTo(end);
+        const auto shown = captioner.update(own, own.view(), playing, (wall += wallSpan).us);
+        return shown ? captionText(*shown, MyIds()) : QString();
+    }
+    QString upon(const std::string& line) { return give(own, line), after({}); }
+    QString paused() { return after({}, {}, false); }
+    Captioner captioner;
+    SimTime wall;
+};
+
+const QString kPeace = "All 3 servers have the same data. S3 is the leader.";
+const QString kAlone = "S3 thinks it is the leader, but it has no quorum.";
+
+}  // namespace
+
+class TestCaptions : public QObject {
+    Q_OBJECT
+
+public:
+    static void initMain() { qputenv("QTEST_FUNCTION_TIMEOUT", "900000"); }
+
+private slots:
+    void ownRun_data() {
+        QStringList names = QDir(kRuns).entryList({"*.*.lab"});
+        for (const auto& situation : kSituations) names << QString::fromUtf8(situation.name) + ".lab";
+        QTest::addColumn<QString>("name");
+        for (const QString& name : names) QTest::newRow(qPrintable(name)) << name;
+    }
+    void ownRun() {
+        QFETCH(QString, name);
+        const std::string text = contentOf(kRuns + name);
+        OwnPlayer player(scriptOf(text.substr(0, text.find("# The proof"))));
+        QVERIFY2(player.play(), qPrintable(engineSentence(player.problem())));
+        const auto shown = Captioner().update(player.lab(), player.lab().view(), false, 0);
+        QCOMPARE(shown ? "# " + captionText(*shown, MyIds()) : QString(),
+                 QString::fromStdString(text.substr(0, text.find('\n'))));
+    }
+
+    /// As a rule a sample; with ZAB_ALL=1 so many that every situation has to come about by chance as well.
+    void allAreTrueAndAppear() {
+        const bool all = qEnvironmentVariableIsSet("ZAB_ALL");
+        Audience audience;
+        for (std::uint64_t seed = 1; seed <= (all ? 3000U : 20U); ++seed) audience.watchImprovisation(seed);
+        QStringList missing;
+        for (const auto& situation : kSituations)
+            if (all && !audience.situations.contains(situation.name)) missing << QString::fromUtf8(situation.name);
+        qInfo("%zu situations by chance; %lld s with a caption, %lld s without", audience.situations.size(),
+              audience.told.us / 1'000'000LL, audience.untold.us / 1'000'000LL);
+        if (audience.untold * 30 > audience.told) missing << "a caption for most of the time";
+
+        for (const QFileInfo& file : QDir(kRuns).entryInfoList({"*.lab"}) +
+                                         QDir(ZAB_SOURCE_DIR "/resources/exhibits").entryInfoList({"rule-*.lab"})) {
+            OwnPlayer player(scriptOf(contentOf(file.filePath())));
+            audience.watchScript(player, file.fileName());
+        }
+        for (auto id = static_cast<int>(Property::Count_); id < static_cast<int>(CaptionId::Count_); ++id)
+            if (!audience.sentences.contains(static_cast<CaptionId>(id))) missing << kIds[id];
+        for (const QString& fault : audience.refuted) qWarning("%s", qPrintable(fault));
+        QVERIFY2(missing.isEmpty(), qPrintable("never appeared: " + missing.join(", ")));
+        QVERIFY(audience.refuted.isEmpty());
+        readAloud(audience.sentences);
+    }
+
+    void eachPropertyHasItsSentence() {
+        for (int i = 0; i < static_cast<int>(Property::Count_); ++i) {
+            QCOMPARE(QString(kIds[i]).toLower(),
+                     QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
+            QVERIFY(captionText({static_cast<CaptionId>(i)}, MyIds()).size() <= 60);
+        }
+    }
+
+    void theJudgeRefutes() {
+        Screen s;
+        give(s.lab(), "C1 connect S3");
+        const Caption alone = caption::tell(CaptionId::Alone, ServerId{3});
+        QVERIFY(!Judge(s.lab(), alone).isTrue());
+        QVERIFY(!Judge(s.lab(), alone).comesTrue());
+    }
+
+    void comesAfterItsTimeAndGoesAtOnce() {
+        Screen s;
+        QCOMPARE(s.paused(), kPeace);
+        QCOMPARE(s.after({}), kPeace);  // play does not take it away
+        QCOMPARE(s.upon("cut S3"), "");
+        QCOMPARE(s.after(msec(499)), "");
+        QCOMPARE(s.after(msec(1)), kAlone);
+        QCOMPARE(s.upon("heal all"), "");
+    }
+
+    void comesAfterASecondOnTheWall() {
+        Screen s;
+        s.upon("cut S3");
+        QCOMPARE(s.after(usec(1), msec(999)), "");
+        QCOMPARE(s.after(usec(1), msec(1)), kAlone);
+    }
+
+    void otherNamesWaitAnew() {
+        Screen s;
+        s.upon("cut S1");
+        s.after(msec(400));
+        give(s.lab(), "heal all");
+        s.upon("cut S2");
+        QCOMPARE(s.after(msec(400)), "");
+        QCOMPARE(s.after(msec(100)), "S2 is cut off from the leader, S3, and has not noticed.");
+    }
+
+    void theMoreInstructiveTakesOver() {
+        Screen s;
+        s.paused();
+        QCOMPARE(s.upon("cut S1-S2"), kPeace);
+        QCOMPARE(s.after(msec(500)), "Link S1-S2 is cut, but both ends can reach the leader, S3.");
+        QCOMPARE(s.upon("heal all"), kPeace);
+    }
+
+    void afterForgettingAndGoingBack() {
+        Screen s;
+        s.lab().keepNewest(100);
+        const std::int64_t before = s.lab().step();
+        s.upon("cut S3");
+        s.after(sec(2000));
+        QVERIFY(s.lab().trace().firstKept() > 0);
+        QCOMPARE(s.paused(), "S3 is cut off. The rest keep running.");
+        s.lab().seek(before + 1);
+        QCOMPARE(s.paused(), kAlone);
+        s.lab().seek(before);
+        QCOMPARE(s.paused(), kPeace);
+    }
+
+    void aPathStaysPlainAndShort() {
+        const auto text = [](const std::string& path) {
+            return captionText(caption::tell(CaptionId::DeadClientZnode, ClientId{1}, path), MyIds());
+        };
+        QCOMPARE(text("/%1<b>"), "C1 crashed, but its znode /%1<b> is still there.");
+        QCOMPARE(text("/locks/a/_c_97d2a5c0-1b2c-4d3e-8f40-0123456789ab-lock-0000000007"),
+                 "C1 crashed, but its znode /locks/a/lock-0000000007 is still there.");
+        QCOMPARE(text("/a/path/that/goes/on/and/on/for/a/very/long/way"),
+                 "C1 crashed, but its znode /a/path/that/go…a/very/long/way is still there.");
+    }
+
+private:
+    static constexpr const char* kIds[] = {
+#define ZAB_CAPTION(id, ...) #id,
+#include "engine/teaching/badges/captions_list.h"
+#undef ZAB_CAPTION
+    };
+
+    static void readAloud(const std::map<CaptionId, Caption>& sentences) {
+        for (const auto& [id, said] : sentences) {
+            const QString text = captionText({id, said.names}, MyIds());
+            QVERIFY2(text.size() <= 60 || text.contains('/'), qPrintable(text));
+            QVERIFY2(!text.contains(QRegularExpression("^ |  | [.,]|S0|\\blab")), qPrintable(text));
+        }
+        Language chinese;
+        chinese.use("zh_CN");
+        for (const auto& [id, said] : sentences)
+            QVERIFY2(captionText({id, said.names}, MyIds()).endsWith("。"), qPrintable(captionText(said, MyIds())));
+        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110}), MyIds()),
+                 "S5 被冻结了，4 台服务器还在跟随它。");
+        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110}), MyIds()),
+                 "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCaptions)
+#include "tst_captions.moc"

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The last verdict of typical experiments, word for word. A * stands for any text.
+#include "tests/engine/script_of.h"
+#include "ui/words/text/verdict_words.h"
+
+#include <QtTest>
+
+using namespace zab;
+using namespace zab::tests;
+
+class TestVerdictWords : public QObject {
+    Q_OBJECT
+
+private slots:
+    void lastVerdict_data() {
+        QTest::addColumn<QString>("actions");
+        QTest::addColumn<QString>("words");
+        const auto row = [](const char* actions, const char* words) { QTest::newRow(actions) << actions << words; };
+        row("crash S1", "S1 is down. S3 still has a quorum (voters: 2 working, 2 needed). C1 kept its session and *");
+        row("freeze S3", "S2 took over from S3. Writes stopped for *.* s, and no committed write was lost.");
+        row("freeze S3;run 2s;thaw S3",
+            "S3 was back with its quorum before a timeout ran out, so it remains the leader.");
+        row("crash S3;run 5s;start S3", "S3 * S2 * S2 remains the leader, because it never lost its quorum.");
+        row("crash S1;crash S2", "No leader can be elected: only 1 voter is running, and a quorum needs 2.");
+        row("C1 delete /a;run 5ms;crash S3 drop-queued",
+            "Write 1.3 was lost, because S2 won the election without it. *");
+        row("C1 create /a;run 5ms;crash S3", "C1 got no reply. Its write had failed anyway (NODEEXISTS). *");
+        row("C1 delete /a;run 5ms;crash S3 keep drop-queued;crash S2", "Write 1.3 is undecided: *");
+        row("crash S2;C1 delete /a;run 1s;crash S1;crash S3;wipe S1;start S1 S2",
+            "S2 took over from S3. Write 1.3 was lost, even though it had been committed.");
+        row("fsync all lies;C1 delete /a;run 1s;crash S1;crash S2;crash S3;start all",
+            "* Write 1.3 was lost, even though it had been committed.*");
+        row("C1 create /w1 ephemeral;run 1s;C1 crash", "C1's session expired, so /w1 was deleted.");
+        row("C1 create /w1 ephemeral;run 1s;partition S1 C1 | S2 S3", "C1's session expired, so /w1 was deleted.");
+        row("freeze C1;run 2s;thaw C1", "C1 kept its session and is connected to S1.");
+        row("C1 connect S2", "C1 kept its session and is connected to S2.");
+        row("C1 set /a \"x\" version 7", "S1 told C1 that /a has a different version (BADVERSION).");
+        row("C1 set /a \"%1<b>\"", "C1 wrote “%1<b>” to /a through S1.");
+        row("C1 children / watch;run 1s;C1 set /a \"x\"", "* C1's child watch on / did not fire: *");
+        row("C1 get /a watch;run 1s;C1 create /a/b", "* C1's data watch on /a did not fire: *");
+        row("C1 children / watch;C1 get /a watch;run 1s;C1 delete /a",
+            "* C1's watches fired: NodeDeleted and NodeChildrenChanged.");
+        row("crash S2;wipe S2;start S2", "S2 joined S3 without any write to build on, and got a full snapshot. *");
+        row("fsync S2 1s", "An fsync on S2 now takes 1 s. A write waits only for the fastest quorum of disks: 5 ms.");
+        row("fill S2;C1 delete /a;run 13s", "S2 cannot serve clients with a full disk. S3 still has a quorum *");
+        row("C1 provide /s \"a:80\";C2 connect S2;run 1s;C2 lookup /s",
+            "C2 found a working instance through ZooKeeper.");
+    }
+    void lastVerdict() {
+        QFETCH(QString, actions);
+        QFETCH(QString, words);
+        OwnPlayer run(scriptOf("servers 3\nstart all\nrun 1s\nC1 connect S1\nC1 create /a\nrun 1s\n" +
+                               actions.replace(';', '\n').toStdString() + "\n"));
+        QVERIFY(run.play());
+        while (run.own.awaitsVerdict()) QVERIFY(run.own.stepInput(sec(200)));
+        const QString text = verdictText(*run.own.trace().lastVerdict(run.own.trace().size()), MyIds());
+        const QString pattern = QRegularExpression::escape(words).replace("\\*", ".*");
+        QVERIFY2(text.contains(QRegularExpression(QRegularExpression::anchoredPattern(pattern))), qPrintable(text));
+    }
+
+    void aCountdownRoundsUp() {
+        const Countdown countdown{Countdown::Kind::GivesUpOnLeader, ServerId{1}, ServerId{5}, {}, sec(10)};
+        QCOMPARE(countdownText(countdown, sec(4), MyIds()), "gives up on S5 in 6 s");
+        QCOMPARE(countdownText(countdown, msec(4900), MyIds()), "gives up on S5 in 6 s");
+        QCOMPARE(countdownText(countdown, msec(9999), MyIds()), "gives up on S5 in 0.1 s");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestVerdictWords)
+#include "tst_verdict_words.moc"

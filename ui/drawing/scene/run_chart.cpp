@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/drawing/scene/run_chart.h"
+
+#include "engine/core/base/one_of.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
+
+#include <cmath>
+#include <utility>
+
+namespace zab {
+namespace {
+
+bool isChartedFault(const Command& command) {
+    return isOneOf<CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, RestoreDisk, FillDisk,
+                   SetClock, SetProcessorTime, CutLink, Partition, SetLink, DropPacket, DropInput, DelayPacket,
+                   CrashClient, FreezeClient, ExpireSession, DisconnectSession, RefuseConnections, DelayClient>(
+        command);
+}
+
+bool isChartedRepair(const Command& command) {
+    if (const auto* server = std::get_if<FreezeServer>(&command)) return !server->frozen;
+    if (const auto* client = std::get_if<FreezeClient>(&command)) return !client->frozen;
+    if (const auto* disk = std::get_if<FillDisk>(&command)) return !disk->full;
+    return isOneOf<StartServers, HealLink, HealAll>(command);
+}
+
+std::optional<ChartMarks::Fault> chartedFaultOf(const Event& e, const Trace& trace) {
+    const double time = chartSeconds(e.time);
+    if (e.kind == EventKind::ServerExited) return {{time, ChartText::tr("%1 exited").arg(actorText(e.actor, trace))}};
+    if (e.kind == EventKind::FaultInjected) return {{time, kindName(e.kind)}};
+    const Command* command = trace.command(e);
+    if (!command || e.time == SimTime()) return std::nullopt;
+    const bool isRepair = isChartedRepair(*command);
+    if (!isRepair && !isChartedFault(*command)) return std::nullopt;
+    const QString words = commandWords(*command, trace.myIds());
+    return {{time, words.isEmpty() ? QString::fromStdString(trace.text(e.text)) : words, isRepair}};
+}
+
+/// The second before `time`, but nothing from before an outage: the line has to drop where the writes stop.
+CommitBucket commitsInSecondBefore(const CommitHistory& history, SimTime time) {
+    SimTime since = time - sec(1);
+    CommitBucket sum;
+    for (const Outage& outage : history.outages) {
+        if (time <= outage.from) break;
+        if (time <= outage.to) return sum;
+        since = std::max(since, outage.to - CommitBucket::kLength);
+    }
+    auto bucket = std::ranges::lower_bound(history.buckets, since, {}, &CommitBucket::from);
+    for (; bucket != history.buckets.end() && bucket->from < time; ++bucket) {
+        sum.commits += bucket->commits;
+        sum.latencies += bucket->latencies;
+    }
+    return sum;
+}
+
+std::vector<SimTime> chartedTimes(const ClusterView& cluster, SimTime from) {
+    constexpr SimTime kEvery = msec(200);
+    std::vector<SimTime> times{cluster.now};
+    for (SimTime time = from - usec(from.us % kEvery.us); time < cluster.now; time += kEvery) times.push_back(time);
+    for (const Outage& outage : cluster.commits.outages)
+        times.insert(times.end(), {outage.from, outage.from + usec(1), outage.to});
+    std::erase_if(times, [&](SimTime time) { return time < from || time > cluster.now; });
+    std::ranges::sort(times);
+    return times;
+}
+
+}  // namespace
+
+ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double from, double to) {
+    constexpr std::size_t kMostFaults = 40, kMostMoments = 4096;
+    ChartMarks marks{from, to};
+    const auto& moments = trace.moments();
+    const std::size_t end = moments.partitionPoint([&trace](const Event& e) { return e.id < trace.size(); });
+    for (std::size_t i = end; i > moments.first() && end - i < kMostMoments && marks.faults.size() < kMostFaults; --i) {
+        if (chartSeconds(moments[i - 1].time) < from) break;
+        if (const auto fault = chartedFaultOf(moments[i - 1], trace)) marks.faults.push_back(*fault);
+    }
+    for (const Outage& outage : cluster.commits.outages) {
+        const double until = chartSeconds(std::min(outage.to, cluster.now));
+        if (until <= from || outage.length(cluster.now) < msec(1)) continue;
+        const QString length = outageText(outage.length(cluster.now));
+        const QString text =
+            outage.isOver() ? ChartText::tr("writes stopped for %1") : ChartText::tr("no commits for %1");
+        marks.outages.push_back({std::max(from, chartSeconds(outage.from)), until, text.arg(length), length});
+    }
+    std::ranges::reverse(marks.outages);
+    return marks;
+}
+
+std::vector<ChartLabel> chartLabelsOf(const ChartMarks& marks, double width,
+                                      const std::function<double(const QString&)>& widthOf) {
+    const double gap = widthOf(QStringLiteral("n")) * 0.7;
+    const auto xOf = [&](double time) { return (time - marks.from) / (marks.to - marks.from) * width; };
+    std::vector<ChartLabel> labels;
+    const auto place = [&](const ChartLabel& label) {
+        const auto isInTheWay = [&](const ChartLabel& other) {
+            return other.isOfOutage == label.isOfOutage && label.left < other.left + other.width + gap &&
+                   other.left < label.left + label.width + gap;
+        };
+        if (label.left < 0 || label.left + label.width > width || std::ranges::any_of(labels, isInTheWay)) return false;
+        labels.push_back(label);
+        return true;
+    };
+    for (const ChartMarks::Gap& outage : marks.outages) {
+        const double left = xOf(outage.from), right = xOf(outage.to);
+        const QString& text = widthOf(outage.text) + 2 * gap <= right - left ? outage.text : outage.length;
+        const double needed = widthOf(text);
+        if (needed + gap <= right - left && place({text, (left + right - needed) / 2, needed, true})) continue;
+        if (!place({text, right + gap, needed, true})) place({text, left - gap - needed, needed, true});
+    }
+    for (auto fault = marks.faults.begin(); fault != marks.faults.end();) {
+        const double x = xOf(fault->time);
+        const auto isOlderWithin = [&](double room) {
+            return fault != marks.faults.end() && x - xOf(fault->time) < room;
+        };
+        QStringList texts;  // lines that stand close together share a label
+        for (; isOlderWithin(5 * gap); ++fault) texts.prepend(fault->text);
+        for (const QString& text :
+             {listText(texts), QStringLiteral("%1 +%2").arg(texts.back()).arg(texts.size() - 1)}) {
+            const double needed = widthOf(text);
+            const ChartLabel before{text, x - gap - needed, needed}, after{text, x + gap, needed};
+            if (isOlderWithin(needed + gap) ? place(after) || place(before) : place(before) || place(after)) break;
+        }
+    }
+    return labels;
+}
+
+double chartTopFor(double highest) {
+    const double unit = std::pow(10.0, std::floor(std::log10(std::max(1.0, highest * 0.9999))));
+    for (const int factor : {2, 4, 6})
+        if (highest <= factor * unit) return factor * unit;
+    return 10 * unit;
+}
+
+QString chartValueText(double value) {
+    return value < 1000 ? QString::number(value) : QStringLiteral("%1k").arg(value / 1000);
+}
+
+std::vector<std::pair<double, QString>> chartTimeTicks(double from, double to, int most) {
+    const double least = (to - from) * 1000 / (most - 1) - 1e-3;
+    std::int64_t stepMs = 1;
+    for (int i = 0; static_cast<double>(stepMs) < least; ++i) stepMs = i % 3 == 1 ? stepMs * 5 / 2 : stepMs * 2;
+    std::vector<std::pair<double, QString>> ticks;
+    for (std::int64_t ms = std::llround(from * 1000) / stepMs * stepMs; chartSeconds(msec(ms)) <= to; ms += stepMs)
+        if (const double time = chartSeconds(msec(ms)); time >= from)
+            ticks.emplace_back(time, ChartText::tr("%1 s").arg(time, 0, 'g', 9));
+    return ticks;
+}
+
+RunChart runChartOf(const ClusterView& cluster, const Trace& trace, ChartMeasure measure) {
+    constexpr SimTime kShown = sec(20);
+    static_assert(kShown + sec(1) <= CommitHistory::kLength);
+    const SimTime from = std::max(SimTime(), cluster.now - kShown);
+    RunChart chart{chartMarksOf(cluster, trace, chartSeconds(from), chartSeconds(from + kShown))};
+    double highest = 10;  // ordinary traffic stays below it, so the axis does not keep changing
+    bool continues = false;
+    for (const SimTime time : chartedTimes(cluster, from)) {
+        const CommitBucket sum = commitsInSecondBefore(cluster.commits, time);
+        const bool hasValue = measure == ChartMeasure::Commits || sum.commits > 0;
+        if (!std::exchange(continues, hasValue) && hasValue) chart.lines.emplace_back();
+        if (!hasValue) continue;
+        const auto commits = static_cast<double>(sum.commits);
+        const double value = measure == ChartMeasure::Commits ? commits : chartSeconds(sum.latencies) * 1000 / commits;
+        chart.lines.back() << QPointF(chartSeconds(time), value);
+        highest = std::max(highest, value);
+    }
+    chart.top = chartTopFor(highest);
+    return chart;
+}
+
+}  // namespace zab

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/drawing/scene/stage_news.h"
+
+#include "engine/script/language/script.h"
+#include "engine/zookeeper/zab/rules.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/property_words.h"
+#include "ui/words/text/stage_words.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+constexpr std::ptrdiff_t kMostShownPaths = 4;  ///< each is a row of every card
+
+}  // namespace
+
+std::map<int, QString> stageReasons(const ClusterView& view, const Trace& trace) {
+    std::map<int, QString> reasons;
+    for (const ServerView& s : view.servers) {
+        if (s.refusal == RuleId::None) continue;
+        const EventId id = s.lastDecision;
+        if (trace.has(id) && trace.at(id).rule == s.refusal)
+            reasons[s.id.value] = ruleSentence(trace.at(id), trace.myIds());
+    }
+    return reasons;
+}
+
+std::vector<StageVariant> stageVariants(const Scenario& scenario) {
+    const Variants& v = scenario.ensemble.variants;
+    std::vector<StageVariant> shown;
+    for (std::size_t i = 0; i < static_cast<std::size_t>(Seal::Count_); ++i) {
+        const std::string name(sealInfo(static_cast<Seal>(i)).id);
+        if (!v.holds(static_cast<Seal>(i)))
+            shown.push_back({name, StageText::tr("disabled: %1").arg(QString::fromStdString(name))});
+    }
+    for (std::size_t i = 0; i < static_cast<std::size_t>(Defect::Count_); ++i) {
+        const std::string name = toString(static_cast<Defect>(i));
+        if (v.has(static_cast<Defect>(i)))
+            shown.push_back(
+                {name, v.release
+                           ? StageText::tr("as in %1: %2").arg(releaseText(*v.release), QString::fromStdString(name))
+                           : QString::fromStdString(name)});
+    }
+    return shown;
+}
+
+std::vector<std::string> stagePaths(const Scenario& scenario, const std::string& followed) {
+    const std::vector<std::string>& shown = scenario.shown.paths;
+    std::vector<std::string> paths(shown.begin(), shown.begin() + std::min(std::ssize(shown), kMostShownPaths));
+    if (!followed.empty() && std::ranges::count(paths, followed) == 0) paths.push_back(followed);
+    return paths;
+}
+
+HitTarget targetOf(const Selection& s) {
+    HitTarget t;
+    t.server = s.server;
+    switch (s.kind) {
+        case Selection::Kind::Server: t.kind = HitKind::Server; break;
+        case Selection::Kind::Client: t = {.kind = HitKind::Client, .client = s.client}; break;
+        case Selection::Kind::RecipePart: t = {.kind = HitKind::RecipePart, .client = s.client, .path = s.path}; break;
+        case Selection::Kind::Link:
+            t.kind = HitKind::Link;
+            t.server = std::min(s.server, s.other);
+            t.other = std::max(s.server, s.other);
+            break;
+        case Selection::Kind::Packet:
+            t.kind = HitKind::Packet;
+            t.sequence = s.packet;
+            t.event = s.event;
+            break;
+        case Selection::Kind::Proposal:
+            t.kind = HitKind::Proposal;
+            t.zxid = s.zxid;
+            break;
+        case Selection::Kind::Event:
+            t.kind = HitKind::Decision;
+            t.event = s.event;
+            break;
+        case Selection::Kind::Property:
+        case Selection::Kind::Variant:
+            t.kind = s.kind == Selection::Kind::Property ? HitKind::Property : HitKind::Variant;
+            t.path = s.path;
+            break;
+        case Selection::Kind::Znode:
+            t.kind = HitKind::Value;
+            t.path = s.path;
+            break;
+        case Selection::Kind::None: return {};
+    }
+    return t;
+}
+
+}  // namespace zab

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a person chose about how the stage is shown; no fact about the world is in here.
+#pragma once
+
+#include "engine/script/language/attempt.h"
+#include "engine/teaching/questions/evidence.h"
+#include "ui/words/details/client_story.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/drawing/scene/shapes.h"
+
+#include <QHash>
+#include <QPointF>
+#include <QString>
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+#include <set>
+
+namespace zab {
+
+struct Differences;
+
+/// A rule that is switched off in this run, or a defect that it has: a broken seal.
+struct StageVariant {
+    std::string name;   ///< as in a script: "fsync-before-ack"
+    QString word;       ///< what stands on the stage: the name, with the release behind a defect
+    bool operator==(const StageVariant&) const = default;
+};
+
+struct StageOptions {
+    bool words = true;                     ///< names, states and tooltips too: needless where the picture is only painted
+    bool hidePings = true;
+    bool powerButtons = false;             ///< for a picture that can be clicked
+    std::optional<Attempt> attempt;        ///< buttons for the moves that it does not allow are left out
+    bool stepByVote = false;               ///< Next stops at each vote
+    bool hasChartWidget = false;           ///< a widget lies over the chart of the All view, which then only leaves room
+    std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
+    std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
+    std::vector<ClientId> opened;          ///< clients whose threads the Tree view shows, the newest last
+    std::map<int, ClientStory> stories;    ///< client id -> what the trace tells of it; of the opened ones
+    std::vector<StageVariant> variants;    ///< none: the run keeps to every rule
+    std::vector<std::string> paths;        ///< znodes of which each server shows what it holds
+    std::shared_ptr<const Differences> differences;   ///< to the future on the other stage; null: nothing is compared
+    std::vector<Evidence::Spot> evidence;  ///< what has decided the question whose answer is shown
+    std::vector<Evidence::Spot> named;     ///< what the explanation in the details drawer speaks of
+    ConditionBadge badge;
+    bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
+    ServerId treeServer{1};                ///< whose tree the Tree view shows
+    std::optional<QPointF> treePan;        ///< pixels of a large tree that are left of and above the view; none: it follows the run
+    int treeZoom = 0;                      ///< 0: as much detail as fits; -1: all of it; 1 and 2: less
+    std::set<std::string> toggled;         ///< see HitKind::Toggle
+    HitTarget selected;
+    HitTarget hovered;
+};
+
+}  // namespace zab

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/features/course/curriculum.h"
+
+#include "engine/teaching/questions/options.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFile>
+
+namespace zab {
+namespace {
+
+struct CourseIdea {
+    int topic, minutes;
+    const char* words;
+};
+constexpr CourseIdea kCourseIdeas[] = {
+    {0, 4, QT_TRANSLATE_NOOP("Course", "A quorum elects the leader, and a server that starts later just follows it.")},
+    {0, 4, QT_TRANSLATE_NOOP("Course", "An election compares epochs first, then zxids, then server ids.")},
+    {0, 3,
+     QT_TRANSLATE_NOOP("Course", "A round groups the votes of one election, while an epoch marks a leader's term.")},
+    {1, 4, QT_TRANSLATE_NOOP("Course", "A zxid consists of the leader's epoch and a counter.")},
+    {1, 4,
+     QT_TRANSLATE_NOOP("Course", "A write commits once a quorum has it on disk, and the leader's disk counts too.")},
+    {1, 4, QT_TRANSLATE_NOOP("Course", "The leader keeps one queue per follower, so they all apply writes in order.")},
+    {1, 4,
+     QT_TRANSLATE_NOOP("Course", "A quorum is more than half of all voters, so four servers are no safer than three.")},
+    {2, 3, QT_TRANSLATE_NOOP("Course", "Any two quorums share a server, so a committed write survives its leader.")},
+    {2, 6, QT_TRANSLATE_NOOP("Course", "An uncommitted write survives only if it is in the next leader's log.")},
+    {2, 4, QT_TRANSLATE_NOOP("Course", "A leader cannot commit anything without a quorum.")},
+    {3, 4,
+     QT_TRANSLATE_NOOP("Course", "Reads are local and can be stale, and a sync helps only the client that sends it.")},
+    {3, 4,
+     QT_TRANSLATE_NOOP("Course", "A client may lag behind others, but within a session it never goes back in time.")},
+    {4, 4, QT_TRANSLATE_NOOP("Course", "Only the leader can end a session, and it does so with a write.")},
+    {4, 4, QT_TRANSLATE_NOOP("Course", "A standard watch fires once and does not carry the new value.")},
+    {4, 4, QT_TRANSLATE_NOOP("Course", "A client has one thread for network I/O and one that runs all callbacks.")},
+    {5, 4,
+     QT_TRANSLATE_NOOP("Course", "Each client waiting for a lock watches the znode ahead of it, then checks again.")},
+    {5, 4,
+     QT_TRANSLATE_NOOP("Course", "A frozen client may think it still holds the lock, but a fencing token stops it.")},
+    {5, 6,
+     QT_TRANSLATE_NOOP("Course", "In a partition, a cut-off server must either stop replying or risk being wrong.")},
+    {6, 4, QT_TRANSLATE_NOOP("Course", "New servers must get the data before the membership changes.")},
+    {6, 4, QT_TRANSLATE_NOOP("Course", "Servers with different configurations can elect two leaders.")},
+};
+
+CourseLesson readCourseLesson(int number, const CourseIdea& idea) {
+    const QDir folder(QStringLiteral(":/lessons"));
+    const QString name = folder.entryList({QString::asprintf("%02d-*.lab", number)})
+                             .constLast();  // the introduction shares a number with the first
+    CourseLesson lesson{number, idea.topic, idea.minutes, idea.words, folder.filePath(name), {}, {}};
+    QFile file(lesson.path);
+    const Script script = std::get<Script>(
+        parseScript(file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string(), name.toStdString()));
+    lesson.title = script.title;
+    int texts = 0;
+    for (std::size_t i = 0; i < script.statements.size(); ++i) {
+        texts += textOf(script.statements[i]) ? 1 : 0;
+        if (questionLinesAt(script, i)) lesson.questions.push_back({textOf(script.statements[i])->text, texts});
+    }
+    return lesson;
+}
+
+}  // namespace
+
+const std::vector<CourseLesson>& courseLessons() {
+    static const std::vector<CourseLesson> all = [] {
+        std::vector<CourseLesson> lessons;
+        for (const CourseIdea& idea : kCourseIdeas)
+            lessons.push_back(readCourseLesson(static_cast<int>(lessons.size()) + 1, idea));
+        return lessons;
+    }();
+    return all;
+}
+
+const CourseLesson* courseLessonOf(const std::string& file) {
+    const auto found = std::ranges::find(courseLessons(), QStringLiteral(":/lessons/") + QString::fromStdString(file),
+                                         &CourseLesson::path);
+    return found == courseLessons().end() ? nullptr : &*found;
+}
+
+const std::vector<const char*>& courseTopics() {
+    static const std::vector<const char*> topics{
+        QT_TRANSLATE_NOOP("Course", "Elections"),
+        QT_TRANSLATE_NOOP("Course", "Writes"),
+        QT_TRANSLATE_NOOP("Course", "Recovery"),
+        QT_TRANSLATE_NOOP("Course", "Reads"),
+        QT_TRANSLATE_NOOP("Course", "Sessions and watches"),
+        QT_TRANSLATE_NOOP("Course", "Locks and CAP"),
+        QT_TRANSLATE_NOOP("Course", "Adding servers"),
+    };
+    return topics;
+}
+
+const std::vector<Plan>& coursePlans() {
+    static const Plan::Part opening{0, QT_TRANSLATE_NOOP("Course", "5-minute intro: what is ZooKeeper for?")};
+    static const Plan::Part closing{
+        0, QT_TRANSLATE_NOOP("Course", "5-minute wrap-up: everyone writes down the answer that surprised them most")};
+    static const Plan::Part pause{0,
+                                  QT_TRANSLATE_NOOP("Course", "5-minute break before moving from servers to clients")};
+    static const Plan::Part wish{
+        0, QT_TRANSLATE_NOOP("Course", "10 minutes for a question from the class: what if S2 had crashed instead?")};
+    // clang-format off
+    static const std::vector<Plan> plans{
+        {QT_TRANSLATE_NOOP("Course", "45 minutes: five lessons"), 45, {opening, {2}, {5}, {8}, {11}, {16}, closing}},
+        {QT_TRANSLATE_NOOP("Course", "90 minutes: nine lessons"), 90, {opening, {1}, {2}, {5}, {8}, {10}, pause, {11}, {14}, {16}, {18}, wish, closing}},
+        {QT_TRANSLATE_NOOP("Course", "One week of self-study: all lessons"), 0,
+         {{0, QT_TRANSLATE_NOOP("Course", "Day 1")}, {1}, {2}, {3},
+          {2, QT_TRANSLATE_NOOP("Course", "Modify lesson 2: give S3 the same log as S1. Who becomes the leader now?")},
+          {0, QT_TRANSLATE_NOOP("Course", "Day 2")}, {4}, {5}, {6}, {7},
+          {5, QT_TRANSLATE_NOOP("Course", "Modify lesson 5: make S2's disk slow as well. When does C1 get its reply?")},
+          {0, QT_TRANSLATE_NOOP("Course", "Day 3")}, {8}, {9}, {10},
+          {8, QT_TRANSLATE_NOOP("Course", "Modify lesson 8: cut S1-S3 instead of S2-S3. Who becomes the leader now?")},
+          {0, QT_TRANSLATE_NOOP("Course", "Day 4")}, {11}, {12}, {13},
+          {13, QT_TRANSLATE_NOOP("Course", "Modify lesson 13: close C1 instead of crashing it. How long does /here last?")},
+          {0, QT_TRANSLATE_NOOP("Course", "Day 5")}, {14}, {15}, {16}, {17},
+          {14, QT_TRANSLATE_NOOP("Course", "Modify lesson 14: have C2 read with a watch before the delete. Is it notified?")},
+          {0, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own")}, {18}, {19}, {20}}},
+    };
+    // clang-format on
+    return plans;
+}
+
+QString courseText(const char* text) { return QCoreApplication::translate("Course", text); }
+
+}  // namespace zab

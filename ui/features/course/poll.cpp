@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/features/course/poll.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+
+#include <numeric>
+
+namespace zab {
+
+Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
+    : QObject(parent), m_client(client), m_feed(feed) {
+    static_assert(kMostOptions == Option::kMost);
+    connect(&feed, &TraceFeed::batchArrived, this, [this, &feed] { follow(feed.progress().asking); });
+    connect(&client, &LabClient::runOpened, this, [this] { follow({}); });
+    connect(&client, &LabClient::startedOver, this, [this] { m_tallies.clear(); });
+}
+
+void Poll::follow(const std::optional<Asking>& asking) {
+    if (asking == m_asking) return;
+    // A late "Try it" result repeats the stage. It must not close a vote that has been reopened since.
+    const bool isSameStage =
+        asking && m_asking && asking->question == m_asking->question && asking->stage == m_asking->stage;
+    m_asking = asking;
+    std::erase_if(m_tallies, [](const auto& each) { return each.first.expired(); });
+    m_tally = asking ? &m_tallies[asking->question] : &m_none;
+    if (asking && m_tally->round == 0) {
+        m_tally->round = ++m_rounds;
+        const auto& kept = m_feed.progress().branch.votes;
+        if (const auto saved = kept.find(asking->question->askedStep); saved != kept.end())
+            std::copy_n(saved->second.begin(), std::min(saved->second.size(), asking->question->choices.size()),
+                        m_tally->hands.begin());
+    }
+    if (asking && !isSameStage && asking->stage == Asking::Stage::Revealed) m_tally->revealed = true;
+    emit changed();
+}
+
+int Poll::total() const {
+    return std::accumulate(m_tally->hands.begin(), m_tally->hands.end(), 0) +
+           std::accumulate(m_tally->phones.begin(), m_tally->phones.end(), 0);
+}
+
+void Poll::setHands(std::size_t option, int count) {
+    count = std::clamp(count, 0, kMostHands);
+    if (!takesVotes() || option >= question()->choices.size() || count == hands(option)) return;
+    m_tally->hands[option] = count;
+    noteVotes();
+}
+
+void Poll::setPhones(quint64 round, const std::vector<int>& counts) {
+    if (!question() || round != m_tally->round || isRevealed())
+        return;  // a tap of the last moment is told when the run has gone on
+    std::copy_n(counts.begin(), std::min(counts.size(), question()->choices.size()), m_tally->phones.begin());
+    noteVotes();
+}
+
+void Poll::voteAgain() {
+    if (!question()) return;
+    *m_tally = {++m_rounds};
+    noteVotes();
+}
+
+void Poll::noteVotes() {
+    std::vector<int> counts(question()->choices.size());
+    for (std::size_t i = 0; i < counts.size(); ++i) counts[i] = votes(i);
+    m_client.post(SetVotes{m_feed.progress().branch.id, question()->askedStep, std::move(counts)});
+    emit changed();
+}
+
+}  // namespace zab

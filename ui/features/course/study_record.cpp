@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/features/course/study_record.h"
+
+#include "ui/words/text/text_ids.h"
+
+#include <QSettings>
+
+#include <array>
+
+namespace zab {
+namespace {
+
+QString studyKey(const QString& name) { return QStringLiteral("answers/") + name; }
+
+/// Format 1 kept an answer under the digest of its question, and a finished lesson under its number.
+constexpr int kStudyFormat = 2;
+constexpr std::array kLessonsOfFormat1{"largest-id",    "newest-history",     "round-and-epoch",
+                                       "zxid",          "majority-of-disks",  "one-queue-each",
+                                       "fourth-server", "committed-survives", "no-answer",
+                                       "two-crowns",    "old-reads",          "never-back",
+                                       "sessions",      "watch-once",         "two-threads",
+                                       "lock-chain",    "sleeping-holder",    "consistent-or-available",
+                                       "three-to-five", "rolling-change"};
+
+QString studyKey(const QString& id, const char* field) { return studyKey(id + u'/' + QLatin1String(field)); }
+
+/// Several, if several scripts ask the same.
+QStringList idsOfQuestion(const std::string& question) {
+    const QString text = QString::fromStdString(question);
+    const QStringList ids = TextIds::shipped().idsOf(text);
+    return ids.isEmpty() ? QStringList(TextIds::digestOf(text)) : ids;
+}
+
+QString studyKeyOf(const std::string& question, const char* field) {
+    return studyKey(idsOfQuestion(question).constFirst(), field);
+}
+
+QString finishedKeyOf(const CourseLesson& lesson) { return studyKey(TextIds::idOfScript(lesson.path), "finished"); }
+
+QString studyKeyOf(const CourseChallenge& challenge, const char* field) {
+    return studyKey(TextIds::idOfScript(challenge.path), field);
+}
+
+/// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
+class StudySettings : public QSettings {
+public:
+    StudySettings() {
+        if (!contains(studyKey(QStringLiteral("format")))) migrate();
+    }
+    void store(const QString& key, const QVariant& newValue) {
+        setValue(key, newValue);
+        setValue(studyKey(QStringLiteral("format")), kStudyFormat);
+    }
+
+private:
+    void migrate() {
+        beginGroup(studyKey({}));
+        const QStringList digests = childGroups();
+        endGroup();
+        for (const QString& digest : digests)
+            for (const QString& id : TextIds::shipped().idsOfDigest(digest)) copyIfNewer(digest, id);
+        for (std::size_t i = 0; i < kLessonsOfFormat1.size(); ++i)
+            if (value(studyKey(QStringLiteral("finished/%1").arg(i + 1))).toBool())
+                store(studyKey(QStringLiteral("lessons/") + QLatin1String(kLessonsOfFormat1.at(i)), "finished"), true);
+    }
+    void copyIfNewer(const QString& from, const QString& to) {
+        if (value(studyKey(from, "number")).toInt() < value(studyKey(to, "number")).toInt()) return;
+        for (const char* field : {"right", "number", "day"}) store(studyKey(to, field), value(studyKey(from, field)));
+    }
+};
+
+int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QStringLiteral("count"))).toInt(); }
+
+}  // namespace
+
+void StudyRecord::note(const std::string& question, bool right, QDate today) {
+    StudySettings settings;
+    const int number = answersSoFar(settings) + 1;
+    settings.store(studyKey(QStringLiteral("count")), number);
+    for (const QString& id : idsOfQuestion(question)) {
+        settings.setValue(studyKey(id, "right"), right);
+        settings.setValue(studyKey(id, "number"), number);
+        settings.setValue(studyKey(id, "day"), today.toString(Qt::ISODate));
+    }
+}
+
+StudyRecord::Result StudyRecord::resultOf(const std::string& question) {
+    const QVariant right = StudySettings().value(studyKeyOf(question, "right"));
+    if (!right.isValid()) return Result::NotAsked;
+    return right.toBool() ? Result::Right : Result::Wrong;
+}
+
+int StudyRecord::count(const CourseLesson& lesson, Result result) {
+    return static_cast<int>(std::ranges::count_if(
+        lesson.questions, [result](const CourseLesson::Asked& q) { return resultOf(q.text) == result; }));
+}
+
+std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
+    const StudySettings settings;
+    const auto isDue = [&](const std::string& question) {
+        return answersSoFar(settings) - settings.value(studyKeyOf(question, "number")).toInt() >= kAnswersBetween ||
+               QDate::fromString(settings.value(studyKeyOf(question, "day")).toString(), Qt::ISODate) < dueBy;
+    };
+    std::vector<Item> items;
+    for (const CourseLesson& lesson : courseLessons())
+        for (const CourseLesson::Asked& question : lesson.questions)
+            if (resultOf(question.text) == Result::Wrong && (!dueBy.isValid() || isDue(question.text)))
+                items.push_back({&lesson, &question});
+    return items;
+}
+
+void StudyRecord::noteFinished(const CourseLesson& lesson) { StudySettings().store(finishedKeyOf(lesson), true); }
+
+bool StudyRecord::isFinished(const CourseLesson& lesson) {
+    return StudySettings().value(finishedKeyOf(lesson)).toBool() || count(lesson, Result::NotAsked) == 0;
+}
+
+void StudyRecord::noteWon(const CourseChallenge& challenge, int moves, const QString& shareCode) {
+    if (const int best = fewestMoves(challenge); best > 0 && best < moves) return;
+    StudySettings settings;
+    settings.store(studyKeyOf(challenge, "moves"), moves);
+    settings.store(studyKeyOf(challenge, "code"), shareCode);
+}
+
+QString StudyRecord::codeOfWin(const CourseChallenge& challenge) {
+    return StudySettings().value(studyKeyOf(challenge, "code")).toString();
+}
+
+int StudyRecord::fewestMoves(const CourseChallenge& challenge) {
+    return StudySettings().value(studyKeyOf(challenge, "moves")).toInt();
+}
+
+int StudyRecord::challengesWon() {
+    return static_cast<int>(
+        std::ranges::count_if(courseChallenges(), [](const CourseChallenge& c) { return fewestMoves(c) > 0; }));
+}
+
+bool StudyRecord::isEmpty() {
+    QSettings settings;
+    settings.beginGroup(studyKey({}));
+    return settings.allKeys().isEmpty();
+}
+
+void StudyRecord::erase() { QSettings().remove(studyKey({})); }
+
+}  // namespace zab

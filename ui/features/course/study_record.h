@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How somebody who studies alone has answered. It is kept in the settings of this computer, and nowhere else.
+#pragma once
+
+#include "ui/features/course/challenges.h"
+#include "ui/features/course/curriculum.h"
+
+#include <QDate>
+
+namespace zab {
+
+class StudyRecord {
+public:
+    enum class Result : std::uint8_t {
+        NotAsked,
+        Wrong,
+        Right,
+    };
+    struct Item {
+        const CourseLesson* lesson = nullptr;
+        const CourseLesson::Asked* question = nullptr;
+    };
+    /// A wrong answer comes back after so many other answers, or on another day.
+    static constexpr int kAnswersBetween = 3;
+
+    /// The first choice counts. Any wording of a shipped question leads to its id; other questions have only their
+    /// text.
+    static void note(const std::string& question, bool right, QDate today);
+    static Result resultOf(const std::string& question);
+    static int count(const CourseLesson& lesson, Result result);
+    /// What was answered wrongly, in the order of the course; with a date only what is due by then.
+    static std::vector<Item> wrong(QDate dueBy = {});
+    static void noteFinished(const CourseLesson& lesson);
+    /// It was played to its end, or all of its questions were answered.
+    static bool isFinished(const CourseLesson& lesson);
+    /// The win with the fewest moves is kept.
+    static void noteWon(const CourseChallenge& challenge, int moves, const QString& shareCode);
+    /// Empty if it has not been won.
+    static QString codeOfWin(const CourseChallenge& challenge);
+    /// 0 if it has not been won.
+    static int fewestMoves(const CourseChallenge& challenge);
+    static int challengesWon();
+    static bool isEmpty();
+    static void erase();
+};
+
+}  // namespace zab

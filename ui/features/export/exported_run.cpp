@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/features/export/exported_run.h"
+
+#include "engine/script/language/words.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+
+#include <QHash>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace zab {
+
+namespace {
+
+/// What a client's recipe has learned last: members, data, an element.
+AnswerView knownTo(ClientId client, const std::string& path, const ClusterView& view) {
+    constexpr qsizetype kMostLetters = 120;
+    for (const RecipeView& recipe : view.recipes)
+        for (const RecipePartView& part : recipe.parts)
+            if (const QString known = QString::fromStdString(part.detail); recipe.path == path && part.client == client)
+                return {OpCode::None, path, ErrorCode::Ok, known.left(kMostLetters).toStdString(),
+                        known.size() > kMostLetters};
+    return {};
+}
+
+}  // namespace
+
+RunPlace placeOf(const Batch& still) { return {still.view->step, still.view->now}; }
+
+bool isAtText(const Batch& still) {
+    return still.trace.size() > 0 && isLessonText(still.trace.at(still.trace.size() - 1).kind);
+}
+
+QString sentenceOf(const Batch& still) {
+    const Narration n = narrationOf(still.trace);
+    if (isAtText(still)) return Narrator(still.trace).sentence(*n.text, Voice::Log);
+    QString headline = headlineOf(n, still.trace, *still.view, still.progress);
+    const Event* latest = headline.isEmpty() ? latestEventOf(still.trace) : nullptr;
+    return latest ? Narrator(still.trace).sentence(*latest, Voice::Log) : headline;
+}
+
+bool isOfFile(const BranchInfo& b) {
+    return b.script && !b.script->branch.empty() && b.leftAt == kNoEvent && !b.variation;
+}
+
+QString noteOf(const Batch& still) {
+    for (const Bookmark& mark : still.progress.branch.bookmarks)
+        if (mark.at.step == still.view->step) return QString::fromStdString(mark.note);
+    return {};
+}
+
+std::vector<int> votesAt(const Batch& still) {
+    const auto& all = still.progress.branch.votes;
+    const auto found = still.progress.asking ? all.find(still.progress.asking->question->askedStep) : all.end();
+    return found == all.end() ? std::vector<int>() : found->second;
+}
+
+QString sentenceOf(const BranchFailure& remark) {
+    return remark.branch.empty() ? engineSentence(remark.why)
+                                 : ExportText::tr("%1: %2").arg(lessonText(remark.branch), engineSentence(remark.why));
+}
+
+ExportedRun::ExportedRun(const EngineRequest& opening, BranchResults branches)
+    : m_branches(std::move(branches)), m_hasFailed(!remarks().empty()) {
+    m_here = placeOf(ask(opening));
+}
+
+const Batch& ExportedRun::ask(const EngineRequest& request) {
+    for (const Notice& notice : m_replay.ask(request).notices) {
+        using enum Notice::Kind;
+        const bool fails = notice.kind == BrokenPromise || notice.kind == BrokenLesson ||
+                           (notice.kind == Stopped && (std::holds_alternative<PlayScript>(request) ||
+                                                       std::holds_alternative<OpenDocument>(request)));
+        if ((fails || notice.kind == OtherWay) && std::ranges::count(remarks(), notice.text, &BranchFailure::why) == 0)
+            m_branches.failures.push_back({notice.text});
+        m_hasFailed = m_hasFailed || fails;
+    }
+    return now();
+}
+
+void ExportedRun::show(int id) {
+    m_here = placeOf(ask(ShowBranch{now().run + 1, id, false}));
+    m_end.reset();
+    m_openCalls = {};
+}
+
+ExportRange ExportedRun::whole() {
+    if (!m_end) {
+        ask(SeekToTime{script::kLongestTime});
+        m_end = placeOf(ask(PlayScript{}));
+    }
+    return {{}, *m_end};
+}
+
+ExportRange ExportedRun::own() {
+    const BranchInfo branch = now().progress.branch;
+    ExportRange range = whole();
+    if (branch.leftAt > 0) range.from = std::min(placeOf(ask(SeekToEvent{branch.leftAt - 1})), range.to);
+    if (const auto end = isOfFile(branch) ? m_branches.ends.find(branch.script->branch) : m_branches.ends.end();
+        end != m_branches.ends.end())
+        range.to = {end->second.first, end->second.second};
+    if (branch.bookmarks.empty()) return range;
+    return {std::min(range.from, branch.bookmarks.front().at), std::max(range.to, branch.bookmarks.back().at)};
+}
+
+std::optional<RunPlace> ExportedRun::placeOfText(int number) {
+    const RunPlace end = whole().to;
+    goTo({});
+    for (int i = 0; i < number; ++i) {
+        const RunPlace before = placeOf(now());
+        if (!isAtText(ask(NextBeat{})) || placeOf(now()) <= before || placeOf(now()) > end) return std::nullopt;
+    }
+    return number > 0 ? std::optional(placeOf(now())) : std::nullopt;
+}
+
+std::optional<RunPlace> ExportedRun::placeNamed(const QString& name, QString& problem) {
+    static const QRegularExpression counted(QStringLiteral("^(text|mark|step)[ :]?(\\d{1,12})$")),
+        seconds(QStringLiteral("^(\\d{1,6}(?:\\.\\d+)?) ?(ms|s|min|m|h)$"));
+    const QString word =
+        name.normalized(QString::NormalizationForm_KC).trimmed().toLower();  // digits of a Chinese keyboard
+    if (word == QLatin1String("start")) return RunPlace();
+    if (word == QLatin1String("here")) return m_here;
+    if (word == QLatin1String("end")) return whole().to;
+    const QRegularExpressionMatch count = counted.match(word), time = seconds.match(word);
+    const qint64 number = count.captured(2).toLongLong();
+    const std::vector<Bookmark> marks = now().progress.branch.bookmarks;
+    std::optional<RunPlace> place;
+    if (time.hasMatch()) {
+        static const QHash<QString, double> microseconds{
+            {"ms", 1e3}, {"s", 1e6}, {"m", 60e6}, {"min", 60e6}, {"h", 3600e6}};
+        const SimTime at = usec(qRound64(time.captured(1).toDouble() * microseconds.value(time.captured(2))));
+        if (at <= whole().to.time) place = placeOf(ask(SeekToTime{at}));
+    } else if (count.captured(1) == QLatin1String("text")) {
+        place = placeOfText(static_cast<int>(std::min<qint64>(number, INT_MAX)));
+    } else if (count.captured(1) == QLatin1String("mark")) {
+        if (number >= 1 && number <= std::ssize(marks)) place = marks[static_cast<std::size_t>(number - 1)].at;
+    } else if (count.hasMatch()) {
+        if (number <= whole().to.step) place = placeOf(ask(SeekTo{number}));
+    } else {
+        problem =
+            ExportText::tr(
+                "'%1' is not a point in the run. Use start, end, here, text3, mark2, step839, 4.2s, or a share code.")
+                .arg(name.left(40));
+        return std::nullopt;
+    }
+    if (place) return place;
+    const RunPlace end = whole().to;
+    const int texts = goTo(end).progress.beat;
+    problem =
+        filled(ExportText::tr("This run has no '%1'. Captions: %2. Bookmarks: %3. Steps: %4. The run ends at %5."),
+               {name, QString::number(texts), QString::number(marks.size()), QString::number(end.step),
+                timeText(end.time, kVirtualClock)});
+    return std::nullopt;
+}
+
+std::vector<RunPlace> ExportedRun::stops(ExportRange range) {
+    std::vector<RunPlace> found;
+    if (isAtText(goTo(range.from)) || range.from.step > 0 || !now().progress.branch.tells) found.push_back(range.from);
+    for (RunPlace at = range.from; found.size() < kMostStops && at < range.to;) {
+        const RunPlace next = placeOf(ask(NextBeat{}));
+        if (next <= std::exchange(at, next) || next > range.to || !isAtText(now())) break;
+        found.push_back(next);
+    }
+    for (const Bookmark& mark : now().progress.branch.bookmarks)
+        if (mark.at.step >= range.from.step && mark.at.step <= range.to.step) found.push_back(mark.at);
+    found.push_back(range.to);
+    std::ranges::sort(found);
+    found.erase(std::unique(found.begin(), found.end(), [](RunPlace a, RunPlace b) { return a.step == b.step; }),
+                found.end());
+    found.resize(std::min(found.size(), kMostStops));
+    return found;
+}
+
+std::vector<KeyMoment> ExportedRun::keyMoments(ExportRange range) {
+    const EventId first = goTo(range.from).trace.size();
+    const Trace trace = goTo(range.to).trace;
+    std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first, m_openCalls), kMostMoments);
+    for (KeyMoment& moment : moments) {
+        const Event& e = *trace.find(moment.events.front());
+        if (e.kind == EventKind::RecipeLearned)
+            moment.answer = knownTo(e.actor.client(), trace.text(e.text), *goBehind(e.id).view);
+        if (e.kind != EventKind::ClientReply || isForwarded(fields::Call{e}.op())) continue;
+        for (const ClientView& client : goBehind(e.id).view->clients)
+            if (client.id == e.actor.client() && client.newest.op == fields::Call{e}.op())
+                moment.answer = client.newest;
+    }
+    return moments;
+}
+
+std::vector<Batch> ExportedRun::every(ExportRange range, SimTime interval) {
+    std::vector<Batch> found;
+    for (SimTime time = range.from.time + interval; time < range.to.time; time += interval)
+        found.push_back(goTo({ask(SeekToTime{time}).view->step, time}));
+    return found;
+}
+
+std::vector<Batch> ExportedRun::steps(ExportRange range, StepSize size, std::size_t most, bool& isAll) {
+    constexpr std::size_t kMostTried = 1000;
+    std::vector<Batch> found;
+    goTo(range.from);
+    while (found.size() < kMostTried && ask(StepForwardBy{size}).view->step < range.to.step &&
+           now().view->now <= range.to.time) {
+        if (!now().beside && !found.empty() && placeOf(now()) == placeOf(found.back())) break;
+        found.push_back(now());
+    }
+    isAll = isAll && found.size() <= most && found.size() < kMostTried;
+    if (found.size() <= most && found.size() < kMostTried) return found;
+    std::vector<Batch> some;
+    for (std::size_t i = 0; i < most; ++i) {
+        const auto part = [&](auto all) {
+            return all * static_cast<decltype(all)>(2 * i + 1) / static_cast<decltype(all)>(2 * most);
+        };
+        some.push_back(found.size() < kMostTried
+                           ? found[part(found.size())]
+                           : ask(SeekTo{range.from.step + part(range.to.step - range.from.step)}));
+    }
+    return some;
+}
+
+}  // namespace zab

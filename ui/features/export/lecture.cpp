@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lecture's stops, and their words as Markdown.
+#include "ui/features/export/lecture.h"
+
+#include "ui/words/narration/narrator.h"
+#include "ui/words/narration/step_caption.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/caption_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+
+#include <QRegularExpression>
+
+#include <numeric>
+
+namespace zab {
+namespace {
+
+/// A text has no view for a badge, and has just listed the events. So it closes a stop with the standing condition.
+QString closingSentenceOf(const Batch& still) {
+    const std::optional<Caption> condition = badgeOf(still.progress, still.progress.asks).condition;
+    return condition && !isAtText(still) ? captionText(*condition, still.trace.myIds()) : sentenceOf(still);
+}
+
+bool isLesson(const Chapter& chapter) {
+    return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson;
+}
+
+Stop stopAtEndOf(ExportedRun& exportedRun, ExportRange range, bool withDetails) {
+    std::vector<KeyMoment> moments = exportedRun.keyMoments(range);
+    if (!withDetails) std::erase_if(moments, [](const KeyMoment& m) { return m.weight == KeyMoment::Weight::Detail; });
+    std::vector<std::size_t> places(moments.size());
+    std::iota(places.begin(), places.end(), 0);
+    std::map<std::size_t, Batch> pictures;
+    for (const std::size_t place : weightiest(moments, std::move(places), Lecture::kMostPictures))
+        if (exportedRun.goBehind(moments[place].events.back()).view->step < range.to.step)
+            pictures.emplace(place, exportedRun.now());
+    return {exportedRun.goTo(range.to), std::move(moments), std::move(pictures)};
+}
+
+/// In the order in which they were given; at least one.
+std::vector<BranchInfo> branchesToTell(const Progress& progress) {
+    std::vector<BranchInfo> all = progress.branches;
+    std::erase_if(all, [&](const BranchInfo& b) {
+        return b.id != BranchInfo::kLesson && !isOfFile(b) && !b.hasWork() && b.name.empty() &&
+               b.id != progress.branch.id;
+    });
+    const BranchInfo& lesson = all.front();
+    const auto hasGivenIt = [&](const BranchInfo& b) {
+        return b.wasLesson && b.bookmarks == lesson.bookmarks && isSameScript(*b.script, *lesson.script);
+    };
+    if (lesson.votes.empty() && lesson.name.empty() && lesson.note.empty() &&
+        std::any_of(all.begin() + 1, all.end(), hasGivenIt))
+        all.erase(all.begin());
+    std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });
+    return all;
+}
+
+Chapter chapterOf(ExportedRun& exportedRun, ExportRange range, Prelude prelude) {
+    const std::vector<RunPlace> places = exportedRun.stops(range);
+    const bool hasSteps =
+        prelude == Prelude::WithSteps || isOfFile(exportedRun.now().progress.branch) || places.size() == 1;
+    Chapter chapter{{}, places.back().step != range.to.step};
+    if (hasSteps && range.from.step < places.front().step) chapter.stops.push_back({exportedRun.goTo(range.from)});
+    chapter.stops.push_back(stopAtEndOf(exportedRun, {range.from, places.front()}, hasSteps));
+    if (!hasSteps) chapter.stops.back().pictures.clear();
+    for (std::size_t i = 1; i < places.size(); ++i)
+        chapter.stops.push_back(stopAtEndOf(exportedRun, {places[i - 1], places[i]}, true));
+    const Stop& end = chapter.stops.back();
+    if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.still) && noteOf(end.still).isEmpty() &&
+        closingSentenceOf(end.still) == closingSentenceOf(chapter.stops.rbegin()[1].still))
+        chapter.stops.pop_back();
+    return chapter;
+}
+
+/// One line in which nothing is markup, a link, a formula or the beginning of a list.
+QString asMarkdownText(const QString& text) {
+    static const QRegularExpression sign(QStringLiteral(R"(([\\`*_{}\[\]<>#|$~&@^]|^[-+=:!]|:(?=//|\w+:)|(?<=www)\.))"),
+                                         QRegularExpression::CaseInsensitiveOption),
+        number(QStringLiteral(R"(^(\d+)([.)]))")), blank(QStringLiteral("[\\s\\x{85}\\x{2028}\\x{2029}]")),
+        control(QStringLiteral("\\p{Cc}"));
+    return text.trimmed()
+        .replace(blank, QStringLiteral(" "))
+        .replace(control, QChar(QChar::ReplacementCharacter))
+        .replace(sign, QStringLiteral("\\\\1"))
+        .replace(number, QStringLiteral("\\1\\\\2"));
+}
+
+QString markdownOfMoments(const Stop& stop) {
+    QString out;
+    for (const auto& [time, sentence] : Narrator(stop.still.trace).lines(stop.moments))
+        out += QStringLiteral("- `%1` %2\n").arg(timeText(time, stop.still.trace), asMarkdownText(sentence));
+    return out.isEmpty() ? out : out + QLatin1Char('\n');
+}
+
+QString markdownOfOptions(const Batch& still, const Asking& asking) {
+    const Question& question = *asking.question;
+    const bool isRevealed = asking.stage == Asking::Stage::Revealed;
+    const std::vector<int> votes = votesAt(still);
+    QString out;
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        QStringList parts(asMarkdownText(lessonText(question.choices[i].text)));
+        if (isRevealed && i == question.right) parts << QStringLiteral("**%1**").arg(ExportText::tr("right answer"));
+        else if (isRevealed && !question.choices[i].belief.empty())
+            parts << ExportText::tr("Misconception: %1").arg(asMarkdownText(lessonText(question.choices[i].belief)));
+        if (isRevealed && i < votes.size()) parts << ExportText::tr("Votes: %1").arg(votes[i]);
+        out += QStringLiteral("%1. %2\n").arg(i + 1).arg(parts.join(QStringLiteral(" — ")));
+    }
+    out += QLatin1Char('\n');
+    if (!isRevealed) return out;
+    out += QStringLiteral("**%1**\n\n").arg(ExportText::tr("Why?"));
+    for (const QString& sentence : Narrator(still.trace).story(question.evidence.story))
+        out += QStringLiteral("* %1\n").arg(
+            asMarkdownText(sentence));  // another sign than that of the key moments, or both would be one list
+    return out + QLatin1Char('\n');
+}
+
+QString markdownOfStop(const Batch& still) {
+    const std::optional<Asking>& asking = still.progress.asking;
+    const QString sentence = asMarkdownText(closingSentenceOf(still)), note = asMarkdownText(noteOf(still));
+    QString out = sentence.isEmpty()
+                      ? QString()
+                      : QLatin1String(still.progress.asks ? "### " : "") + sentence + QLatin1String("\n\n");
+    if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
+    return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
+}
+
+}  // namespace
+
+Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Prelude prelude) {
+    Lecture lecture;
+    if (range) lecture.chapters.push_back(chapterOf(exportedRun, *range, prelude));
+    for (const BranchInfo& branch : range ? std::vector<BranchInfo>() : branchesToTell(exportedRun.now().progress)) {
+        exportedRun.show(branch.id);
+        lecture.chapters.push_back(chapterOf(exportedRun, exportedRun.own(), prelude));
+    }
+    for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
+        const auto givesItAgain = [&](const Chapter& later) {
+            return isLesson(later) && isSameScript(*later.branch().script, *chapter->branch().script);
+        };
+        chapter->isOfEarlierClass =
+            chapter->branch().wasLesson && std::any_of(chapter + 1, lecture.chapters.end(), givesItAgain);
+    }
+    std::stable_partition(lecture.chapters.begin(), lecture.chapters.end(),
+                          [](const Chapter& chapter) { return !chapter.isOfEarlierClass; });
+    lecture.remarks = exportedRun.remarks();
+    return lecture;
+}
+
+bool Lecture::isWhole() const {
+    const auto hasGap = [](const Stop& stop) {
+        return std::ranges::count(stop.moments, KeyMoment::Weight::Gap, &KeyMoment::weight) > 0;
+    };
+    return std::ranges::none_of(
+        chapters, [&](const Chapter& chapter) { return chapter.isCut || std::ranges::any_of(chapter.stops, hasGap); });
+}
+
+QStringList Lecture::closingWords() const {
+    QStringList words;
+    for (const Chapter& chapter : chapters)
+        if (chapter.isCut)
+            words << filled(ExportText::tr("“%1” has more than %2 captions and bookmarks. The rest are omitted."),
+                            {branchName(chapter.branch()), QString::number(ExportedRun::kMostStops)});
+    for (const BranchFailure& remark : remarks) words << sentenceOf(remark);
+    return words;
+}
+
+QString Lecture::title() const {
+    const auto lessons = std::ranges::count_if(
+        chapters, [](const Chapter& chapter) { return isLesson(chapter) && !chapter.isOfEarlierClass; });
+    const BranchInfo& first = chapters.front().branch();
+    if (lessons > 1) return ExportText::tr("A lecture with %1 lessons").arg(lessons);
+    return isOfFile(first) && !first.script->title.empty() ? lessonText(first.script->title) : branchName(first);
+}
+
+QString Lecture::headingOf(const Chapter& chapter) const {
+    const BranchInfo& branch = chapter.branch();
+    const QString name = branchName(branch);
+    if (chapter.isOfEarlierClass) return ExportText::tr("Earlier class: %1").arg(name);
+    if (branch.leftAt != kNoEvent) return QStringLiteral("%1 (%2)").arg(name, branchOrigin(branch));
+    return &chapter == &chapters.front() && name == title() ? QString() : name;
+}
+
+QByteArray markdownOf(const Lecture& lecture) {
+    QString out = QStringLiteral("# %1\n\n").arg(asMarkdownText(lecture.title()));
+    for (const Chapter& chapter : lecture.chapters) {
+        const BranchInfo& branch = chapter.branch();
+        if (const QString heading = lecture.headingOf(chapter); !heading.isEmpty())
+            out += QStringLiteral("## %1\n\n").arg(asMarkdownText(heading));
+        if (!branch.note.empty())
+            out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
+        for (const Stop& stop : chapter.stops) {
+            out += markdownOfMoments(stop);
+            const bool hasCaption = !branch.tells && stop.still.trace.size() > 0;  // among texts it would pass for one
+            if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop.still);
+        }
+    }
+    for (const QString& sentence : lecture.closingWords())
+        out += QStringLiteral("*%1*\n\n").arg(asMarkdownText(sentence));
+    return out.chopped(1).toUtf8();
+}
+
+}  // namespace zab

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/features/export/still_pictures.h"
+
+#include "ui/drawing/scene/shape_builder.h"
+#include "ui/drawing/scene/stage_news.h"
+#include "ui/drawing/scene/text_fit.h"
+#include "ui/views/timeline/timeline_scene.h"
+#include "ui/views/views.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+
+#include <cmath>
+
+namespace zab {
+namespace {
+
+StageOptions optionsOfStill(const Batch& still, const Look& look) {
+    constexpr EventId kToldEvents = 20'000;
+    const BranchInfo& branch = still.progress.branch;
+    const Scenario& scenario = branch.script->scenario;
+    ClientStories stories;
+    stories.take(still.trace, std::max(still.trace.firstKept(), still.trace.size() - kToldEvents), still.trace.size());
+    StageOptions options;
+    options.opened = look.view ? look.view->opened : scenario.shown.clients;
+    options.paths = stagePaths(scenario, look.view ? look.view->followed : branch.path);
+    options.variants = stageVariants(scenario);
+    options.reasons = stageReasons(*still.view, still.trace);
+    options.badge = badgeOf(still.progress, still.progress.asks || (still.beside && still.beside->progress.asks));
+    options.differences = still.differences;
+    for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
+    if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed)
+        options.evidence = asking->question->evidence.spots;
+    if (!look.view) return options;
+    options.hidePings = !look.view->pings;
+    options.treeServer = look.view->treeServer;
+    options.moved = look.view->moved;
+    options.selected = targetOf(look.view->selection);
+    return options;
+}
+
+Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF size) {
+    return pictureOf(buildView(kind, *still.view, still.trace, optionsOfStill(still, look), look.onScreen(), size),
+                     look.theme);
+}
+
+/// Lines of text on a strip of that width.
+class WordBand {
+public:
+    WordBand(const Look& look, double width)
+        : m_theme(look.theme),
+          m_pixels(std::max(qRound(width / 48), 13)),
+          m_picture{{width, m_pixels / 2.0}, look.theme.color(Ink::Surface), {ShapeGroup()}} {}
+
+    void write(const QString& text, FontRole role, Ink ink, int mostLines) {
+        const double room = m_picture.size.width() - 2 * m_pixels;
+        for (const QString& line :
+             text.isEmpty() ? QStringList() : wrapText(role, m_pixels, text.simplified(), room, mostLines).lines) {
+            const QRectF box(m_pixels, m_picture.size.height(), room + 1, pitch());
+            ShapeBuilder(m_theme, 1)
+                .labelAt(m_picture.groups.front(), box, line, {role, m_theme.color(ink), m_picture.ground}, m_pixels);
+            m_picture.size.rheight() += pitch();
+        }
+    }
+
+    Picture take(int leastLines) {
+        m_picture.size.setHeight(
+            std::ceil(std::max(m_picture.size.height(), m_pixels / 2.0 + leastLines * pitch()) + m_pixels / 2.0));
+        return std::move(m_picture);
+    }
+
+private:
+    double pitch() const { return std::round(m_pixels * 1.35); }
+
+    const Theme& m_theme;
+    int m_pixels;
+    Picture m_picture;
+};
+
+}  // namespace
+
+ViewKind Look::kindAt(const Batch& still) const {
+    if (kind) return *kind;
+    return viewNamed(view ? view->view : std::string()).value_or(still.progress.view);
+}
+
+Picture stagePicture(const Batch& still, const Look& look) {
+    const ViewKind kind = look.kindAt(still);
+    Picture picture =
+        still.beside ? Picture{look.size, look.theme.color(Ink::Surface)} : onePicture(still, kind, look, look.size);
+    picture.title = sentenceOf(still);
+    if (!still.beside) return picture;
+    const bool isUpright = look.size.height() > look.size.width();
+    const QSizeF half = isUpright ? QSizeF(look.size) : QSizeF(look.size.width() / 2.0, look.size.height());
+    for (const Batch* each : {&still, static_cast<const Batch*>(still.beside.get())}) {
+        const bool isB = each->progress.comparison && each->progress.branch.id > each->progress.comparison->beside;
+        WordBand name(look, half.width());
+        name.write(QLatin1String(isB ? "B: " : "A: ") + branchName(each->progress.branch), FontRole::Strong,
+                   Ink::Accent, 1);
+        Picture side = name.take(1);
+        side.addBelow(onePicture(*each, kind, look, half - QSizeF(0, side.size.height())));
+        for (ShapeGroup& thing : side.groups)
+            if (isB && !thing.key.isEmpty()) thing.key += QLatin1String("@B");
+        picture.add(side, !isB ? QPointF() : isUpright ? QPointF(0, half.height()) : QPointF(half.width(), 0));
+    }
+    return picture;
+}
+
+Picture wordsPicture(const Batch& still, const Look& look, int leastLines) {
+    WordBand band(look, look.size.width());
+    const std::optional<Asking>& asking = still.progress.asking;
+    band.write(sentenceOf(still), FontRole::Strong, still.progress.asks ? Ink::Accent : Ink::Text, 3);
+    QStringList options;
+    for (std::size_t i = 0; asking && asking->stage == Asking::Stage::Open && i < asking->question->choices.size(); ++i)
+        options << QStringLiteral("(%1)\u00a0").arg(i + 1) + lessonText(asking->question->choices[i].text);
+    band.write(options.join(QLatin1Char(' ')), FontRole::Body, Ink::Text, 2);
+    band.write(noteOf(still), FontRole::Body, Ink::TextSoft, 2);
+    return band.take(leastLines);
+}
+
+Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, const Look& look) {
+    Timeline line;
+    line.follow(whole.trace, *whole.view, whole.view->now);
+    const auto spotOf = [](const Batch& still) { return RunSpot{still.trace.size(), still.view->now}; };
+    TimelineOptions options;
+    const double letters = std::max(12, look.onScreen().leastPixels());
+    options.size =
+        QSizeF(look.size.width(), std::round(letters * (5.5 + (line.lanes() > 20 ? 1.6 : 4) * line.lanes())));
+    const bool isRange = placeOf(from) < placeOf(to);
+    const double first = isRange ? line.placeOf(spotOf(from), options.measure) : 0,
+                 length = std::max(10.0, line.placeOf(spotOf(isRange ? to : whole), options.measure) - first);
+    options.from = first - length / 50, options.span = length * 1.06;
+    if (look.view && look.view->axis && !isRange) {
+        options.measure = static_cast<AxisMeasure>(look.view->axis->measure);
+        options.from = static_cast<double>(look.view->axis->from),
+        options.span = std::max(10.0, static_cast<double>(look.view->axis->span));
+    }
+    options.cursor = spotOf(to);
+    options.bookmarks = whole.progress.branch.bookmarks;
+    options.selected = look.view ? look.view->selection.event : kNoEvent;
+    Picture picture = pictureOf(timelineScene(line, options, look.onScreen()), look.theme);
+    picture.title = branchName(whole.progress.branch);
+    return picture;
+}
+
+Picture stripPicture(const std::vector<Batch>& stills, const Look& look) {
+    constexpr double kGap = 16;
+    const std::size_t columns = stills.size() <= 3 ? stills.size() : stills.size() <= 4 ? 2 : 3;
+    Picture strip{{0, 0}, look.theme.color(Ink::Surface), {}, branchName(stills.front().progress.branch)};
+    double top = kGap;
+    for (std::size_t i = 0; i < stills.size(); ++i) {
+        Picture tile = stagePicture(stills[i], look);
+        WordBand number(look, tile.size.width());
+        number.write(QStringLiteral("%1 · %2").arg(i + 1).arg(timeText(stills[i].view->now, stills[i].trace)),
+                     FontRole::Body, Ink::TextSoft, 1);
+        tile.addBelow(number.take(1));
+        tile.addBelow(wordsPicture(stills[i], look, 2));
+        ShapeBuilder(look.theme, 1)
+            .rect(tile.groups.emplace_back(), QRectF(QPointF(), tile.size), 10, {}, look.theme.color(Ink::LineStrong));
+        if (i > 0 && i % columns == 0) top = strip.size.height() + kGap;
+        strip.add(tile, {kGap + static_cast<double>(i % columns) * (look.size.width() + kGap), top});
+    }
+    strip.size += QSizeF(kGap, kGap);
+    return strip;
+}
+
+}  // namespace zab

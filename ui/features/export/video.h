@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A range as a moving picture: packets travel, and every sentence stays as long as it takes to read.
+#pragma once
+
+#include "ui/features/export/still_pictures.h"
+
+namespace zab {
+
+/// The bytes of a file, or one sentence why there are none.
+using Made = std::variant<QByteArray, QString>;
+
+class Video {
+public:
+    /// A longer range shows its key moments only, and a still longer one some of those.
+    static constexpr std::size_t kMostStills = 400;
+
+    Video(ExportedRun& exportedRun, ExportRange range, Look look);
+
+    /// It shows every key moment.
+    bool isWhole() const { return m_isWhole; }
+
+    /// Plays for ever. The same video gives the same bytes, as for the next one.
+    Made gif(const Pulse& pulse) const;
+    /// VP9, by the program ffmpeg, which has to be on the PATH.
+    Made webm(const Pulse& pulse) const;
+
+private:
+    void takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
+    void takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
+    /// `take` gets each picture and how long it stays. False as soon as that or the pulse says no.
+    bool play(const Pulse& pulse, const std::function<bool(const QImage&, int milliseconds)>& take) const;
+
+    Look m_look;
+    std::vector<Batch> m_stills;
+    QSize m_size;
+    bool m_isWhole = true;
+    bool m_isTimed = false;  ///< traffic is shown at the pace of Play, not step by step
+};
+
+}  // namespace zab

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/lens/view_state.h"
+
+#include <QByteArrayList>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace zab {
+namespace {
+
+/// By Selection::Kind.
+constexpr std::array<std::string_view, 11> kSelectionWords{
+    "none", "server", "client", "link", "packet", "proposal", "event", "znode", "recipe", "property", "variant"};
+
+QByteArray asOneWord(const std::string& text) { return QByteArray::fromStdString(text).toPercentEncoding("/"); }
+
+class ViewReader {
+public:
+    ViewReader(const std::string& words, int servers)
+        : m_words(QByteArray::fromStdString(words).split(' ')), m_servers(servers) {}
+
+    ViewState read() {
+        ViewState view;
+        while (!m_words.isEmpty())
+            if (const QByteArray word = take(); !readSelection(word, view.selection)) readOther(word, view);
+        const Selection& s = view.selection;
+        const bool needsServer =
+            s.kind == Selection::Kind::Server || s.kind == Selection::Kind::Link || s.kind == Selection::Kind::Proposal;
+        if ((needsServer && !s.server) || (s.kind == Selection::Kind::Link && !s.other)) view.selection = {};
+        view.moved.erase(0);
+        std::erase(view.opened, ClientId());
+        if (!view.treeServer) view.treeServer = ServerId{1};
+        // Earlier releases had one picture, which is the Overview now, and three panels that are views now.
+        if (view.panel == "tree" || view.panel == "recipe" || view.panel == "cap")
+            view.view = std::exchange(view.panel, {});
+        if (view.view == "recipe") view.view = "locks";
+        if (view.view.empty() && !m_isAuto) view.view = "overview";
+        return view;
+    }
+
+private:
+    QByteArray take() { return m_words.isEmpty() ? QByteArray() : m_words.takeFirst(); }
+    std::string text() { return QByteArray::fromPercentEncoding(take()).toStdString(); }
+    std::int64_t number() { return std::clamp<std::int64_t>(take().toLongLong(), -(INT64_MAX / 4), INT64_MAX / 4); }
+    /// "S3", "C1"; 0 for what is none.
+    int id(int most) {
+        const int value = take().mid(1).toInt();
+        return value > 0 && value <= most ? value : 0;
+    }
+    ServerId server() { return ServerId{id(m_servers)}; }
+    ClientId client() { return ClientId{id(kMostClients)}; }
+    double fraction() { return std::clamp(static_cast<double>(number()) / 1000, 0.0, 1.0); }
+
+    bool readSelection(const QByteArray& word, Selection& s) {
+        if (word == "select")
+            s.kind = static_cast<Selection::Kind>(
+                (std::ranges::find(kSelectionWords, take().toStdString()) - kSelectionWords.begin()) %
+                std::ssize(kSelectionWords));
+        else if (word == "server") s.server = server();
+        else if (word == "other") s.other = server();
+        else if (word == "client") s.client = client();
+        else if (word == "packet") s.packet = static_cast<std::uint64_t>(number());
+        else if (word == "zxid") s.zxid = Zxid{take().toLongLong()};
+        else if (word == "event") s.event = std::max(number(), kNoEvent);
+        else if (word == "path") s.path = text();
+        else return false;
+        return true;
+    }
+
+    void readOther(const QByteArray& word, ViewState& view) {
+        if (word == "tree") view.treeServer = server();
+        if (word == "pings") view.pings = true;
+        if (word == "open") view.opened.push_back(client());
+        if (word == "follows") view.followed = text();
+        if (word == "shows") view.view = text();
+        if (word == "auto") m_isAuto = true;
+        if (word == "details") view.details = true;
+        if (word == "panel") view.panel = text();
+        if (word == "axis")
+            view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
+        if (word != "moved") return;
+        const int who = server().value;
+        view.moved[who] = QPointF{fraction(), fraction()};
+    }
+
+    QByteArrayList m_words;
+    int m_servers;
+    bool m_isAuto = false;
+};
+
+}  // namespace
+
+std::string formatView(const ViewState& view) {
+    QByteArrayList words;
+    const auto add = [&](const char* word, const QByteArray& value) { words << word << value; };
+    const auto number = [](auto value) { return QByteArray::number(static_cast<qlonglong>(value)); };
+    const Selection& s = view.selection;
+    if (s.kind != Selection::Kind::None) add("select", kSelectionWords.at(static_cast<std::size_t>(s.kind)).data());
+    if (s.server) add("server", 'S' + number(s.server.value));
+    if (s.other) add("other", 'S' + number(s.other.value));
+    if (s.client) add("client", 'C' + number(s.client.value));
+    if (s.packet != 0) add("packet", number(s.packet));
+    if (s.zxid.value != 0) add("zxid", number(s.zxid.value));
+    if (s.event != kNoEvent) add("event", number(s.event));
+    if (!s.path.empty()) add("path", asOneWord(s.path));
+    add("tree", 'S' + number(view.treeServer.value));
+    if (view.pings) words << "pings";
+    for (const ClientId client : view.opened) add("open", 'C' + number(client.value));
+    for (const auto& [server, at] : view.moved)
+        words << "moved" << 'S' + number(server) << number(qRound(at.x() * 1000)) << number(qRound(at.y() * 1000));
+    if (!view.followed.empty()) add("follows", asOneWord(view.followed));
+    if (view.view.empty()) words << "auto";
+    else add("shows", asOneWord(view.view));
+    if (view.details) words << "details";
+    if (!view.panel.empty()) add("panel", asOneWord(view.panel));
+    if (view.axis) words << "axis" << number(view.axis->measure) << number(view.axis->from) << number(view.axis->span);
+    return words.join(' ').toStdString();
+}
+
+ViewState parseView(const std::string& words, int servers) {
+    return words.empty() ? ViewState() : ViewReader(words, servers).read();
+}
+
+}  // namespace zab

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is looked at in a window, as a value that a document or a moment takes along.
+#pragma once
+
+#include "ui/models/lens/lens.h"
+
+#include <QPointF>
+
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace zab {
+
+struct ViewState {
+    /// What the timeline shows, as TimelineOptions has it.
+    struct Axis {
+        int measure = 0;
+        std::int64_t from = 0, span = 0;
+        bool operator==(const Axis&) const = default;
+    };
+
+    Selection selection;
+    ServerId treeServer{1};
+    bool pings = false;
+    std::vector<ClientId> opened;
+    std::map<int, QPointF> moved;  ///< as StageOptions has them; written to a thousandth
+    std::string followed;          ///< the znode that every server shows
+    std::string view;              ///< the one that the user has chosen: "tree"; empty: whichever the run needs
+    std::string panel;             ///< in the bottom drawer: "timeline"; empty: the drawer is closed
+    bool details = false;          ///< the details drawer is open
+    std::optional<Axis> axis;
+
+    bool operator==(const ViewState&) const = default;
+};
+
+/// "select server server S3 pings open C1 panel timeline"; never empty.
+std::string formatView(const ViewState& view);
+/// What it does not know is passed over, and so is whoever is not among `servers`: a later release may say more.
+ViewState parseView(const std::string& words, int servers);
+
+}  // namespace zab

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/details/answer_words.h"
+
+#include "engine/simulator/verdicts/clauses.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
+
+namespace zab {
+
+QString AnswerWords::of(const Clause& clause, const Trace& trace) { return clauseText(clause, trace.myIds()); }
+
+QString AnswerWords::of(const Fact& fact, const Trace& trace) {
+    const Event* e = trace.find(fact.event);
+    const ClauseId id = fact.clause.id;
+    if (!e || (id != ClauseId::Decided && id != ClauseId::Acted && id != ClauseId::Followed))
+        return of(fact.clause, trace);
+    const Naming naming = Narrator(trace).namingAt(e->id, true);
+    return clauseText(fact.clause, trace.myIds(),
+                      id == ClauseId::Decided ? ruleSentence(*e, trace.myIds(), naming) : narrate(*e, trace, naming));
+}
+
+bool hasOpenQuestion(const Progress& progress) {
+    return progress.asks || (progress.asking && progress.asking->stage != Asking::Stage::Revealed);
+}
+
+int lessonBehind(const Answer& answer) {
+    using enum ClauseId;
+    for (const Fact& fact : answer.facts) {
+        const ClauseId id = fact.clause.id;
+        if (id == Fsync) return 5;
+        if (id == TooFewRun) return 7;
+        if (id == Undecided) return 9;
+        if (id == PartitionedFrom && answer.goal.kind == Goal::Kind::Commit) return 10;
+    }
+    switch (answer.question.id) {
+        case WhyNotLeader: return 1;
+        case WhyLeads:
+        case WhyFollows:
+        case WhyVoted:
+        case WhyVotedForItself: return 2;
+        case WhyCommitted: return 8;
+        case WhyBehind: return 6;
+        case WhyLost: return 9;
+        case WhyError: return answer.question.values.back() == Clause::Value(ErrorCode::ConnectionLoss) ? 9 : 0;
+        case WhyStillLeads:
+        case WhyStillFollows: return 10;
+        case WhyOldRead:
+        case WhyOldValue: return 11;
+        case WhySessionLives:
+        case WhySessionEnded:
+        case WhyStillThere: return 13;
+        case WhyNotified:
+        case WhyNotNotified: return 14;
+        case WhyHolds:
+        case WhyNotItsTurn: return 16;
+        case WhyStillBelieves: return 17;
+        case WhyLookup: return 18;
+        default: return 0;
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/incidents/summary.h"
+
+#include "engine/real_ensemble/logs/legacy_text.h"
+#include "ui/words/incidents/summary_words.h"
+#include "ui/words/text/real_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <set>
+
+namespace zab::real {
+namespace {
+
+QString titleOfIncident(const Incident& incident) {
+    if (incident.end == 0) return QCoreApplication::translate("Incident", "ZooKeeper incident");
+    const auto seconds = [](WallTime at) { return clockText(at).chopped(4); };
+    const QString day = dateText(incident.begin), lastDay = dateText(incident.end);
+    const QString end = (lastDay == day ? QString() : lastDay + ' ') + seconds(incident.end);
+    return QCoreApplication::translate("Incident", "ZooKeeper incident, %1 to %2")
+        .arg(day + ' ' + seconds(incident.begin), incident.hasZone ? end + " UTC" : end);
+}
+
+void dropRepeatedLines(Evidence& evidence) {
+    std::set<std::pair<std::string, std::int64_t>> seen;
+    std::erase_if(evidence.lines,
+                  [&](const LineRef& line) { return !line || !seen.emplace(line->file, line->number).second; });
+}
+
+/// A few lines around one error have no history to tell, and the reader knows what they lack.
+bool isAnsweredByItsCause(const Incident& incident, const Diagnosis& cause) {
+    constexpr std::int64_t kFewRecords = 25, kVeryFewRecords = 10;
+    const LineCounts& counts = incident.counts;
+    if (incident.stored || !counts.hasContent()) return false;
+    const bool hasHistory = !incident.elections.empty() || !incident.withoutLeader.empty();
+    if (cause.cause != Cause::Known) return counts.records <= kVeryFewRecords && !hasHistory;
+    return counts.records <= kFewRecords || (!hasHistory && incident.sessions.empty());
+}
+
+/// The last section is that of the limits, even if it is empty.
+Summary allSectionsOf(const Incident& incident) {
+    const std::vector<IncidentEvent> incidentEvents = incidentEventsOf(incident);
+    const std::vector<Diagnosis> causes = diagnose(incident, incidentEvents);
+    const SummarySection cause = causeSection(incident, causes), quotes = quoteSection(incident, cause);
+    if (isAnsweredByItsCause(incident, causes.front()))
+        return {titleOfIncident(incident), {cause, quotes, shortLimitSection(incident)}};
+    return {titleOfIncident(incident),
+            {cause, resultSection(incident, causes), quotes, eventSection(incident, incidentEvents, causes),
+             limitSection(incident, incidentEvents)}};
+}
+
+Summary tidied(Summary summary) {
+    std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
+    for (SummarySection& section : summary.sections)
+        for (Finding& finding : section.findings) dropRepeatedLines(finding.evidence);
+    return summary;
+}
+
+}  // namespace
+
+Summary summarize(const Incident& incident) { return tidied(allSectionsOf(incident)); }
+
+Summary summarize(const LoadedIncident& loaded) {
+    constexpr std::size_t kMostWarnings = 5;
+    Summary summary = allSectionsOf(loaded.incident);
+    std::vector<Finding>& limits = summary.sections.back().findings;
+    for (std::size_t i = 0; i < std::min(loaded.warnings.size(), kMostWarnings); ++i)
+        limits.push_back({problemText(loaded.warnings[i]), {}});
+    if (loaded.warnings.size() > kMostWarnings) {
+        limits.push_back({QCoreApplication::translate("Incident", "%n more files could not be read in full.", nullptr,
+                                                      int(loaded.warnings.size() - kMostWarnings)),
+                          {}});
+    }
+    return tidied(std::move(summary));
+}
+
+QString problemText(const ReadProblem& problem) {
+    const QString path = inputText(asValidUtf8(problem.path), 400);
+    QString reason = inputText(problem.reason);
+    if (reason.endsWith('.')) reason.chop(1);
+    switch (problem.kind) {
+        case ReadProblem::Kind::Missing:
+            return QCoreApplication::translate("Incident", "There is no file or folder '%1'.").arg(path);
+        case ReadProblem::Kind::DamagedGzip:
+            return QCoreApplication::translate("Incident", "The gzip file '%1' is damaged or incomplete.").arg(path);
+        case ReadProblem::Kind::Canceled: return QCoreApplication::translate("Incident", "Reading was canceled.");
+        default: return QCoreApplication::translate("Incident", "Cannot read '%1': %2.").arg(path, reason);
+    }
+}
+
+QString noContentText(const Incident& incident) {
+    if (incident.counts.lines == 0) {
+        return QCoreApplication::translate("Incident",
+                                           "The input is empty: it has no log lines and no ZooKeeper data directory.");
+    }
+    return QCoreApplication::translate(
+        "Incident",
+        "The input has %n lines, but ZabLab recognizes none as a ZooKeeper server's or client's: give it zookeeper.out, the logs folder, or whole lines with their stack traces.",
+        nullptr, pluralCount(incident.counts.lines));
+}
+
+}  // namespace zab::real

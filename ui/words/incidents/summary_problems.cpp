@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A known problem in words: its cause, the next step, and the record that shows it.
+#include "ui/words/incidents/summary_words.h"
+#include "ui/words/text/event_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace zab::real {
+namespace {
+
+/// With the log of one server, a file name says less than "the server".
+QString subjectOf(const Incident& incident, const std::vector<MyId>& servers) {
+    const bool isOnlyLog = std::ranges::count(incident.servers, true, &ServerHistory::hasLog) < 2;
+    if (servers.empty() || (isOnlyLog && std::ranges::any_of(incident.servers, isNameless)))
+        return QCoreApplication::translate("Incident", "The server");
+    return serversText(incident, {servers.front()});
+}
+
+QString problemSentences(const Incident& incident, const Diagnosis& cause) {
+    const FoundProblem& found = *cause.problem;
+    QStringList sentences{filledText(found.known->cause, {subjectOf(incident, cause.servers)})};
+    std::vector<MyId> others;
+    addServers(others, found.servers);
+    if (!cause.servers.empty()) std::erase(others, cause.servers.front());
+    if (!others.empty())
+        sentences
+            << QCoreApplication::translate("Incident", "The same happened on %1.").arg(serversText(incident, others));
+    if (cause.outage && cause.outage->isOfEnsemble()) {
+        sentences << QCoreApplication::translate("Incident", "That left the ensemble without a leader at %1.")
+                         .arg(momentText(incident, cause.from));
+    }
+    if (cause.hasPassed)
+        sentences << QCoreApplication::translate("Incident", "A later line shows service again, so this may be over.");
+    return paragraphText(sentences);
+}
+
+QString recordQuote(const FoundProblem& found) {
+    constexpr qsizetype kLongestPart = 300;
+    QStringList parts{inputText(found.quotes.front(), kLongestPart)};
+    if (found.quotes.size() > 1) parts << inputText(found.quotes.back(), kLongestPart);
+    QStringList sentences{'"' + parts.join(QStringLiteral(" … ")) + '"'};
+    if (found.times > 1)
+        sentences << QCoreApplication::translate("Incident", "Log entries of this kind: %1.").arg(found.times);
+    return sentences.join(' ');
+}
+
+}  // namespace
+
+std::vector<Finding> problemFindings(const Incident& incident, const Diagnosis& cause) {
+    const FoundProblem& found = *cause.problem;
+    const KnownProblem& known = *found.known;
+    QStringList next{QCoreApplication::translate("Incident", "Next step: %1").arg(filledText(known.nextStep, {}))};
+    if (!known.setting.empty())
+        next << QCoreApplication::translate("Incident", "Setting: %1.")
+                    .arg(QString::fromStdString(std::string(known.setting)));
+    std::vector<Finding> findings{
+        {problemSentences(incident, cause), inferredFrom(found.evidence), found.from, known.lesson},
+        {paragraphText(next), {Certainty::Inferred}, {}, {}, true}};
+    if (!found.quotes.empty()) findings.push_back({recordQuote(found), found.evidence, found.from, {}, true, true});
+    return findings;
+}
+
+}  // namespace zab::real

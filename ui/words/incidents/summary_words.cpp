@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/incidents/summary_words.h"
+
+#include "ui/words/text/real_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace zab::real {
+
+QString spanText(std::int64_t ms) {
+    if (ms < 1000) return QCoreApplication::translate("Incident", "%1 ms").arg(std::max<std::int64_t>(ms, 0));
+    if (ms < 119'950) return QCoreApplication::translate("Incident", "%1 s").arg(double(ms) / 1000, 0, 'f', 1);
+    const std::int64_t seconds = ms / 1000 + (ms % 1000 >= 500 ? 1 : 0), minutes = seconds / 60;
+    if (minutes < 120) return QCoreApplication::translate("Incident", "%1 min %2 s").arg(minutes).arg(seconds % 60);
+    return QCoreApplication::translate("Incident", "%1 h %2 min").arg(minutes / 60).arg(minutes % 60);
+}
+
+QString roughSpanText(std::int64_t ms, bool isLowerBound) {
+    return (isLowerBound ? QCoreApplication::translate("Incident", "at least %1")
+                         : QCoreApplication::translate("Incident", "about %1"))
+        .arg(spanText(ms));
+}
+
+QString moreCasesText(std::int64_t count) {
+    return QCoreApplication::translate("Incident", "There are %n more cases like this.", nullptr, pluralCount(count));
+}
+
+QString momentText(const Incident& incident, WallTime at) {
+    return dateText(incident.begin) == dateText(incident.end) ? clockText(at) : dateText(at) + ' ' + clockText(at);
+}
+
+bool isNameless(const ServerHistory& server) {
+    return server.hasLog && server.identity.certainty == Certainty::Unknown && !server.name.empty();
+}
+
+QString serversText(const Incident& incident, const std::vector<MyId>& servers) {
+    constexpr qsizetype kMostNamed = 9;
+    const QString unknown = QCoreApplication::translate("Incident", "an unknown server");
+    QStringList names;
+    for (const MyId id : servers) {
+        const auto server = std::ranges::find(incident.servers, id, &ServerHistory::id);
+        if (server != incident.servers.end() && isNameless(*server))
+            names << '\'' + inputText(server->name.substr(server->name.find_last_of("/\\") + 1), 60) + '\'';
+        else names << (id == kNoServer ? unknown : serverText(id));
+    }
+    if (names.size() < 2) return names.value(0, unknown);
+    const QString comma = QCoreApplication::translate("Incident", ", ");
+    if (names.size() > kMostNamed) return names.first(kMostNamed).join(comma) + QChar(0x2026);
+    const QString last = names.takeLast();
+    return names.size() == 1 ? QCoreApplication::translate("Incident", "%1 and %2").arg(names.first(), last)
+                             : QCoreApplication::translate("Incident", "%1, and %2").arg(names.join(comma), last);
+}
+
+QString inputText(const std::string& text, qsizetype most) {
+    QString whole = QString::fromStdString(text), shown;
+    if (whole.size() > most) whole = whole.left(whole[most].isLowSurrogate() ? most - 1 : most) + QChar(0x2026);
+    for (const QChar c : whole) {
+        const int code = c.unicode();
+        const bool reordersText = (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
+        if (c == '\t') shown += ' ';
+        else if (c.category() == QChar::Other_Control) shown += QString::asprintf("\\x%02x", code);
+        else if (reordersText) shown += QString::asprintf("\\u%04x", code);
+        else shown += c;
+    }
+    return shown;
+}
+
+QString filledText(const char* text, const QStringList& values, int count) {
+    const QString pattern = QCoreApplication::translate("Incident", text, nullptr, count);
+    QString filled;
+    for (qsizetype i = 0; i < pattern.size(); ++i) {
+        const bool isPlace = pattern[i] == '%' && i + 1 < pattern.size() && pattern[i + 1].isDigit();
+        if (isPlace) filled += values.value(pattern[++i].digitValue() - 1);
+        else filled += pattern[i];
+    }
+    return filled;
+}
+
+}  // namespace zab::real

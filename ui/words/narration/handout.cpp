@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The voice Handout: key moments as sentences for a reader, who may have no picture beside them.
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/world/command.h"
+#include "ui/words/narration/key_moments.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/text/event_text.h"
+
+#include <QCoreApplication>
+
+#include <utility>
+
+namespace zab {
+namespace {
+
+constexpr EventId kReadForHandout = 20'000;  ///< events before a moment, for its sentence
+
+struct KeyMomentText {
+    Q_DECLARE_TR_FUNCTIONS(Export)
+};
+
+QString sentenceOfGap(const KeyMoment& gap) {
+    if (gap.leftOut == 0)
+        return KeyMomentText::tr(
+            "… This run is very long, so only commands and server events are listed up to this point.");
+    if (gap.errors == 0) return KeyMomentText::tr("… Key moments omitted here: %1.").arg(gap.leftOut);
+    return KeyMomentText::tr("… Key moments omitted here: %1. Errors among them: %2.").arg(gap.leftOut).arg(gap.errors);
+}
+
+QString opTextOf(const Event& call) {
+    return operandText(static_cast<std::int64_t>(fields::Call{call}.op()), OperandType::Op);
+}
+
+/// Empty where nothing was read.
+QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& trace) {
+    const QString value = QString::fromStdString(answer.value).replace(QLatin1Char('\n'), QChar(0x21b5)) +
+                          (answer.isCut ? QStringLiteral("…") : QString()),
+                  path = QString::fromStdString(trace.text(e.text));
+    const QString op = opTextOf(e);
+    const QStringList words{actorText(e.actor, trace), path, actorText(e.peer, trace), value,
+                            answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
+    if (e.kind == EventKind::RecipeLearned) return filled(KeyMomentText::tr("%1 saw a change at %2: “%4”."), words);
+    if (answer.error != ErrorCode::Ok && value.isEmpty()) return {};
+    switch (answer.op) {
+        case OpCode::GetData: return filled(KeyMomentText::tr("%1 read %2 from %3: “%4”."), words);
+        case OpCode::GetChildren:
+        case OpCode::GetChildren2:
+            return filled(value.isEmpty()
+                              ? KeyMomentText::tr("%1 asked %3 for the children of %2 and got an empty list.")
+                              : KeyMomentText::tr("%1 asked %3 for the children of %2 and got this list: %4."),
+                          words);
+        case OpCode::Exists: return filled(KeyMomentText::tr("%3 told %1 that %2 exists."), words);
+        case OpCode::GetEphemerals: return filled(KeyMomentText::tr("%1 got the reply to %5: [%4]."), words);
+        default: return value.isEmpty() ? QString() : filled(KeyMomentText::tr("%1 got the reply to %5: %4."), words);
+    }
+}
+
+/// What a proposal or a commit is of: "create /a". Empty if its request lies too far back.
+QString subjectOfWrite(const Event& write, const Trace& trace) {
+    const Event* proposal = nullptr;
+    for (EventId id = write.id; id > write.id - kReadForHandout && trace.has(id); --id) {
+        const Event& e = trace.at(id);
+        if (e.actor != write.actor) continue;
+        if (e.kind == EventKind::ProposalMade && fields::Write{e}.zxid() == fields::Write{write}.zxid()) proposal = &e;
+        if (!proposal) continue;
+        const fields::Proposal proposed{{*proposal}};
+        if (proposed.xid() == 0) return proposed.session() ? KeyMomentText::tr("session opened or closed") : QString();
+        const fields::Call call{e};
+        if (e.kind == EventKind::RequestReceived && call.session() == proposed.session() &&
+            call.xid() == proposed.xid())
+            return (opTextOf(e) + QLatin1Char(' ') + shortNames(QString::fromStdString(trace.text(e.text)))).trimmed();
+    }
+    return {};
+}
+
+/// The command `release` of one client that is only waiting has a sentence of its own; else empty.
+QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
+    const auto* leave = std::get_if<LeaveRecipe>(trace.command(command));
+    if (!leave || leave->end != RecipeEnd::Release || leave->last > leave->client) return {};
+    for (EventId id = command.id; id > command.id - kReadForHandout && trace.has(id); --id) {
+        const Event& e = trace.at(id);
+        if ((e.kind != EventKind::RecipeAcquired && e.kind != EventKind::RecipeWaits) ||
+            e.actor != ActorId(leave->client) || trace.text(e.text) != leave->path)
+            continue;
+        return e.kind == EventKind::RecipeWaits
+                   ? KeyMomentText::tr("%1 stopped waiting for the lock on %2.")
+                         .arg(actorText(e.actor, trace), QString::fromStdString(trace.text(e.text)))
+                   : QString();
+    }
+    return {};
+}
+
+}  // namespace
+
+QString Narrator::handout(const Event& event) const {
+    if (event.kind == EventKind::Command) return sentenceOfGivingUp(event, m_trace);
+    if (event.kind != EventKind::ProposalMade && event.kind != EventKind::Committed) return {};
+    const QString subject = subjectOfWrite(event, m_trace);
+    if (subject.isEmpty()) return {};
+    return filled(
+        event.kind == EventKind::Committed ? KeyMomentText::tr("%1 committed write %2: %3.")
+                                           : KeyMomentText::tr("%1 proposed write %2: %3."),
+        {actorText(event.actor, m_trace), operandText(fields::Write{event}.zxid().value, OperandType::Zxid), subject});
+}
+
+QString Narrator::momentSentence(const KeyMoment& moment) const {
+    if (moment.weight == KeyMoment::Weight::Gap) return sentenceOfGap(moment);
+    if (moment.events.size() > 1) return deeds(moment.events);
+    const Event& e = *m_trace.find(moment.events.front());
+    const bool hasAnswer = moment.answer.op != OpCode::None || !moment.answer.value.empty();
+    const QString read = hasAnswer ? sentenceOfRead(e, moment.answer, m_trace) : QString();
+    return read.isEmpty() ? sentence(e, Voice::Handout) : read;
+}
+
+std::vector<ToldLine> Narrator::lines(std::span<const KeyMoment> moments) const {
+    std::vector<ToldLine> told;
+    QString last;
+    int times = 0;
+    for (const KeyMoment& moment : moments) {
+        const QString text = momentSentence(moment);
+        const SimTime time = m_trace.find(moment.events.back())->time;
+        times = std::exchange(last, text) == text && told.back().time == time ? times + 1 : 1;
+        if (times > 1)
+            told.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {text, QString::number(times)});
+        else told.push_back({time, text});
+    }
+    return told;
+}
+
+}  // namespace zab

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/narration/narrator.h"
+
+#include "engine/core/base/event_traits.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/teaching/questions/evidence.h"
+#include "engine/zookeeper/zab/rules.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/property_words.h"
+
+#include <algorithm>
+
+namespace zab {
+
+QString Narrator::sentence(const Event& event, Voice voice) const {
+    if (voice == Voice::Log || m_trace.observedSince()) return narrate(event, m_trace);
+    const QString own = voice == Voice::Handout ? handout(event) : QString();
+    return own.isEmpty() ? headline(event, namingAt(event.id, false)) : own;
+}
+
+Naming Narrator::namingAt(EventId event, bool isShort) const {
+    // The result may outlive this narrator, which is often a temporary.
+    const auto clientOf = [&trace = m_trace, event](SessionId session) {
+        constexpr EventId kMostRead = 100'000;
+        for (EventId id = event; session && trace.has(id) && id > event - kMostRead; --id) {
+            const Event& e = trace.at(id);
+            if (e.kind == EventKind::ClientConnected && fields::Session{e}.session() == session)
+                return actorText(e.actor, trace);
+        }
+        return operandText(session.value, OperandType::Session);
+    };
+    return {clientOf, isShort};
+}
+
+QString Narrator::deeds(const std::vector<EventId>& commands) const {
+    constexpr auto kMostTold = static_cast<qsizetype>(kMostActionsTold);
+    QStringList sentences;
+    std::vector<ServerId> crashed;
+    for (const EventId id : commands) {
+        const Event& deed = *m_trace.find(id);
+        const auto* crash = std::get_if<CrashServer>(m_trace.command(deed));
+        if (crash && !crash->keepUnsynced) crashed.push_back(crash->server);
+        else crashed.clear();
+        if (crashed.size() > 1) sentences.last() = crashSentence(crashed, m_trace.myIds());
+        else sentences << narrate(deed, m_trace, {.isShort = true});
+    }
+    if (sentences.size() > kMostTold)
+        sentences = sentences.mid(0, kMostTold / 2) + QStringList(QStringLiteral("…")) +
+                    sentences.mid(sentences.size() - kMostTold / 2);
+    return paragraphText(sentences);
+}
+
+QStringList Narrator::story(const std::vector<EventId>& events) const {
+    QStringList sentences;
+    EventId toldUpTo = kNoEvent;
+    for (const EventId id : events) {
+        const Event* e = m_trace.find(id);
+        if (!e) break;
+        const Event *deed = m_trace.lastMoment(EventKind::Command, id),
+                    *asked = m_trace.lastMoment(EventKind::Ask, events.back());
+        const bool isAfterGap = deed && asked && deed->id > std::max(asked->id, toldUpTo);
+        const bool isCommand = e->kind == EventKind::Command;
+        const std::vector<EventId> told = isCommand ? actionsFrom(id, m_trace) : std::vector{id};
+        toldUpTo = isCommand ? told.back() : std::max(toldUpTo, id);
+        sentences << (isAfterGap ? QStringLiteral("… ") : QString()) +
+                         (isCommand ? deeds(told) : inStory(*e, id != events.back()));
+    }
+    return sentences;
+}
+
+}  // namespace zab

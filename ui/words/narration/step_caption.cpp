@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/narration/step_caption.h"
+
+#include "engine/real_ensemble/observed/observed_events.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/simulator/lab/step_topics.h"
+#include "ui/words/narration/narrator.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+constexpr EventId kNarrated = 20000;
+
+QString countdownCaption(const ClusterView& view) {
+    const QString who = actorsText(view.subject.actors, view.myIds);
+    const Countdown* running = countdownIn(view, view.subject.actors.front());
+    if (!running) return QCoreApplication::translate("StepText", "A timeout started running for %1.").arg(who);
+    const QString peer = actorText(running->peer, view.myIds);
+    switch (running->kind) {
+        case Countdown::Kind::StepsDown:
+        case Countdown::Kind::StopsWaiting:
+            return QCoreApplication::translate(
+                       "StepText", "%1 cannot hear from a quorum, but will keep waiting until a timeout runs out.")
+                .arg(who);
+        case Countdown::Kind::SessionExpires:
+            return QCoreApplication::translate(
+                       "StepText", "%2 no longer hears from %1, but a session lasts until its timeout runs out.")
+                .arg(who, peer);
+        default:
+            return QCoreApplication::translate(
+                       "StepText", "%1 stopped hearing from %2, but will keep waiting until a timeout runs out.")
+                .arg(who, peer);
+    }
+}
+
+QString subjectCaption(const Trace& trace, const ClusterView& view) {
+    const StepSubject& step = view.subject;
+    const Verdict* verdict = step.verdict == kNoEvent ? nullptr : trace.verdictAt(step.verdict);
+    if (!verdict)
+        return step.topic == StepTopic::Countdown ? countdownCaption(view) : Narrator(trace).stepSentence(step);
+    QString outcome = verdictText(*verdict, trace.myIds());
+    // An action that is decided at once has had no caption of its own.
+    const bool isAtOnce = step.topic == StepTopic::Action && !step.isOver;
+    return isAtOnce ? paragraphText({Narrator(trace).stepSentence(step), outcome}) : std::move(outcome);
+}
+
+QString observedCaption(const Trace& trace, StepSize size) {
+    const Event* step = real::lastStepOf(trace, size);
+    return step ? timeText(step->time, trace) + QStringLiteral("  ") + narrate(*step, trace) : QString();
+}
+
+}  // namespace
+
+Narration narrationOf(const Trace& trace) {
+    const EventId first = std::max(trace.firstKept(), trace.size() - kNarrated);
+    const Event* said = trace.lastMoment(EventKind::Say, trace.size());
+    const Event* asked = trace.lastMoment(EventKind::Ask, trace.size());
+    Narration n;
+    if (asked && (!said || said->id < asked->id)) n.question = said = asked;
+    EventId end = trace.size();
+    while (end > first && isNoise(trace.at(end - 1))) --end;
+    if (said && said->id + 1 == end) n.text = said;
+    return n;
+}
+
+const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind) {
+    if (trace.observedSince()) {
+        const Event* step = view.playing ? nullptr : real::lastStepOf(trace, stepSizeOf(kind));
+        return step && step->time == trace.at(trace.size() - 1).time ? step : nullptr;
+    }
+    return !view.subject.isOver && trace.has(view.subject.event) ? &trace.at(view.subject.event) : nullptr;
+}
+
+QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progress& progress, StepSize size) {
+    if (trace.observedSince()) return observedCaption(trace, size);
+    const Narration n = narrationOf(trace);
+    const Event* latest = n.text || progress.playing || isTracked(size) ? nullptr : latestEventOf(trace);
+    return latest ? Narrator(trace).sentence(*latest, Voice::Log) : headlineOf(n, trace, view, progress);
+}
+
+QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress) {
+    if (trace.observedSince()) return observedCaption(trace, StepSize::Milestone);
+    const Narrator narrator(trace);
+    const bool inLesson = progress.branch.tells;
+    // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
+    const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < view.now;
+    if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
+        return narrator.sentence(*n.text, Voice::Log);
+    if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
+    const Event* said = trace.lastMoment(EventKind::Say, trace.size());
+    if (n.question) said = n.question;
+    const bool isNews = !said || std::max(view.subject.event, view.subject.verdict) > said->id;
+    // The lesson has summed up the steps since the last one, so only a verdict is as new as the picture.
+    const Verdict* verdict = trace.lastVerdict(trace.size());
+    if (!isNews && progress.comparison && verdict && verdict->event > view.subject.event)
+        return verdictText(*verdict, trace.myIds());
+    if (isNews || progress.comparison) return subjectCaption(trace, view);
+    if (progress.asking) return lessonText(progress.asking->question->text);
+    if (inLesson) return n.question ? narrator.sentence(*n.question, Voice::Log) : QString();
+    return subjectCaption(trace, view);  // from before the last text of the lesson that this branch has left
+}
+
+ConditionBadge badgeOf(const Progress& progress, bool isAsked) {
+    if (progress.branch.tells && !progress.comparison) return {};
+    return {true, isAsked ? std::nullopt : progress.caption};
+}
+
+}  // namespace zab

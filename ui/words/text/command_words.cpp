@@ -1,0 +1,468 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/text/command_words.h"
+
+#include "engine/script/language/request_lines.h"
+#include "engine/zookeeper/ops/create.h"
+#include "engine/zookeeper/ops/delete.h"
+#include "engine/zookeeper/ops/multi.h"
+#include "engine/zookeeper/ops/reconfig.h"
+#include "engine/zookeeper/ops/set_data.h"
+#include "engine/zookeeper/ops/watches.h"
+#include "engine/zookeeper/tree/access.h"
+#include "ui/words/text/event_text.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace zab {
+namespace {
+
+struct CommandText {
+    Q_DECLARE_TR_FUNCTIONS(Command)
+};
+
+QString names(const std::vector<ServerId>& servers, const MyIds& ids) {
+    QStringList out;
+    for (const ServerId s : servers) out << actorText(s, ids);
+    return out.join(CommandText::tr(", ", "between the names of servers"));
+}
+
+QString clientRangeText(ClientId first, ClientId last) {
+    return last.value > first.value ? QStringLiteral("%1–%2").arg(actorText(first), actorText(last)) : actorText(first);
+}
+
+QString partText(DiskPart part) {
+    const std::string_view name = diskPartName(part);
+    return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
+}
+
+std::int32_t expectedVersion(const Request& r) {
+    if (const auto* set = r.as<ops::SetData>()) return set->version;
+    return r.as<ops::Delete>() ? r.as<ops::Delete>()->version : -1;
+}
+
+/// Of a create, with its data and an ACL of its own.
+QString znodeOf(const Request& r) {
+    QString words = QString::fromStdString(r.path());
+    const auto* create = r.as<ops::Create>();
+    if (create && !create->data.empty()) words += QStringLiteral(" = “%1”").arg(QString::fromStdString(create->data));
+    if (create && !create->acl.isOpen())
+        words += QStringLiteral(" (ACL %1)").arg(QString::fromStdString(aclText(create->acl)));
+    return words;
+}
+
+QString partsOf(const Request& multi) {
+    QStringList parts;
+    for (const Request& part : multi.as<ops::Multi>()->parts)
+        parts << QString::fromStdString(script::requestText(part));
+    return parts.join(QStringLiteral(" | "));
+}
+
+QString sessionOwner(const SessionName& name) { return QString::fromStdString(toString(name)); }
+
+/// "the next create request for /a sent by C1", "request number 3"
+QString awaitedRequest(const RequestFault& fault) {
+    const QString op = operandText(static_cast<std::int64_t>(fault.op), OperandType::Op);
+    const bool isAny = fault.op == OpCode::None;
+    QString words = isAny ? CommandText::tr("the next request") : CommandText::tr("the next %1 request").arg(op);
+    if (fault.nth > 1)
+        words = (isAny ? CommandText::tr("request number %1") : CommandText::tr("%1 request number %2").arg(op))
+                    .arg(fault.nth);
+    if (!fault.path.empty()) words = CommandText::tr("%1 for %2").arg(words, QString::fromStdString(fault.path));
+    return fault.client ? CommandText::tr("%1 sent by %2").arg(words, actorText(fault.client)) : words;
+}
+
+QString patternOfFault(FaultKind kind) {
+    switch (kind) {
+        case FaultKind::LoseRequest: return CommandText::tr("We will lose %1.");
+        case FaultKind::LoseReply: return CommandText::tr("We will lose the reply to %1.");
+        case FaultKind::FailWithError: return CommandText::tr("We will make %1 fail with %2.");
+        case FaultKind::CrashBeforeCommit: return CommandText::tr("We will crash the leader before it commits %1.");
+        case FaultKind::CrashAfterCommit: return CommandText::tr("We will crash the leader after it commits %1.");
+        case FaultKind::ExpireSession: return CommandText::tr("We will lose %1 and expire its session.");
+        case FaultKind::DisconnectAfter: return CommandText::tr("We will break the connection after the reply to %1.");
+        case FaultKind::ExpireAfter: return CommandText::tr("We will expire the session after the reply to %1.");
+    }
+    return {};
+}
+
+struct Sentence {
+    const MyIds& ids;
+
+    // Servers
+    QString operator()(const StartServers& c) const {
+        return CommandText::tr("We start %1.").arg(names(c.servers, ids));
+    }
+    QString operator()(const CrashServer& c) const {
+        return (c.keepUnsynced ? CommandText::tr("We crash %1, but its unsynced writes survive.")
+                               : CommandText::tr("We crash %1."))
+            .arg(actorText(c.server, ids));
+    }
+    QString operator()(const FreezeServer& c) const {
+        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1."))
+            .arg(actorText(c.server, ids));
+    }
+    QString operator()(const ForceTimeout& c) const {
+        return CommandText::tr("We force %1 to time out.").arg(actorText(c.server, ids));
+    }
+    QString operator()(const SetFsync& c) const {
+        return (c.part == DiskPart::DataDir
+                    ? CommandText::tr(
+                          "We change the disk speed on %1: writing an epoch file or a snapshot now takes %2.")
+                    : CommandText::tr("We change the disk speed on %1: a log fsync now takes %2."))
+            .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"), durationText(c.latency));
+    }
+    QString operator()(const SetLying& c) const {
+        return (c.lies ? CommandText::tr("We make %1's disk lie: it reports each fsync as done but writes nothing.")
+                       : CommandText::tr("We make %1's disk honest again."))
+            .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"));
+    }
+    QString operator()(const SetProcessorTime& c) const {
+        return (c.processor == Processor::Prepare
+                    ? CommandText::tr("From now on, whenever %1 is the leader, it takes %2 to check each write.")
+                    : CommandText::tr("From now on, %1 takes %2 to apply each write."))
+            .arg(actorText(c.server, ids), durationText(c.time));
+    }
+    QString operator()(const SetClock& c) const {
+        return CommandText::tr("%1's clock now runs at %2% of normal speed.")
+            .arg(actorText(c.server, ids))
+            .arg(c.percent);
+    }
+    QString operator()(const WipeDisk& c) const {
+        if (c.part == DiskPart::All)
+            return CommandText::tr("We delete all of %1's files.").arg(actorText(c.server, ids));
+        return CommandText::tr("We delete %1's %2.", "%2 is dataDir or dataLogDir")
+            .arg(actorText(c.server, ids), partText(c.part));
+    }
+    QString operator()(const CopyDisk& c) const {
+        return CommandText::tr("We back up %1's files.").arg(actorText(c.server, ids));
+    }
+    QString operator()(const RestoreDisk& c) const {
+        if (c.from == c.server)
+            return CommandText::tr("We restore %1's files from its backup.").arg(actorText(c.server, ids));
+        return CommandText::tr("We restore %1 from %2's backup.").arg(actorText(c.server, ids), actorText(c.from, ids));
+    }
+    QString operator()(const FillDisk& c) const {
+        if (c.part == DiskPart::All)
+            return (c.full ? CommandText::tr("We fill up %1's disk.")
+                           : CommandText::tr("We free up space on %1's disk."))
+                .arg(actorText(c.server, ids));
+        return (c.full ? CommandText::tr("We fill up %1's %2.", "%2 is dataDir or dataLogDir")
+                       : CommandText::tr("We free up space in %1's %2.", "%2 is dataDir or dataLogDir"))
+            .arg(actorText(c.server, ids), partText(c.part));
+    }
+    QString operator()(const ChangeZooCfg& c) const {
+        if (c.voters.empty()) return CommandText::tr("We change zoo.cfg on %1.").arg(names(c.servers, ids));
+        return CommandText::tr("We change zoo.cfg on %1. Voters: %2.").arg(names(c.servers, ids), names(c.voters, ids));
+    }
+    // Links
+    QString operator()(const CutLink& c) const {
+        if (c.b == ActorId()) return CommandText::tr("We cut all links to and from %1.").arg(actorText(c.a, ids));
+        return (c.oneWay ? CommandText::tr("We cut the link from %1 to %2 (one direction only).")
+                         : CommandText::tr("We cut the link between %1 and %2."))
+            .arg(actorText(c.a, ids), actorText(c.b, ids));
+    }
+    QString operator()(const HealLink& c) const {
+        return c.b != ActorId() ? CommandText::tr("We heal the link between %1 and %2.")
+                                      .arg(actorText(c.a, ids), actorText(c.b, ids))
+                                : CommandText::tr("We heal all links to and from %1.").arg(actorText(c.a, ids));
+    }
+    QString operator()(const HealAll&) const { return CommandText::tr("We heal all links."); }
+    QString operator()(const Partition& c) const {
+        return CommandText::tr("We partition the network: %1.").arg(partitionWords(c, ids));
+    }
+    QString operator()(const SetLink& c) const {
+        const auto percent = [](std::int64_t ppm) { return static_cast<double>(ppm) / 10000; };
+        QStringList said(c.b ? CommandText::tr("We set the latency between %1 and %2 to %3.")
+                                   .arg(actorText(c.a, ids), actorText(c.b, ids), durationText(c.latency))
+                             : CommandText::tr("We set the latency on all of %1's links to %2.")
+                                   .arg(actorText(c.a, ids), durationText(c.latency)));
+        if (c.jitter.us > 0) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
+        if (c.lossPpm > 0) said << CommandText::tr("Loss: %1%.").arg(percent(c.lossPpm));
+        if (c.duplicatePpm > 0) said << CommandText::tr("Duplicated votes: %1%.").arg(percent(c.duplicatePpm));
+        return paragraphText(said);
+    }
+    // Packets
+    QString operator()(const DropPacket&) const { return CommandText::tr("We drop a packet."); }
+    QString operator()(const DuplicatePacket&) const { return CommandText::tr("We duplicate a packet."); }
+    QString operator()(const DelayPacket& c) const {
+        return CommandText::tr("We delay a packet by %1.").arg(durationText(c.by));
+    }
+    QString operator()(const DeliverNext&) const {
+        return CommandText::tr("We deliver one packet ahead of the others.");
+    }
+    // Clients
+    QString operator()(const ConnectClient& c) const {
+        return c.server ? CommandText::tr("We connect %1 to %2.")
+                              .arg(clientRangeText(c.client, c.last), actorText(c.server, ids))
+                        : CommandText::tr("We connect %1.").arg(clientRangeText(c.client, c.last));
+    }
+    QString operator()(const CloseClient& c) const {
+        return CommandText::tr("We close the session for %1.").arg(clientRangeText(c.client, c.last));
+    }
+    QString operator()(const CrashClient& c) const {
+        return CommandText::tr("We crash %1.").arg(clientRangeText(c.client, c.last));
+    }
+    QString operator()(const FreezeClient& c) const {
+        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client));
+    }
+    QString operator()(const ExpireSession& c) const {
+        return (c.who.client ? CommandText::tr("We expire %1's session.") : CommandText::tr("We expire session %1."))
+            .arg(sessionOwner(c.who));
+    }
+    QString operator()(const DisconnectSession& c) const {
+        return (c.who.client ? CommandText::tr("We break %1's connection. Its session stays alive.")
+                             : CommandText::tr("We break the connection of session %1. The session stays alive."))
+            .arg(sessionOwner(c.who));
+    }
+    QString operator()(const RefuseConnections& c) const {
+        return (c.refuses ? CommandText::tr("We make %1 refuse new client connections.")
+                          : CommandText::tr("We let %1 accept client connections again."))
+            .arg(names(c.servers, ids));
+    }
+    QString operator()(const DelayClient& c) const {
+        return filled(c.by.us > 0 ? CommandText::tr("We delay every packet to or from %1 by %2.")
+                                  : CommandText::tr("We stop delaying %1's packets."),
+                      {actorText(c.client), durationText(c.by)});
+    }
+    QString operator()(const RequestFault& c) const {
+        return filled(patternOfFault(c.kind),
+                      {awaitedRequest(c), operandText(static_cast<std::int64_t>(c.error), OperandType::Error)});
+    }
+    QString operator()(const StartRecipe& c) const {
+        const QStringList words{clientRangeText(c.client, c.last), QString::fromStdString(c.options.path)};
+        if (c.options.role == RecipeRole::Provide)
+            return filled(CommandText::tr("%1 registers as a provider of %2."), words);
+        if (c.options.kind == RecipeKind::Election)
+            return filled(CommandText::tr("%1 joins the election for %2."), words);
+        return c.options.kind == RecipeKind::Lock ? filled(CommandText::tr("%1 requests the lock on %2."), words)
+                                                  : QString();
+    }
+    QString operator()(const LeaveRecipe& c) const {
+        return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock on %2.")
+                                                 .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path))
+                                           : QString();
+    }
+    QString operator()(const StandAt& c) const {
+        return c.server ? CommandText::tr("We place %1 next to %2.").arg(actorText(c.client), actorText(c.server, ids))
+                        : QString();
+    }
+    QString operator()(const UseResource& c) const {
+        return CommandText::tr("%1 tries to use the resource protected by the lock on %2.")
+            .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path));
+    }
+    QString operator()(const LookupService& c) const {
+        return c.every.us == 0
+                   ? QString()
+                   : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path));
+    }
+    QString operator()(const SetTraffic& c) const {
+        return c.isOn ? CommandText::tr("Three clients keep writing: a configuration, a list of workers and a lock.")
+                      : CommandText::tr("We stop the traffic. Its clients close their sessions.");
+    }
+    QString operator()(const ClientLoad& c) const {
+        const QStringList words{actorText(c.client), QString::number(c.outstanding), QString::number(c.total)};
+        if (c.outstanding == 0) return filled(CommandText::tr("%1 stops writing."), words);
+        return filled(c.total > 0 ? CommandText::tr("%1 starts sending writes: %2 at a time, %3 in total.")
+                                  : CommandText::tr("%1 starts sending writes continuously, %2 at a time."),
+                      words);
+    }
+    QString operator()(const SetCallbackTime& c) const {
+        return CommandText::tr("From now on, each of %1's callbacks takes %2.")
+            .arg(actorText(c.client), durationText(c.takes));
+    }
+    QStringList namesOfRanks(const std::string& numbers) const {
+        QStringList names = QString::fromStdString(numbers).split(QLatin1Char(','));
+        for (QString& name : names) name = actorText(ServerId{name.toInt()}, ids);
+        return names;
+    }
+    QString reconfigWords(const QString& who, const ops::Reconfig& r) const {
+        const auto servers = [this](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
+        if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos)
+            return {};
+        return r.leaving.empty()
+                   ? CommandText::tr("%1 asks to add %2 to the ensemble.").arg(who, servers(r.joining))
+                   : CommandText::tr("%1 asks to remove %2 from the ensemble.").arg(who, servers(r.leaving));
+    }
+    QString operator()(const ClientCall& c) const {
+        const Request& r = c.request;
+        const QStringList words{actorText(c.client), znodeOf(r), QString::fromStdString(r.data()),
+                                QString::number(expectedVersion(r)),
+                                operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
+        switch (r.op()) {
+            case OpCode::Create:
+                if (isSequential(r.mode()))
+                    return filled(isEphemeral(r.mode())
+                                      ? CommandText::tr("%1 asks to create %2 (ephemeral, sequential).")
+                                      : CommandText::tr("%1 asks to create %2 (sequential)."),
+                                  words);
+                return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2 (ephemeral).")
+                                                    : CommandText::tr("%1 asks to create %2."),
+                              words);
+            case OpCode::SetData:
+                return filled(expectedVersion(r) == -1
+                                  ? CommandText::tr("%1 asks to set %2 to “%3”.")
+                                  : CommandText::tr("%1 asks to set %2 to “%3” if its version is %4."),
+                              words);
+            case OpCode::Delete:
+                return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.")
+                                                       : CommandText::tr("%1 asks to delete %2 if its version is %4."),
+                              words);
+            case OpCode::GetData:
+                return filled(
+                    r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."),
+                    words);
+            case OpCode::Exists:
+                return filled(r.watch() ? CommandText::tr("%1 checks whether %2 exists and sets a watch.")
+                                        : CommandText::tr("%1 checks whether %2 exists."),
+                              words);
+            case OpCode::Sync: return filled(CommandText::tr("%1 sends a sync request."), words);
+            case OpCode::Auth: return filled(CommandText::tr("%1 sends its credentials."), words);
+            case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
+            case OpCode::GetChildren:
+            case OpCode::GetChildren2:
+                return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.")
+                                        : CommandText::tr("%1 lists the children of %2."),
+                              words);
+            case OpCode::AddWatch:
+                return filled(r.as<ops::AddWatch>()->mode == WatchMode::Persistent
+                                  ? CommandText::tr("%1 sets a persistent watch on %2.")
+                                  : CommandText::tr("%1 sets a persistent watch on %2 and everything below it."),
+                              words);
+            case OpCode::Multi:
+                return filled(CommandText::tr("%1 sends an all-or-nothing multi request: %2."),
+                              {words.front(), partsOf(r)});
+            case OpCode::MultiRead:
+                return filled(CommandText::tr("%1 sends a multiRead request: %2."), {words.front(), partsOf(r)});
+            default:
+                return filled(
+                    r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 on %2."), words);
+        }
+    }
+    template <class Other>
+    QString operator()(const Other&) const {
+        return {};
+    }
+};
+
+struct UserAction {
+    const MyIds& ids;
+
+    QString ends(ActorId a, ActorId b) const {
+        return b == ActorId() ? actorText(a, ids) : QStringLiteral("%1–%2").arg(actorText(a, ids), actorText(b, ids));
+    }
+    QString operator()(const StartServers& c) const { return CommandText::tr("%1 started").arg(names(c.servers, ids)); }
+    QString operator()(const CrashServer& c) const {
+        return CommandText::tr("%1 crashed").arg(actorText(c.server, ids));
+    }
+    QString operator()(const CrashClient& c) const {
+        return CommandText::tr("%1 crashed").arg(clientRangeText(c.client, c.last));
+    }
+    QString operator()(const FreezeServer& c) const {
+        return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server, ids));
+    }
+    QString operator()(const FreezeClient& c) const {
+        return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.client));
+    }
+    QString operator()(const WipeDisk& c) const { return CommandText::tr("%1 wiped").arg(actorText(c.server, ids)); }
+    QString operator()(const SetLink& c) const { return CommandText::tr("link %1 changed").arg(ends(c.a, c.b)); }
+    QString operator()(const CutLink& c) const { return CommandText::tr("%1 cut off").arg(ends(c.a, c.b)); }
+    QString operator()(const HealLink& c) const { return CommandText::tr("%1 healed").arg(ends(c.a, c.b)); }
+    QString operator()(const ConnectClient& c) const {
+        return CommandText::tr("%1 connects").arg(clientRangeText(c.client, c.last));
+    }
+    QString operator()(const ClientCall& c) const {
+        const OpCode op = c.request.op();
+        if (isCreate(op) || op == OpCode::SetData || op == OpCode::Delete || op == OpCode::Multi)
+            return CommandText::tr("%1 writes").arg(actorText(c.client));
+        return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op) || op == OpCode::MultiRead
+                   ? CommandText::tr("%1 reads").arg(actorText(c.client))
+                   : QString();
+    }
+    QString operator()(const RealSend& c) const {
+        return CommandText::tr("%1 sends %2")
+            .arg(actorText(c.client), operandText(static_cast<std::int64_t>(c.request.op()), OperandType::Op));
+    }
+    QString operator()(const RealOpen& c) const { return CommandText::tr("%1 connects").arg(actorText(c.client)); }
+    QString operator()(const RealHangUp& c) const { return CommandText::tr("%1 disconnects").arg(actorText(c.client)); }
+    QString operator()(const ExpireSession& c) const { return CommandText::tr("%1 expired").arg(sessionOwner(c.who)); }
+    QString operator()(const DisconnectSession& c) const {
+        return CommandText::tr("%1 disconnected").arg(sessionOwner(c.who));
+    }
+    QString operator()(const SetFsync& c) const {
+        return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server, ids), durationText(c.latency))
+                        : QString();
+    }
+    QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
+    QString operator()(const SetTraffic& c) const {
+        return c.isOn ? CommandText::tr("traffic started") : CommandText::tr("traffic stopped");
+    }
+    QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
+    QString operator()(const DropPacket&) const { return CommandText::tr("packet dropped"); }
+    QString operator()(const DelayPacket&) const { return CommandText::tr("packet delayed"); }
+    QString operator()(const DuplicatePacket&) const { return CommandText::tr("packet duplicated"); }
+    QString operator()(const DeliverNext&) const { return CommandText::tr("packet delivered first"); }
+    QString operator()(const DropInput& c) const {
+        return CommandText::tr("%1 to %2 dropped").arg(messageText(c.input.message), actorText(c.input.to, ids));
+    }
+    template <class Other>
+    QString operator()(const Other&) const {
+        return {};
+    }
+};
+
+struct DoerOf {
+    Doer operator()(const ClientCall&) const { return Doer::Caller; }
+    template <class C>
+    Doer operator()(const C&) const {
+        const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> ||
+                            std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt> ||
+                            std::is_same_v<C, DelayClient> || std::is_same_v<C, RequestFault>;
+        return requires(C c) { c.client; }
+        &&!isFate ? Doer::Client : Doer::Lecturer;
+    }
+};
+
+}  // namespace
+
+QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids) {
+    return CommandText::tr("We crash %1.").arg(names(servers, ids));
+}
+
+QString partitionWords(const Partition& partition, const MyIds& ids) {
+    constexpr std::size_t kMostClientsNamed = 5;
+    QStringList sides;
+    for (std::size_t side = 0; side < partition.sides.size(); ++side) {
+        QStringList members;
+        for (const ServerId server : partition.sides[side]) members << actorText(server, ids);
+        const std::vector<ClientId> clients = partition.clientsOn(side);
+        for (std::size_t i = 0; i < clients.size() && i <= kMostClientsNamed; ++i)
+            members << (i < kMostClientsNamed ? actorText(clients[i]) : QString(QChar(0x2026)));
+        sides << members.join(CommandText::tr(", ", "between the names of servers"));
+    }
+    return sides.join(QStringLiteral(" | "));
+}
+
+Doer doerOf(const Command* command) { return command ? std::visit(DoerOf{}, *command) : Doer::Lecturer; }
+
+QString commandSentence(const Command* command, const MyIds& ids) {
+    return command ? std::visit(Sentence{ids}, *command) : QString();
+}
+
+QString commandWords(const Command& command, const MyIds& ids) { return std::visit(UserAction{ids}, command); }
+
+QString lineWords(const std::string& line) {
+    QString plain = QString::fromStdString(line);
+    if (line.starts_with("without "))
+        return CommandText::tr("rule %1 disabled").arg(plain.section(QLatin1Char(' '), 1));
+    return plain;
+}
+
+QString actionWords(const std::shared_ptr<const Command>& command, const std::string& line, const MyIds& ids) {
+    constexpr qsizetype kLongest = 28;
+    QString words = command ? commandWords(*command, ids) : QString();
+    if (words.isEmpty()) words = QString::fromStdString(line);
+    return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;
+}
+
+}  // namespace zab
