@@ -88,7 +88,7 @@ Problems layers(const SourceFile& file) {
 /// Commands go right, facts go left: only the bridge holds the engine's machinery, the others see values.
 Problems oneBridge(const SourceFile& file) {
     if (!file.path.startsWith("ui/") || file.path.startsWith("ui/bridge/")) return {};
-    return linesMatching(file, codeLines(file), "\\b(Lab|World|LabHost|ScriptPlayer|ServerNode|LoopbackNetwork)\\b",
+    return linesMatching(file, codeLines(file), "\\b(Lab|World|LabHost|ScriptPlayer|NetworkNode|LoopbackNetwork)\\b",
                          "only ui/bridge holds the engine: %1");
 }
 

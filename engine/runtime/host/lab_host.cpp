@@ -5,6 +5,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/process.h"
 #include "engine/runtime/host/branch_gateway.h"
+#include "engine/runtime/host/loopback_network.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"
@@ -196,7 +197,6 @@ void LabHost::begin(std::uint64_t run) {
     m_run = run;
     m_notices.clear();
     QTimer::singleShot(kDropMs, this, platform::releaseFreeMemory);   // by then the window has dropped the old run as well
-    m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
     attach();
     m_gateway.reset();   // a client that reconnects by itself would take the lecturer out of the lesson
     seekAnswers();
@@ -209,10 +209,7 @@ void LabHost::attach() {
     lab().setTap([this, own = &lab()](const PendingInput& packet) {
         if (m_gateway && own == &lab()) m_gateway->deliverOnce(packet);
     });
-    lab().setCarrier([this](World& world, Trace& trace) {
-        if (&world == &lab().world()) m_network->carryNext(world, trace);
-        else world.fireNext(trace);   // it is not shown any more, and the network is that of another ensemble
-    });
+    lab().useTransport<LoopbackNetwork>();
 }
 
 void LabHost::carryOutRequest(const Execute& r) {

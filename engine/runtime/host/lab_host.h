@@ -9,7 +9,6 @@
 #include "engine/runs/playback/playback.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/runtime/host/journal_writer.h"
-#include "engine/runtime/host/loopback_network.h"
 #include "engine/runtime/host/request.h"
 #include "engine/teaching/badges/captioner.h"
 
@@ -111,7 +110,6 @@ private:
     QElapsedTimer m_clock;
     bool m_whole = false;             ///< the next hand-over is of another run: all its events are new
     bool m_changed = false;           ///< something has happened since the last hand-over
-    std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
     struct ShownEnsemble {
         real::ObservedSource source;

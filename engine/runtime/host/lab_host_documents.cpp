@@ -11,7 +11,7 @@ void LabHost::carryOutRequest(const OpenDocument& r) {
         m_branches.load(r.document);
         m_playback.setAlignment(Alignment::Time);
         begin(r.run);
-        lab().setCarrier({});  // nobody watches: the direct way is the quicker one
+        lab().dropTransport();  // nobody watches: the direct way is the quicker one
     }
     const auto givesUp = [this] { return lab().isFull() || interrupted(); };
     m_branches.playToEnds(r.document, givesUp);
@@ -30,7 +30,7 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
             m_branches.open(*first.file, first.text);
         m_playback.setAlignment(Alignment::Time);
         begin(r.run);
-        lab().setCarrier({});
+        lab().dropTransport();
         m_replay = {};
     }
     const auto givesUp = [this] {

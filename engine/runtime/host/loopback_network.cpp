@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/host/loopback_network.h"
 
-#include "engine/core/base/check.h"
+#include "engine/simulator/world/world.h"
 
 namespace zab {
 
-LoopbackNetwork::LoopbackNetwork(int servers, QObject* parent) : QObject(parent) {
-    const auto attach = [this](ServerNode* node) {
-        // Direct: an input and its effects are one unit, also in time.
-        connect(this, &LoopbackNetwork::arrived, node, &ServerNode::receive, Qt::DirectConnection);
-        connect(node, &ServerNode::effectsEmitted, this, &LoopbackNetwork::onEffects, Qt::DirectConnection);
-    };
-    for (int s = 1; s <= servers; ++s) attach(new ServerNode(ServerNode::Serves::OneServer, ServerId{s}, this));
-    attach(new ServerNode(ServerNode::Serves::AllClients, {}, this));
-}
+LoopbackNetwork::LoopbackNetwork(World& world, Trace& trace) : m_world(world), m_trace(trace) {}
 
-void LoopbackNetwork::carryNext(World& world, Trace& trace) {
-    PendingInput input = world.takeNext();
-    Delivery delivery{world, trace, input};
-    emit arrived(&delivery);
-    ZAB_CHECK(delivery.taken);   // every actor has exactly one node
-}
+void LoopbackNetwork::send(PendingInput& packet) { linkOf(packet.from).node->send(packet); }
 
-void LoopbackNetwork::onEffects(Delivery* delivery) { delivery->world.carry(delivery->input.to, delivery->trace); }
+void LoopbackNetwork::dispatch(PendingInput& packet) { m_world.dispatch(packet, m_trace); }
+
+void LoopbackNetwork::deliver(PendingInput& packet) { emit linkOf(packet.to).port->arrived(packet); }
+
+const LoopbackNetwork::Link& LoopbackNetwork::linkOf(ActorId actor) {
+    Link& link = m_links[actor];
+    if (link.node) return link;
+
+    const auto process = [this](PendingInput& packet) { m_world.process(packet, m_trace); };
+    link = {new NetworkNode(actor, process, this), new NetworkPort(this)};
+    // The connections are direct, because only the world's scheduler may decide the order of packets.
+    connect(link.node, &NetworkNode::sent, this, &LoopbackNetwork::dispatch, Qt::DirectConnection);
+    connect(link.port, &NetworkPort::arrived, link.node, &NetworkNode::receive, Qt::DirectConnection);
+    return link;
+}
 
 }  // namespace zab

@@ -1,32 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The signal-driven way through the World: the network emits an arrival, the node it is for takes it in and emits its
-// effects, the network carries them on. Thin on purpose: both halves are the World's own functions.
+// Passes the packets of one world between its servers and clients as Qt signals:
+// NetworkNode::sent -> the world's scheduler -> NetworkPort::arrived -> NetworkNode::receive.
 #pragma once
 
-#include "engine/runtime/host/server_node.h"
-#include "engine/simulator/world/world.h"
+#include "engine/runtime/host/network_node.h"
+#include "engine/simulator/world/transport.h"
 
 #include <QObject>
 
+#include <map>
 
 namespace zab {
 
-class LoopbackNetwork : public QObject {
+class Trace;
+class World;
+
+/// The network's end of the link to one node. No other node hears its signal.
+class NetworkPort : public QObject {
     Q_OBJECT
 
 public:
-    /// Nodes for all servers of the ensemble and one for the clients; all live in the network's thread.
-    explicit LoopbackNetwork(int servers, QObject* parent = nullptr);
-
-    /// Carries out the next pending input of that world. What Lab::setCarrier takes.
-    void carryNext(World& world, Trace& trace);
+    using QObject::QObject;
 
 signals:
-    /// Something has reached its receiver: a packet, a timer, a finished disk write.
-    void arrived(zab::Delivery* delivery);
+    void arrived(zab::PendingInput& packet);
+};
+
+class LoopbackNetwork : public QObject, public Transport {
+    Q_OBJECT
+
+public:
+    LoopbackNetwork(World& world, Trace& trace);
+
+    void send(PendingInput& packet) override;
+    void deliver(PendingInput& packet) override;
+
+    struct Link {
+        NetworkNode* node = nullptr;
+        NetworkPort* port = nullptr;
+    };
+    /// An actor is linked to the network when it is first named, because clients appear during a run.
+    const Link& linkOf(ActorId actor);
+
+private slots:
+    void dispatch(zab::PendingInput& packet);
 
 private:
-    void onEffects(Delivery* delivery);
+    World& m_world;
+    Trace& m_trace;
+    std::map<ActorId, Link> m_links;
 };
 
 }  // namespace zab

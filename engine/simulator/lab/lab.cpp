@@ -178,8 +178,7 @@ bool Lab::stepInput(SimTime limit) {
     if (const SimTime due = m_world.nextDue(); due == kNever || due > limit) return false;
     beginStep();
     const EventId first = m_trace.size();
-    if (m_carrier.call) m_carrier.call(m_world, m_trace);
-    else m_world.fireNext(m_trace);
+    m_world.fireNext(m_trace);
     endStep(first);
     return true;
 }

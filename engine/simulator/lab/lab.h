@@ -72,9 +72,13 @@ public:
     SimTime nextDue();
     /// Moves virtual time forward to `t` without an input (never past the next step).
     void advanceTo(SimTime t);
-    /// How the next inputs are carried out, if not directly: the signal-driven host's way (architecture). Same trace.
-    /// A copy of the lab has none.
-    void setCarrier(std::function<void(World&, Trace&)> carrier) { m_carrier.call = std::move(carrier); }
+    /// From now on, packets pass through a Transport of this type. The trace stays the same. A copy of the lab has none.
+    template <class T>
+    T& useTransport() {
+        if (!dynamic_cast<T*>(m_world.transport())) m_world.setTransport(std::make_unique<T>(m_world, m_trace));
+        return static_cast<T&>(*m_world.transport());
+    }
+    void dropTransport() { m_world.setTransport(nullptr); }
     /// Sees each packet that reaches a real client, also when a step is made again. A copy of the lab has none.
     void setTap(std::function<void(const PendingInput&)> tap) { m_world.setTap(std::move(tap)); }
     /// For a run without an end, and without keepTrace: no event is made any more, so nothing can be checked or told.
@@ -178,7 +182,6 @@ private:
     std::size_t m_mostSteps;
     EventId m_firstChanged = 0;
     bool m_keepsAll = true;
-    OfHost<void(World&, Trace&)> m_carrier;
     std::uint64_t m_run = 1;
     bool m_checks = true;
 };

@@ -210,8 +210,7 @@ public:
         PendingInput taken = remove(in->sequence);
         m_w.m_now = std::max(m_w.m_now, taken.due);
         ++m_w.m_inputs;
-        m_w.deliver(taken, m_trace);
-        m_w.carry(taken.to, m_trace);
+        m_w.fire(taken, m_trace);
         m_w.finishFiles(taken.to, m_trace);
         return {};
     }

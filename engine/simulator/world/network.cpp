@@ -8,10 +8,15 @@ namespace zab {
 
 // Every packet takes this path, so all of it is inlined here, except what only votes and cut links need.
 [[gnu::flatten]] void World::send(ActorId from, Send& s, EventId cause, Trace& trace) {
-    PendingInput in{.sequence = m_sequence++, .from = from, .to = s.to, .connection = s.connection, .message = std::move(s.message)};
+    PendingInput in{.sequence = m_sequence++, .from = from, .to = s.to, .connection = s.connection, .cause = cause, .message = std::move(s.message)};
+    if (transport()) transport()->send(in);
+    else dispatch(in, trace);
+}
+
+void World::dispatch(PendingInput& in, Trace& trace) {
     in.generation = processOf(in);
-    if (std::holds_alternative<Notification>(in.message) && queuesVote(in, trace, cause)) return;
-    in.cause = log(trace, packetEvent(EventKind::PacketSent, in), cause);
+    if (std::holds_alternative<Notification>(in.message) && queuesVote(in, trace, in.cause)) return;
+    in.cause = log(trace, packetEvent(EventKind::PacketSent, in), in.cause);
     if (std::holds_alternative<Notification>(in.message)) sendVote(std::move(in), trace);
     else sendOnConnection(std::move(in), trace);
 }

@@ -42,6 +42,16 @@ ClientHost& World::editClient(ClientId c) { return m_clients[static_cast<std::si
 
 [[gnu::flatten]] void World::fireNext(Trace& trace) {
     PendingInput in = takeNext();
+    fire(in, trace);
+}
+
+// Timers and disks belong to their own machine, so only packets take the transport.
+void World::fire(PendingInput& in, Trace& trace) {
+    if (transport() && in.kind == InputKind::Packet) transport()->deliver(in);
+    else process(in, trace);
+}
+
+void World::process(PendingInput& in, Trace& trace) {
     deliver(in, trace);
     carry(in.to, trace);
 }

@@ -17,6 +17,7 @@
 #include "engine/simulator/world/pending_list.h"
 #include "engine/simulator/world/scenario.h"
 #include "engine/simulator/world/traffic.h"
+#include "engine/simulator/world/transport.h"
 #include "engine/zookeeper/client/client.h"
 #include "engine/zookeeper/server/server.h"
 
@@ -140,12 +141,14 @@ public:
     /// All that is drawn from now on comes from another seed.
     void reseed(std::uint64_t seed) { m_random = Prng(seed); }
 
-    /// Carries out the next pending input. The two halves that the signal-driven host connects by signals:
+    /// Carries out the next pending input.
     void fireNext(Trace& trace);
     PendingInput takeNext();
-    void deliver(PendingInput& in, Trace& trace);          ///< to its receiver, whose effects are kept ...
-    void carry(ActorId actor, Trace& trace);               ///< ... and carried out here, in order
+    void process(PendingInput& in, Trace& trace);          ///< its receiver reacts, and the effects are carried out in order
+    void dispatch(PendingInput& packet, Trace& trace);     ///< it has left its sender: it is scheduled, held or lost
 
+    void setTransport(std::unique_ptr<Transport> transport) { m_host.transport = std::move(transport); }   ///< see Lab
+    Transport* transport() const { return m_host.transport.get(); }
     void setTap(std::function<void(const PendingInput&)> tap) { m_tap.call = std::move(tap); }   ///< see Lab
 
     /// Carries out a command from outside; `line` is its text in the trace. Empty = done, else why not.
@@ -200,6 +203,9 @@ private:
     void dropVoidInputs();
     Event inputEvent(const PendingInput& in) const;
     EventId log(Trace& trace, const Event& e, EventId cause);
+    void fire(PendingInput& in, Trace& trace);
+    void deliver(PendingInput& in, Trace& trace);   ///< to its receiver, whose effects are kept ...
+    void carry(ActorId actor, Trace& trace);        ///< ... and carried out here, in order
     void deliverToServer(PendingInput& in);
     void nobodyThere(const PendingInput& in, Trace& trace);
     void send(ActorId from, Send& s, EventId cause, Trace& trace);
@@ -294,6 +300,7 @@ private:
     ClientFaults m_faults;
     Traffic m_traffic;
     OfHost<void(const PendingInput&)> m_tap;
+    TransportSlot m_host;
     // The step being carried out; empty between inputs.
     Effects m_effects;
     EventId m_input = kNoEvent;

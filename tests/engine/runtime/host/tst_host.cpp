@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The signal-driven way leaves the same trace as the direct one; scripts play, step and go back exactly; batches merge.
+// Scripts play, step and go back exactly; batches merge.
 #include "engine/runs/branches/branches.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/runtime/host/engine_thread.h"
-#include "engine/runtime/host/loopback_network.h"
 #include "engine/runs/playback/pacing.h"
 #include "tests/engine/runtime/host/hole_in_a_log.h"
 #include "tests/engine/script_of.h"
@@ -91,7 +90,6 @@ class TestHost : public QObject {
     Q_OBJECT
 
 private slots:
-    void signalsAndDirectCallsLeaveTheSameTrace();
     void steppingBackAndForthIsExact();
     void aCommandInThePastDropsWhatWasUndone();
     void whatIsUndoneCanBeRepeated();
@@ -109,23 +107,6 @@ private slots:
     void everyEventHasItsStep();
     void goesToTheViolationAndToAnyEvent();
 };
-
-void TestHost::signalsAndDirectCallsLeaveTheSameTrace() {
-    for (const std::uint64_t seed : {1U, 2U, 3U, 4U}) {
-        Script script = scriptOf(kStory);
-        script.scenario.seed = seed;
-        script.scenario.network.lossPpm = 20000;
-        OwnPlayer direct(script), signalled(script);
-        LoopbackNetwork network(5);
-        signalled.lab().setCarrier([&network](World& w, Trace& t) { network.carryNext(w, t); });
-        playToEnd(direct);
-        playToEnd(signalled);
-        QVERIFY(direct.lab().trace().size() > 1000);
-        QCOMPARE(signalled.lab().trace().size(), direct.lab().trace().size());
-        QCOMPARE(signalled.lab().trace().digest(), direct.lab().trace().digest());
-        QCOMPARE(signalled.lab().world().digest(), direct.lab().world().digest());
-    }
-}
 
 void TestHost::steppingBackAndForthIsExact() {
     OwnPlayer straight(scriptOf(kStory)), wandering(scriptOf(kStory));

@@ -148,8 +148,7 @@ private:
         }
         in.message = Forwarded{MessageType::Request,
                                std::make_shared<ForwardedCall>(SessionId{}, std::make_shared<ClientCallBody>(0, create))};
-        m_world.deliver(in, m_trace);
-        m_world.carry(in.to, m_trace);
+        m_world.process(in, m_trace);
         runUntil([&] { return !isUp(to) || madeNodes(to).contains(name); }, m_limits.serve);
         runFor(kBetweenSteps);
     }
