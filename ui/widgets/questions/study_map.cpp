@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/study_map.h"
 
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/words/text/engine_text.h"

@@ -8,6 +8,7 @@
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/shell/shell.h"
 
+#include <QApplication>
 #include <QScopedValueRollback>
 
 #include <algorithm>
