@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.22)
 project(ZabLab VERSION 0.1.0 DESCRIPTION "A ZooKeeper ensemble in slow motion" LANGUAGES CXX)
 
 option(ZAB_WERROR "Warnings are errors" OFF)
-option(ZAB_UNITY "Several sources in one compiler call: the whole build in half the time, one changed file in twice" OFF)
+option(ZAB_UNITY "Compile the sources in batches, which is several times quicker" OFF)
 option(ZAB_PURE_ENGINE "Only the engine without Qt, and its tests (for the thread sanitizer)" OFF)
 set(ZAB_QCUSTOMPLOT_SOURCE "" CACHE PATH "A folder with qcustomplot.h and qcustomplot.cpp, where no package has the library")
 set(ZAB_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them, e.g. address,undefined")
@@ -21,7 +21,7 @@ if(NOT multiConfig AND NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo" FORCE)
 endif()
 
-# Outside the HOT batch below, -O3 takes 7 % longer to compile and gains nothing.
+# Outside the HOT groups below, -O3 takes 7 % longer to compile and gains nothing.
 if(CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang" AND CMAKE_CXX_FLAGS_RELEASE STREQUAL "-O3 -DNDEBUG")
     set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 endif()
@@ -41,10 +41,15 @@ else()
         # False alarms of GCC 12 when it optimises std::string and std::variant; the sanitizers look for the real ones.
         add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
         # It would look for its own garbage from 128 MB on, which is a tenth of its time.
-        add_compile_options(--param=ggc-min-heapsize=524288)
+        add_compile_options(--param=ggc-min-heapsize=524288 --param=ggc-min-expand=30)
         # In unity a source is an include, and GCC takes its own types for those of a header.
         add_compile_options($<$<BOOL:${ZAB_UNITY}>:-Wno-subobject-linkage>)
     endif()
+endif()
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")  # every edit links several large programs, and LLD is by far the quickest
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -fuse-ld=lld ZAB_HAS_LLD)
+    add_link_options($<$<BOOL:${ZAB_HAS_LLD}>:-fuse-ld=lld>)
 endif()
 if(WIN32)
     add_compile_definitions(NOMINMAX WIN32_LEAN_AND_MEAN)
@@ -119,23 +124,7 @@ set(CMAKE_AUTOUIC OFF)       # windows are written in C++
 # AUTOMOC lets moc read all that a header includes: 23 s instead of 1 for the window, and nothing comes of it.
 set(CMAKE_AUTOMOC OFF)
 
-# zab_moc(target group source...): makes <name>.moc of each source, to be included.
-function(zab_moc target group)
-    set(made)
-    set(defines)
-    if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-        set(defines -DQ_OS_LINUX)  # moc reads no Qt header here, and would leave out the tests that are for Linux alone
-    endif()
-    foreach(source IN LISTS ARGN)
-        get_filename_component(name "${source}" NAME_WE)
-        set(output "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc")
-        add_custom_command(OUTPUT "${output}" COMMAND Qt6::moc ${defines} -o "${output}" "${source}" DEPENDS "${source}" VERBATIM)
-        list(APPEND made "${output}")
-    endforeach()
-    add_custom_target(${group}_moc DEPENDS ${made})  # as a part of the target it would wait for all that the target links
-    add_dependencies(${target} ${group}_moc)
-    target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/moc")
-endfunction()
+include(app/build/batches.cmake)
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
 
@@ -185,73 +174,18 @@ endif()
 
 # --- libraries: one per side of an include border ---------------------------------------------------------------------
 
-# zab_take_sources(pattern...): sets `sources` and `headers` to the files that no earlier call has taken.
-function(zab_take_sources)
-    list(TRANSFORM ARGN APPEND ".cpp" OUTPUT_VARIABLE sourcePatterns)
-    list(TRANSFORM ARGN APPEND ".h" OUTPUT_VARIABLE headerPatterns)
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${sourcePatterns})
-    file(GLOB_RECURSE headers CONFIGURE_DEPENDS ${headerPatterns})
-    get_property(taken GLOBAL PROPERTY ZAB_BATCHED_SOURCES)
-    list(REMOVE_ITEM sources "" ${taken})
-    list(REMOVE_ITEM headers "" ${taken})
-    set_property(GLOBAL APPEND PROPERTY ZAB_BATCHED_SOURCES ${sources} ${headers})
-    set(sources "${sources}" PARENT_SCOPE)
-    set(headers "${headers}" PARENT_SCOPE)
-endfunction()
-
-if(EMSCRIPTEN)  # these need sockets or processes, and no batch gets them
+if(EMSCRIPTEN)  # these need sockets or processes, and no group gets them
     zab_take_sources(ui/features/phones/* ui/widgets/classroom/phone_* ui/widgets/attach/* ui/widgets/sandbox/gateway_panel
-        ui/widgets/files/export_process ui/features/export/video ui/features/export/lecture* ui/features/export/web_page ui/features/export/sequences
+        ui/widgets/files/export_process ui/features/export/video ui/features/export/lecture* ui/features/export/web_page
+        ui/features/export/sequences
         engine/core/platform/posix/child_process engine/core/platform/posix/event_loop engine/core/platform/posix/signals)
 endif()
 
-# zab_batch(target name [HOT | COLD] GLOB pattern...): adds the sources that no earlier batch has; a new file needs no
-# edit here. With ZAB_UNITY they are one compiler call. Each call has a high fixed cost, so batches are large, and they
-# follow the folders, so that a new file changes only its own batch. HOT code is inlined freely. COLD code is in no
-# frame and no inner loop: -O1 compiles it in a third less time.
-function(zab_batch target name)
-    cmake_parse_arguments(arg "HOT;COLD" "" "GLOB" ${ARGN})
-    zab_take_sources(${arg_GLOB})
-    if(NOT sources)
-        return()
-    endif()
-    set(mocs)
-    foreach(header IN LISTS headers)
-        file(STRINGS "${header}" marks REGEX "^ *Q_(OBJECT|GADGET|NAMESPACE)" LIMIT_COUNT 1)
-        if(marks)
-            list(APPEND mocs "${header}")
-        endif()
-    endforeach()
-    set(included)
-    if(mocs)
-        zab_moc(${target} ${name} ${mocs})
-        set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${headers})  # a header may get its first Q_OBJECT
-        list(TRANSFORM mocs REPLACE "^.*/(.*)\\.h$" "\\1.moc" OUTPUT_VARIABLE included)
-    endif()
-    if(ZAB_UNITY)
-        list(PREPEND included ${sources})
-        set(sources)
-    endif()
-    if(included)
-        list(TRANSFORM included REPLACE "^(.+)$" "#include \"\\1\"\n")
-        list(JOIN included "" included)
-        file(CONFIGURE OUTPUT "batches/${name}.cpp" CONTENT "${included}")
-        list(APPEND sources "${PROJECT_BINARY_DIR}/batches/${name}.cpp")
-    endif()
-    target_sources(${target} PRIVATE ${sources} ${headers})
-    if(EMSCRIPTEN)  # every byte is downloaded
-        set(options $<$<BOOL:${arg_COLD}>:-Oz> $<$<BOOL:${arg_HOT}>:-O2>)
-    elseif(arg_COLD)
-        set(options $<$<CXX_COMPILER_ID:GNU,Clang>:-O1>)
-    elseif(arg_HOT)
-        set(options $<$<CXX_COMPILER_ID:GNU,Clang>:-O3> $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=200>)
-    endif()
-    set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS "$<$<CONFIG:Release,MinSizeRel>:${options}>")
-endfunction()
-
-function(zab_library name)
+# zab_library(name header library...)
+function(zab_library name header)
     add_library(${name} STATIC)
     target_link_libraries(${name} PUBLIC ${ARGN})
+    zab_use_header(${name} ${header})
 endfunction()
 
 # The ids of the rules without their sentences: nearly every source needs the ids, and the sentences change often.
@@ -263,56 +197,69 @@ file(CONFIGURE OUTPUT generated/engine/zookeeper/zab/rule_ids.h CONTENT "${rules
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zookeeper/zab/rules_list.h)
 include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 
-# Ninja starts the batches in the order of their libraries. The longest come first, so that no core idles at the end.
+zab_header(engine_header HEADERS app/build/engine_header.h)
 if(NOT ZAB_PURE_ENGINE)
-    zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    zab_batch(zab_ui phone_server COLD GLOB ui/features/phones/phone_server)  # its library includes the system's headers
-    zab_batch(zab_ui widgets COLD GLOB ui/features/phones/* ui/widgets/*)
-
-    zab_library(zab_export zab_ui_core GIF::GIF)
-    zab_batch(zab_export export COLD GLOB ui/features/export/*)
-
-    zab_library(zab_ui_core zab_host zab_resources Qt6::Gui)
-    target_compile_definitions(zab_ui_core PRIVATE QT_STATICPLUGIN)  # for ui/drawing/theme/icon_plugin.h
-    zab_batch(zab_ui_core pixels HOT GLOB ui/drawing/paint/pixels)
-    zab_batch(zab_ui_core views GLOB ui/drawing/paint/* ui/drawing/scene/* ui/drawing/theme/* ui/views/timeline/* ui/views/*)
-    zab_batch(zab_ui_core models COLD GLOB ui/*)
+    add_compile_definitions(QT_STATICPLUGIN)  # for ui/drawing/theme/icon_plugin.h, but Qt's own headers read it
+    zab_header(qt_header HEADERS app/build/qt_header.h LINK Qt6::Core)
 endif()
 
-# The part of the engine that uses no Qt.
-zab_library(zab_engine Threads::Threads PkgConfig::DEFLATE PkgConfig::NETTLE)
+# The part of the engine that uses no Qt. Ninja starts the batches in this order, so the longest comes first.
+zab_library(zab_engine engine_header Threads::Threads PkgConfig::DEFLATE PkgConfig::NETTLE)
+zab_link_first(zab_engine zab_engine)
 set(zk engine/zookeeper)
 set(sim engine/simulator)
-# Every packet and every transaction passes through these files. In one small batch the compiler inlines across them;
-# in a batch of whole folders it spends its inlining budget elsewhere. tests/bench/instructions.py measures the result.
-zab_batch(zab_engine steps HOT GLOB
-    engine/core/base/event ${sim}/trace/trace ${zk}/wire/records ${zk}/tree/data_tree ${zk}/tree/paths ${zk}/tree/prep
-    ${zk}/zab/broadcast ${zk}/zab/effects ${zk}/zab/message ${zk}/zab/quorum ${zk}/zab/replica ${zk}/zab/txn_log
-    ${zk}/server/answers ${zk}/server/payloads ${zk}/server/pipeline ${zk}/server/processors ${zk}/server/server
-    ${zk}/client/client ${sim}/world/network ${sim}/world/paths ${sim}/world/pending_list ${sim}/world/world ${sim}/lab/lab)
-zab_batch(zab_engine server GLOB engine/core/base/* ${zk}/wire/* ${zk}/tree/* ${zk}/zab/* ${zk}/ops/* ${zk}/server/*
+# Every packet and every transaction passes through these files. tests/bench/instructions.py measures the result.
+zab_group(zab_engine replica HOT ${zk}/wire/records ${zk}/tree/data_tree ${zk}/tree/paths ${zk}/tree/prep
+    ${zk}/zab/broadcast ${zk}/zab/effects ${zk}/zab/quorum ${zk}/zab/replica ${zk}/zab/txn_log ${zk}/client/client
+    ${zk}/server/answers ${zk}/server/payloads ${zk}/server/pipeline ${zk}/server/processors ${zk}/server/server)
+zab_group(zab_engine steps HOT engine/core/base/event ${zk}/zab/message ${sim}/trace/trace ${sim}/lab/lab
+    ${sim}/world/network ${sim}/world/paths ${sim}/world/pending_list ${sim}/world/world)
+zab_group(zab_engine server WARM engine/core/base/* ${zk}/wire/* ${zk}/tree/* ${zk}/zab/* ${zk}/ops/* ${zk}/server/*
     ${sim}/trace/* ${sim}/check/* ${sim}/lab/* engine/bug_search/*)
-zab_batch(zab_engine explain COLD GLOB engine/teaching/explain/*)
-zab_batch(zab_engine script COLD GLOB ${zk}/client/* ${sim}/* engine/script/* engine/teaching/*
-    engine/runs/compare/* engine/runs/document/* engine/runs/branches/*)
+zab_group(zab_engine explain COOL engine/teaching/explain/*)
+zab_group(zab_engine script COOL ${zk}/client/* ${sim}/* engine/script/language/* engine/script/player/*
+    engine/teaching/badges/* engine/runs/compare/* engine/runs/document/* engine/runs/branches/*)
+zab_group(zab_engine teaching COLD engine/script/* engine/teaching/*)
 
 if(NOT ZAB_PURE_ENGINE)
-    zab_library(zab_host zab_engine LibArchive::LibArchive ZLIB::ZLIB Qt6::Core Qt6::Network)
-    zab_batch(zab_host host GLOB engine/core/files/* ${zk}/storage/* engine/runs/* engine/runtime/*)
-    zab_batch(zab_host archives COLD GLOB engine/real_ensemble/logs/archive_reader)  # its library includes the system's headers
-    zab_batch(zab_host problems COLD GLOB engine/real_ensemble/problems/*)
-    zab_batch(zab_host logs HOT GLOB engine/real_ensemble/logs/*)
-    zab_batch(zab_host real_ensemble COLD GLOB engine/real_ensemble/*)
-    # A batch of its own keeps the macros of the system's headers away from other code.
+    zab_library(zab_host qt_header zab_engine LibArchive::LibArchive ZLIB::ZLIB Qt6::Core Qt6::Network)
+    zab_link_first(zab_host zab_engine zab_host)
+    zab_group(zab_host host WARM engine/core/files/* ${zk}/storage/* engine/runs/* engine/runtime/*)
+    zab_group(zab_host archives COOL engine/real_ensemble/logs/archive_reader)  # its library includes the system's headers
+    zab_group(zab_host problems COOL engine/real_ensemble/problems/*)
+    zab_group(zab_host logs HOT engine/real_ensemble/logs/*)
+    zab_group(zab_host incident COOL engine/real_ensemble/diagnosis/* engine/real_ensemble/incident/*
+        engine/real_ensemble/observed/*)
+    zab_group(zab_host real_ensemble COLD engine/real_ensemble/*)
+    # A group of its own keeps the macros of the system's headers away from other code.
     if(WIN32)
-        zab_batch(zab_host platform GLOB engine/core/platform/windows/*)
+        zab_group(zab_host platform WARM engine/core/platform/windows/*)
         target_link_libraries(zab_host PUBLIC ws2_32)
     else()
-        zab_batch(zab_host platform GLOB engine/core/platform/posix/*)
+        zab_group(zab_host platform WARM engine/core/platform/posix/*)
     endif()
     if(EMSCRIPTEN)
-        zab_batch(zab_host browser COLD GLOB engine/core/platform/web/*)
+        zab_group(zab_host browser COOL engine/core/platform/web/*)
     endif()
+
+    zab_library(zab_export qt_header zab_ui_core GIF::GIF)
+    zab_group(zab_export export COOL ui/features/export/*)
+
+    zab_library(zab_ui_core qt_header zab_host zab_resources Qt6::Gui)
+    zab_link_first(zab_ui_core zab_engine zab_host zab_ui_core)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")  # it takes an `emit` after an `else` for a deeper indentation
+        target_compile_options(zab_ui_core PRIVATE -Wno-misleading-indentation)
+    endif()
+    zab_group(zab_ui_core pixels HOT ui/drawing/paint/pixels)
+    zab_group(zab_ui_core views WARM ui/drawing/* ui/views/*)
+    zab_group(zab_ui_core models COOL ui/bridge/* ui/models/* ui/words/text/* ui/words/narration/*
+        ui/words/comparison/* ui/features/search/*)
+    zab_group(zab_ui_core features COLD ui/words/* ui/features/course/* ui/features/files/* ui/features/plans/*
+        ui/features/worksheet/*)
+
+    zab_library(zab_ui qt_header zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    zab_group(zab_ui phone_server COLD ui/features/phones/phone_server)  # its library includes the system's headers
+    zab_group(zab_ui widgets COLD ui/features/phones/* ui/widgets/*)
 endif()
 
 # --- programs ---------------------------------------------------------------------------------------------------------
@@ -324,15 +271,18 @@ if(EMSCRIPTEN)
 elseif(NOT ZAB_PURE_ENGINE)
     qt_add_executable(zablab)
     target_link_libraries(zablab PRIVATE zab_ui)
-    zab_batch(zablab zablab COLD GLOB app/desktop/*)
+    zab_use_header(zablab qt_header)
+    zab_group(zablab zablab COLD app/desktop/*)
     qt_add_executable(zab)
     target_link_libraries(zab PRIVATE zab_export PkgConfig::MICROHTTPD)
-    zab_batch(zab control COLD GLOB app/testing/control/*)  # its library includes the system's headers
-    zab_batch(zab zab COLD GLOB app/bench/* app/cli/* app/testing/*)
+    zab_use_header(zab qt_header)
+    zab_group(zab control COLD app/testing/control/*)  # its library includes the system's headers
+    zab_group(zab run COOL app/cli/zab_run app/bench/*)  # these loop over every step
+    zab_group(zab zab COLD app/cli/* app/testing/*)
     # Nothing builds this. It tells the linter how to compile app/web.
     add_library(zablab_web OBJECT EXCLUDE_FROM_ALL)
     target_link_libraries(zablab_web PRIVATE zab_ui)
-    zab_batch(zablab_web web COLD GLOB app/web/*)
+    zab_group(zablab_web web COOL app/web/*)
     if(WIN32)
         include(app/package/windows/programs.cmake)
     endif()

@@ -7,21 +7,11 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
 if(CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang" AND (CMAKE_BUILD_TYPE STREQUAL "Release" OR ZAB_UNITY))
     add_compile_options($<IF:$<BOOL:${WIN32}>,-Og,-O0>)  # at -O0, the names of all templates overflow a Windows object file
 endif()
-# Every test is linked once for a change: by the quicker linker that binutils bring.
-include(CheckLinkerFlag)
-check_linker_flag(CXX -fuse-ld=gold ZAB_HAS_GOLD)
-if(ZAB_HAS_GOLD AND NOT WIN32)
-    add_link_options(-fuse-ld=gold)
-endif()
 if(ZAB_UNITY AND CMAKE_HOST_UNIX)
     include(bundles.cmake)
-elseif(NOT ZAB_PURE_ENGINE)
-    file(CONFIGURE OUTPUT test_header.cpp CONTENT "// Carries the precompiled header.\n")
-    add_library(test_header OBJECT "${CMAKE_CURRENT_BINARY_DIR}/test_header.cpp")
-    target_link_libraries(test_header PRIVATE zab_host Qt6::Widgets Qt6::Test)
-    target_precompile_headers(test_header PRIVATE <QtTest> <QtCore> "${PROJECT_SOURCE_DIR}/engine/script/language/script.h")
-    set_target_properties(test_header PROPERTIES POSITION_INDEPENDENT_CODE OFF)
 endif()
+zab_header(test_header HEADERS "${PROJECT_SOURCE_DIR}/app/build/engine_header.h" <QtTest>
+    LINK Qt6::Test $<TARGET_NAME_IF_EXISTS:Qt6::Widgets>)
 
 if(TARGET Qt6::lupdate)
     set(lupdate "$<TARGET_FILE:Qt6::lupdate>")
@@ -39,12 +29,13 @@ if(WIN32 AND CMAKE_CROSSCOMPILING)
     string(APPEND otherSystems "|/tst_(install|translations|tidy)\\.cpp$")
 endif()
 
-# The time after which a test counts as hung. The sanitizers make the searches about ten times slower.
+# The time after which a test counts as hung, also for Qt Test's own watchdog.
+# The sanitizers make the searches about ten times slower.
 if(ZAB_SANITIZE)
     set(hangSeconds 9000)
     add_compile_definitions(ZAB_SANITIZED)
 else()
-    set(hangSeconds 900)
+    set(hangSeconds 1800)
 endif()
 
 # What a program of tests needs; the arguments of zab_tests say which.
@@ -53,10 +44,8 @@ function(zab_equip program)
     if(arg_SHARED AND NOT ZAB_PURE_ENGINE)
         target_link_libraries(${program} PRIVATE Qt6::Widgets)  # for the functions that QtTest has for them, used or not
     endif()
-    if(arg_SHARED AND TARGET test_header)
-        target_precompile_headers(${program} REUSE_FROM test_header)
-        # ccache would read the whole header, 350 MB, for every test, which takes as long as what it saves.
-        set_target_properties(${program} PROPERTIES CXX_COMPILER_LAUNCHER "")
+    if(arg_SHARED)
+        zab_use_header(${program} test_header)
     endif()
     zab_moc(${program} ${program} ${ARGN})
     # Where the data of the tests and the programs under test stand.
@@ -67,7 +56,7 @@ function(zab_equip program)
     endif()
 endfunction()
 
-# zab_tests(GLOB pattern... [EXCEPT regex] LINK lib... [RUNS program...] [SHARED name]). SHARED: they share a bundle of that name, or the header.
+# zab_tests(GLOB pattern... [EXCEPT regex] LINK lib... [RUNS program...] [SHARED name]). SHARED: they share a bundle of that name.
 function(zab_tests)
     cmake_parse_arguments(arg "" "EXCEPT;SHARED" "GLOB;LINK;RUNS" ${ARGN})
     list(TRANSFORM arg_GLOB PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
@@ -89,7 +78,7 @@ function(zab_tests)
         add_test(NAME ${name} COMMAND ${emulator} "${CMAKE_CURRENT_BINARY_DIR}/${name}${CMAKE_EXECUTABLE_SUFFIX}" ${testOptions})
         # No screen, no settings of the person who runs them, one language to start from.
         set_tests_properties(${name} PROPERTIES TIMEOUT ${hangSeconds} ENVIRONMENT
-            "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
+            "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=${hangSeconds}000;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
     endforeach()
 endfunction()
 
@@ -176,10 +165,11 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
     # `./lab docs` takes the manual's screenshots with it.
     add_executable(screenshot "${PROJECT_SOURCE_DIR}/docs/tools/screenshot.cpp")
     target_link_libraries(screenshot PRIVATE zab_ui Qt6::Test)
+    zab_use_header(screenshot test_header)
     set_target_properties(screenshot PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
     add_dependencies(tst_docs zablab screenshot)
     # Files that earlier releases wrote, and every form of their command line.
-    foreach(release IN ITEMS format-3 c357f677)
+    foreach(release IN ITEMS format-3 c357f677 fa970200)
         string(MAKE_C_IDENTIFIER tst_${release} name)
         add_custom_target(${name} DEPENDS zab zablab)
         add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/${release}/check.py" $<TARGET_FILE:zab>)
@@ -210,7 +200,8 @@ if(ZAB_PYTHON AND emulator)
 endif()
 
 # The longest begin first, so that nobody waits for them alone at the end.
-foreach(long IN ITEMS tst_rule_hunts tst_hunt_flow tst_flows tst_room tst_zab)
+foreach(long IN ITEMS tst_zab_tutorials tst_watcher tst_fa970200 tst_zab_test tst_assignments tst_java_assignments
+        tst_submissions tst_data_dir tst_c357f677 tst_hunt_flow tst_frame tst_zab)
     if(TARGET ${long})
         set_tests_properties(${long} PROPERTIES COST 100)
     endif()
@@ -224,4 +215,5 @@ endif()
 # For tst_builds: plays scripts to their digests.
 add_executable(digests engine/script/digests_main.cpp)
 target_link_libraries(digests PRIVATE zab_engine)
+zab_use_header(digests engine_header)
 add_dependencies(tst_builds digests)

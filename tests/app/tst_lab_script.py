@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """./lab on each system: a copy of it runs with a made-up os-release, and with tools that only note how they were called."""
+import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -14,7 +16,8 @@ MINT = 'ID=linuxmint\nID_LIKE="ubuntu debian"\nVERSION_ID="22"\n'
 FEDORA = "ID=fedora\nVERSION_ID=42\n"
 MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
 MACOS = None
-HARMLESS_TOOLS = "awk bash cat dirname env getconf grep mkdir rm sed sort touch tr".split()
+GB = 2**30
+HARMLESS_TOOLS = "awk bash cat cp dirname env grep mkdir rm sed sort touch tr".split()
 CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja; echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt; }'
 
 
@@ -25,8 +28,8 @@ class Clone:
         folder = tempfile.TemporaryDirectory(prefix="my clone ")
         case.addCleanup(folder.cleanup)
         self.top = pathlib.Path(folder.name).resolve()
-        (self.top / "tests").mkdir()
-        for name in "lab", "CMakeLists.txt", "tests/skipped_cases.sh":
+        for name in "lab", "CMakeLists.txt", "tests/skipped_cases.sh", "app/build/jobs.sh", "app/build/progress.sh":
+            (self.top / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, self.top / name)
         self.fake("build/Testing/Temporary/LastTest.log")
         if release:
@@ -41,6 +44,7 @@ class Clone:
             self.fake(f"app/package/{name}")
         self.fake("build/zablab")
         self.fake("bin/id", "echo 0")
+        self.fake("bin/nproc", "echo 16")
         self.fake("bin/uname", f'[ "$1" = -m ] && echo arm64 || echo {"Linux" if release else "Darwin"}')
         self.fake("bin/cmake", CONFIGURES)
         self.fake("bin/ctest", "echo This plugin does not support raise; echo 100% tests passed")
@@ -51,9 +55,19 @@ class Clone:
         path.write_text(f'#!/bin/sh\necho "{name.removeprefix("bin/")} $*" >>"{self.top}/calls"\n{then}\n')
         path.chmod(0o755)
 
-    def lab(self, *words):
+    def system(self, files):
+        """Makes up files of /proc and /sys."""
+        for name, text in files.items():
+            (self.top / "system" / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.top / "system" / name).write_text(f"{text}\n")
+
+    def builds_by(self, script):
+        self.fake("bin/cmake", f'{CONFIGURES}\n[ "$1" != --build ] || {{ {script}; }}')
+
+    def lab(self, *words, **more):
         (self.top / "calls").write_text("")
-        variables = {"PATH": str(self.top / "bin"), "ZAB_OS_RELEASE": str(self.top / "os-release")}
+        variables = {"PATH": str(self.top / "bin"), "ZAB_OS_RELEASE": str(self.top / "os-release"),
+                     "ZAB_SYSTEM_ROOT": str(self.top / "system"), **more}
         done = subprocess.run([self.top / "lab", *words], env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               text=True, timeout=60, check=False)
         self.said = done.stdout
@@ -172,6 +186,83 @@ class Lab(unittest.TestCase):
         self.assertEqual((clone.lab("package"), clone.calls("cmake")), (1, []))
         self.assertEqual(clone.lab("package", "widnows"), 2)
         self.assertIn('unknown command "package widnows"', clone.said)
+
+
+def available(gigabytes):
+    return {"proc/meminfo": f"MemTotal: 99999999 kB\nMemAvailable: {int(gigabytes * 2**20)} kB"}
+
+
+class Build(unittest.TestCase):
+    def jobs(self, files, **variables):
+        """Of the compilers, and of the tests."""
+        clone = Clone(self, FEDORA)
+        clone.system(files)
+        self.assertEqual(clone.lab("test", **variables), 0, clone.said)
+        return [int(re.search(r"--parallel (\d+)", call)[1]) for call in clone.calls("cmake --build", "ctest")]
+
+    def test_the_jobs_follow_the_available_memory(self):
+        for gigabytes, wanted in (64, [16, 32]), (7, [7, 10]), (2.5, [2, 3]), (0.2, [1, 1]):
+            self.assertEqual(self.jobs(available(gigabytes)), wanted)
+        self.assertEqual(self.jobs({}), [16, 32])
+        self.assertEqual(self.jobs(available(0.2), CMAKE_BUILD_PARALLEL_LEVEL="5"), [5, 1])
+
+    def test_a_container_limits_the_jobs(self):
+        group = "sys/fs/cgroup/"
+        for name, files, wanted in [
+            ("version 2", {"proc/self/cgroup": "0::/", group + "memory.max": 4 * GB,
+                           group + "memory.stat": f"anon {GB}\nfile {3 * GB}\nshmem 0"}, 3),
+            ("a parent's limit", {"proc/self/cgroup": "0::/user/me", group + "user/me/memory.max": "max",
+                                  group + "user/memory.high": 2 * GB}, 2),
+            ("version 1", {"proc/self/cgroup": "4:memory:/docker/abc\n0::/", group + "memory/memory.limit_in_bytes": 6 * GB,
+                           group + "memory/memory.stat": f"shmem 0\ntotal_rss {GB}\ntotal_shmem {GB}"}, 4),
+            ("no limit", {"proc/self/cgroup": "4:memory:/\n3:cpu,cpuacct:/", group + "cpu/cpu.cfs_quota_us": -1,
+                          group + "cpu/cpu.cfs_period_us": 100000,
+                          group + "memory/memory.limit_in_bytes": 9223372036854771712}, 16),
+            ("a quota of processors", {"proc/self/cgroup": "0::/", group + "cpu.max": "250000 100000"}, 3),
+        ]:
+            with self.subTest(name):
+                self.assertEqual(self.jobs(available(64) | files)[0], wanted)
+
+    def test_a_killed_compiler_gets_a_sentence_and_a_mistake_does_not(self):
+        for output, is_killed in [("c++: fatal error: Killed signal terminated program cc1plus", True), ("", True),
+                                  ("LLVM ERROR: out of memory", True), ("a.cpp:1:2: error: no member named Killed", False)]:
+            with self.subTest(output):
+                clone = Clone(self, FEDORA)
+                clone.builds_by(f"echo 'FAILED: batches/a.cpp.o '; echo 'c++ -Werror -c a.cpp'; echo '{output}'; exit 1")
+                self.assertEqual((clone.lab("test"), clone.calls("ctest")), (1, []))
+                self.assertIn(output, clone.said)
+                self.assertEqual("CMAKE_BUILD_PARALLEL_LEVEL=1" in clone.said, is_killed, clone.said)
+
+    def test_a_long_build_says_how_long_it_takes_and_how_far_it_is(self):
+        clone = Clone(self, FEDORA)
+        steps = "; ".join(f"echo \"${{NINJA_STATUS}}Building CXX object x/batches/b_{n}.cpp.o\"" for n in range(40))
+        clone.fake("bin/ninja", steps)
+        clone.builds_by(f'echo "${{NINJA_STATUS}}Generating a.moc"; {steps}')
+        self.assertEqual(clone.lab("test", CMAKE_BUILD_PARALLEL_LEVEL="2"), 0, clone.said)
+        self.assertRegex(clone.said, r"compiling 40 batches, 2 at a time. Expect about \d minutes")
+        self.assertRegex(clone.said, r"(?s)1 of 40 compiled\n.*20 of 40 compiled, .* left\n.*40 of 40 compiled\n")
+        self.assertNotIn("a.moc", clone.said)
+
+    def test_clang_is_used_if_it_works_and_nothing_else_is_asked_for(self):
+        for code, variables, wanted in (0, {}, "clang++"), (1, {}, ""), (0, {"CXX": "g++"}, "g++"):
+            clone = Clone(self, FEDORA)
+            clone.fake("bin/clang++", f"cat >/dev/null; exit {code}")
+            clone.fake("bin/cmake", f'{CONFIGURES}\n[ "$1" = --build ] || echo "$CXX" >compiler')
+            self.assertEqual(clone.lab("test", **variables), 0, clone.said)
+            self.assertEqual((clone.top / "compiler").read_text().strip(), wanted)
+
+    def test_a_few_edited_sources_are_compiled_alone(self):
+        clone = Clone(self, FEDORA)
+        listed = clone.top / "build/edited-sources"
+        clone.fake("bin/git", '[ "$1" = diff ] && echo ui/b.cpp || echo ui/a.cpp')
+        clone.lab("test")
+        self.assertEqual(listed.read_text().split(), ["ui/a.cpp", "ui/b.cpp"])
+        os.utime(listed, (0, 0))
+        clone.lab("test")
+        self.assertEqual(listed.stat().st_mtime, 0, "writing it again would make CMake run again")
+        clone.fake("bin/git", "; ".join(f"echo ui/$1{n}.cpp" for n in range(30)))
+        clone.lab("test")
+        self.assertEqual(listed.read_text().split(), [])
 
 
 unittest.main(verbosity=2)

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What nearly every batch with Qt includes. The build precompiles it, and no source includes it.
+#pragma once
+
+#include "app/build/engine_header.h"
+#include "engine/runtime/host/batch.h"
+#include "engine/runtime/host/request.h"
+
+#include <QtCore>
+
+namespace zab::precompiled {
+
+inline void instantiate(EngineRequest& request, Batch& batch) {
+    instantiate<EngineRequest>(request, request);
+    instantiate<Batch>(batch, batch);
+}
+
+}  // namespace zab::precompiled
