@@ -48,7 +48,9 @@ jobs:
           persist-credentials: false
       - uses: actions/cache@v5
         with:
-          path: .cache/ccache
+          path: |
+            .cache/ccache
+            ~/.cache/zablab/lint
           key: ccache-${{ matrix.name }}-${{ github.sha }}
           restore-keys: ccache-${{ matrix.name }}-
       - name: Build and test

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The checks that are too slow for every change: the sanitizers, and the tests with their full counts.
+# The checks that are too slow for every change: the sanitizers, the tests with their full counts, and a
+# build without unity, in which GCC finds the includes that a source borrows from its batch.
 name: Weekly
 
 on:
@@ -18,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        check: [asan, tsan, full-counts]
+        check: [asan, tsan, dev, full-counts]
     steps:
       - name: Install Git
         run: |
@@ -31,8 +32,14 @@ jobs:
       - name: Test with the full counts
         if: matrix.check == 'full-counts'
         run: ZAB_ALL=1 .ci/run
+      - name: Build each source alone
+        if: matrix.check == 'dev'
+        run: |
+          ./lab test tst_tidy  # installs the packages
+          cmake --preset dev
+          cmake --build --preset dev --parallel "$(nproc)" -- -k 0
       - name: Test under the sanitizer
-        if: matrix.check != 'full-counts'
+        if: endsWith(matrix.check, 'san')
         run: |
           ./lab test tst_tidy  # installs the packages
           xargs .ci/install clang libclang-rt-dev llvm <.ci/test-packages
