@@ -7,13 +7,13 @@
 #include "engine/runs/compare/write_stops.h"
 #include "engine/runs/playback/pacing.h"
 #include "engine/runs/playback/playback.h"
+#include "engine/runtime/host/animation_timer.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/runtime/host/journal_writer.h"
 #include "engine/runtime/host/request.h"
 #include "engine/teaching/badges/captioner.h"
 
 #include <QDeadlineTimer>
-#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
@@ -107,7 +107,7 @@ private:
 
     BatchSlot& m_slot;
     QTimer* m_timer;
-    QElapsedTimer m_clock;
+    AnimationTimer m_clock;
     bool m_whole = false;             ///< the next hand-over is of another run: all its events are new
     bool m_changed = false;           ///< something has happened since the last hand-over
     Branches m_branches;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/core/platform/desktop.h"
+#include "engine/runtime/host/animation_timer.h"
 #include "tests/waiting.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/details_panel.h"
@@ -43,11 +44,22 @@ protected:
         run().setPacing({.unlimited = true});
     }
 
+    /// Waits for a condition, and drives the clock of Play and the animations ahead meanwhile.
+    template <class Condition>
+    [[nodiscard]] static bool fastForwardUntil(Condition isThere) {
+        constexpr std::chrono::milliseconds kLongestFrame{100};  // Play does not make up for more
+        const auto skipsOrEnds = [&] {
+            if (isThere()) return true;
+            AnimationTimer::skip(kLongestFrame);
+            return false;
+        };
+        return QTest::qWaitFor(skipsOrEnds, tests::kHangMs);
+    }
     /// Waits until the engine has answered every request and is paused, and until the window shows that.
     void rest() {
         const auto rests = [this] { return !m_window->feed().waits() && !progress().playing; };
         do {
-            QVERIFY(QTest::qWaitFor(rests, tests::kHangMs));
+            QVERIFY(fastForwardUntil(rests));
             tests::finishDeferredWork(*m_window);
         } while (!rests());
     }

@@ -2,9 +2,9 @@
 // The running ensemble on Home, with a power button on each server.
 #pragma once
 
+#include "engine/runtime/host/animation_timer.h"
 #include "ui/bridge/live_ensemble.h"
 
-#include <QElapsedTimer>
 #include <QTimer>
 #include <QWidget>
 
@@ -51,7 +51,7 @@ private:
     LiveEnsemble m_ensemble;
     std::vector<QToolButton*> m_buttons;
     QTimer m_frame, m_attention;
-    QElapsedTimer m_sinceFrame;
+    AnimationTimer m_sinceFrame;
     QString m_states;
 };
 

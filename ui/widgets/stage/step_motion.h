@@ -2,9 +2,8 @@
 // The clock of the motion between two steps.
 #pragma once
 
+#include "engine/runtime/host/animation_timer.h"
 #include "ui/drawing/scene/shapes.h"
-
-#include <QElapsedTimer>
 
 namespace zab {
 
@@ -25,7 +24,7 @@ public:
 
 private:
     StageScene m_from;
-    QElapsedTimer m_clock;
+    AnimationTimer m_clock;
     int m_durationMs = 0;
     bool m_isBack = false;
 };

@@ -29,7 +29,7 @@ private slots:
         auto& picture = part<LivePicture>();
         click("power5");
         picture.findChild<QTimer*>("attention")->stop();
-        QTRY_VERIFY_WITH_TIMEOUT(!picture.isMoving(), 60'000);
+        QVERIFY(fastForwardUntil([&] { return !picture.isMoving(); }));
         QCOMPARE(live().leader, ServerId{4});
         click("power5");
         QVERIFY(picture.isMoving());
@@ -54,7 +54,7 @@ private slots:
     void theSandboxContinuesAfterTheLeadersCrash() {
         click("power5");
         QCOMPARE(live().servers.back().life, ServerLife::Down);
-        QTRY_VERIFY(live().leader && live().leader != ServerId{5});
+        QVERIFY(fastForwardUntil([this] { return live().leader && live().leader != ServerId{5}; }));
         QCOMPARE(live().leader, ServerId{4});
         QVERIFY2(part<LivePicture>().status().startsWith("S4 is the leader"), qPrintable(part<LivePicture>().status()));
 

@@ -18,7 +18,7 @@ class TestTrafficFlow : public LectureFixture {
     template <class Condition>
     [[nodiscard]] bool playsUntil(Condition isThere) {
         const auto hasEnded = [&] { return !m_window->feed().waits() && (!progress().playing || isThere()); };
-        return QTest::qWaitFor(hasEnded, tests::kHangMs) && progress().playing;
+        return fastForwardUntil(hasEnded) && progress().playing;
     }
     void clickWhilePlaying(const HitTarget& target) {
         QTest::mouseClick(&stage(), Qt::LeftButton, {}, pointOn(target));

@@ -49,7 +49,8 @@ private slots:
         QTRY_VERIFY(progress().asking && progress().asking->question->text != first);
         QCOMPARE(progress().branches.size(), 2U);  // the question that was skipped has left no trace
         m_window->client().nextBeat();
-        QTRY_VERIFY(progress().asking && progress().asking->stage == Asking::Stage::Revealed);
+        QVERIFY(fastForwardUntil(
+            [this] { return progress().asking && progress().asking->stage == Asking::Stage::Revealed; }));
     }
 
     void theCardsShowTheZnodeThatIsAskedAbout() {

@@ -172,7 +172,7 @@ void TestContestFlow::theDeadStandInLine() {
     const SimTime then = view().now;
     chooseAct(RecipeActs::Expire);
     QTRY_VERIFY(progress().playing);
-    QTRY_VERIFY(!progress().playing);
+    QVERIFY(fastForwardUntil([this] { return !progress().playing; }));
     restUntilDrawn();
     QVERIFY(view().now - then > sec(3));
     QVERIFY(!partOf(kChain, dead));
@@ -182,7 +182,7 @@ void TestContestFlow::theDeadStandInLine() {
     chooseAct(RecipeActs::Expire);
     QTRY_VERIFY(progress().playing);
     m_window->client().cancel();
-    QTRY_VERIFY(!progress().playing);
+    QVERIFY(fastForwardUntil([this] { return !progress().playing; }));
     restUntilDrawn();
     QVERIFY(progress().goal.empty());
     QVERIFY(partOf(kChain, next));

@@ -166,7 +166,7 @@ private slots:
         open("C1 create /a\n");
         stage().setAnimated(true);
         const auto moves = [this](const char* step) {
-            QTest::qWait(200);  // the user pauses, because steps in quick succession are not animated
+            AnimationTimer::skip(std::chrono::seconds(1));  // steps in quick succession are not animated
             stage().grab();
             stage().settle();
             bool hasMoved = false;
