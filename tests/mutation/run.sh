@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Proof of the proof: makes the protocol, the tree or the data directory wrong in one place after the other and demands that something notices.
+# Proof of the proof: makes the protocol, the tree, the data directory or the window wrong in one place after the other and demands that something notices.
 #   tests/mutation/run.sh [--work DIR] [NAME...]     all mutants of mutants.txt, or these
 # Works on a copy of HEAD in DIR (build/mutation). Ends with the survivors; exit code 1 if there are any.
 set -euo pipefail
@@ -20,21 +20,26 @@ slow="tst_txn_log tst_role_end tst_paper_replica tst_leader_replica tst_paper ts
 mkdir -p "$work/source"
 git -C "$top" archive HEAD | tar -x -m -C "$work/source"
 
-# The folder "engine" has the engine alone, optimized for the long tests. "whole" has everything, unoptimized, for a test that a mutant names.
-configure() {
-    local options=(-DCMAKE_BUILD_TYPE=Release -DZAB_PURE_ENGINE=ON)
-    [ "$1" = engine ] || options=(-DCMAKE_BUILD_TYPE=None -DZAB_UNITY=ON)
-    [ -f "$work/$1/build.ninja" ] || cmake -S "$work/source" -B "$work/$1" -G Ninja "${options[@]}"
-}
+# The copy is built as ./lab builds it, and the sources of the mutants are compiled alone.
+names=("$@")
+[ $# -gt 0 ] || mapfile -t names < <(sed -n 's/^== //p' "$list")
+fileOf() { awk -v n="== $1" '$0 == n { getline; print; exit }' "$list"; }
+build=$work/source/build
+mkdir -p "$build"
+for name in "${names[@]}"; do fileOf "$name"; done | sort -u >"$build/edited-sources"
+export CCACHE_SLOPPINESS=pch_defines,time_macros
+[ -f "$build/build.ninja" ] || (cd "$work/source" && CXX=${CXX:-clang++} cmake --preset release >"$work/configure.log")
+. "$top/app/build/jobs.sh"
+jobs=$(jobsThatFit "$(usableCores)" 1000)
 
 # check NAME [TEST]. Exit code 0: everything passes, nothing noticed.
 check() {
-    local tests only folder=engine stages=("$quick" "$slow")
-    [ -z "${2:-}" ] || folder=whole stages=("$2")
+    local tests only stages=("$quick" "$slow")
+    [ -z "${2:-}" ] || stages=("$2")
     for tests in "${stages[@]}"; do
         only="^($(printf '%s\n' $tests | paste -sd '|'))\$"
-        { configure $folder && cmake --build "$work/$folder" --target $tests; } >"$work/$1.log" 2>&1 || return 2
-        (cd "$work/$folder" && ctest --stop-on-failure --timeout 300 --no-tests=error --parallel "$(getconf _NPROCESSORS_ONLN)" --tests-regex "$only" >"$work/$1.log" 2>&1) && continue
+        cmake --build "$build" --parallel "$jobs" --target $tests >"$work/$1.log" 2>&1 || return 2
+        (cd "$build" && ctest --stop-on-failure --timeout 300 --no-tests=error --parallel "$jobs" --tests-regex "$only" >"$work/$1.log" 2>&1) && continue
         sed -nE 's/^.* - (tst_[a-z_]+) \((Failed|Timeout|SEGFAULT|Subprocess aborted|.*)\)$/\1/p' "$work/$1.log" | head -n 1 >"$work/how"
         return 1
     done
@@ -47,13 +52,11 @@ checkUnchanged() {
     passed+="${1:-protocol} "
 }
 
-names=("$@")
-[ $# -gt 0 ] || mapfile -t names < <(sed -n 's/^== //p' "$list")
 killed=0
 survivors=()
 stale=()
 for name in "${names[@]}"; do
-    file=$(awk -v n="== $name" '$0 == n { getline; print; exit }' "$list")
+    file=$(fileOf "$name")
     [ -n "$file" ] || { printf 'There is no mutant "%s".\n' "$name"; exit 2; }
     test=$(awk -v n="== $name" '/^== / { inside = $0 == n } inside && /^\? / { print $2 }' "$list")
     checkUnchanged "$test"

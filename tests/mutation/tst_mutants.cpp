@@ -46,7 +46,7 @@ private slots:
         QFETCH(QString, file);
         QFETCH(QString, before);
         QFETCH(QString, after);
-        QVERIFY(file.startsWith("engine/"));
+        QVERIFY(file.startsWith("engine/") || file.startsWith("ui/"));
         QVERIFY(before != after && !before.isEmpty());
         QCOMPARE(read(file).count(before), 1);
     }
