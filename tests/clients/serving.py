@@ -25,6 +25,11 @@ SUPER = "DigestAuthenticationProvider.superDigest=" + proto.digest("super", "tes
 SKIPPED = 77  # for ctest
 
 
+def sample_of(cases, step):
+    """The first case and every `step`th one after it, or all of them with ZAB_ALL=1."""
+    return list(cases)[::1 if ALL else step]
+
+
 class Serving:
     """`zab serve` on ports that are free. Words with "=" are settings."""
 

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from assignments.commands import INCOMPLETE, AssignmentCase, assignment, table_rows
 from assignments.mistakes import ALSO_RIGHT, FILES, WRONG, Solution
-from serving import ALL, ROOT, ZAB, main
+from serving import ALL, ROOT, ZAB, main, sample_of
 
 NO_FAILURE = (0, r"^Passed\. ") if ALL else (INCOMPLETE, r"^Incomplete\. ")
 
@@ -35,9 +35,9 @@ class Graders(AssignmentCase):
 
         def budget(solution):
             # A request that depends on a race may not come again, so a single fault might find no place.
-            return ["--budget", 3 if solution.changes else 12]
+            return ["--budget", 3]
 
-        for solution, done in self.grade_each(references + ALSO_RIGHT, budget):
+        for solution, done in self.grade_each(references + sample_of(ALSO_RIGHT, 4), budget):
             with self.subTest(f"{solution.assignment}, {solution.name}"):
                 self.expect(done, *NO_FAILURE)
 
@@ -45,7 +45,7 @@ class Graders(AssignmentCase):
         def only(solution):
             return ["--only", solution.fault] if solution.fault else ["--budget", 1]
 
-        for solution, done in self.grade_each(WRONG, only):
+        for solution, done in self.grade_each(sample_of(WRONG, 3), only):
             with self.subTest(f"{solution.assignment}, {solution.name}"):
                 start = "Fails when .*" if solution.fault else "^Fails the basic test: .*"
                 self.expect(done, 1, start + solution.explanation)

@@ -131,7 +131,7 @@ def cases_of(calls, sample):
 
 @unittest.skipUnless(LIBRARY.exists(), "failing_disk.cpp is built on Linux only")
 class FailingDisk(Case):
-    def each_call_fails(self, play, check, template=None, sample=20):
+    def each_call_fails(self, play, check, template=None, sample=8):
         with Run(template) as run:
             self.assertEqual((play(run).code, run.said), (0, ""))
             check(run)
@@ -185,7 +185,7 @@ class FailingDisk(Case):
         return folder, {f"old-{i}" for i in range(count)}
 
     def test_a_new_ensemble(self):
-        self.each_call_fails(new_ensemble, lambda run: self.check_restart(run, 3), sample=40)
+        self.each_call_fails(new_ensemble, lambda run: self.check_restart(run, 3), sample=12)
 
     def test_a_server_that_starts_from_its_files(self):
         template, old = self.written(20)

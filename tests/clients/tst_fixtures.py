@@ -54,9 +54,9 @@ class Fixtures(Case):
                          "a JDK and the packages junit5 and libzookeeper-java are needed")
     def test_junit(self):
         path = os.pathsep.join(map(str, [".", *JARS]))
-        self.output("javac", "--release", "11", "-Xlint:all,-path,-classfile", "-Werror", "-cp", path, "ZabServer.java",
+        self.output("javac", "-J-XX:TieredStopAtLevel=1", "--release", "11", "-Xlint:all,-path,-classfile", "-Werror", "-cp", path, "ZabServer.java",
                     "ExampleTest.java")
-        said = self.output("java", "-cp", path, "org.junit.platform.console.ConsoleLauncher", "-c", "ExampleTest")
+        said = self.output("java", "-XX:TieredStopAtLevel=1", "-cp", path, "org.junit.platform.console.ConsoleLauncher", "-c", "ExampleTest")
         self.assertIn(" 4 tests successful", said)
 
 

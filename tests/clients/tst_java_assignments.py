@@ -11,7 +11,7 @@ import unittest.mock
 
 from assignments.commands import INCOMPLETE, AssignmentCase, assignment, table_rows, write_files
 from assignments.mistakes import JAVA_FILES, WRONG_JAVA, Solution
-from serving import ALL, ROOT, ZAB, main, until
+from serving import ALL, ROOT, ZAB, main, sample_of, until
 
 sys.path.append(str(ROOT / "resources/assignments"))
 import zab_java_build  # noqa: E402
@@ -42,10 +42,10 @@ class Grading(AssignmentCase):
         return rows
 
     def test_references_pass_and_mistakes_get_the_right_explanation(self):
-        for name, fault, starter in [("lock", "on create /lock/* lose reply", "both hold the lock"),
-                                     ("election", "on create /election/* expire session", "both lead"),
-                                     ("config-watcher", "on getData /config lose reply", "it sets no watch")]:
-            wrong = [one for one in WRONG_JAVA if one.assignment == name]
+        for name, fault, starter in sample_of([("config-watcher", "on getData /config lose reply", "it sets no watch"),
+                                               ("lock", "on create /lock/* lose reply", "both hold the lock"),
+                                               ("election", "on create /election/* expire session", "both lead")], 3):
+            wrong = sample_of([one for one in WRONG_JAVA if one.assignment == name], 3)
             files = {f"{one.name}.java": one.text(JAVA_FILES) for one in [Solution(name, "reference"), *wrong]}
             files["starter.java"] = (self.started(name, "--java", "--lang", "zh_CN") / JAVA_FILES[name]).read_bytes()
             wanted = {one.name: ("^failed: Fails when .*" if one.fault else "^failed: Fails the basic test: .*")

@@ -187,7 +187,7 @@ class Placing(Sweeping):
                          ["/first", "/second", "/before-a-pause", "/third", "/last"])
 
     def test_kazoos_lock_in_two_processes_gets_no_false_alarm(self):
-        self.assertIn("Failed: 0. Hung: 0.", self.sweep("kazoo_lock", "--budget", "1000" if ALL else "12", code=0))
+        self.assertIn("Failed: 0. Hung: 0.", self.sweep("kazoo_lock", "--budget", "1000" if ALL else "4", code=0))
 
 
 class Curator(Sweeping):

@@ -202,7 +202,7 @@ class Reports(Testing):
 
     def test_kazoos_recipes_get_no_warning(self):
         def check(name):
-            self.assertEqual(sentences(self.zab("test", *SETUP, "--budget", "1000" if ALL else "5", *tutorial(name), code=0)), [])
+            self.assertEqual(sentences(self.zab("test", *SETUP, "--budget", "1000" if ALL else "2", *tutorial(name), code=0)), [])
 
         self.together(check, [("recipe_lock",), ("recipe_election",), ("recipe_barrier",)])
 

@@ -48,7 +48,7 @@ int main(int argc, char** argv) {
         texts.emplace_back(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
     }
     if (texts.empty()) return std::fputs("there is no corpus\n", stderr), 1;
-    const int changes = argc > 3 ? std::atoi(argv[3]) : 0;
+    const int changes = (argc > 3 ? std::atoi(argv[3]) : 0) / (std::getenv("ZAB_ALL") ? 1 : 4);
     for (std::size_t i = 0; i < texts.size(); ++i) {
         std::printf("%s\n", files[i].string().c_str());   // the last one is the one that breaks
         std::fflush(stdout);

@@ -27,6 +27,8 @@ QString at(const SourceFile& file, int line, const QString& what) { return QStri
 
 /// The text with comments and literals blanked, line by line.
 QStringList codeLines(const SourceFile& file) {
+    static QHash<QString, QStringList> known;  // by the text, because most rules ask for every file
+    if (known.contains(file.text)) return known[file.text];
     static const QRegularExpression notCode(R"x(//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<!\w)'(?:\\.|[^'\\\n])+')x",
                                             QRegularExpression::DotMatchesEverythingOption);
     QString code = file.text;
@@ -35,7 +37,7 @@ QStringList codeLines(const SourceFile& file) {
         for (auto i = match.capturedStart(); i < match.capturedEnd(); ++i)
             if (code[i] != '\n') code[i] = ' ';
     }
-    return code.split('\n');
+    return known[file.text] = code.split('\n');
 }
 
 Problems linesMatching(const SourceFile& file, const QStringList& lines, const QString& pattern, const QString& what) {
@@ -375,7 +377,7 @@ private slots:
     void everyFile() {
         const NamedRule rule = rules().at(index());
         Problems problems;
-        const QList<SourceFile> files = allFiles();
+        static const QList<SourceFile> files = allFiles();
         QVERIFY2(files.size() > 20, "the tree was not found");
         for (const SourceFile& file : files) problems << rule.rule(file);
         QVERIFY2(problems.isEmpty(), qPrintable('\n' + problems.join('\n')));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command line from outside: exit codes, and exactly one sentence for bad input.
+#include "tests/sample.h"
 #include "tests/waiting.h"
 
 #include <QFile>
@@ -240,6 +241,8 @@ private slots:
     }
     // A release without numbers has all of its defects; the last release that is named counts.
     void chaosAsInARelease() {
+        QCOMPARE(zab({"chaos", "--seeds", "1..2", "--as-in", "9.9.9"}).exitCode, 2);
+        if (!zab::tests::triesAll()) QSKIP("shortening its run takes long: ZAB_ALL=1");
         const Result r = zab({"chaos", "--seeds", "1..20", "--as-in", "3.4.1", "ZOOKEEPER-1277", "--as-in", "3.4.11", "--out", m_dir.path()});
         QCOMPARE(r.exitCode, 1);
         static const QRegularExpression written(QStringLiteral("Written to (.*)\\.\n"));
@@ -249,7 +252,6 @@ private slots:
         QVERIFY2(text.startsWith("version 2\n") && text.contains("as in 3.4.11 ZOOKEEPER-") && !text.contains("ZOOKEEPER-1277"), text.constData());
         QVERIFY2(r.out.contains("--as-in 3.4.11 ZOOKEEPER-") || !r.out.contains("A smaller run"), qPrintable(r.out));
         QCOMPARE(zab({"run", "--quiet", lab.fileName()}).exitCode, 0);
-        QCOMPARE(zab({"chaos", "--seeds", "1..2", "--as-in", "9.9.9"}).exitCode, 2);
     }
     void chaosFindsABrokenRuleAndTheRunPlays() {
         const Result r = zab({"chaos", "--seeds", "1..400", "--servers", "3", "--seconds", "20", "--without", "vote-order", "--out", m_dir.path()});

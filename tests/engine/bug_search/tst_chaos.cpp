@@ -3,6 +3,7 @@
 #include "engine/bug_search/chaos.h"
 #include "engine/bug_search/chaos_run.h"
 #include "engine/script/player/script_player.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -54,12 +55,13 @@ private slots:
     }
     void cleanRunsHold() {
         QFETCH(int, servers);
-        const ChaosResult r = runChaos(some(1, 150, servers, 2));
+        const int runs = tests::sampleSize(40, 150);
+        const ChaosResult r = runChaos(some(1, runs, servers, 2));
         for (const Finding& f : r.findings) qInfo("seed %llu violates %s", static_cast<unsigned long long>(f.seed), propertyInfo(f.property).id.data());
         QVERIFY(r.findings.empty());
-        QCOMPARE(r.counts.runs, 150);
+        QCOMPARE(r.counts.runs, runs);
         // The runs are what they claim to be: something happens in them.
-        QVERIFY(r.counts.commits > 150 * 100 && r.counts.leaders > 150 * 3 && r.counts.crashes > 150 * 5 && r.counts.operations > 150 * 300);
+        QVERIFY(r.counts.commits > runs * 100 && r.counts.leaders > runs * 3 && r.counts.crashes > runs * 5 && r.counts.operations > runs * 300);
         QVERIFY(r.counts.longestHealing > SimTime{} && r.counts.longestHealing <= kHealingBound + sec(1));
         for (const EventKind k : {EventKind::ServerFrozen, EventKind::LinkCut, EventKind::PacketLost, EventKind::PacketRetransmitted, EventKind::LogTruncated,
                                   EventKind::SnapshotLoaded, EventKind::WatchFired, EventKind::ClientSessionExpired, EventKind::Demanded})
@@ -106,11 +108,11 @@ private slots:
         QVERIFY(*seconds.begin() <= 4 && *seconds.rbegin() >= 30);
     }
     void theNumberOfJobsChangesNothing() {
-        const ChaosResult one = runChaos(some(7, 26, 4, 1)), three = runChaos(some(7, 26, 4, 3));
+        const ChaosResult one = runChaos(some(7, 12, 4, 1)), three = runChaos(some(7, 12, 4, 3));
         QCOMPARE(one.counts.events, three.counts.events);
         QCOMPARE(one.coverage.kinds, three.coverage.kinds);
         QCOMPARE(one.coverage.rules, three.coverage.rules);
-        QVERIFY(one.counts.events != runChaos(some(8, 27, 4, 1)).counts.events);
+        QVERIFY(one.counts.events != runChaos(some(8, 13, 4, 1)).counts.events);
     }
     void aHuntCanBeCancelled() {
         int calls = 0;

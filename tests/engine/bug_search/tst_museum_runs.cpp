@@ -4,6 +4,7 @@
 #include "engine/bug_search/chaos.h"
 #include "engine/zookeeper/zab/variants.h"
 #include "tests/engine/bug_search/run_length.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QFile>
@@ -65,7 +66,7 @@ class TestMuseumRuns : public QObject {
 private slots:
     void isShort_data() {
         QTest::addColumn<int>("exhibit");
-        for (int i = 0; i < int(std::size(kKnown)); ++i) QTest::newRow(kKnown[i].name) << i;
+        for (int i = 0; i < int(std::size(kKnown)); i += tests::sampleSize(5, 1)) QTest::newRow(kKnown[i].name) << i;
     }
     void isShort() {
         QFETCH(int, exhibit);
@@ -85,7 +86,7 @@ private slots:
     // are right. With ZOOKEEPER-3911 the tree is where one sees how early it serves.
     void anOldTreeBreaksNothingByItself() {
         ChaosOptions options;
-        options.lastSeed = 500;
+        options.lastSeed = tests::sampleSize(30, 500);
         options.jobs = 2;
         options.variants.defects.add(Defect::Zk3023);
         const ChaosResult r = runChaos(options);
@@ -96,7 +97,7 @@ private slots:
     }
     void theExplorerGoesNoShorterWay() {
         int reached = 0;
-        for (const Known& k : kKnown) {
+        for (const Known& k : tests::sampleOf(kKnown, 7)) {
             if (isOfLiveness(k.falls)) continue;
             const std::string text = textOf(k.name);
             const auto shortest = lengthByTheExplorer(text, k.falls, 20000);
@@ -106,7 +107,7 @@ private slots:
             qInfo("%s: %lld, by the explorer %lld", k.name, static_cast<long long>(length), static_cast<long long>(*shortest));
             QVERIFY2(length * 10 <= *shortest * 13, k.name);
         }
-        QVERIFY(reached >= 4);
+        QVERIFY(reached >= tests::sampleSize(1, 4));
     }
 };
 

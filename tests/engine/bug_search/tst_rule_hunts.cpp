@@ -4,6 +4,7 @@
 #include "engine/bug_search/replay.h"
 #include "engine/bug_search/small_runs.h"
 #include "tests/engine/bug_search/rule_runs.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -17,15 +18,19 @@ using namespace zab::hunt_tests;
 namespace {
 
 constexpr std::uint64_t kRuns = 4000;   ///< a run takes 3 ms
-/// To make a run short takes about ten seconds: as a rule one of liveness is (tst_hunt_flow has one of safety), with ZAB_ALL=1 all.
-bool isMadeShort(int rule) { return rule == 2 || qEnvironmentVariableIsSet("ZAB_ALL"); }
+/// To make a run short takes about ten seconds: so that needs ZAB_ALL=1. tst_zab and tst_hunt_flow each shorten one.
+bool isMadeShort() { return tests::triesAll(); }
 
 /// The shortest run to the fall that is known, from empty disks, in the order of the rules: inputs and commands; where healed servers are
 /// waited for, the commands alone. What is shorter than here is shorter than known: it belongs here, and the exhibits are held against it.
 constexpr std::int64_t kShortest[] = {23, 4, 4, 31, 25, 39, 42, 30, 26, 37, 34, 5, 50, 25, 31};
 
+/// The first seed that violates what the rule guards. Without ZAB_ALL=1, the hunt starts shortly before it.
+constexpr std::uint64_t kFirstFinding[] = {67, 13, 130, 32, 2, 5, 28, 22, 1, 7, 897, 10, 73, 22, 202};
+
 ChaosOptions huntWithout(Seal seal) {
     ChaosOptions options;   // as it is when nothing else is said
+    if (!tests::triesAll()) options.firstSeed = std::max<std::uint64_t>(kFirstFinding[static_cast<int>(seal)], 6) - 5;
     options.lastSeed = kRuns;
     options.stopAtFirst = false;
     options.variants = without(seal);
@@ -80,7 +85,7 @@ private slots:
         qInfo("seed %llu: %s; seed %llu: %s; %.1f s of the processor", static_cast<unsigned long long>(f.first.seed), propertyInfo(f.first.property).id.data(),
               static_cast<unsigned long long>(f.guarded.seed), propertyInfo(guardOf(seal)).id.data(), static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC);
         m_longest = std::max(m_longest, f.guarded.seed);
-        if (!isMadeShort(rule)) return;
+        if (!isMadeShort()) return;
 
         // What it shows, whatever fell first, is about as short as the shortest run that is known, and has a good end with the rule.
         const ShortRun run = ShortRuns(huntWithout(seal)).of(f.first, {});
@@ -96,11 +101,11 @@ private slots:
     }
     void theSameSearchFindsNothingElse() {
         ChaosOptions options;
-        options.lastSeed = m_longest;
+        options.lastSeed = tests::sampleSize<std::uint64_t>(40, m_longest);
         options.jobs = 2;
         const ChaosResult clean = runChaos(options);
         QVERIFY2(clean.findings.empty(), clean.findings.empty() ? "" : propertyInfo(clean.findings.front().property).id.data());
-        QCOMPARE(clean.counts.runs, static_cast<std::int64_t>(m_longest));
+        QCOMPARE(clean.counts.runs, static_cast<std::int64_t>(options.lastSeed));
     }
 
 private:

@@ -8,6 +8,7 @@
 #include "engine/bug_search/small_runs.h"
 #include "engine/script/player/script_player.h"
 #include "tests/engine/script_of.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -63,7 +64,7 @@ private slots:
         const Finding f = findingAsReleased();
         QVERIFY(!f.script.empty());
         ShrinkOptions little;
-        little.inputs = 1'500'000;
+        little.inputs = tests::sampleSize(700'000, 1'500'000);
         const std::string small = shrink(f.script, f.property, little);
         QVERIFY(plays(small));
         qInfo("%lld steps of %lld", static_cast<long long>(stepsOf(small)), static_cast<long long>(stepsOf(f.script)));

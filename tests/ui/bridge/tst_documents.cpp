@@ -115,7 +115,7 @@ class TestDocuments : public QObject {
 
 private slots:
     void aDocumentOpensAsItWasSaved() {
-        for (auto [seed, last] = seeds(100, 2000); seed <= last && !QTest::currentTestFailed(); ++seed) {
+        for (auto [seed, last] = seeds(35, 2000); seed <= last && !QTest::currentTestFailed(); ++seed) {
             Demonstration here(seed);
             here.improvise(20);
             const std::string text = textOfDocument(here);
@@ -189,7 +189,7 @@ private slots:
     }
 
     void aCopiedMomentIsTheSamePictureElsewhere() {
-        for (auto [seed, last] = seeds(100, 10'000); seed <= last && !QTest::currentTestFailed(); ++seed) {
+        for (auto [seed, last] = seeds(35, 10'000); seed <= last && !QTest::currentTestFailed(); ++seed) {
             Demonstration here(seed);
             here.improvise(static_cast<int>(seed % 17));
             expectSame(

@@ -3,6 +3,7 @@
 #include "engine/core/base/persistent_map.h"
 
 #include "engine/core/base/prng.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -171,7 +172,7 @@ void TestPersistentMap::behavesAsStdMap_data() {
 void TestPersistentMap::behavesAsStdMap() {
     QFETCH(int, steps);
     QFETCH(int, keys);
-    for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::sampleSize(1U, 5U); ++seed) {
         Pair<int, std::less<>>(seed).run(steps, keys);
         Pair<int, std::greater<>>(seed).run(steps, keys);
         Pair<std::string, std::less<>>(seed).run(steps, keys);

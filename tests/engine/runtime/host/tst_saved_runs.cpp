@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One document, one trace: a script that is played in units, one that is played at once, and the saved document of the run agree.
 #include "tests/engine/script_of.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QFile>
@@ -21,7 +22,7 @@ QByteArray contentOf(const QString& path) {
 
 void addFiles(const QString& folder) {
     const QDir dir(QString(ZAB_SOURCE_DIR "/") + folder);
-    for (const QString& name : dir.entryList({"*.lab"}, QDir::Files, QDir::Name)) QTest::newRow(qPrintable(name)) << dir.filePath(name);
+    for (const QString& name : tests::sampleOf(dir.entryList({"*.lab"}, QDir::Files, QDir::Name), 3)) QTest::newRow(qPrintable(name)) << dir.filePath(name);
 }
 
 /// The lines of a script that do or say or expect something, without what says when.

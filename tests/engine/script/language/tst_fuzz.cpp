@@ -2,6 +2,7 @@
 // Whatever stands in a file: a script, or one sentence with a place. Never a crash. Seeded, so a failure can be repeated.
 #include "engine/core/base/prng.h"
 #include "engine/script/player/script_player.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QFile>
@@ -40,7 +41,7 @@ private slots:
 
     void truncatedFiles() {
         for (const std::string& script : m_scripts) {
-            for (std::size_t n = 0; n < script.size(); n += 7) {
+            for (std::size_t n = 0; n < script.size(); n += tests::sampleSize(61, 7)) {
                 const std::string text = script.substr(0, n);
                 const auto result = parseScript(text, "fuzz.lab");
                 if (const auto* error = std::get_if<ScriptError>(&result)) check(*error, text, n);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every shipped scenario and lesson, and every history that once went wrong, holds, twice with the same digest, and as a saved document once more.
 #include "engine/script/player/played_branches.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QFile>
@@ -111,7 +112,7 @@ private slots:
         const bool violates = text.contains("\nexpect violation");
         QString problems;
         const bool seedMatters = text.contains("\n# The seed matters: ");
-        const std::uint64_t seeds = seedMatters || qEnvironmentVariableIsSet("ZAB_ALL") || !path.contains("-contenders") ? 20 : 3;   // those with crowds take long
+        const std::uint64_t seeds = seedMatters ? 20 : tests::sampleSize(2, 20);
         for (std::uint64_t seed = 1001; seed <= 1000 + seeds; ++seed) {
             script.scenario.seed = seed;
             for (Script& other : script.others) other.scenario.seed = seed;

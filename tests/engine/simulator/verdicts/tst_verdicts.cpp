@@ -3,6 +3,7 @@
 #include "tests/engine/simulator/verdicts/clause_check.h"
 #include "tests/engine/simulator/verdicts/clause_english.h"
 #include "tests/engine/simulator/verdicts/random_lecture.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -111,7 +112,7 @@ class TestVerdicts : public QObject {
 private slots:
     void everyActionGetsATrueVerdict() {
         VerdictAudit audit;
-        const auto seeds = RandomLecture::seeds(60);
+        const auto seeds = RandomLecture::seeds(tests::sampleSize(20, 60));
         for (const std::uint64_t seed : seeds) audit.watch(seed);
         const std::size_t kinds = audit.seen.size();
         const int vague = audit.seen[ClauseId::StillOpen] + audit.seen[ClauseId::StillNoLeader];

@@ -7,6 +7,7 @@
 #include "tests/engine/teaching/badges/improvisation.h"
 #include "tests/engine/teaching/explain/fact_check.h"
 #include "tests/engine/teaching/explain/forecast_check.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -164,7 +165,7 @@ class TestExplanations : public QObject {
 private slots:
     void holdInRandomLectures() {
         ExplanationAudit audit;
-        for (const std::uint64_t seed : RandomLecture::seeds(12)) {
+        for (const std::uint64_t seed : RandomLecture::seeds(tests::sampleSize(5, 12))) {
             RandomLecture run(seed);
             for (int i = 0; i < 20; ++i) {
                 const std::string line = run.act();
@@ -174,7 +175,7 @@ private slots:
                 audit.look(run.own, run.place());
             }
         }
-        audit.report(100);
+        audit.report(tests::sampleSize(70, 100));
     }
 
     // These add slow and full disks, lossy links, Eureka, changed zoo.cfg files and disabled rules.

@@ -110,7 +110,7 @@ private slots:
     /// A sample; ZAB_ALL=1: 10,000 states. ZAB_QUIZ=first-last: these, and ZAB_SHOW=1 prints every question.
     void noQuestionIsRefuted() {
         const QStringList range =
-            qEnvironmentVariable("ZAB_QUIZ", qEnvironmentVariableIsSet("ZAB_ALL") ? "1-10000" : "1-40").split('-');
+            qEnvironmentVariable("ZAB_QUIZ", qEnvironmentVariableIsSet("ZAB_ALL") ? "1-10000" : "1-15").split('-');
         const int first = range.front().toInt(), last = range.back().toInt();
         std::vector<Tally> tallies(kKinds.size());
         for (int seed = first; seed <= last; ++seed) {

@@ -3,6 +3,7 @@
 #include "engine/script/player/script_player.h"
 #include "engine/script/language/words.h"
 #include "tests/engine/simulator/random_runs/random_run.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QFile>
@@ -204,7 +205,7 @@ private slots:
         QFETCH(int, defect);
         Variants variants;
         variants.defects.add(static_cast<Defect>(defect));
-        for (std::uint64_t seed = 1; seed <= 25; ++seed) {
+        for (std::uint64_t seed = 1; seed <= tests::sampleSize(5U, 25U); ++seed) {
             simulation::RandomRun run(seed + static_cast<std::uint64_t>(defect) * 100, variants);
             const std::string failure = run.play().failure;
             QVERIFY2(failure.find("broken promise") == std::string::npos, failure.c_str());

@@ -248,7 +248,7 @@ private slots:
             const Script script = shipped(name);
             const QStringList moves = common + more;
             int winsWithoutRule = 0;
-            for (int seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 5000 : 150); ++seed) {
+            for (int seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 5000 : 40); ++seed) {
                 Prng random(seed);
                 QStringList lines;
                 while (lines.size() < 25)

@@ -2,6 +2,7 @@
 // From the menu to a violation: rules are switched off, a hunt runs beside the window, what it finds opens where the property falls.
 #include "engine/script/player/script_player.h"
 #include "tests/engine/runtime/host/hole_in_a_log.h"
+#include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
@@ -222,7 +223,7 @@ void TestHuntFlow::itOpensWhereTheFoundPropertyFalls() {
 }
 
 void TestHuntFlow::chaosFindsEveryRuleInWhatAClassWaitsFor() {
-    for (int i = 0; i < static_cast<int>(Seal::Count_); ++i) {
+    for (int i = 0; i < static_cast<int>(Seal::Count_); i += tests::sampleSize(4, 1)) {
         if (static_cast<Seal>(i) == Seal::ElectionRound) continue;   // needs the most seeds, 1273: tst_rule_exhibits looks for it
         ChaosPlan plan;
         plan.broken = only(static_cast<Seal>(i));
@@ -251,7 +252,7 @@ void TestHuntFlow::theExplorerEndsInWhatAClassWaitsFor() {
             QVERIFY(advice.contains(QString::fromUtf8(sealInfo(seal).id.data())));
             continue;
         }
-        ++finds;
+        if (++finds > tests::sampleSize(1, 6)) continue;
         const ExploreResult found = explored(only(seal));
         QVERIFY2(found.end == ExploreResult::End::Found, sealInfo(seal).id.data());
     }

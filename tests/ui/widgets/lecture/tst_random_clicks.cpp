@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Clicks at random on whatever the window offers. After each click, the window must show what a second engine finds
 // when it replays the saved document. ZAB_SEED=N runs one seed, and ZAB_ALL=1 runs many.
+#include "tests/sample.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/bridge/replay.h"
 #include "ui/views/views.h"
@@ -62,7 +63,7 @@ private slots:
 
     void theWindowAgreesWithAReplay_data() {
         QTest::addColumn<int>("seed");
-        const int one = qEnvironmentVariableIntValue("ZAB_SEED"), all = qEnvironmentVariableIsSet("ZAB_ALL") ? 100 : 4;
+        const int one = qEnvironmentVariableIntValue("ZAB_SEED"), all = tests::sampleSize(1, 100);
         for (int seed = one > 0 ? one : 1; seed <= (one > 0 ? one : all); ++seed)
             QTest::addRow("ZAB_SEED=%d", seed) << seed;
     }

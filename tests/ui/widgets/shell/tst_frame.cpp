@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The frame's promises, in the real window at 1366x768: a large view that keeps its size, few controls, and messages
 // that are seen in every mode.
+#include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/playback/scrubber.h"
 
@@ -74,7 +75,7 @@ private slots:
     void theViewKeepsItsSizeThroughALesson_data() {
         QTest::addColumn<int>("lesson");
         QTest::addColumn<bool>("presents");
-        for (const int lesson : {0, 2, 10, 16, 18}) {
+        for (const int lesson : tests::sampleOf(std::array{16, 0, 2, 10, 18}, 5)) {
             QTest::addRow("lesson %d", lesson) << lesson << false;
             QTest::addRow("lesson %d, presenting", lesson) << lesson << true;
         }
@@ -331,7 +332,7 @@ private:
     }
     static void addSizes() {
         QTest::addColumn<QSize>("size");
-        for (const QSize size : {QSize(1024, 768), kDesignSize, QSize(1920, 1080)})
+        for (const QSize size : tests::sampleOf(std::array{QSize(1024, 768), QSize(1920, 1080), kDesignSize}, 2))
             QTest::addRow("%d", size.width()) << size;
     }
     /// Those that are too narrow for their text, cut off, or on top of another one.

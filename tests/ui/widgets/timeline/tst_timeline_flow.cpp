@@ -2,6 +2,7 @@
 // The timeline: what it tells is what the stage showed, and the run follows the hand on it.
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/lab/plot_history.h"
+#include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/drawing/paint/timeline_painter.h"
 #include "ui/drawing/scene/shape_builder.h"
@@ -239,7 +240,7 @@ private slots:
         QVERIFY(stage().height() > m_view->parentWidget()->height());
         QTest::mousePress(m_view, Qt::LeftButton, {}, at(end));
         QList<int> leaders;
-        for (QPoint p = at({}); p.x() < m_view->width(); p.rx() += 12) {
+        for (QPoint p = at({}); p.x() < m_view->width(); p.rx() += tests::sampleSize(30, 12)) {
             QTest::mouseMove(m_view, p - QPoint(5, 0));  // overtaken by the next one
             QTest::mouseMove(m_view, p);
             rest();

@@ -131,9 +131,6 @@ const QString kAlone = "S3 thinks it is the leader, but it has no quorum.";
 class TestCaptions : public QObject {
     Q_OBJECT
 
-public:
-    static void initMain() { qputenv("QTEST_FUNCTION_TIMEOUT", "900000"); }
-
 private slots:
     void ownRun_data() {
         QStringList names = QDir(kRuns).entryList({"*.*.lab"});

@@ -234,8 +234,10 @@ private slots:
             }
         }
         QStringList unsaid;
+        QSet<QString> said;
+        for (const QRegularExpressionMatch& match : QRegularExpression("say::(\\w+)").globalMatch(sources)) said << match.captured(1);
 #define ZAB_PHRASE(id, places, sentence) \
-    if (!sources.contains(QRegularExpression("say::" #id "\\b"))) unsaid << #id;
+    if (!said.contains(#id)) unsaid << #id;
 #include "engine/core/base/phrases_list.h"
 #undef ZAB_PHRASE
         QVERIFY2(unsaid.isEmpty(), qPrintable(unsaid.join(' ')));
