@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Challenges in the window: each one is won with the clicks that its last hint describes.
 #include "tests/engine/script_of.h"
-#include "tests/sample.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/features/course/study_record.h"
 
@@ -92,7 +91,7 @@ private slots:
             {"trunc", "S3: Cut S3 off, write, play, fault.heal, play"},
         };
         QCOMPARE(clicks.size(), std::ssize(courseChallenges()));
-        for (const QString& name : tests::sampleOf(clicks.keys(), 3)) QTest::newRow(qPrintable(name)) << clicks[name];
+        for (auto each = clicks.begin(); each != clicks.end(); ++each) QTest::newRow(qPrintable(each.key())) << *each;
     }
     void theLastHintWins() {
         QFETCH(QString, clicks);

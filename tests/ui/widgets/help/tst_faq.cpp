@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every question that people ask has its moment in a run that holds, and the page leads there in both languages.
 #include "engine/teaching/questions/trial.h"
-#include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/help/search_dialog.h"
@@ -93,8 +92,7 @@ private slots:
 
     void everyQuestionOpensAtItsMoment() {
         begin();
-        for (std::size_t i = 0; i < faqEntries().size(); i += tests::sampleSize(4, 1)) {
-            const FaqEntry& entry = faqEntries()[i];
+        for (const FaqEntry& entry : faqEntries()) {
             const Script script = faqScript(entry).value_or(Script());
             QStringList texts;
             for (const Statement& statement : script.statements)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is seen is the answer: the letters that the real window paints, on a desk and on a projector.
 #include "engine/script/language/script.h"
-#include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/words/text/recipe_words.h"
@@ -177,8 +176,7 @@ private slots:
         QTest::addColumn<QString>("lesson");
         QTest::addColumn<QSize>("screen");
         for (const QSize screen : {QSize(1366, 768), QSize(1920, 1080)})
-            for (const QString& lesson :
-                 tests::sampleOf(QDir(":/lessons").entryList(), screen.height() == 768 ? 3 : 10))
+            for (const QString& lesson : QDir(":/lessons").entryList())
                 QTest::addRow("%s %d", qPrintable(lesson), screen.height()) << lesson << screen;
     }
     void theLastRowReadsEveryLesson() {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whatever is clicked and however long its name: nothing takes room from the view, the keys stay the lecturer's, lists follow.
-#include "tests/sample.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/inspect/event_panel.h"
@@ -333,7 +332,7 @@ void TestRoom::noCaptionOfALessonIsCut() {
         rest();
         m_window->showNormal();   // the test's screen has another size
         m_window->resize(1366, 768);
-        for (const Documents::Lesson& lesson : tests::sampleOf(shell().documents.lessons(), 6)) {
+        for (const Documents::Lesson& lesson : shell().documents.lessons()) {
             QVERIFY(shell().documents.open(lesson.path));
             rest();
             for (int number = 1; number <= progress().beats; ++number) {
