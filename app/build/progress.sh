@@ -27,9 +27,12 @@ longCall='Building CXX object .*(batches/|cmake_pch|edited/|dir/(app|engine|ui)/
 # showProgress TOTAL: turns Ninja's output into one line for each compiler call, or for ten seconds without one.
 # Errors and warnings pass through. It ends at the line "exit N", and returns N.
 showProgress() {
-    local total=$1 done=0 start=$SECONDS left='' line failure=none
+    local total=$1 done=0 start=$SECONDS left='' line waitingSince failed='' linesAfter=0 isKilled=''
     while true; do
+        waitingSince=$SECONDS
         if ! IFS= read -r -t 10 line; then
+            # In bash 3.2, only the time tells a timeout from the end of the input.
+            [ $((SECONDS - waitingSince)) -ge 9 ] || return 1
             say "$done of $total compiled$left"
             continue
         fi
@@ -38,7 +41,7 @@ showProgress() {
             "ninja: no work to do." | "    Generated "* | "Updating '"*) ;;
             "step "*)
                 [[ $line =~ $longCall ]] || continue
-                [ "$failure" = none ] || continue
+                [ -z "$failed" ] || continue
                 done=$((done + 1))
                 # The first calls say little about the rest, because the cores are not all busy yet.
                 if [ "$done" -ge $((total / 6 + 2)) ] && [ "$done" -lt "$total" ]; then
@@ -51,15 +54,15 @@ showProgress() {
             *)
                 printf '%s\n' "$line"
                 case $line in
-                    "FAILED: "*.o\ * | "FAILED: "*.pch\ *) failure=killed ;;  # unless an error in the code follows
-                    "FAILED: "*) [ "$failure" != none ] || failure=other ;;
-                    *:[0-9]*:\ error:* | *:[0-9]*:\ fatal\ error:*) failure=other ;;
-                    *"signal 9"* | *"command: Killed"*) failure=killed ;;  # the linker
+                    "FAILED: "*) failed=1 linesAfter=0 ;;
+                    "ninja: build stopped"*) [ "$linesAfter" != 1 ] || isKilled=1 ;;  # only its command, and no message
+                    Killed | *": Killed"* | *"signal 9"* | *"out of memory"*) isKilled=1 ;;
+                    *) linesAfter=$((linesAfter + 1)) ;;
                 esac
                 ;;
         esac
     done
-    if [ "$failure" = killed ]; then
+    if [ -n "$failed" ] && [ -n "$isKilled" ]; then
         say "the compiler was killed, most likely because memory ran out. Close other programs and run the command" \
             "again, or put CMAKE_BUILD_PARALLEL_LEVEL=1 before it. The build will continue where it stopped."
     fi

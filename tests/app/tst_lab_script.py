@@ -18,7 +18,7 @@ MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
 MACOS = None
 GB = 2**30
 HARMLESS_TOOLS = "awk bash cat cp dirname env grep mkdir rm sed sort touch tr".split()
-CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja; echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt; }'
+CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja build/edited-sources; printf "CMAKE_HOME_DIRECTORY:INTERNAL=%s\\nCMAKE_CXX_COMPILER:FILEPATH=%s\\n" "$PWD" "${CXX:-clang++}" >build/CMakeCache.txt; }'
 
 
 class Clone:
@@ -204,6 +204,7 @@ class Build(unittest.TestCase):
         for gigabytes, wanted in (64, [16, 32]), (7, [7, 10]), (2.5, [2, 3]), (0.2, [1, 1]):
             self.assertEqual(self.jobs(available(gigabytes)), wanted)
         self.assertEqual(self.jobs({}), [16, 32])
+        self.assertEqual(self.jobs(available(7), CXX="g++"), [4, 10])
         self.assertEqual(self.jobs(available(0.2), CMAKE_BUILD_PARALLEL_LEVEL="5"), [5, 1])
 
     def test_a_container_limits_the_jobs(self):
@@ -225,13 +226,27 @@ class Build(unittest.TestCase):
 
     def test_a_killed_compiler_gets_a_sentence_and_a_mistake_does_not(self):
         for output, is_killed in [("c++: fatal error: Killed signal terminated program cc1plus", True), ("", True),
+                                  ("a.cpp:3:5: 错误：缺少分号", False), ("fatal error: No space left on device", False),
                                   ("LLVM ERROR: out of memory", True), ("a.cpp:1:2: error: no member named Killed", False)]:
             with self.subTest(output):
                 clone = Clone(self, FEDORA)
-                clone.builds_by(f"echo 'FAILED: batches/a.cpp.o '; echo 'c++ -Werror -c a.cpp'; echo '{output}'; exit 1")
+                clone.builds_by(f"echo 'FAILED: batches/a.cpp.o '; echo 'c++ -Werror -c a.cpp'; [ -z '{output}' ] || echo '{output}'; "
+                                "echo 'ninja: build stopped: subcommand failed.'; exit 1")
                 self.assertEqual((clone.lab("test"), clone.calls("ctest")), (1, []))
                 self.assertIn(output, clone.said)
                 self.assertEqual("CMAKE_BUILD_PARALLEL_LEVEL=1" in clone.said, is_killed, clone.said)
+
+    def test_a_build_that_vanishes_ends_the_progress(self):
+        clone = Clone(self, FEDORA)
+        clone.builds_by("kill $PPID")
+        self.assertEqual((clone.lab("test"), clone.calls("ctest")), (1, []))
+
+    def test_a_folder_from_before_the_batches_is_configured_again(self):
+        clone = Clone(self, FEDORA)
+        clone.lab("test")
+        (clone.top / "build/edited-sources").unlink()
+        clone.lab("test")
+        self.assertEqual(clone.calls("cmake --preset"), ["cmake --preset release"])
 
     def test_a_long_build_says_how_long_it_takes_and_how_far_it_is(self):
         clone = Clone(self, FEDORA)
