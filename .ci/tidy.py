@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parent.parent
@@ -30,6 +30,7 @@ class Unit:
     text: str
     sources: list[str]
     options: list[str]
+    files: list[str] = field(default_factory=list)  # all that it includes; none if that fails, and clang-tidy says why
 
 
 def parsing_options(command: str) -> list[str]:
@@ -58,7 +59,7 @@ def unit_of(file: Path, command: str, build: Path, asked: set[str]) -> Unit:
 
 
 def units_of(build: Path, asked: set[str]) -> list[Unit]:
-    """A source that the build compiles alone because it was edited is still checked in its batch."""
+    """One for each compiler call. An edited source, which the build compiles alone, is still checked in its batch."""
     calls = json.loads((build / "compile_commands.json").read_text("utf-8"))
     calls.sort(key=lambda call: (Path(call["file"]).parent.name != "batches", call["file"]))
     units, left = [], set(asked)
@@ -70,7 +71,7 @@ def units_of(build: Path, asked: set[str]) -> list[Unit]:
     unknown = sorted(name for name in left if name.endswith(".cpp"))
     if unknown:
         sys.exit("\n".join(f"lint: the build does not know {name}" for name in unknown))
-    return [unit for unit in units if unit.sources]
+    return units
 
 
 @functools.cache
@@ -78,18 +79,20 @@ def digest_of(file: str) -> str:
     return hashlib.sha256(Path(file).read_bytes()).hexdigest()
 
 
-def included_files(source: Path, options: list[str]) -> list[str]:
-    """Empty if the source cannot be preprocessed. clang-tidy then says why."""
-    done = subprocess.run(["clang++", "-M", "-w", *options, source], capture_output=True, text=True, check=False)
-    return shlex.split(done.stdout.replace("\\\n", " "))[2:] if done.returncode == 0 else []
+def find_includes(unit: Unit, options: list[str]) -> Unit:
+    extra = [option.removeprefix("--extra-arg=") for option in options if option.startswith("--extra-arg=")]
+    command = ["clang++", "-M", "-w", *unit.options, *extra, "-x", "c++", "-"]
+    done = subprocess.run(command, input=unit.text, capture_output=True, text=True, cwd="/", check=False)
+    if done.returncode == 0:
+        unit.files = shlex.split(done.stdout.replace("\\\n", " "))[1:]
+    return unit
 
 
 def passes(unit: Unit, asked: set[str], steps: str, options: list[str], tool: str) -> bool:
+    files = unit.files
     with tempfile.TemporaryDirectory() as folder:
         source = Path(folder, "UnifiedSource.cpp")  # this name makes the analyzer follow paths in what is included
         source.write_text(unit.text, "utf-8")
-        extra = [option.removeprefix("--extra-arg=") for option in options if option.startswith("--extra-arg=")]
-        files = included_files(source, unit.options + extra)
         ours = sorted(asked.intersection(file.removeprefix(f"{TOP}/") for file in files)) or unit.sources
         command = ["clang-tidy", "--config-file=.clang-tidy", "--quiet", "--warnings-as-errors=*", *options,
                    f"--header-filter=/({'|'.join(ours)})$", str(source), "--", *unit.options, "-fno-caret-diagnostics",
@@ -112,8 +115,14 @@ def main() -> int:
     version = subprocess.run(["clang-tidy", "--version"], capture_output=True, text=True, check=True).stdout
     tool = " ".join(re.findall(r"version \S+", version)) + digest_of(str(TOP / ".clang-tidy"))
     check = functools.partial(passes, asked=asked, steps=steps, options=options, tool=tool)
+    calls = units_of(TOP / build, asked)
+    widest = max((unit.options for unit in calls), key=len)
     with ThreadPoolExecutor(int(os.environ.get("ZAB_LINT_JOBS", "1"))) as pool:
-        results = list(pool.map(check, units_of(TOP / build, asked)))
+        units = list(pool.map(lambda unit: find_includes(unit, options), [unit for unit in calls if unit.sources]))
+        reached = {file.removeprefix(f"{TOP}/") for unit in units for file in unit.files}
+        for header in sorted(name for name in asked - reached if name.endswith(".h")):
+            units.append(find_includes(Unit(header, f'#include "{header}"\n', [header], widest), options))
+        results = list(pool.map(check, units))
     return 0 if all(results) else 1
 
 
