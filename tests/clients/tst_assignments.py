@@ -32,12 +32,8 @@ class Graders(AssignmentCase):
 
     def test_right_solutions_pass(self):
         references = [Solution(name, "reference") for name in FILES]
-
-        def budget(solution):
-            # A request that depends on a race may not come again, so a single fault might find no place.
-            return ["--budget", 3]
-
-        for solution, done in self.grade_each(references + sample_of(ALSO_RIGHT, 4), budget):
+        # A request that depends on a race may not come again, so a single fault might find no place.
+        for solution, done in self.grade_each(references + sample_of(ALSO_RIGHT, 4), lambda _: ["--budget", 3]):
             with self.subTest(f"{solution.assignment}, {solution.name}"):
                 self.expect(done, *NO_FAILURE)
 

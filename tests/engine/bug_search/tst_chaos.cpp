@@ -108,11 +108,12 @@ private slots:
         QVERIFY(*seconds.begin() <= 4 && *seconds.rbegin() >= 30);
     }
     void theNumberOfJobsChangesNothing() {
-        const ChaosResult one = runChaos(some(7, 12, 4, 1)), three = runChaos(some(7, 12, 4, 3));
+        const std::uint64_t last = tests::sampleSize(12, 26);
+        const ChaosResult one = runChaos(some(7, last, 4, 1)), three = runChaos(some(7, last, 4, 3));
         QCOMPARE(one.counts.events, three.counts.events);
         QCOMPARE(one.coverage.kinds, three.coverage.kinds);
         QCOMPARE(one.coverage.rules, three.coverage.rules);
-        QVERIFY(one.counts.events != runChaos(some(8, 13, 4, 1)).counts.events);
+        QVERIFY(one.counts.events != runChaos(some(8, last + 1, 4, 1)).counts.events);
     }
     void aHuntCanBeCancelled() {
         int calls = 0;

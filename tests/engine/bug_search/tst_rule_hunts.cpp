@@ -18,8 +18,6 @@ using namespace zab::hunt_tests;
 namespace {
 
 constexpr std::uint64_t kRuns = 4000;   ///< a run takes 3 ms
-/// To make a run short takes about ten seconds: so that needs ZAB_ALL=1. tst_zab and tst_hunt_flow each shorten one.
-bool isMadeShort() { return tests::triesAll(); }
 
 /// The shortest run to the fall that is known, from empty disks, in the order of the rules: inputs and commands; where healed servers are
 /// waited for, the commands alone. What is shorter than here is shorter than known: it belongs here, and the exhibits are held against it.
@@ -85,7 +83,7 @@ private slots:
         qInfo("seed %llu: %s; seed %llu: %s; %.1f s of the processor", static_cast<unsigned long long>(f.first.seed), propertyInfo(f.first.property).id.data(),
               static_cast<unsigned long long>(f.guarded.seed), propertyInfo(guardOf(seal)).id.data(), static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC);
         m_longest = std::max(m_longest, f.guarded.seed);
-        if (!isMadeShort()) return;
+        if (!tests::triesAll()) return;   // shortening takes ten seconds; tst_zab and tst_hunt_flow each shorten one run
 
         // What it shows, whatever fell first, is about as short as the shortest run that is known, and has a good end with the rule.
         const ShortRun run = ShortRuns(huntWithout(seal)).of(f.first, {});

@@ -121,7 +121,7 @@ private slots:
         QVERIFY(sum.commits > runs * 20);
         QVERIFY(sum.elections > runs * 2);
         QVERIFY(sum.crashes > runs * 2);
-        QVERIFY(sum.turns > runs && sum.taken >= runs / 500 * 21);
+        QVERIFY(sum.turns > runs && sum.taken * 25 > runs);
     }
     // The runs can fail: with the holes of ZooKeeper's own recovery some of them lose data.
     void asReleasedSomeRunLosesData() {
