@@ -128,6 +128,14 @@ private slots:
         QVERIFY(button("write") && action("fault.crash").isEnabled() && !button("challenge.hint"));
     }
 
+    void theHintsOfAnotherChallengeStartAtTheFirst() {
+        open("new-leader");
+        perform("challenge.hint");
+        open("stop-writes");
+        perform("challenge.hint");
+        QVERIFY2(shown("goalText").contains("Hint 1 of"), qPrintable(shown("goalText")));
+    }
+
     void aHintStaysThroughUndoAndStartOver() {
         open("new-leader");
         perform("challenge.hint, challenge.hint, power S1, undo, run.back, power S2, run.restart");
