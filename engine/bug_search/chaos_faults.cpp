@@ -59,7 +59,7 @@ void ChaosRun::serverFault(Fault fault, ServerId server) {
 void ChaosRun::comeTo(const Event& moment) {
     const ServerId server = moment.actor.server();
     if (m_lab.checker().liveness().isOpen()) {
-        if (std::erase(m_falling, server)) later(usec(below(10000)), breaking(server));
+        if (std::erase(m_falling, server)) breakWithin(10000, server);
         return;
     }
     const SimTime delay = oneIn(2) ? SimTime{} : usec(below(10000));
@@ -214,7 +214,7 @@ void ChaosRun::breakForGood(const std::vector<ServerId>& servers, bool notNow) {
     m_falling = servers;
     for (const ServerId s : servers) {
         if (notNow) repair(s);
-        if (notNow) later(usec(below(m_moment ? 5000000 : 1000000)), breaking(s));
+        if (notNow) breakWithin(m_moment ? 5000000 : 1000000, s);
         else command(breaking(s));
     }
 }
@@ -236,6 +236,12 @@ void ChaosRun::repair(ServerId server) {
     if (m_lab.world().host(server).clock.percent != 100) command(SetClock{server, 100});
     if (life(server) == Life::Frozen) command(FreezeServer{server, false});
     if (life(server) != Life::Up) command(StartServers{{server}});
+}
+
+// Both are drawn at random, and compilers evaluate the arguments of a call in different orders.
+void ChaosRun::breakWithin(std::int64_t us, ServerId server) {
+    Command fault = breaking(server);
+    later(usec(below(us)), std::move(fault));
 }
 
 Command ChaosRun::breaking(ServerId server) {

@@ -76,6 +76,7 @@ private:
     void slowLinks(const std::vector<ServerId>& healed);
     void repair(ServerId server);
     Command breaking(ServerId server);
+    void breakWithin(std::int64_t us, ServerId server);
 
     // Draws
     std::int64_t below(std::int64_t n) { return m_random.below(n); }

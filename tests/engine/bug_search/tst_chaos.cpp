@@ -49,6 +49,11 @@ private slots:
         QCOMPARE(r.counts.unjudged, std::int64_t{1});
         QVERIFY(r.counts.longestHealing == SimTime{});
     }
+    void everyCompilerDrawsTheSameRuns() {
+        ChaosOptions o;
+        o.lastSeed = 30;
+        QCOMPARE(runChaos(o).counts.events, std::int64_t{435258});
+    }
     void cleanRunsHold_data() {
         QTest::addColumn<int>("servers");
         for (const int n : {3, 5}) QTest::addRow("%d servers", n) << n;
