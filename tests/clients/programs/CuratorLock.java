@@ -6,7 +6,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 
-/** Two clients take Curator's lock in turn. For tst_zab_test.py. */
+/** Two clients take Curator's lock in turn. For tst_zab_test_faults.py. */
 public class CuratorLock {
     private static final AtomicInteger holders = new AtomicInteger();
 

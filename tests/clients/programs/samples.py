@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Small client programs for tst_zab_test.py, right and wrong. The first argument names one."""
+"""Small client programs for the tests of `zab test`, right and wrong. The first argument names one."""
 import contextlib
 import http.client
 import logging
