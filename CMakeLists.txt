@@ -215,7 +215,7 @@ zab_group(zab_engine replica HOT ${zk}/wire/records ${zk}/tree/data_tree ${zk}/t
 zab_group(zab_engine steps HOT engine/core/base/event ${zk}/zab/message ${sim}/trace/trace ${sim}/lab/lab
     ${sim}/world/network ${sim}/world/paths ${sim}/world/pending_list ${sim}/world/world)
 zab_group(zab_engine server WARM engine/core/base/* ${zk}/wire/* ${zk}/tree/* ${zk}/zab/* ${zk}/ops/* ${zk}/server/*
-    ${sim}/trace/* ${sim}/check/* ${sim}/lab/* engine/bug_search/*)
+    ${sim}/trace/* ${sim}/check/* ${sim}/facts/* ${sim}/lab/* engine/bug_search/*)
 zab_group(zab_engine explain COOL engine/teaching/explain/*)
 zab_group(zab_engine script COOL ${zk}/client/* ${sim}/* engine/script/language/* engine/script/player/*
     engine/teaching/badges/* engine/runs/compare/* engine/runs/document/* engine/runs/branches/*)

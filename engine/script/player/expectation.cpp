@@ -7,7 +7,7 @@
 #include "engine/script/player/event_index.h"
 #include "engine/script/player/until.h"
 #include "engine/simulator/lab/lab.h"
-#include "engine/simulator/verdicts/reach.h"
+#include "engine/simulator/facts/reach.h"
 #include "engine/teaching/explain/anomalies.h"
 #include "engine/zookeeper/zab/rules.h"
 

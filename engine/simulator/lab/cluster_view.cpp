@@ -6,7 +6,7 @@
 #include "engine/simulator/lab/answer_view.h"
 #include "engine/simulator/lab/log_view.h"
 #include "engine/simulator/lab/past_view.h"
-#include "engine/simulator/verdicts/reach.h"
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/world/world.h"
 #include "engine/zookeeper/ops/auth.h"
 #include "engine/zookeeper/server/payloads.h"

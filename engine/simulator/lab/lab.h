@@ -6,7 +6,7 @@
 #include "engine/simulator/check/safety.h"
 #include "engine/simulator/check/service_observer.h"
 #include "engine/simulator/lab/cluster_view.h"
-#include "engine/simulator/lab/commit_observer.h"
+#include "engine/simulator/facts/commit_observer.h"
 #include "engine/simulator/lab/recipe_observer.h"
 #include "engine/simulator/lab/step.h"
 #include "engine/simulator/trace/trace.h"

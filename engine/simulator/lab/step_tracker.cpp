@@ -2,9 +2,9 @@
 #include "engine/simulator/lab/step_tracker.h"
 
 #include "engine/core/base/one_of.h"
+#include "engine/simulator/facts/countdown.h"
 #include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/simulator/verdicts/countdown.h"
 #include "engine/simulator/world/world.h"
 
 namespace zab {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which events are worth a step: those that follow from an action and say something new.
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/lab/step_tracker.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/simulator/verdicts/reach.h"
 #include "engine/simulator/world/world.h"
 
 namespace zab {

@@ -2,8 +2,8 @@
 // What keeps a client from getting its reply, and the servers from electing a leader.
 #pragma once
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/verdicts/clauses.h"
-#include "engine/simulator/verdicts/reach.h"
 
 #include <optional>
 

@@ -2,8 +2,8 @@
 // What is wrong with a reply: its error, or a write that it misses.
 #pragma once
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/verdicts/clauses.h"
-#include "engine/simulator/verdicts/reach.h"
 
 namespace zab {
 

@@ -2,8 +2,8 @@
 // The words in which the conditions of captions are written, for one moment of a run.
 #pragma once
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/lab/lab.h"
-#include "engine/simulator/verdicts/reach.h"
 #include "engine/teaching/badges/caption.h"
 
 #include <algorithm>

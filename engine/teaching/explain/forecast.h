@@ -2,8 +2,8 @@
 // Plays a copy of the world ahead, and notes what matters for one answer.
 #pragma once
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/verdicts/clauses.h"
-#include "engine/simulator/verdicts/reach.h"
 #include "engine/teaching/explain/explanation.h"
 
 #include <optional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/simulator/verdicts/reach.h"
+#include "engine/simulator/facts/reach.h"
 
 namespace zab {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/simulator/lab/commit_observer.h"
+#include "engine/simulator/facts/commit_observer.h"
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"

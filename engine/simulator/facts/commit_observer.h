@@ -4,7 +4,7 @@
 
 #include "engine/core/base/event.h"
 #include "engine/core/base/fifo.h"
-#include "engine/simulator/lab/commit_history.h"
+#include "engine/simulator/facts/commit_history.h"
 
 namespace zab {
 
