@@ -107,7 +107,7 @@ public:
             m_out << QCoreApplication::translate("zab", "No events match the filters. Use --summary without filters to see which clients made requests.") << '\n';
         if (m_options.summary || (m_transcript.isLong() && !m_options.all)) {
             m_out << (m_options.quiet ? "" : "\n") << QCoreApplication::translate("zab", "Summary") << '\n';
-            for (const QString& line : m_transcript.summary().lines(m_lab.world().now())) m_out << "  " << printable(line) << '\n';
+            for (const QString& line : m_transcript.summary().lines(m_lab.world().now(), m_lab.commits())) m_out << "  " << printable(line) << '\n';
         }
         if (m_transcript.isShortened())
             m_out << QCoreApplication::translate("zab", "Only key moments are shown. Use --all to print every event, or filter with --client, --server, or --path.") << '\n';
@@ -201,7 +201,8 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
         return badInput(QCoreApplication::translate("zab", "This run has no server %1.").arg(unknown));
     const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
     lab.keepNewest();
-    lab.stopTrackingSteps();
+    const bool mayShorten = lengthOf(options) == Transcript::Length::Automatic;
+    if (!options.summary && !mayShorten) lab.stopTrackingSteps();   // only key moments need the steps
     Examiner examiner;
     Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());

@@ -156,6 +156,13 @@ Problems namedOperands(const SourceFile& file) {
                          "read an event's operands through engine/simulator/trace/event_fields.h: %1");
 }
 
+Problems factsFromTheEngine(const SourceFile& file) {
+    if (!file.isCpp() || !file.path.startsWith("ui/")) return {};
+    return linesMatching(file, codeLines(file),
+                         R"([<>]=? [\w.>-]*[.>]needed\b|[.>]needed [<>]|/ 2 \+ 1\b(?!\.)|\b(isQuorum|isMajority|quorumSize)\(|(tie|tuple|pair)\([\w.>-]*peerEpoch)",
+                         "ask engine/simulator/lab/view_voting.h for quorums and the order of votes: %1");
+}
+
 // --- the pure engine --------------------------------------------------------------------------------------------------
 
 Problems standardLibraryOnly(const SourceFile& file) {
@@ -348,6 +355,8 @@ QList<NamedRule> rules() {
         {"named operands", namedOperands, {"ui/words/text/x.cpp", "e.args = {1};\nreturn e.args[0];\n"}},
         {"no alias of operands", namedOperands, {"tests/x.h", "const auto& operands = e->args;\n"}},
         {"no numbered operand", namedOperands, {"ui/words/text/x.cpp", "fields::all(e)[i];\nfields::all(e).at(2);\n"}},
+        {"no counted quorum", factsFromTheEngine, {"ui/views/x.cpp", "return up >= view.needed;\n"}},
+        {"no ranked vote", factsFromTheEngine, {"ui/views/x.cpp", "return std::tie(vote.peerEpoch, vote.zxid);\n"}},
         {"one console", oneConsole, {"app/cli/x.cpp", "QTextStream out(stdout);\n"}},
         {"standard library only", standardLibraryOnly, {"engine/zookeeper/zab/x.cpp", "#include <QString>\n"}},
         {"no clock", noClockNoChance, {"engine/simulator/world/x.cpp", "auto t = std::chrono::steady_clock::now();\n"}},

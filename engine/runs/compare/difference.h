@@ -2,7 +2,6 @@
 // The exact difference of two worlds. Event ids, texts, the clock and the configuration are no state, and make none.
 #pragma once
 
-#include "engine/runs/compare/write_stops.h"
 #include "engine/simulator/lab/cluster_view.h"
 
 #include <array>
@@ -85,7 +84,7 @@ struct Differences {
     std::array<ClusterView, 2> views;
     std::map<Zxid, std::array<WriteFate, 2>> writes;
     /// Since the branches parted. This is history and no state, so differencesOf() leaves it to its caller.
-    std::array<std::optional<WriteStops>, 2> stops{};
+    std::array<OutageTotal, 2> stops{};
 
     bool empty() const { return entries.empty(); }
     /// The ids of the side with more servers, so that every server has one.

@@ -4,7 +4,6 @@
 
 #include "engine/real_ensemble/observed/observed_source.h"
 #include "engine/runs/branches/branches.h"
-#include "engine/runs/compare/write_stops.h"
 #include "engine/runs/playback/pacing.h"
 #include "engine/runs/playback/playback.h"
 #include "engine/runtime/host/animation_timer.h"
@@ -126,7 +125,6 @@ private:
         int id = BranchInfo::kNone;
         std::uint64_t run = 0;
         Captioner captioner;
-        std::array<WriteStopLog, 2> stopLogs{};   ///< of the shown branch, and of this one
     } m_beside;
     std::uint64_t m_run = 0;
     std::uint64_t m_action = 0;       ///< see Execute

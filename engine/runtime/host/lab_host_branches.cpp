@@ -86,12 +86,10 @@ void LabHost::addBeside(Batch& batch) {
     if (isAnother) batch.beside->first = 0;
     const auto [a, b] = std::minmax({m_branches.shownId(), m_beside.id});
     auto differences = std::make_shared<Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));
-    for (const Batch* each : {&batch, batch.beside.get()}) {
-        const int id = each->progress.branch.id;
-        WriteStopLog& log = m_beside.stopLogs.at(each == &batch ? 0 : 1);
-        log.follow(each->trace, each->first, m_branches.run(id).lab.world().config());
-        differences->stops.at(id == a ? 0 : 1) =
-            log.stops(m_branches.parting().value_or(Parting()).time, each->view->now);
+    const SimTime parted = m_branches.parting().value_or(Parting()).time;
+    for (std::size_t side = 0; side < differences->views.size(); ++side) {
+        const ClusterView& view = differences->views.at(side);
+        differences->stops.at(side) = view.commits.outagesSince(parted, view.now);
     }
     batch.differences = batch.beside->differences = std::move(differences);
 }

@@ -184,7 +184,8 @@ bool Terminal::observe(const Event& e, const Trace& trace, const ClusterView& vi
     }
     if (e.kind == EventKind::ClientRequest && hasSent() && e.cause == m_sent.back().command && !m_sent.back().xid)
         m_sent.back().xid = xid;
-    return fields::Call{e}.op() == OpCode::CloseSession && fields::Call{e}.error() == ErrorCode::Ok && !m_steps.empty();
+    return e.kind == EventKind::ClientReply && fields::Call{e}.op() == OpCode::CloseSession &&
+           fields::Call{e}.error() == ErrorCode::Ok && !m_steps.empty();
 }
 
 void Terminal::receive(Sent sent, const Event& e, const ClusterView& view) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How many writes were committed lately and how fast, and when none could be. Charts and captions both read it.
+// How many writes were committed lately and how fast, and when none could be. Everything that times an outage
+// reads it.
 #pragma once
 
 #include "engine/core/base/types.h"
 
+#include <optional>
 #include <vector>
 
 namespace zab {
@@ -20,6 +22,12 @@ struct Outage {
     bool operator==(const Outage&) const = default;
 };
 
+struct OutageTotal {
+    int count = 0;                        ///< with the present one
+    SimTime length{};                     ///< with the present one
+    std::optional<SimTime> present = {};  ///< how long that has lasted so far; none if writes work
+};
+
 struct CommitBucket {
     static constexpr SimTime kLength = msec(100);
 
@@ -33,7 +41,10 @@ struct CommitHistory {
     static constexpr SimTime kLength = sec(35);
 
     std::vector<CommitBucket> buckets;  ///< those with commits, oldest first, for at least kLength
-    std::vector<Outage> outages;        ///< likewise, and always the newest one
+    std::vector<Outage> outages;        ///< all of them, oldest first
+
+    /// Of the outages that had not ended before `since`. O(outages).
+    OutageTotal outagesSince(SimTime since, SimTime now) const;
     bool operator==(const CommitHistory&) const = default;
 };
 

@@ -1,27 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/facts/commit_observer.h"
 
+#include "engine/simulator/facts/reach.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/simulator/world/world.h"
 
 namespace zab {
 namespace {
-
-ServerId leaderThatCanCommit(const World& world) {
-    const ServerId leader = world.leader();
-    if (!leader || world.host(leader).life != Life::Up) return {};
-    ServerSet reached;
-    reached.add(leader);
-    if (const auto* leading = std::get_if<Leading>(&world.host(leader).server.replica().role())) {
-        for (const Learner& learner : leading->learners) {
-            const Host& host = world.host(learner.id);
-            const bool isCutOff = world.line(leader, learner.id).cut || world.line(learner.id, leader).cut;
-            if (learner.forwarding && !isCutOff && host.life == Life::Up && host.server.replica().leader() == leader)
-                reached.add(learner.id);
-        }
-    }
-    return isQuorum(world.configOf(leader), reached) ? leader : ServerId();
-}
 
 bool hasRunningTraffic(const World& world) {
     return world.traffic().isOn && std::ranges::any_of(world.clients(), [&world](const auto& host) {
@@ -30,6 +14,17 @@ bool hasRunningTraffic(const World& world) {
 }
 
 }  // namespace
+
+OutageTotal CommitHistory::outagesSince(SimTime since, SimTime now) const {
+    OutageTotal sum;
+    for (const Outage& outage : outages) {
+        if (outage.to < since || outage.to == outage.from) continue;
+        ++sum.count;
+        sum.length += outage.length(now);
+        if (!outage.isOver()) sum.present = outage.length(now);
+    }
+    return sum;
+}
 
 void CommitObserver::proposed(const Event& e) {
     const Zxid zxid = fields::Write{e}.zxid();
@@ -54,9 +49,8 @@ void CommitObserver::committed(const Event& e, const World& world) {
 
 void CommitObserver::checkQuorum(const Event& e, const World& world) {
     std::vector<Outage>& outages = m_history.outages;
-    const ServerId before = std::exchange(m_leader, leaderThatCanCommit(world));
+    const ServerId before = std::exchange(m_leader, Reach(world).workingLeader);
     if (!isOut() && before && !m_leader) {
-        std::erase_if(outages, [&e](const Outage& old) { return old.to + CommitHistory::kLength < e.time; });
         outages.push_back({.from = e.time, .before = before});
     } else if (isOut() && m_leader && (e.kind == EventKind::Committed || !hasRunningTraffic(world))) {
         outages.back() = {outages.back().from, e.time, outages.back().before, m_leader, e.id};

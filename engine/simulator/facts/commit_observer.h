@@ -20,6 +20,7 @@ public:
             case EventKind::Command:
             case EventKind::ConnectionClosed:
             case EventKind::LeaderEstablished:
+            case EventKind::PhaseChanged:
             case EventKind::QuorumLost:
             case EventKind::ServerExited:
             case EventKind::ServerServing:

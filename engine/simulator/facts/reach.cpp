@@ -96,6 +96,18 @@ bool Reach::isReplaced(ServerId l) const {
            isQuorumFor(l, serversWith(up, [&](ServerId s) { return replica(s).leader() != l; }));
 }
 
+ServerId Reach::presumedLeader() const {
+    const ServerId newest = world.leader();
+    return newest && !isReplaced(newest) ? newest : workingLeader;
+}
+
+ServerId Reach::workingLeaderOf(ServerId s) const {
+    const ServerId leader = s && serving.has(s) ? replica(s).leader() : ServerId();
+    if (!leader || !serving.has(leader) || !leading(leader)) return {};
+    const bool isInTouch = s == leader || (linked(s, leader) && learnerAt(leader, s));
+    return isInTouch && isQuorumFor(leader, teamOf(leader)) ? leader : ServerId();
+}
+
 bool carriesWork(const PendingInput& in) {
     if (in.kind != InputKind::Packet || isHttp(in)) return false;
     const MessageType type = messageType(in.message);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who reaches whom, and who has a quorum. Verdicts, countdowns and badges are all written in these terms.
+// Who leads, who reaches whom, and who has a quorum. Verdicts, badges, explanations, outages and views all ask here.
 #pragma once
 
 #include "engine/simulator/world/world.h"
@@ -11,6 +11,7 @@ namespace zab {
 ServerSet operator+(ServerSet a, ServerSet b);
 ServerSet operator+(ServerSet a, ServerId b);
 ServerSet operator-(ServerSet a, ServerSet b);
+inline ServerSet only(ServerId s) { return ServerSet() + s; }
 inline bool any(ServerSet set) { return set.bits() != 0; }
 inline ServerId firstOf(ServerSet set) { return {any(set) ? std::countr_zero(set.bits()) : 0}; }
 
@@ -22,6 +23,9 @@ ServerSet serversWith(ServerSet among, Is isOne) {
     });
     return found;
 }
+
+/// From here on, a disk is slow enough to be named.
+constexpr SimTime kSlowDisk = msec(50);
 
 /// Lives for one look at a world. Making one is O(servers²), and allocates nothing.
 struct Reach {
@@ -52,6 +56,11 @@ struct Reach {
     bool isStranded(ClientId c) const { return !any(linkedWith(c, able())); }
     /// A leader that has not noticed yet that the ensemble has moved on without it.
     bool isReplaced(ServerId l) const;
+    /// The leader that serves and has not been replaced, even if it is frozen or cut off. 0 if there is none.
+    ServerId presumedLeader() const;
+    /// The leader with a quorum that the server serves under and is in touch with, which may be itself. 0 if there is
+    /// none. With different zoo.cfg files, there can be two such leaders.
+    ServerId workingLeaderOf(ServerId s) const;
 
     /// Whether such an input is pending for a process that will handle it. O(pending inputs).
     template <class Is>

@@ -17,7 +17,6 @@
 namespace zab {
 namespace {
 
-constexpr SimTime kSlowDisk = msec(100);    // slow even where all disks are like that
 
 VoteView voteView(const Vote& v) { return {v.leader, v.zxid, v.peerEpoch, v.round}; }
 
@@ -348,6 +347,7 @@ void showClients(ClusterView& v, const World& world) {
         for (const PendingInput& in : host->held) v.packets.push_back(packetView(world, in, true));
         view.connected = c.state() == Client::State::Connected;
         view.alive = c.state() != Client::State::Dead && c.state() != Client::State::Closed;
+        view.closes = c.isClosing() || c.state() == Client::State::Closed;
         view.expired = c.state() == Client::State::Expired;
         view.session = c.session();
         view.lastSession = c.lastSession();
@@ -408,7 +408,10 @@ void sample(ClusterView& v, const Trace& trace) {
 
 ClusterView buildView(const World& world, const Trace& trace, const SafetyChecker& checker) {
     ClusterView v;
-    v.myIds = world.config().myIds;
+    const Reach reach(world);
+    v.leader = reach.presumedLeader();
+    v.variants = world.config().variants;
+    v.myIds = trace.myIds();
     v.events = trace.size();
     v.now = world.now();
     const EnsembleConfig newest = world.newestConfig();
@@ -416,14 +419,13 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
     for (const MemberConfig& m : newest.members) {
         v.voters += m.votes() ? 1 : 0;
         v.servers.push_back(serverView(world, m.id));
-        const ServerView& s = v.servers.back();
-        if ((s.life != ServerLife::Up && s.life != ServerLife::Frozen) || s.state != ServerState::Leading) continue;
-        if (s.serving && Reach(world).isReplaced(s.id)) continue;
-        if (s.phase > v.phase) v.phase = s.phase;
-        if (s.serving && s.epochCandidate >= v.epoch) {
-            v.leader = s.id;
-            v.epoch = s.epochCandidate;
-        }
+        ServerView& s = v.servers.back();
+        s.reachesQuorum = reach.isQuorumFor(s.id, reach.linkedWith(s.id, reach.up));
+        s.canCommit = static_cast<bool>(reach.workingLeaderOf(s.id));
+        if (!isRunning(s) || s.state != ServerState::Leading) continue;
+        s.isReplaced = s.serving && reach.isReplaced(s.id);
+        if (!s.isReplaced) v.phase = std::max(v.phase, s.phase);
+        if (s.id == v.leader) v.epoch = s.epochCandidate;
     }
     if (v.leader) v.needed = quorumSize(world.configOf(v.leader)), v.voters = world.configOf(v.leader).voterCount();
     v.countdowns = countdownsOf(world);

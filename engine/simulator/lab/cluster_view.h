@@ -15,6 +15,7 @@
 #include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/client/kept_replies.h"
 #include "engine/zookeeper/tree/data_tree.h"
+#include "engine/zookeeper/zab/variants.h"
 
 #include <map>
 #include <cstdint>
@@ -55,6 +56,7 @@ struct ProposalView {
     int needed = 0;
     EventId reason = kNoEvent;  ///< the newest event about it: made, an acknowledgement counted, or why it has to wait
     std::vector<std::pair<int, int>> lists = {};   ///< where it needs two quorums: ACKs and how many are needed, in the list in force and in the other
+    bool hasQuorum() const { return std::ssize(acks) >= needed; }
 };
 struct WatchView {
     std::string path;
@@ -103,6 +105,9 @@ struct ServerView {
     SyncMode sync = SyncMode::None;
     ServerId leader;                    ///< whom it follows or observes; itself if leading
     bool serving = false;               ///< answers clients
+    bool reachesQuorum = false;         ///< this and the next two come from Reach, so a real server has none of them
+    bool canCommit = false;             ///< it serves under a leader with a quorum, and is in touch with it
+    bool isReplaced = false;            ///< it is LEADING, but the ensemble has moved on
     Epoch acceptedEpoch = 0, currentEpoch = 0;   ///< on disk
     Epoch epochCandidate = -1;          ///< leading in discovery: the epoch so far
     Zxid lastProcessed, lastLogged, lastSynced, lastCommitted;
@@ -202,6 +207,7 @@ struct ClientView {
     bool cut = false;                   ///< its own network, both ways: it reaches nobody and nobody reaches it
     std::vector<ServerId> cutFrom;      ///< the servers to or from which its own network is cut
     bool connected = false, alive = true, expired = false;
+    bool closes = false;                ///< it is closing its session, or has closed it
     SessionId session;
     SessionId lastSession;              ///< the same, but kept when the client has crashed or the session has ended
     Zxid lastZxid;                      ///< newest it has seen
@@ -282,6 +288,7 @@ struct ClusterView {
     Epoch epoch = 0;
     Zxid committed;                     ///< the newest write that any leader has committed; 0 = none
     int needed = 0, voters = 0;
+    Variants variants;                  ///< the rules that are disabled
     MyIds myIds;
     std::vector<ServerView> servers;
     std::vector<LinkView> links;

@@ -63,8 +63,9 @@ void Lab::endStep(EventId first, const Command* command) {
     if (m_trace.size() != first + 1 || !isLessonText(m_trace.at(first).kind)) ++m_lastStep.steps;
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
-    if (m_checks && m_steps) {
+    if (m_checks && m_trace.keeps())
         for (EventId id = std::max(first, m_trace.firstKept()); id < m_trace.size(); ++id) m_commits.observe(m_trace.at(id), m_world);
+    if (m_checks && m_steps) {
         const Outage outage = commits().outages.empty() ? Outage{.to = {}} : commits().outages.back();
         m_referee.observe({m_world, m_checker, first, command, outage.from, outage.to}, m_trace);
     }

@@ -95,7 +95,7 @@ public:
     static constexpr std::int64_t kMostLogged = 512 * 1024 * 1024;   ///< bytes in the log of one server; looked at now and then
     /// nullptr without a kept trace, and after stopTrackingSteps().
     const StepTracker* steps() const { return m_steps.get(); }
-    /// For a run that nobody steps through: it saves the time that steps, verdicts and commits() take.
+    /// For a run that nobody steps through: it saves the time that steps and verdicts take.
     void stopTrackingSteps() { m_steps.reset(); }
     /// The observer sees all steps after the present one.
     void setGoal(std::shared_ptr<GoalObserver> goal) { m_goalAtStart = std::move(goal), m_goalStep = m_step, m_goal.reset(); }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/lab/step_topics.h"
 
-#include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"
 
@@ -38,7 +37,7 @@ StepPart partByRule(const Event& e) {
 StepPart partOfServer(const Event& e, const Trace& trace, const Replica& replica) {
     using enum StepTopic;
     const auto only = [](bool isOne, const StepPart& part) { return isOne ? part : StepPart(); };
-    const Zxid zxid = fields::Write{e}.zxid();
+    const fields::Write write{e};
     switch (e.kind) {
         case EventKind::StateChanged: return only(fields::State{e}.state() == ServerState::Looking, {Notice, e.actor});
         case EventKind::RoundStarted: return only(!replica.isObserver(), {VoteForSelf, e.actor});
@@ -61,15 +60,17 @@ StepPart partOfServer(const Event& e, const Trace& trace, const Replica& replica
         case EventKind::LogTruncated: return partByKind(CatchUp, e);
         case EventKind::LeaderEstablished: return {Serve, e.actor, e.actor.value};
         case EventKind::ServerServing: return {Serve, e.actor, e.peer.value};
-        case EventKind::ProposalMade: return {Proposed, e.actor, zxid.value};
+        case EventKind::ProposalMade: return {Proposed, e.actor, write.zxid().value};
         case EventKind::PacketSent:
-            return only(e.message == MessageType::Ack && zxid.counter() != 0, {Acked, e.actor, zxid.value});
+            return only(e.message == MessageType::Ack && write.zxid().counter() != 0,
+                        {Acked, e.actor, write.zxid().value});
         case EventKind::PacketDelivered:
             if (e.message != MessageType::Proposal || replica.leader() != e.peer.server()) return {};
-            return replica.serving() ? StepPart{Received, e.actor, zxid.value} : partByKind(CatchUp, e);
-        case EventKind::AckCounted: return only(!fields::Acks{{e}}.areEnough(), {Counted, e.peer, zxid.value});
-        case EventKind::Committed: return {Committed, e.actor, zxid.value};
-        case EventKind::TxnApplied: return only(replica.leader() != replica.self(), {Applied, e.actor, zxid.value});
+            return replica.serving() ? StepPart{Received, e.actor, write.zxid().value} : partByKind(CatchUp, e);
+        case EventKind::AckCounted: return only(!fields::Acks{{e}}.areEnough(), {Counted, e.peer, write.zxid().value});
+        case EventKind::Committed: return {Committed, e.actor, write.zxid().value};
+        case EventKind::TxnApplied:
+            return only(replica.leader() != replica.self(), {Applied, e.actor, write.zxid().value});
         case EventKind::SessionExpired: return {Expiry, e.actor, fields::Session{e}.session().value};
         case EventKind::SessionClosed: return {SessionEnd, e.actor, fields::Session{e}.session().value};
         case EventKind::WatchFired: return {WatchFired, e.peer, static_cast<std::int64_t>(fields::Watch{{e}}.type())};
@@ -79,7 +80,7 @@ StepPart partOfServer(const Event& e, const Trace& trace, const Replica& replica
 
 StepPart partOfClient(const Event& e) {
     using enum EventKind;
-    const WatchEventType type = fields::Watch{{e}}.type();
+    const fields::Watch watch{{e}};
     switch (e.kind) {
         case ClientRequest: return {isRealCall(e) ? StepTopic::Action : StepTopic::None, e.actor};
         case ClientReply: return {StepTopic::Reply, e.actor, static_cast<std::int64_t>(fields::Call{e}.error())};
@@ -87,10 +88,11 @@ StepPart partOfClient(const Event& e) {
         case ClientDisconnected:
         case ClientSessionExpired: return partByKind(StepTopic::Connection, e);
         case ClientWatchEvent:
-            if (type == WatchEventType::None) return {};
-            return {StepTopic::Notified, e.actor, static_cast<std::int64_t>(type)};
+            if (watch.type() == WatchEventType::None) return {};
+            return {StepTopic::Notified, e.actor, static_cast<std::int64_t>(watch.type())};
         case CallbackStarted:
-        case CallbackEnded: return {type == WatchEventType::None ? StepTopic::None : StepTopic::Callback, e.actor};
+        case CallbackEnded:
+            return {watch.type() == WatchEventType::None ? StepTopic::None : StepTopic::Callback, e.actor};
         case RecipeCreated:
         case RecipeWaits:
         case RecipeAcquired:
@@ -157,6 +159,15 @@ StepPart stepPartOf(const Event& e, const Trace& trace, const World& world) {
     if (e.rule != RuleId::None)
         if (const StepPart part = partByRule(e); part.topic != StepTopic::None) return part;
     return e.actor.isServer() ? partOfServer(e, trace, world.host(e.actor.server()).server.replica()) : partOfClient(e);
+}
+
+bool isRealCall(const Event& e) {
+    return e.kind == EventKind::ClientRequest && isRealClient(e.actor.client()) && fields::Call{e}.xid() >= 0;
+}
+
+bool lacksWrites(const Event& e) {
+    const fields::Sync sync{e};
+    return e.kind == EventKind::SyncPlanned && (sync.mode() != SyncMode::Diff || sync.peerLast() < sync.maxCommitted());
 }
 
 bool hasSteadyLoad(const World& world) {

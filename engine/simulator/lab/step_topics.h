@@ -66,6 +66,12 @@ struct StepPart {
 /// `world` is the one right after the event's input. Routine traffic has no topic.
 StepPart stepPartOf(const Event& e, const Trace& trace, const World& world);
 
+/// A real client has sent a call of its program. That stands for a command.
+bool isRealCall(const Event& e);
+
+/// The leader has planned to send a learner writes, or to take some away.
+bool lacksWrites(const Event& e);
+
 /// Traffic is on, or a client writes by itself.
 bool hasSteadyLoad(const World& world);
 

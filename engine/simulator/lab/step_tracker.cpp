@@ -3,17 +3,11 @@
 
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/facts/countdown.h"
-#include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"
 
 namespace zab {
 namespace {
-
-auto rankOfChangedVote(const Event& e) {
-    const fields::Vote vote{e};
-    return std::tuple(vote.epoch(), vote.zxid(), vote.candidate());
-}
 
 /// Whether `e` stands for its step better than `before`, which is earlier.
 bool isBetterSubject(const Event& e, const Event& before) {
@@ -52,6 +46,8 @@ void StepTracker::observe(const Input& in) {
         if (part.topic == StepTopic::None) continue;
         const Worth worth = worthOf(part, e, in);
         m_wasRoutine = m_wasRoutine && worth == Worth::Routine;
+        // A steady load repeats itself, so its marks are left out. They would grow without bound.
+        if (worth == Worth::Step && isKeyMoment(part, e)) in.trace.markKeyMoment(id);
         if (worth == Worth::Step) add(part, e, in);
         if (worth != Worth::OfLoad || isElecting() || !in.world.leader()) continue;
         if (!in.world.traffic().isOn && m_subject.topic == StepTopic::Action) m_subject.view = ViewKind::Writes;
@@ -64,6 +60,21 @@ void StepTracker::observe(const Input& in) {
     if (in.world.now() >= m_countdownLook && m_wasRoutine) lookAtCountdowns(in);
 }
 
+// Of those who take a step together, the first stands for all. A write is summed up by its proposal and its commit.
+bool StepTracker::isKeyMoment(const StepPart& part, const Event& e) const {
+    using enum StepTopic;
+    constexpr std::array kLesser{VoteForSelf, Stall,         Quorum,   NewEpoch, SessionEnd, Callback, Read,
+                                 Forwarded,   FirstReceived, Received, Acked,    Counted,    Applied};
+    if (std::ranges::count(kLesser, part.topic) > 0 || e.kind == EventKind::ServerServing) return false;
+    if (part.topic == Synchronize) return lacksWrites(e);
+    if (part.topic == CatchUp) return e.kind == EventKind::LogTruncated;
+    const auto standsForIt = [&](const Group& open) {
+        return open.part.isLike(part) &&
+               (part.topic != Compare || fields::Vote{open.event}.candidate() == fields::Vote{e}.candidate());
+    };
+    return e.kind == EventKind::LeaderEstablished || std::ranges::none_of(m_groups, standsForIt);
+}
+
 void StepTracker::add(const StepPart& part, const Event& e, const Input& in) {
     const auto group = std::ranges::find_if(m_groups, [&](const Group& open) {
         return open.part.isLike(part) && (open.event.text == e.text || part.topic == StepTopic::Reply);
@@ -74,8 +85,10 @@ void StepTracker::add(const StepPart& part, const Event& e, const Input& in) {
         return m_groups.push_back({part, e, {part.actor}, in.first, end});
     }
     if (part.topic == StepTopic::Compare) {  // only the switches to the best candidate last
-        if (rankOfChangedVote(e) < rankOfChangedVote(group->event)) return;
-        if (rankOfChangedVote(e) > rankOfChangedVote(group->event)) group->actors.clear();
+        const EnsembleConfig& config = in.world.configOf(e.actor.server());
+        const Vote vote = fields::Vote{e}.value(), best = fields::Vote{group->event}.value();
+        if (compareVotes(config, best, vote).firstWins) return;
+        if (compareVotes(config, vote, best).firstWins) group->actors.clear();
     }
     if (isBetterSubject(e, group->event)) group->event = e;
     if (std::ranges::count(group->actors, part.actor) == 0) group->actors.push_back(part.actor);

@@ -18,7 +18,7 @@ public:
     /// One step of the Lab, just made.
     struct Input {
         const World& world;
-        const Trace& trace;
+        Trace& trace;  ///< it gets the marks of the key moments
         EventId first;
         std::int64_t step;
         const Command* command;  ///< nullptr for a pending input
@@ -65,6 +65,7 @@ private:
     bool isFirstSinceAction(const StepPart& part);
     bool isElecting() const;
 
+    bool isKeyMoment(const StepPart& part, const Event& e) const;
     void add(const StepPart& part, const Event& e, const Input& in);
     void endDueGroup(const Input& in);
     void endStep(const Group& group, const Input& in);

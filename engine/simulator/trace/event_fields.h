@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The operands of events by name: fields::Call{e}.error() instead of e.args[3]. Each reader names the kinds or rules
-// that it fits; the order of the operands is that of eventSchema() and rules_list.h, as tst_event_fields checks.
+// that it fits, and reading any other event fails a check. The order of the operands is that of eventSchema() and
+// rules_list.h, as tst_event_fields checks.
 #pragma once
 
 #include "engine/core/base/certainty.h"
 #include "engine/core/base/event.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "engine/zookeeper/zab/vote.h"
 
 namespace zab::fields {
 
@@ -17,201 +19,197 @@ inline const auto& all(const Event& e) { return e.args; }
 inline Certainty certainty(const Event& e) { return static_cast<Certainty>(e.args.back()); }
 inline void setCertainty(Event& e, Certainty value) { e.args.back() = static_cast<std::int64_t>(value); }
 
-/// The Packet kinds, with or without a Packet rule.
-struct Packet {
+using K = EventKind;
+using R = RuleId;
+
+/// Throws BrokenPromise, with the event's kind and rule.
+[[gnu::cold]] void refuseToRead(const Event& e);
+
+inline bool isOf(const Event& e, EventKind kind) { return e.kind == kind; }
+inline bool isOf(const Event& e, RuleId rule) { return e.rule == rule; }
+
+/// An operand of an event that has one of these kinds or rules.
+template <auto... Fitting>
+std::int64_t read(const Event& e, std::size_t index) {
+    if (!(isOf(e, Fitting) || ...)) refuseToRead(e);
+    return e.args.at(index);
+}
+
+template <auto... Fitting>
+struct Reader {
+    std::int64_t at(std::size_t index) const { return read<Fitting...>(e, index); }
+    ServerId serverAt(std::size_t index) const { return {static_cast<std::int32_t>(at(index))}; }
     const Event& e;
-    std::int64_t number() const { return e.args[e.rule == RuleId::None ? 1 : 0]; }
-    std::int64_t xid() const { return e.args[2]; }  ///< of a request or a reply, without a rule
 };
 
-/// TimerFired.
-struct Timer {
-    const Event& e;
-    std::int64_t kind() const { return e.args[0]; }  ///< a TimerKind
+/// With or without a rule.
+struct Packet : Reader<K::PacketSent, K::PacketDelivered, K::PacketLost, K::PacketRetransmitted> {
+    std::int64_t number() const { return at(e.rule == R::None ? 1 : 0); }
+    std::int64_t xid() const { return at(2); }  ///< of a request or a reply, without a rule
 };
 
-/// ClientRequest, RequestReceived and RequestForwarded; with an error and a zxid, ClientReply and ReplySent.
-struct Call {
-    const Event& e;
-    SessionId session() const { return {e.args[0]}; }
-    std::int64_t xid() const { return e.args[1]; }
-    OpCode op() const { return static_cast<OpCode>(e.args[2]); }
-    ErrorCode error() const { return static_cast<ErrorCode>(e.args[3]); }
-    Zxid zxid() const { return {e.args[4]}; }  ///< of a reply only
+struct Timer : Reader<K::TimerFired> {
+    std::int64_t kind() const { return at(0); }  ///< a TimerKind
 };
 
-/// FaultInjected. The error is the injected one, or that of the lost reply.
-struct Injected : Call {
-    std::int64_t fault() const { return e.args[4]; }  ///< a FaultKind
-};
-
-/// The kinds with the trait OfWrite, FsyncDone, the packets of a broadcast, and the rule WithoutFsyncBeforeAck.
-struct Write {
-    const Event& e;
-    Zxid zxid() const { return {e.args[0]}; }
-};
-
-/// ProposalMade.
-struct Proposal : Write {
-    std::uint64_t payload() const { return static_cast<std::uint64_t>(e.args[1]); }  ///< Txn::digest
-    SessionId session() const { return {e.args[3]}; }
-    std::int64_t xid() const { return e.args[4]; }  ///< 0 if no client requested it
-};
-
-/// AckCounted and Committed.
-struct Acks : Write {
-    std::int64_t count() const { return e.args[1]; }
-    bool needsTwoQuorums() const { return e.rule == RuleId::AcksOfTwoLists || e.rule == RuleId::TwoQuorumsCommit; }
-    std::int64_t needed() const { return e.args[needsTwoQuorums() ? 3 : 2]; }
-    bool areEnough() const {
-        return needsTwoQuorums() ? e.args[2] >= needed() && e.args[4] >= e.args[5] : count() >= needed();
+struct Call : Reader<K::ClientRequest, K::RequestReceived, K::RequestForwarded, K::ClientReply, K::ReplySent,
+                     K::FaultInjected, K::ReplyCallbackStarted> {
+    SessionId session() const { return {at(0)}; }
+    std::int64_t xid() const { return at(1); }
+    OpCode op() const { return static_cast<OpCode>(at(2)); }
+    ErrorCode error() const {
+        return static_cast<ErrorCode>(read<K::ClientReply, K::ReplySent, K::FaultInjected>(e, 3));
     }
+    Zxid zxid() const { return {read<K::ClientReply, K::ReplySent>(e, 4)}; }
 };
 
-/// If needsTwoQuorums(): the ACKs from the current configuration and from the other one.
+/// The error is the injected one, or that of the lost reply.
+struct Injected : Call {
+    std::int64_t fault() const { return read<K::FaultInjected>(e, 4); }  ///< a FaultKind
+};
+
+struct Write : Reader<K::ProposalMade, K::AckCounted, K::Committed, K::TxnApplied, K::LogAppended, K::TxnReplayed,
+                      K::FsyncStarted, K::FsyncDone, K::LogTruncated, K::PacketSent, K::PacketDelivered,
+                      R::AckAlreadyCommitted, R::WithoutFsyncBeforeAck> {
+    Zxid zxid() const { return {at(0)}; }
+};
+
+struct Proposal : Write {
+    std::uint64_t payload() const { return static_cast<std::uint64_t>(read<K::ProposalMade>(e, 1)); }  ///< Txn::digest
+    SessionId session() const { return {read<K::ProposalMade>(e, 3)}; }
+    std::int64_t xid() const { return read<K::ProposalMade>(e, 4); }  ///< 0 if no client requested it
+};
+
+struct Acks : Write {
+    std::int64_t count() const { return read<K::AckCounted, K::Committed>(e, 1); }
+    bool needsTwoQuorums() const { return e.rule == R::AcksOfTwoLists || e.rule == R::TwoQuorumsCommit; }
+    std::int64_t needed() const { return read<K::AckCounted, K::Committed>(e, needsTwoQuorums() ? 3 : 2); }
+    bool areEnough() const { return needsTwoQuorums() ? at(2) >= needed() && at(4) >= at(5) : count() >= needed(); }
+};
+
+/// The ACKs from the current configuration and from the other one.
 struct TwoQuorums : Acks {
-    std::int64_t current() const { return e.args[2]; }
-    std::int64_t other() const { return e.args[4]; }
-    std::int64_t otherNeeded() const { return e.args[5]; }
+    std::int64_t current() const { return read<R::AcksOfTwoLists, R::TwoQuorumsCommit>(e, 2); }
+    std::int64_t other() const { return read<R::AcksOfTwoLists, R::TwoQuorumsCommit>(e, 4); }
+    std::int64_t otherNeeded() const { return read<R::AcksOfTwoLists, R::TwoQuorumsCommit>(e, 5); }
 };
 
-/// StateChanged.
-struct State {
-    const Event& e;
-    ServerState state() const { return static_cast<ServerState>(e.args[0]); }
-    ServerId leader() const { return {static_cast<std::int32_t>(e.args[1])}; }
+struct State : Reader<K::StateChanged> {
+    ServerState state() const { return static_cast<ServerState>(at(0)); }
+    ServerId leader() const { return serverAt(1); }
 };
 
-/// VoteChanged, VoteRecorded, LeaderElected, a NOTIFICATION packet, and the rule RoundBegins.
-struct Vote {
-    const Event& e;
-    ServerId candidate() const { return {static_cast<std::int32_t>(at(0, 2, 1))}; }
-    Zxid zxid() const { return {at(1, 0, 2)}; }
-    Epoch epoch() const { return at(2, 4, 3); }
-    Round round() const { return at(3, 3, 0); }
+/// A packet must be a NOTIFICATION.
+struct Vote
+    : Reader<K::VoteChanged, K::VoteRecorded, K::LeaderElected, K::PacketSent, K::PacketDelivered, R::RoundBegins> {
+    ServerId candidate() const { return serverAt(place(0, 2, 1)); }
+    Zxid zxid() const { return {at(place(1, 0, 2))}; }
+    Epoch epoch() const { return at(place(2, 4, 3)); }
+    Round round() const { return at(place(3, 3, 0)); }
+    /// What compareVotes() looks at.
+    zab::Vote value() const { return {candidate(), zxid(), epoch()}; }
     /// The sender's state, in a packet and in VoteRecorded.
-    ServerState state() const { return static_cast<ServerState>(e.args[isPacket() ? 5 : 4]); }
-    ServerId previous() const { return {static_cast<std::int32_t>(e.args[4])}; }  ///< of VoteChanged
+    ServerState state() const { return static_cast<ServerState>(at(place(4, 5, 4))); }
+    ServerId previous() const { return {static_cast<std::int32_t>(read<K::VoteChanged>(e, 4))}; }
 
 private:
-    bool isPacket() const { return e.kind >= EventKind::PacketSent && e.kind <= EventKind::PacketRetransmitted; }
-    std::int64_t at(std::size_t usually, std::size_t inPacket, std::size_t inRoundBegins) const {
-        return e.args[isPacket() ? inPacket : e.rule == RuleId::RoundBegins ? inRoundBegins : usually];
+    std::size_t place(std::size_t usually, std::size_t inPacket, std::size_t inRoundBegins) const {
+        if (e.rule == R::RoundBegins) return inRoundBegins;
+        if (e.kind != K::PacketSent && e.kind != K::PacketDelivered) return usually;
+        if (e.message != MessageType::Notification) refuseToRead(e);
+        return inPacket;
     }
 };
 
-/// The rules that compare two votes. VoteNewerZxidWins has both zxids.
-struct VoteOrder {
-    const Event& e;
-    ServerId winner() const { return {static_cast<std::int32_t>(e.args[0])}; }
-    Epoch winnerEpoch() const { return e.args[2]; }
-    Zxid winnerZxid() const { return {e.args[3]}; }
-    Zxid loserZxid() const { return {e.args[4]}; }
+struct VoteOrder : Reader<R::VoteHigherEpochWins, R::VoteNewerZxidWins, R::VoteHigherIdWins, R::WithoutVoteOrder> {
+    ServerId winner() const { return serverAt(0); }
+    Epoch winnerEpoch() const { return at(2); }
+    Zxid winnerZxid() const { return {read<R::VoteNewerZxidWins>(e, 3)}; }
+    Zxid loserZxid() const { return {read<R::VoteNewerZxidWins>(e, 4)}; }
 };
 
-/// VoteTallied and QuorumLost.
-struct Tally {
-    const Event& e;
-    ServerId candidate() const { return {static_cast<std::int32_t>(e.args[0])}; }
-    std::int64_t votes() const { return e.args[1]; }
-    std::int64_t needed() const { return e.args[2]; }
+struct Tally : Reader<K::VoteTallied, K::QuorumLost, R::ElectionQuorumWaits> {
+    ServerId candidate() const { return serverAt(0); }
+    std::int64_t votes() const { return at(1); }
+    std::int64_t needed() const { return at(2); }
 };
 
-/// RoundStarted and RoundJumped.
-struct NewRound {
-    const Event& e;
-    Round round() const { return e.args[0]; }
+struct NewRound : Reader<K::RoundStarted, K::RoundJumped> {
+    Round round() const { return at(0); }
 };
 
-/// LeaderEstablished. EpochDecided has the epoch.
-struct Established {
-    const Event& e;
-    Epoch epoch() const { return e.args[0]; }
-    Zxid lastZxid() const { return {e.args[1]}; }
+struct Established : Reader<K::LeaderEstablished, K::EpochDecided> {
+    Epoch epoch() const { return at(0); }
+    Zxid lastZxid() const { return {read<K::LeaderEstablished>(e, 1)}; }
 };
 
-/// The rule WithoutEpochPromise.
-struct Promise {
-    const Event& e;
-    Epoch acceptedEpoch() const { return e.args[0]; }
+struct Promise : Reader<R::WithoutEpochPromise> {
+    Epoch acceptedEpoch() const { return at(0); }
 };
 
-/// SyncPlanned.
-struct Sync {
-    const Event& e;
-    SyncMode mode() const { return static_cast<SyncMode>(e.args[0]); }
-    Zxid zxid() const { return {e.args[1]}; }
-    Zxid peerLast() const { return {e.args[2]}; }
-    Zxid minCommitted() const { return {e.args[3]}; }
-    Zxid maxCommitted() const { return {e.args[4]}; }
-    Zxid lastProcessed() const { return {e.args[5]}; }
+struct Sync : Reader<K::SyncPlanned> {
+    SyncMode mode() const { return static_cast<SyncMode>(at(0)); }
+    Zxid zxid() const { return {at(1)}; }
+    Zxid peerLast() const { return {at(2)}; }
+    Zxid minCommitted() const { return {at(3)}; }
+    Zxid maxCommitted() const { return {at(4)}; }
+    Zxid lastProcessed() const { return {at(5)}; }
 };
 
-/// SessionOpened, SessionClosed, SessionExpired, RecipeCreated, and the rule SessionExpires.
-struct Session {
-    const Event& e;
-    SessionId session() const { return {e.args[0]}; }
+struct Session : Reader<K::SessionOpened, K::SessionClosed, K::SessionExpired, K::ClientConnecting, K::ClientConnected,
+                        K::ClientRefused, K::ClientDisconnected, K::ClientSessionExpired, K::WatchSet, K::WatchFired,
+                        K::ClientWatchEvent, K::ClientEventQueued, K::CallbackStarted, K::CallbackEnded,
+                        K::RecipeCreated, R::SessionExpires, R::SessionUnknown> {
+    SessionId session() const { return {at(0)}; }
 };
 
-/// The rule SyncCannotTruncAcrossEpochs.
-struct EpochGap {
-    const Event& e;
-    Zxid next() const { return {e.args[1]}; }
-};
-
-/// The rules LeaderReadTimeout and ClientHeardNothing.
-struct Silence {
-    const Event& e;
-    SimTime length() const { return usec(e.args[1]); }
-};
-
-/// SessionExpired.
 struct Expiry : Session {
-    SimTime timeout() const { return msec(e.args[1]); }
+    SimTime timeout() const { return msec(read<K::SessionExpired>(e, 1)); }
 };
 
-/// ClientConnected.
+/// The timeout is the one that the client asks for, and then the one that it was granted.
 struct Connected : Session {
-    SimTime timeout() const { return msec(e.args[2]); }
+    SimTime timeout() const { return msec(read<K::ClientConnecting, K::ClientConnected>(e, 2)); }
 };
 
-/// WatchFired, ClientWatchEvent, ClientEventQueued, CallbackStarted and CallbackEnded.
 struct Watch : Session {
-    WatchEventType type() const { return static_cast<WatchEventType>(e.args[1]); }
+    WatchEventType type() const {
+        return static_cast<WatchEventType>(
+            read<K::WatchFired, K::ClientWatchEvent, K::ClientEventQueued, K::CallbackStarted, K::CallbackEnded>(e, 1));
+    }
 };
 
-/// ResourceAnswered.
-struct Fencing {
-    const Event& e;
-    Zxid token() const { return {e.args[0]}; }
-    Zxid highest() const { return {e.args[1]}; }
+struct EpochGap : Reader<R::SyncCannotTruncAcrossEpochs> {
+    Zxid next() const { return {at(1)}; }
 };
 
-/// RecipeAcquired.
-struct Acquired {
-    const Event& e;
-    bool isAgain() const { return e.args[4] != 0; }
+struct Silence : Reader<R::LeaderReadTimeout, R::ClientHeardNothing> {
+    SimTime length() const { return usec(at(1)); }
 };
 
-/// All kinds with the trait Lookup have the number; LookupStarted and LookupDone have the registry.
-struct Lookup {
-    const Event& e;
-    std::int64_t number() const { return e.args[0]; }
-    std::int64_t registry() const { return e.args[1]; }  ///< a Registry
-    bool hasFound() const { return e.args[2] != 0; }     ///< of LookupDone
+struct Fencing : Reader<K::ResourceAnswered> {
+    Zxid token() const { return {at(0)}; }
+    Zxid highest() const { return {at(1)}; }
 };
 
-/// The rule LookupStale.
-struct StaleList {
-    const Event& e;
-    std::int64_t gone() const { return e.args[2]; }
-    std::int64_t missing() const { return e.args[3]; }
+struct Acquired : Reader<K::RecipeAcquired> {
+    bool isAgain() const { return at(4) != 0; }
 };
 
-/// The rule ListInForce.
-struct Membership {
-    const Event& e;
-    Zxid version() const { return {e.args[0]}; }
+struct Lookup
+    : Reader<K::LookupStarted, K::LookupAnswered, K::LookupRefused, K::LookupJudged, K::InstanceCalled, K::LookupDone> {
+    std::int64_t number() const { return at(0); }
+    std::int64_t registry() const { return read<K::LookupStarted, K::LookupDone>(e, 1); }  ///< a Registry
+    bool hasFound() const { return read<K::LookupDone>(e, 2) != 0; }
+};
+
+struct Membership : Reader<R::ListInForce> {
+    Zxid version() const { return {at(0)}; }
+};
+
+struct StaleList : Reader<R::LookupStale> {
+    std::int64_t gone() const { return at(2); }
+    std::int64_t missing() const { return at(3); }
 };
 
 }  // namespace zab::fields

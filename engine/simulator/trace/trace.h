@@ -91,9 +91,13 @@ public:
     const Verdict* lastVerdict(EventId before) const;
     /// The verdict that was reached with this event, which is the last of its input; else nullptr.
     const Verdict* verdictAt(EventId id) const;
+    /// StepTracker marks the event with which a step begins. Like a verdict, that is no part of the digest.
+    void markKeyMoment(EventId id);
+    bool isKeyMoment(EventId id) const;
 
 private:
     std::size_t verdictsBefore(EventId id) const;
+    std::size_t keyMomentsBefore(EventId id) const;
     std::size_t momentsBefore(EventId id) const;
     void addMoment(const Event& e);
     bool comesAgain(const Event& event, EventId id, SimTime time, EventId cause);
@@ -112,6 +116,7 @@ private:
     SharedLog<Event, EventChunk::kBits, EventChunk> m_events;   ///< also those that were undone, and may come again
     SharedLog<Event, 8> m_moments;                              ///< these, too
     SharedLog<std::shared_ptr<const Verdict>, 6> m_verdicts;    ///< and these
+    SharedLog<EventId, 10> m_keyMoments;                        ///< and these
     SharedLog<Text, 8> m_texts;
     PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
     PersistentMap<std::int32_t, std::shared_ptr<const Command>> m_commands;   ///< by the index of their text

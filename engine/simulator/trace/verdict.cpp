@@ -26,4 +26,17 @@ const Verdict* Trace::verdictAt(EventId id) const {
     return verdict && verdict->event == id ? verdict : nullptr;
 }
 
+std::size_t Trace::keyMomentsBefore(EventId id) const {
+    return m_keyMoments.partitionPoint([id](EventId marked) { return marked < id; });
+}
+
+void Trace::markKeyMoment(EventId id) {
+    if (keyMomentsBefore(id) == m_keyMoments.end()) m_keyMoments.push_back(id);  // or else it is being replayed
+}
+
+bool Trace::isKeyMoment(EventId id) const {
+    const std::size_t place = keyMomentsBefore(id);
+    return place < m_keyMoments.end() && m_keyMoments[place] == id;
+}
+
 }  // namespace zab

@@ -141,6 +141,10 @@ ZAB_CLAUSE(
     AboveById,
     QT_TRANSLATE_NOOP("Verdict",
                       "In the election, %1 and %2 had the same epoch and zxid (%3), so the larger id ranked higher."))
+ZAB_CLAUSE(OnlyIdsCount,
+           QT_TRANSLATE_NOOP(
+               "Verdict",
+               "%1 ranked above %2 only by its larger id, because the rule that compares histories is disabled."))
 ZAB_CLAUSE(JoinedLeader,
            QT_TRANSLATE_NOOP("Verdict", "A quorum was already following %2, so %1 joined without a new election."))
 ZAB_CLAUSE(LeaderStays, QT_TRANSLATE_NOOP("Verdict", "No larger id displaces a leader that has a quorum."))

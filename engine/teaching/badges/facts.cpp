@@ -38,8 +38,8 @@ Facts::Facts(const Lab& lab, const ClusterView& view)
         const auto* role = std::get_if<Leading>(&replica(s.id).role());
         return role && !role->established;
     });
-    const ServerId l = firstOf(those(crowns, [&](const ServerView& s) { return hasQuorum(teamOf(s.id)); }));
-    if (!l) return;
+    const ServerId l = workingLeader;
+    if (!l || !hasQuorum(teamOf(l))) return;
     leader = &server(l);
     team = teamOf(l);
     joined = those(linkedWith(l, serving), [&](const ServerView& s) { return s.leader == l; });

@@ -75,7 +75,7 @@ struct Facts : Reach {
     ServerSet looking;                   ///< of those that are up, as the next two
     ServerSet crowns;                    ///< they think that they lead
     ServerSet elected;                   ///< they have won and do not serve yet
-    const ServerView* leader = nullptr;  ///< the crown whose team is a quorum: only this one is called "the leader"
+    const ServerView* leader = nullptr;  ///< the working leader, unless only a disabled rule makes it one
     ServerSet team;                      ///< of the leader
     ServerSet joined;  ///< they serve under the leader and are linked with it, itself and observers included
 };

@@ -5,7 +5,7 @@
 namespace zab::caption {
 namespace {
 
-bool hasSlowDisk(const ServerView& s) { return s.fsyncLatency >= msec(100); }
+bool hasSlowDisk(const ServerView& s) { return s.fsyncLatency >= kSlowDisk; }
 
 /// The leader's team, as far as a slow disk is still busy with a record up to `zxid`.
 ServerSet slowlyWriting(const Facts& f, Zxid zxid) {

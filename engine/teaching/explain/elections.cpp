@@ -45,23 +45,23 @@ std::optional<Vote> firstVote(const Inquiry& q, ServerId s, const Event* at) {
     const Event* round = q.last(K::RoundStarted, s, at);
     const Event* begun = round ? q.causeOf(*round) : nullptr;
     if (!begun || begun->rule != RuleId::RoundBegins || fields::Vote{*begun}.candidate() != s) return {};
-    return Vote{s, fields::Vote{*begun}.zxid(), fields::Vote{*begun}.epoch()};
+    return fields::Vote{*begun}.value();
 }
-
-Vote voteIn(const Event& e) { return {fields::Vote{e}.candidate(), fields::Vote{e}.zxid(), fields::Vote{e}.epoch()}; }
-
-auto rankOf(const Vote& vote) { return std::tuple(vote.peerEpoch, vote.zxid, vote.leader); }
 
 /// Why the vote in `e` beats the one with which `voter` began. Nothing if it does not.
 Facts ranking(const Inquiry& q, const Event& e, ServerId voter) {
-    const Vote winner = voteIn(e);
+    const Vote winner = fields::Vote{e}.value();
     const std::optional<Vote> own = firstVote(q, voter, &e);
-    if (!own || winner.leader == voter || rankOf(winner) < rankOf(*own)) return {};
-    if (winner.peerEpoch != own->peerEpoch)
-        return fact(&e, AboveByEpoch, winner.leader, voter, static_cast<int>(winner.peerEpoch),
-                    static_cast<int>(own->peerEpoch));
-    return winner.zxid != own->zxid ? fact(&e, AboveByZxid, winner.leader, voter, winner.zxid, own->zxid)
-                                    : fact(&e, AboveById, winner.leader, voter, winner.zxid);
+    const Comparison order = own ? compareVotes(q.world.configOf(voter), winner, *own) : Comparison();
+    if (!order.firstWins || winner.leader == voter) return {};
+    switch (order.rule) {
+        case RuleId::VoteHigherEpochWins:
+            return fact(&e, AboveByEpoch, winner.leader, voter, static_cast<int>(winner.peerEpoch),
+                        static_cast<int>(own->peerEpoch));
+        case RuleId::VoteNewerZxidWins: return fact(&e, AboveByZxid, winner.leader, voter, winner.zxid, own->zxid);
+        case RuleId::WithoutVoteOrder: return fact(&e, OnlyIdsCount, winner.leader, voter);
+        default: return fact(&e, AboveById, winner.leader, voter, winner.zxid);
+    }
 }
 
 /// The server's newest decision for a leader, unless it has been LOOKING since.
@@ -139,23 +139,27 @@ Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor
 Facts howLeaderWon(const Inquiry& q, ServerId leader) {
     const Event* elected = presentDecision(q, leader);
     if (Facts given = roleWithoutElection(q, leader); !given.empty() || !elected) return given;
-    const Vote winner = voteIn(*elected);
+    const Vote winner = fields::Vote{*elected}.value();
+    const EnsembleConfig& config = q.world.configOf(leader);
     std::optional<Vote> second;
     ServerSet tied = only(leader);
     (q.all - tied).forEach([&](ServerId s) {
         const Event* round = q.last(K::RoundStarted, s, elected);
         const Event* backed = round ? q.trace.newest({{K::VoteChanged}, s, elected->id, round->id}) : nullptr;
         if (!backed || fields::Vote{*backed}.candidate() != leader ||
-            fields::Vote{*backed}.round() != fields::Vote{*elected}.round() || voteIn(*backed) != winner)
+            fields::Vote{*backed}.round() != fields::Vote{*elected}.round() || fields::Vote{*backed}.value() != winner)
             return;
+        if (config.member(s).weight == 0) return;  // it could not have won
         const std::optional<Vote> own = firstVote(q, s, elected);
-        if (!own || rankOf(*own) > rankOf(winner)) return;
-        if (!second || rankOf(*own) > rankOf(*second)) second = own;
-        if (own->peerEpoch == winner.peerEpoch && own->zxid == winner.zxid) tied.add(s);
+        if (!own || compareVotes(config, *own, winner).firstWins) return;
+        if (!second || compareVotes(config, *own, *second).firstWins) second = own;
+        if (compareVotes(config, winner, *own).rule == RuleId::VoteHigherIdWins) tied.add(s);
     });
     if (!second) return decided(q.causeOf(*elected));
-    if (tied.count() > 1) return fact(elected, WonById, leader, tied, winner.zxid);
-    if (second->peerEpoch == winner.peerEpoch)
+    const RuleId rule = compareVotes(config, winner, *second).rule;
+    if (rule == RuleId::WithoutVoteOrder) return fact(elected, OnlyIdsCount, leader, second->leader);
+    if (rule == RuleId::VoteHigherIdWins) return fact(elected, WonById, leader, tied, winner.zxid);
+    if (rule == RuleId::VoteNewerZxidWins)
         return fact(elected, WonByZxid, leader, second->leader, winner.zxid, second->zxid);
     return fact(elected, WonByEpoch, leader, second->leader, static_cast<int>(winner.peerEpoch),
                 static_cast<int>(second->peerEpoch));

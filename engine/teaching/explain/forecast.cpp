@@ -205,14 +205,14 @@ ServerId Forecast::leaderOfGoal() const {
     const Reach reach(m_world);
     if (m_goal.kind == Goal::Kind::AnyLeader) return reach.workingLeader;
     if (m_goal.kind != Goal::Kind::Connected) {
-        const ServerId leader = workingLeaderOf(reach, m_goal.actor.server());
+        const ServerId leader = reach.workingLeaderOf(m_goal.actor.server());
         return m_goal.kind == Goal::Kind::Serves || leader == m_goal.actor ? leader : ServerId();
     }
     const Client& client = clientOf(m_goal.actor);
     if (client.state() != Client::State::Connected || reach.isFrozen(m_goal.actor) ||
         !reach.linked(m_goal.actor, client.server()) || (m_goal.number != 0 && client.session().value != m_goal.number))
         return {};
-    const ServerId leader = workingLeaderOf(reach, client.server());
+    const ServerId leader = reach.workingLeaderOf(client.server());
     return leader && m_world.host(leader).server.canExpire(client.session()) ? leader : ServerId();
 }
 

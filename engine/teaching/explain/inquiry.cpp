@@ -65,13 +65,6 @@ Answers& operator+=(Answers& some, const Answers& more) {
     return some;
 }
 
-ServerId workingLeaderOf(const Reach& reach, ServerId s) {
-    const ServerId leader = s && reach.serving.has(s) ? reach.replica(s).leader() : ServerId();
-    if (!leader || !reach.serving.has(leader) || !reach.leading(leader)) return {};
-    const bool isInTouch = s == leader || (reach.linked(s, leader) && reach.learnerAt(leader, s));
-    return isInTouch && reach.isQuorumFor(leader, reach.teamOf(leader)) ? leader : ServerId();
-}
-
 Answers Inquiry::answer(Clause question, const Facts& facts, Goal goal) const {
     const Facts told = facts.empty() ? fact(trace.firstKept() > 0 ? Forgotten : Unexplained) : facts;
     return {{std::move(question), told.first(Answer::kMostFacts).all(), std::move(goal)}};

@@ -13,9 +13,6 @@ namespace zab::why {
 using enum ClauseId;
 using K = EventKind;
 
-/// From here on, an fsync is worth naming as a reason.
-constexpr SimTime kSlowDisk = msec(50);
-
 /// Facts in the order in which they are told. Adding one twice has no effect.
 class Facts {
 public:
@@ -49,7 +46,6 @@ template <class... Values>
 Facts fact(const Event* event, ClauseId id, const Values&... values) {
     return {event, clauseOf(id, values...)};
 }
-inline ServerSet only(ServerId s) { return ServerSet() + s; }
 /// The event's own rule, with its operands. Nothing if it has none.
 Facts decided(const Event* e);
 
@@ -57,10 +53,6 @@ Facts decided(const Event* e);
 using Answers = std::vector<Answer>;
 Answers& operator+=(Answers& some, const Answers& more);
 inline Answers operator+(Answers some, const Answers& more) { return some += more; }
-
-/// The leader with a quorum that the server serves under and is in touch with, which may be itself. 0 if there is
-/// none. With different zoo.cfg files, there can be two such leaders.
-ServerId workingLeaderOf(const Reach& reach, ServerId s);
 
 struct Inquiry : Reach {
     explicit Inquiry(const Lab& lab) : Reach(lab.world()), lab(lab), trace(lab.trace()) {}

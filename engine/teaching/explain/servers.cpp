@@ -176,13 +176,18 @@ Answers aboutOpenWrite(const Inquiry& q, ServerId s) {
 
 /// Of those that may win, the one with the best vote.
 ServerId frontRunner(const Inquiry& q) {
-    const auto rank = [&q](ServerId s) {
-        return std::tuple(q.leading(s) && !q.leading(s)->established, q.replica(s).state() == ServerState::Looking,
-                          q.replica(s).disk().currentEpoch, q.replica(s).lastProcessed(), s);
+    const auto progress = [&q](ServerId s) {
+        return std::pair(q.leading(s) && !q.leading(s)->established, q.replica(s).state() == ServerState::Looking);
+    };
+    const auto voteOf = [&q](ServerId s) {
+        return Vote{s, q.replica(s).lastProcessed(), q.replica(s).disk().currentEpoch.value_or(0)};
     };
     ServerId best;
     q.candidates().forEach([&](ServerId s) {
-        if (!best || rank(s) > rank(best)) best = s;
+        if (best && progress(s) < progress(best)) return;
+        if (!best || progress(s) > progress(best) ||
+            compareVotes(q.world.configOf(s), voteOf(s), voteOf(best)).firstWins)
+            best = s;
     });
     return best;
 }

@@ -239,7 +239,7 @@ Answers aboutConnection(const Inquiry& q, ClientId c) {
     if (client.apiState() == ClientState::ReadOnly && q.up.has(s) && q.server(s).isReadOnly())
         return q.answer(clauseOf(WhyReadOnly, c), fact(ServesReadOnly, c, s) + q.lackOfQuorum(s),
                         {Goal::Kind::Serves, s});
-    const bool isUseless = !q.linked(c, s) || !workingLeaderOf(q, s);
+    const bool isUseless = !q.linked(c, s) || !q.workingLeaderOf(s);
     if (!isUseless || client.isReal() || q.isFrozen(c)) return aboutWorkingConnection(q, c);
     const ServerId leader = q.replica(s).leader();
     Facts cause = q.apart(c, only(s)), timeout = q.timeoutOf(c);

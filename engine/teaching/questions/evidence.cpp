@@ -4,7 +4,6 @@
 #include "engine/script/language/condition.h"
 #include "engine/script/player/until.h"
 #include "engine/simulator/lab/lab.h"
-#include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/explain/anomalies.h"
 
@@ -188,7 +187,7 @@ private:
             std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; }))
             m_found.story.push_back(cutting->id);
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
-            if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongActions(e->id))
+            if (trace.isKeyMoment(e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongActions(e->id))
                 tell(e->id);
         std::ranges::sort(m_found.story);
     }

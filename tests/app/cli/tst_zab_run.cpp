@@ -73,7 +73,7 @@ private slots:
         QVERIFY2(called.out.count('\n') < 60, qPrintable(called.out));
         for (const char* wanted :
              {"more like this", "Leaders: S3 \\(epoch 1, .*, S2 \\(epoch 2, ", "Faults: [^,\n]*\\(1\\)\n",
-              "Time without a leader: \\d", "Requests from C1: 40\\d sent, 0 failed",
+              "Time without a working leader: \\d", "Requests from C1: 40\\d sent, 0 failed",
               "Requests from C2: 1 sent, 1 failed", "Violations: none", "--all"})
             QVERIFY2(has(called, wanted), qPrintable(wanted + ('\n' + called.out)));
     }
@@ -100,7 +100,8 @@ private slots:
     }
 
     void aFrozenLeaderDoesNotCountAsOne() {
-        QVERIFY(has(run("freeze S3\nrun 1s\n", {"--summary"}), "Time without a leader: 1\\.\\d+ s, including \\d"));
+        QVERIFY(
+            has(run("freeze S3\nrun 1s\n", {"--summary"}), "Time without a working leader: 1\\.\\d+ s, including \\d"));
     }
 };
 

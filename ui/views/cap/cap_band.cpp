@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/cap/cap_band.h"
 
+#include "engine/simulator/lab/view_voting.h"
 #include "ui/views/cap/cap_answers.h"
 #include "ui/views/cap/cap_listings.h"
 #include "ui/views/kit/owner_countdown.h"
@@ -19,12 +20,13 @@ bool isEurekaInFocus(const ViewInput& in) {
 
 void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const std::vector<const ServerView*>& servers = band.side->servers;
-    const auto up =
-        std::ranges::count_if(servers, [](const ServerView* s) { return s->votes() && s->life == ServerLife::Up; });
+    ServerIds ids;
+    for (const ServerView* server : servers) ids.push_back(server->id);
+    const SideQuorum side = quorumOfSide(in.cluster, ids);
     const bool isCounted = !servers.empty() && std::ranges::all_of(in.cluster.servers, [](const ServerView& s) {
         return s.group == 0;  // with groups, a quorum is not a number of servers
     });
-    const bool hasQuorum = up >= in.cluster.needed;
+    const bool hasQuorum = side.isEnough;
     const QColor tint = canvas.color(!isCounted ? Ink::Surface : hasQuorum ? Ink::Leading : Ink::Down);
     canvas.begin(keyOf("cap side", servers.empty() ? 0 : servers.front()->id.value), {}, band.frame);
     canvas.box(band.frame, {mixed(canvas.color(Ink::Surface), tint, 0.04), canvas.color(Ink::Border), {}}, Edge::Thin,
@@ -35,7 +37,7 @@ void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     type.font = FontRole::Strong;
     if (servers.empty()) canvas.text(band.label, {ViewText::tr("These clients can reach all sides")}, type);
     const QString quorum = hasQuorum ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum");
-    if (isCounted) canvas.text(label.zooKeeper, {quorum.arg(up).arg(in.cluster.voters)}, type);
+    if (isCounted) canvas.text(label.zooKeeper, {quorum.arg(side.up).arg(side.voters)}, type);
     canvas.text(label.rival, {selfPreservationWord(in.cluster.cap, servers), {}}, type);
 }
 

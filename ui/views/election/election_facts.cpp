@@ -3,8 +3,6 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
-#include "engine/zookeeper/zab/variants.h"
-#include "ui/words/text/property_words.h"
 
 #include <map>
 
@@ -83,12 +81,9 @@ std::optional<VoteComparison> observedComparison(const ViewInput& in) {
         if (!changed && fields::Vote{e}.previous()) changed = &e;
         if (!changed || changed == &e || e.actor != changed->actor) continue;
         const VoteView own = voteOfEvent(e), received = voteOfEvent(*changed);
-        if (std::tie(received.peerEpoch, received.zxid, received.leader) <=
-            std::tie(own.peerEpoch, own.zxid, own.leader))
-            break;
-        const Field decides = own.peerEpoch != received.peerEpoch ? Field::Epoch
-                              : own.zxid != received.zxid         ? Field::Zxid
-                                                                  : Field::MyId;
+        const Comparison order = compareVotes(in.cluster, received, own);
+        if (!order.firstWins) break;
+        const Field decides = decidingField(order.rule).value_or(Field::MyId);
         return VoteComparison{changed->id, changed->actor.server(), {}, own, received, decides, true};
     }
     return std::nullopt;
@@ -181,11 +176,11 @@ const ServerView* leaderToJoin(const ViewInput& in, const ServerView& voter) {
     const ServerIds group = votersInReach(in, voter);
     for (const ServerId id : group) {
         const ServerView* leader = in.server(id);
-        const auto follows = [&](ServerId other) {
-            return in.server(other)->state != ServerState::Looking && in.server(other)->leader == id;
-        };
-        if (leader->state == ServerState::Leading && !voter.finalizing &&
-            std::ranges::count_if(group, follows) >= leader->needed)
+        ServerIds followers = group;
+        std::erase_if(followers, [&](ServerId other) {
+            return in.server(other)->state == ServerState::Looking || in.server(other)->leader != id;
+        });
+        if (leader->state == ServerState::Leading && !voter.finalizing && isQuorumFor(in.cluster, *leader, followers))
             return leader;
     }
     return nullptr;
@@ -206,16 +201,9 @@ CandidateRanking rankCandidates(const ViewInput& in, const ServerView& voter, co
     CandidateRanking ranking;
     for (const auto& [id, vote] : candidates) ranking.votes.push_back(vote);
     if (!hasChanged || ranking.votes.size() < 2) return ranking;
-    const bool isByIdOnly = std::ranges::any_of(in.options.variants, [](const StageVariant& variant) {
-        return variantByName(variant.name).seal == Seal::VoteOrder;
-    });
-    const auto history = [isByIdOnly](const VoteView& vote) {
-        return isByIdOnly ? std::pair<Epoch, Zxid>() : std::pair(vote.peerEpoch, vote.zxid);
-    };
-    std::ranges::sort(ranking.votes, std::greater(),
-                      [&](const VoteView& vote) { return std::pair(history(vote), vote.leader); });
-    const auto best = history(ranking.votes[0]), second = history(ranking.votes[1]);
-    ranking.decides = best.first != second.first ? Field::Epoch : best != second ? Field::Zxid : Field::MyId;
+    std::ranges::sort(ranking.votes,
+                      [&in](const VoteView& a, const VoteView& b) { return compareVotes(in.cluster, a, b).firstWins; });
+    ranking.decides = decidingField(compareVotes(in.cluster, ranking.votes[0], ranking.votes[1]).rule);
     // A server that joins a finished election compares nothing.
     if (voter.state != ServerState::Looking && ranking.votes[0].leader != voter.vote.leader) ranking.decides.reset();
     return ranking;

@@ -20,27 +20,27 @@ std::vector<const ServerView*> campOfLeader(const ViewInput& in, const ServerVie
     return camp;
 }
 
-QString barrierCount(const ServerIds& passed, const ServerView& leader) {
-    if (std::ssize(passed) >= leader.needed) return ViewText::tr("a quorum");
+QString barrierCount(const ViewInput& in, const ServerIds& passed, const ServerView& leader) {
+    if (isQuorumFor(in.cluster, leader, passed)) return ViewText::tr("a quorum");
     return ViewText::tr("%1 so far, %2 needed").arg(passed.size()).arg(leader.needed);
 }
 
 ElectionPanel newEpochPanel(const ViewInput& in, const ServerView& leader) {
     const QString name = serverWord(leader.id, in.cluster.myIds);
-    const bool hasPicked = std::ssize(leader.epochReported) >= leader.needed;
+    const bool hasPicked = isQuorumFor(in.cluster, leader, leader.epochReported);
     ElectionPanel panel{.title = ViewText::tr("%1 waits for its followers").arg(name),
                         .heads = {ViewText::tr("reported"), ViewText::tr("accepted"), QStringLiteral("ACKEPOCH")},
-                        .feet = {barrierCount(leader.epochReported, leader), ViewText::tr("on disk"),
-                                 barrierCount(leader.epochAcked, leader)},
+                        .feet = {barrierCount(in, leader.epochReported, leader), ViewText::tr("on disk"),
+                                 barrierCount(in, leader.epochAcked, leader)},
                         .marked = hasPicked ? 1U : 0U};
     if (hasPicked) {
         panel.title = ViewText::tr("%1 picks epoch %2").arg(name).arg(leader.epochCandidate);
         panel.remark = ViewText::tr("the highest in its quorum, plus 1");
     }
     // A leader stops counting at a quorum, so it cannot tell about the others.
-    const auto counted = [&leader](const ServerIds& passed, ServerId server) {
+    const auto counted = [&](const ServerIds& passed, ServerId server) {
         const bool isIn = std::ranges::count(passed, server) > 0;
-        return isIn || std::ssize(passed) < leader.needed ? yesOrNotYet(isIn) : QStringLiteral("–");
+        return isIn || !isQuorumFor(in.cluster, leader, passed) ? yesOrNotYet(isIn) : QStringLiteral("–");
     };
     for (const ServerView* server : campOfLeader(in, leader))
         panel.rows.push_back(
@@ -54,7 +54,7 @@ ElectionPanel synchronizationPanel(const ViewInput& in, const ServerView& leader
     ElectionPanel panel{
         .title = ViewText::tr("Followers copy %1's history").arg(serverWord(leader.id, in.cluster.myIds)),
         .heads = {ViewText::tr("last zxid"), ViewText::tr("gets"), ViewText::tr("in sync")},
-        .feet = {QString(), QString(), barrierCount(leader.newLeaderAcked, leader)},
+        .feet = {QString(), QString(), barrierCount(in, leader.newLeaderAcked, leader)},
         .marked = 1U};
     for (const ServerView* server : campOfLeader(in, leader)) {
         const bool isInSync = server->serving || std::ranges::count(leader.newLeaderAcked, server->id) > 0;

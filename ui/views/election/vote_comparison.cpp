@@ -73,7 +73,7 @@ ElectionPanel rankingPanel(const ViewInput& in, const ServerView& voter) {
     if (isQuestionOpen(in)) return panel;
     const ServerIds group = votersInReach(in, voter);
     panel.title = rankingTitle(in, voter, group);
-    if (const SideQuorum quorum = quorumOfSide(in, group); !quorum.isEnough && !voter.finalizing) {
+    if (const SideQuorum quorum = quorumOfSide(in.cluster, group); !quorum.isEnough && !voter.finalizing) {
         panel.title = ViewText::tr("no quorum");
         panel.remark = ViewText::tr("voters in reach: %1 of %2").arg(quorum.up).arg(quorum.voters);
     }
@@ -89,8 +89,11 @@ ElectionPanel rankingPanel(const ViewInput& in, const ServerView& voter) {
     for (std::size_t i = 2; i < ranking.votes.size(); ++i) {
         const VoteView& vote = ranking.votes[i];
         ElectionPanel::Row& row = panel.rows[i];
-        const bool isOldEpoch = vote.peerEpoch < best.peerEpoch && ranking.decides != VoteComparison::Field::Epoch;
-        row.isOut = isOldEpoch || (vote.zxid < best.zxid && ranking.decides == VoteComparison::Field::MyId);
+        const RuleId lostBy = compareVotes(in.cluster, best, vote).rule;
+        const bool isOldEpoch =
+            lostBy == RuleId::VoteHigherEpochWins && ranking.decides != VoteComparison::Field::Epoch;
+        row.isOut =
+            isOldEpoch || (lostBy == RuleId::VoteNewerZxidWins && ranking.decides == VoteComparison::Field::MyId);
         if (row.isOut && row.label.isEmpty())
             row.label = isOldEpoch ? ViewText::tr("old epoch") : ViewText::tr("old zxid");
     }

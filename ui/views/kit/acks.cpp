@@ -45,7 +45,7 @@ std::vector<AckCounter> recentCommits(const ViewInput& in, ServerId leader, std:
         commit->proposal.acks.push_back(e.peer.server());
         if (fields::Acks{e}.count() == 1) ++complete;
     }
-    std::erase_if(commits, [](const AckCounter& c) { return std::ssize(c.proposal.acks) < c.proposal.needed; });
+    std::erase_if(commits, [](const AckCounter& c) { return !c.proposal.hasQuorum(); });
     return commits;
 }
 

@@ -2,35 +2,11 @@
 #include "ui/views/kit/leadership.h"
 
 #include "engine/real_ensemble/observed/live_roles.h"
-#include "engine/zookeeper/zab/quorum.h"
 #include "ui/views/kit/parts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {
-
-bool isQuorumFor(const ViewInput& in, const ServerView& server, ServerSet voters) {
-    if (server.group == 0) return voters.count() >= server.needed;
-    EnsembleConfig config;
-    for (const ServerView& member : in.cluster.servers) {
-        const bool isListed = std::ranges::count(voterListOf(server), member.id) > 0;
-        config.members.push_back({member.id, member.observer, member.weight, member.group, isListed});
-    }
-    return isMajority(config, voters);
-}
-
-SideQuorum quorumSeenBy(const ViewInput& in, const ServerView& server, const ServerIds& side) {
-    ServerSet up, reached;
-    for (const ServerId id : voterListOf(server)) {
-        if (std::ranges::count(side, id) == 0 || in.server(id)->life != ServerLife::Up) continue;
-        if (real::servesReadOnly(in.cluster, *in.server(id))) continue;
-        up.add(id);
-        const LinkView* link = linkBetween(in.cluster, server.id, id);
-        if (!link || !(link->cutAB || link->cutBA)) reached.add(id);
-    }
-    return {up.count(), static_cast<int>(voterListOf(server).size()),
-            up.has(server.id) && isQuorumFor(in, server, reached), isQuorumFor(in, server, up)};
-}
 
 std::vector<const ServerView*> leadersIn(const ClusterView& cluster) {
     std::vector<const ServerView*> leaders;
@@ -43,35 +19,14 @@ std::vector<const ServerView*> leadersIn(const ClusterView& cluster) {
 const ServerView* staleLeader(const ClusterView& cluster) {
     const std::vector<const ServerView*> leaders = leadersIn(cluster);
     if (leaders.size() != 2) return nullptr;
-    for (const auto& [old, other] : {std::pair(leaders[0], leaders[1]), std::pair(leaders[1], leaders[0])})
-        if (old->life == ServerLife::Frozen && other->life == ServerLife::Up &&
-            old->currentEpoch <= other->currentEpoch && !cluster.isReal())
-            return old;
+    for (const ServerView* old : leaders)
+        if (old->isReplaced && old->life == ServerLife::Frozen) return old;
     if (!cluster.isReal() || !cluster.leader) return nullptr;
     const ServerView* other = leaders.at(leaders.front()->id == cluster.leader ? 1 : 0);
     return other->resigning || (hasInferredState(other) && other->serving) ? other : nullptr;
 }
 
 }  // namespace
-
-SideQuorum quorumOfSide(const ViewInput& in, const ServerIds& side) {
-    // The lists can differ. That of a server with a quorum counts first, then that of a leader.
-    SideQuorum best;
-    int bestRank = -1;
-    for (const ServerId id : side) {
-        const ServerView& server = *in.server(id);
-        const SideQuorum seen = quorumSeenBy(in, server, side);
-        const int activity = !isRunning(server) ? 0 : server.state == ServerState::Leading ? 2 : 1;
-        const int rank = (seen.exists ? 3 : 0) + activity;
-        if (rank > bestRank) best = seen, bestRank = rank;
-    }
-    return best;
-}
-
-const ServerIds& voterListOf(const ServerView& server) {
-    // During a reconfig, `counts` also has the voters that are only proposed.
-    return isRunning(server) && std::ssize(server.counts) == server.voters ? server.counts : server.zooCfgVoters;
-}
 
 Zxid newestWriteOf(const ServerView& server) {
     if (!isRunning(server)) return std::max(server.diskLast, server.diskSnapshot);

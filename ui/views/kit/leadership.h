@@ -1,22 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who leads, and which servers could form a quorum. Headings get both here, so that the views agree.
+// The words for who leads. Headings get them here, so that the views agree.
 #pragma once
 
+#include "engine/simulator/lab/view_voting.h"
 #include "ui/views/kit/view_input.h"
 
 namespace zab {
-
-using ServerIds = std::vector<ServerId>;
-
-struct SideQuorum {
-    int up = 0, voters = 0;  ///< voters that run on this side, and in the whole list
-    bool exists = false;     ///< one of them has working links to a quorum
-    bool isEnough = false;   ///< they would be a quorum if no link between them were cut
-};
-SideQuorum quorumOfSide(const ViewInput& in, const ServerIds& side);
-
-/// The voters that a server counts, or will count once it starts.
-const ServerIds& voterListOf(const ServerView& server);
 
 /// "S3 leads", "Leader S4 is frozen", "2 leaders", "No leader".
 QString leadersTitle(const ClusterView& cluster);

@@ -2,7 +2,7 @@
 #include "ui/views/logs/log_rows.h"
 
 #include "engine/core/base/find.h"
-#include "engine/simulator/lab/milestone.h"
+#include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 

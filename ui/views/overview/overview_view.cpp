@@ -18,7 +18,7 @@ QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
     if (std::ranges::none_of(in.cluster.servers, isRunning))
         return in.options.powerButtons ? ViewText::tr("No server is running. Click a power button.") : QString();
     if (voterListsDiffer(in.cluster)) return ViewText::tr("The servers disagree on who the voters are.");
-    const SideQuorum quorum = quorumOfSide(in, servers);
+    const SideQuorum quorum = quorumOfSide(in.cluster, servers);
     const QString words = quorum.exists     ? ViewText::tr("%1 of %2 voters up: a quorum")
                           : quorum.isEnough ? ViewText::tr("%1 of %2 voters up, but cut links leave no quorum")
                                             : ViewText::tr("%1 of %2 voters up: no quorum");
@@ -37,7 +37,7 @@ QRectF drawHeadline(Canvas& canvas, const ViewInput& in, const SidePlace& side) 
 }
 
 QRectF drawSide(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
-    const SideQuorum quorum = quorumOfSide(in, side.servers);
+    const SideQuorum quorum = quorumOfSide(in.cluster, side.servers);
     const QColor wash = canvas.color(quorum.exists ? Ink::Leading : Ink::Looking);
     const auto counted = [&quorum](const QString& words) { return words.arg(quorum.up).arg(quorum.voters); };
     const QString verdict = quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum");

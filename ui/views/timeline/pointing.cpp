@@ -12,8 +12,9 @@ Zxid writeBehind(const Event& e) {
     const bool ofWrite = e.message == M::None || e.message == M::Proposal || e.message == M::Ack ||
                          e.message == M::Commit || e.message == M::Inform;
     const std::span<const Operand> operands = operandsOf(e);
-    return ofWrite && e.rule == RuleId{} && !operands.empty() && operands[0].name == "zxid" ? fields::Write{e}.zxid()
-                                                                                            : Zxid();
+    return ofWrite && e.rule == RuleId{} && !operands.empty() && operands[0].name == "zxid"
+               ? Zxid{fields::all(e).front()}
+               : Zxid();
 }
 
 }  // namespace

@@ -258,8 +258,9 @@ void TimelinePen::drawFlags() {
             m_b.rect(g, {x, row.bottom() - 2, e.kind == EventKind::Violation ? 2.0 : 1.0, m_frame.lanes.height() + 3},
                      0, faint(look.fill, isLessonText(e.kind) ? 130 : 255));
             const auto says = [&](const QString& text) { return tag(g, row, x, text, look.fill, look.ink); };
-            if (const Epoch epoch = fields::Established{e}.epoch(); e.kind == EventKind::LeaderEstablished)
-                says(epoch > 0 || !m_line.trace().observedSince() ? tr("epoch %1").arg(epoch) : tr("new leader"));
+            if (const fields::Established term{e}; e.kind == EventKind::LeaderEstablished)
+                says(term.epoch() > 0 || !m_line.trace().observedSince() ? tr("epoch %1").arg(term.epoch())
+                                                                         : tr("new leader"));
             else if (e.kind == EventKind::Violation &&
                      !says(tr("%1 violated").arg(QString::fromStdString(m_line.trace().text(e.text)))))
                 says(QStringLiteral("!"));

@@ -14,8 +14,8 @@ namespace {
 bool sendsRequest(const Event& e) { return e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest; }
 
 bool repliesToRead(const Event& e) {
-    const auto op = fields::Call{e}.op();
-    return e.kind == EventKind::ReplySent && (op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op));
+    const OpCode op = e.kind == EventKind::ReplySent ? fields::Call{e}.op() : OpCode::None;
+    return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op);
 }
 
 /// nullptr if no client has asked for anything lately.

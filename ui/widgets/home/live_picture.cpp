@@ -19,8 +19,7 @@ QString homeServerName(ServerId server) { return QStringLiteral("S%1").arg(serve
 
 /// No message is in flight, and no server's state will change until somebody clicks.
 bool isAtRest(const ClusterView& view) {
-    const auto running = std::ranges::count(view.servers, ServerLife::Up, &ServerView::life);
-    const bool hasQuorum = running > std::ssize(view.servers) / 2;
+    const bool hasQuorum = std::ranges::any_of(view.servers, &ServerView::reachesQuorum);
     return view.packets.empty() && std::ranges::all_of(view.servers, [&](const ServerView& server) {
                if (server.life != ServerLife::Up) return true;
                return hasQuorum ? server.phase == Phase::Broadcast : server.state == ServerState::Looking;
@@ -62,7 +61,7 @@ Script LivePicture::takeEnsemble() {
 QString LivePicture::status() const {
     const ClusterView& view = m_ensemble.view();
     const auto running = std::ranges::count(view.servers, ServerLife::Up, &ServerView::life);
-    if (running <= std::ssize(view.servers) / 2)
+    if (std::ranges::none_of(view.servers, &ServerView::reachesQuorum))
         return tr("Servers running: %1 of 5. A quorum needs 3, so turn some back on.").arg(running);
     const auto isElected = [](const ServerView& s) {
         return s.life == ServerLife::Up && s.state == ServerState::Leading;

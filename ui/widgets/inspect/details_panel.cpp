@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/details_panel.h"
 
-#include "engine/simulator/lab/milestone.h"
 #include "ui/bridge/observed_client.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/inspect/drawer_html.h"
@@ -29,7 +28,7 @@ Selection newestDecision(const Trace& trace, bool stepsFinely) {
     constexpr EventId kNewestEvents = 400;
     const EventId first = std::max(trace.firstKept(), trace.size() - kNewestEvents);
     for (EventId id = trace.size() - 1; id >= first && !stepsFinely; --id)
-        if (isMilestone(trace, id)) return Selection::ofEvent(id);
+        if (trace.isKeyMoment(id)) return Selection::ofEvent(id);
     for (EventId id = trace.size() - 1; id >= first; --id)
         if (trace.at(id).rule != RuleId::None && !isNoise(trace.at(id))) return Selection::ofEvent(id);
     return {};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/ensemble_form.h"
 
+#include "engine/simulator/lab/view_voting.h"
 #include "ui/drawing/theme/theme.h"
 
 #include <QLabel>
@@ -128,7 +129,7 @@ void EnsembleForm::addServers() {
     quorum->setObjectName(QStringLiteral("quorum"));
     m_grid->addWidget(quorum, row + 2, 0, 1, kFormColumns);
     follow([this, more, quorum] {
-        const int voters = m_plan.voters, needed = voters / 2 + 1;
+        const int voters = m_plan.voters, needed = quorumOfVoters(voters);
         more->setText(voters > kDigitKeys ? QString::number(voters) : tr("more"));
         if (voters == 1) quorum->setText(tr("Standalone: cannot tolerate any failures."));
         else if (voters == needed) quorum->setText(tr("Quorum = %1 of %1. Failures tolerated: 0").arg(voters));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/second_try.h"
 
-#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/event_text.h"
@@ -24,15 +23,9 @@ Statement letPass(SimTime duration) {
     return {0, {}, run};
 }
 
-bool reachesQuorum(const ClusterView& view, ServerId server) {
-    return std::ranges::count_if(view.servers, [&](const ServerView& other) {
-               return other.life == ServerLife::Up && other.votes() && areLinked(view, server, other.id);
-           }) >= view.needed;
-}
-
 bool commitsThrough(const ClusterView& view, ServerId id) {
     const ServerView* server = serverIn(view, id);
-    return server && server->serving && areLinked(view, id, server->leader) && reachesQuorum(view, server->leader);
+    return server && server->canCommit;
 }
 
 /// The first cut of that server's links since anything was healed. kNoEvent if there is none.
@@ -93,7 +86,7 @@ void SecondTry::offer(const RequestPlan& plan) {
     if (!server || !server->serving || commitsThrough(view, server->id)) return;
     const QString name = actorText(server->id, view.myIds);
     UserMessage message{.owner = kSecondTry, .text = {}, .takesRoom = true};
-    if (isWrite(call->request.op()) && reachesQuorum(view, server->id) && !reachesQuorum(view, server->leader)) {
+    if (isWrite(call->request.op()) && server->reachesQuorum && !serverIn(view, server->leader)->reachesQuorum) {
         message.text = tr("%1's side has not elected its own leader yet.").arg(name);
         message.offers.push_back({tr("Write again after the election"), [this, retry = *call] {
                                       m_shell.bench.client.pause();

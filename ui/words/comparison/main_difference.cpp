@@ -42,17 +42,11 @@ private:
         return sentence.arg(words..., ComparisonWords::letter(side), ComparisonWords::letter(1 - side));
     }
     static QString text(std::string_view s) { return QString::fromUtf8(s.data(), static_cast<qsizetype>(s.size())); }
-    /// Two digits, and whole seconds from 10 s on.
-    static QString about(SimTime duration) {
-        std::int64_t unit = 1;
-        while (duration.us / unit >= 100 && unit < sec(1).us) unit *= 10;
-        return durationText(usec((duration.us + unit / 2) / unit * unit));
-    }
     /// Jitter alone makes two elections differ by some milliseconds.
     static bool isApart(SimTime a, SimTime b) {
         return std::abs(a.us - b.us) >= std::max(msec(1).us, std::max(a.us, b.us) / 10);
     }
-    bool isStopped(std::size_t side) const { return m_all.stops.at(side).value_or(WriteStops()).present.has_value(); }
+    bool isStopped(std::size_t side) const { return m_all.stops.at(side).present.has_value(); }
 
     QString property() const {
         if (m_all.empty() || m_all.entries.begin()->first.aspect != Aspect::Property) return {};
@@ -61,35 +55,36 @@ private:
     }
 
     QString writes() const {
-        const auto& [inA, inB] = m_all.stops;
-        if (!inA || !inB) return {};
-        const WriteStops &a = *inA, &b = *inB;
+        const auto& [a, b] = m_all.stops;
+        // Before its first leader, a run has no outage, but its writes do not go through either.
+        const auto hasNotBegun = [](const ClusterView& view) { return !view.leader && view.commits.outages.empty(); };
+        if (std::ranges::any_of(m_all.views, hasNotBegun)) return {};
         if (a.present && b.present)
             return isApart(*a.present, *b.present) ? tr("Writes have been stalled for %1 in A and for %2 in B.")
-                                                         .arg(about(*a.present), about(*b.present))
+                                                         .arg(outageText(*a.present), outageText(*b.present))
                                                    : QString();
         if (a.present) return stoppedOnlyIn(0, *a.present, b);
         if (b.present) return stoppedOnlyIn(1, *b.present, a);
-        if (!isApart(a.total, b.total)) return {};
+        if (!isApart(a.length, b.length)) return {};
         const bool isSum = std::max(a.count, b.count) > 1;
         if (a.count == 0 || b.count == 0)
             return onlyIn(a.count == 0 ? 1 : 0,
                           isSum ? tr("Writes stalled for a total of %1 in %2, but not in %3.")
                                 : tr("Writes stalled for %1 in %2, but not in %3."),
-                          about(a.total + b.total));
+                          outageText(a.length + b.length));
         return (isSum ? tr("Writes stalled for a total of %1 in A and %2 in B.")
                       : tr("Writes stalled for %1 in A and for %2 in B."))
-            .arg(about(a.total), about(b.total));
+            .arg(outageText(a.length), outageText(b.length));
     }
 
-    static QString stoppedOnlyIn(std::size_t side, SimTime lasted, const WriteStops& other) {
+    static QString stoppedOnlyIn(std::size_t side, SimTime lasted, const OutageTotal& other) {
         if (lasted < msec(1))
             return onlyIn(side, tr("Writes have just stalled in %1, but they are going through in %2."));
         if (other.count != 1)
             return onlyIn(side, tr("Writes have been stalled for %1 in %2, but they are going through in %3."),
-                          about(lasted));
+                          outageText(lasted));
         return onlyIn(side, tr("Writes have been stalled for %1 in %3, but in %4 they resumed after %2."),
-                      about(lasted), about(other.total));
+                      outageText(lasted), outageText(other.length));
     }
 
     // A leader that is frozen or cut off still has its role, but "leads" would mislead.

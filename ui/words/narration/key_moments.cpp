@@ -2,7 +2,8 @@
 #include "ui/words/narration/key_moments.h"
 
 #include "engine/core/base/event_traits.h"
-#include "engine/simulator/lab/milestone.h"
+#include "engine/real_ensemble/observed/observed_events.h"
+#include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
@@ -68,21 +69,17 @@ bool LookupNews::isNews(const Event& e, const Trace& trace) {
 }
 
 bool KeyMomentFinder::followCalls(const Event& e) {
-    const std::pair call(e.actor.value, fields::Call{e}.xid());
-    if (e.kind == EventKind::ClientReply) return m_open.calls.erase(call) > 0;
+    if (e.kind == EventKind::ClientReply) return m_open.calls.erase({e.actor.value, fields::Call{e}.xid()}) > 0;
     if (!isCommandedCall(m_trace, e)) return false;
-    m_open.calls.insert(call);
+    m_open.calls.emplace(e.actor.value, fields::Call{e}.xid());
     return true;
 }
 
 std::optional<Weight> KeyMomentFinder::weigh(const Event& e) {
-    if (const std::optional<Weight> turn = weighTurn(e)) {
-        m_details.clear();
-        return turn;
-    }
+    if (const std::optional<Weight> turn = weighTurn(e)) return turn;
     if (isNewsForEachClient(e)) return Weight::Call;
-    const bool isDetail = e.kind != EventKind::ClientReply && m_trace.has(e.id) && isMilestone(m_trace, e.id);
-    return isDetail && !repeatsEarlierChunk(e) ? std::optional(Weight::Detail) : std::nullopt;
+    const bool isStep = m_trace.observedSince() ? real::endsStep(StepSize::Milestone, e) : m_trace.isKeyMoment(e.id);
+    return isStep && e.kind != EventKind::ClientReply ? std::optional(Weight::Detail) : std::nullopt;
 }
 
 std::optional<Weight> KeyMomentFinder::weighTurn(const Event& e) {
@@ -101,12 +98,6 @@ bool KeyMomentFinder::isOutcome(const Event& e) {
         return std::exchange(m_list, version) != version;
     }
     return e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes || hasTrait(e.kind, trait::Outcome);
-}
-
-/// A milestone is news again with each chunk, so that a step has an end. A reader needs no commit of a load twice.
-bool KeyMomentFinder::repeatsEarlierChunk(const Event& e) {
-    const EventId chunk = e.id / static_cast<EventId>(EventChunk::kSize);
-    return m_details.try_emplace({e.kind, e.rule, e.actor.value}, chunk).first->second != chunk;
 }
 
 std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first, OpenCalls& open) {

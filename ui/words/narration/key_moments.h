@@ -17,7 +17,7 @@ struct KeyMoment {
     /// From the lightest to the weightiest.
     enum class Weight : std::uint8_t {
         Gap,         ///< it stands for moments that are not told
-        Detail,      ///< the first of its kind that a server does
+        Detail,      ///< a step of the servers, as StepTracker marks them
         Call,        ///< what a client does or learns
         Error,       ///< the error that a client is told, or its expired session
         UserAction,  ///< any other command
@@ -63,20 +63,17 @@ public:
     bool followCalls(const Event& e);
 
 private:
-    /// Of a moment after which every detail is news again.
+    /// Of an action, of what a client is told, and of an outcome.
     std::optional<KeyMoment::Weight> weighTurn(const Event& e);
     bool isOutcome(const Event& e);
-    bool repeatsEarlierChunk(const Event& e);
 
     const Trace& m_trace;
     OpenCalls& m_open;
     LookupNews m_lookups;
     Zxid m_list;  ///< the version that came into force last
-    std::map<std::tuple<EventKind, RuleId, std::int32_t>, EventId>
-        m_details;  ///< since the last turn, each with its chunk
 };
 
-/// From event `first` on, in order: every command, every answer to a commanded call, and the milestones between them.
+/// From event `first` on, in order: every command, every answer to a commanded call, and the steps between them.
 /// O(events that `open` has not seen).
 std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first, OpenCalls& open);
 

@@ -7,8 +7,6 @@
 
 #include <QCoreApplication>
 
-#include <algorithm>
-
 namespace zab {
 namespace {
 
@@ -25,9 +23,7 @@ public:
 }  // namespace
 
 void RunSummary::take(const Event& e, bool passes) {
-    if (!hasLeader()) m_withoutLeader += e.time - m_counted;
-    m_counted = e.time;
-    followLeaders(e);
+    if (e.kind == EventKind::LeaderEstablished) addLeader(e);
     if (hasTrait(e.kind, trait::Fault)) ++m_faults[e.kind];
     if (e.kind == EventKind::Violation) m_violations.try_emplace(m_trace.text(e.text), e.time);
     if (passes && e.kind == EventKind::ClientRequest) ++m_requests[e.actor.client()].sent;
@@ -35,28 +31,13 @@ void RunSummary::take(const Event& e, bool passes) {
         ++m_requests[e.actor.client()].failed;
 }
 
-void RunSummary::followLeaders(const Event& e) {
-    switch (e.kind) {
-        case EventKind::LeaderEstablished:
-            m_leading.insert(e.actor);
-            m_firstLeader = m_firstLeader.value_or(e.time);
-            if (++m_elections <= kMostLeadersListed)
-                m_leaders << SummaryText::tr("%1 (epoch %2, from %3)")
-                                 .arg(actorText(e.actor, m_trace), QString::number(fields::Established{e}.epoch()),
-                                      timeText(e.time, m_trace));
-            break;
-        case EventKind::ServerFrozen: m_frozen.insert(e.actor); break;
-        case EventKind::ServerThawed: m_frozen.erase(e.actor); break;
-        case EventKind::ServerCrashed:
-        case EventKind::ServerExited: m_frozen.erase(e.actor); [[fallthrough]];
-        case EventKind::StateChanged:
-        case EventKind::QuorumLost: m_leading.erase(e.actor); break;
-        default: break;
-    }
+void RunSummary::addLeader(const Event& e) {
+    m_firstLeader = m_firstLeader.value_or(e.time);
+    if (++m_elections > kMostLeadersListed) return;
+    m_leaders << SummaryText::tr("%1 (epoch %2, from %3)")
+                     .arg(actorText(e.actor, m_trace), QString::number(fields::Established{e}.epoch()),
+                          timeText(e.time, m_trace));
 }
-
-/// A frozen leader does not lead. One that is cut off does, until it notices.
-bool RunSummary::hasLeader() const { return !std::ranges::includes(m_frozen, m_leading); }
 
 QStringList RunSummary::requestLines() const {
     if (m_requests.empty()) return {SummaryText::tr("Requests: none")};
@@ -77,19 +58,19 @@ QStringList RunSummary::requestLines() const {
     return lines;
 }
 
-QStringList RunSummary::lines(SimTime end) const {
+QStringList RunSummary::lines(SimTime end, const CommitHistory& commits) const {
     QStringList leaders = m_leaders, faults, violations;
     if (m_elections > leaders.size()) leaders << SummaryText::tr("and %1 more").arg(m_elections - leaders.size());
     for (const auto& [kind, count] : m_faults) faults << SummaryText::counted(kindName(kind), QString::number(count));
     for (const auto& [property, time] : m_violations)
         violations << SummaryText::tr("%1 (at %2)").arg(QString::fromStdString(property), timeText(time, m_trace));
-    const QString without = durationText(hasLeader() ? m_withoutLeader : m_withoutLeader + (end - m_counted));
+    const QString without = durationText(m_firstLeader.value_or(end) + commits.outagesSince({}, end).length);
     return QStringList{SummaryText::tr("Duration: %1").arg(durationText(end)),
                        SummaryText::tr("Leaders: %1").arg(SummaryText::listOrNone(leaders)),
                        SummaryText::tr("Faults: %1").arg(SummaryText::listOrNone(faults)),
-                       m_firstLeader ? SummaryText::tr("Time without a leader: %1, including %2 at startup")
+                       m_firstLeader ? SummaryText::tr("Time without a working leader: %1, including %2 at startup")
                                            .arg(without, durationText(*m_firstLeader))
-                                     : SummaryText::tr("Time without a leader: %1").arg(without)} +
+                                     : SummaryText::tr("Time without a working leader: %1").arg(without)} +
            requestLines() + QStringList(SummaryText::tr("Violations: %1").arg(SummaryText::listOrNone(violations)));
 }
 

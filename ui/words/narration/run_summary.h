@@ -2,13 +2,13 @@
 // A whole run in a few lines: its leaders, faults, requests and violations.
 #pragma once
 
+#include "engine/simulator/facts/commit_history.h"
 #include "engine/simulator/trace/trace.h"
 
 #include <QStringList>
 
 #include <map>
 #include <optional>
-#include <set>
 
 namespace zab {
 
@@ -20,19 +20,16 @@ public:
     /// Every event, in order. Only a request that `passes` the filter counts.
     void take(const Event& e, bool passes);
     /// Leaders, faults and violations are those of the whole ensemble.
-    QStringList lines(SimTime end) const;
+    QStringList lines(SimTime end, const CommitHistory& commits) const;
 
 private:
     struct Requests {
         std::int64_t sent = 0, failed = 0;
     };
-    void followLeaders(const Event& e);
-    bool hasLeader() const;
+    void addLeader(const Event& e);
     QStringList requestLines() const;
 
     const Trace& m_trace;
-    std::set<ActorId> m_leading, m_frozen;
-    SimTime m_counted, m_withoutLeader;  ///< the time without a leader up to `m_counted`
     std::optional<SimTime> m_firstLeader;
     QStringList m_leaders;  ///< the first ones
     std::int64_t m_elections = 0;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One caption for a whole step: several servers or clients that did the same thing are named together.
-#include "engine/simulator/lab/milestone.h"
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/words/narration/narrator.h"
@@ -86,6 +85,8 @@ QString StepText::ofComparison() const {
             return e.rule == rule && fields::VoteOrder{e}.winner() == vote.candidate();
         });
     };
+    if (hasDecided(RuleId::WithoutVoteOrder))
+        return tr("%2 has the largest id, and only ids count here, so %1 switched to %2.").arg(m_who, m_candidate);
     if (hasDecided(RuleId::VoteHigherIdWins))
         return tr("Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.")
             .arg(m_who, m_candidate);
@@ -167,7 +168,7 @@ QString StepText::ofElection() const {
 
 QString StepText::ofWrite() const {
     const fields::Acks acks{{m_event}};
-    const QString write = zxid(acks.zxid());
+    const QString write = m_step.topic > StepTopic::Proposed ? zxid(acks.zxid()) : QString();
     switch (m_step.topic) {
         case StepTopic::Forwarded:
             return tr("%1 forwarded the request to the leader, %2.").arg(m_who, name(m_event.peer));

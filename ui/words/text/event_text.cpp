@@ -194,8 +194,9 @@ QString durationText(SimTime duration) {
 }
 
 QString outageText(SimTime length) {
-    if (length < sec(1)) return QCoreApplication::translate("Narration", "%1 ms").arg((length.us + 500) / 1000);
-    return QCoreApplication::translate("Narration", "%1 s").arg(static_cast<double>(length.us) / 1e6, 0, 'f', 1);
+    if (length < msec(1)) return QCoreApplication::translate("Narration", "less than 1 ms");
+    const std::int64_t unit = (length < sec(1) ? msec(1) : msec(100)).us;
+    return durationText(usec((length.us + unit / 2) / unit * unit));
 }
 
 QString timeText(SimTime time, RunClock zero) {

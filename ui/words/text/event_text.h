@@ -47,7 +47,7 @@ QString actorText(ActorId actor, const Trace& trace);
 inline QString actorText(ClientId client) { return actorText(client, MyIds()); }
 /// A duration with a fitting unit: "500 µs", "2 ms", "1.5 s".
 QString durationText(SimTime duration);
-/// The length of an outage, rounded alike in charts and captions: "214 ms", "3.8 s".
+/// A measured time, such as an outage, rounded alike wherever a class reads it: "214 ms", "3.8 s", "10 s".
 QString outageText(SimTime length);
 /// When time 0 was in a real ensemble, in ms after 1970.
 using RunClock = std::optional<std::int64_t>;

@@ -18,9 +18,10 @@ struct FaultText {
 };
 
 std::optional<FaultKind> injectedKindOf(const Event& e) {
+    if (e.kind != EventKind::FaultInjected) return {};
     const std::int64_t kind = fields::Injected{{e}}.fault();
     const bool isKnown = kind >= 0 && kind <= static_cast<std::int64_t>(FaultKind::ExpireAfter);
-    return e.kind == EventKind::FaultInjected && isKnown ? std::optional(static_cast<FaultKind>(kind)) : std::nullopt;
+    return isKnown ? std::optional(static_cast<FaultKind>(kind)) : std::nullopt;
 }
 
 QString injectedErrorOf(const Event& e) {

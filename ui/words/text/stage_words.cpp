@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/words/text/stage_words.h"
 
+#include "engine/simulator/lab/view_voting.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/text/event_text.h"
 
@@ -201,8 +202,10 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
     if (view.isReal() || server.life != ServerLife::Up || server.serving || server.resigning) return {};
     if (server.dataDirFull) return StageText::tr("disk full");
     const bool looks = server.state == ServerState::Looking;
-    const auto votes = [](const ServerView& s) { return s.life == ServerLife::Up && s.votes() && !s.serving; };
-    if (looks && std::ranges::count_if(view.servers, votes) >= server.needed) return {};   // they are enough to elect another leader
+    ServerIds free;
+    for (const ServerView& s : view.servers)
+        if (s.life == ServerLife::Up && s.votes() && !s.serving) free.push_back(s.id);
+    if (looks && isQuorumFor(view, server, free)) return {};   // they are enough to elect another leader
     const auto leader = std::ranges::find(view.servers, looks ? view.leader : server.leader, &ServerView::id);
     if (leader == view.servers.end() || leader->id == server.id) return {};
     const auto reaches = [&](ServerId other) {
@@ -216,10 +219,12 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
     if (leader->id != view.leader) return {};
     if (!server.knowsLeader) return StageText::tr("%1 not in zoo.cfg").arg(name);
     if (server.acceptedEpoch > view.epoch) return StageText::tr("promised epoch %1").arg(server.acceptedEpoch);
-    // It joins on the word of a quorum (§2.4). With weights or groups a count does not tell.
-    if (!looks || std::ranges::any_of(view.servers, [](const ServerView& s) { return s.votes() && (s.weight != 1 || s.group != 0); })) return {};
-    const auto heard = std::ranges::count_if(view.servers, [&](const ServerView& s) { return s.id != server.id && s.votes() && s.life == ServerLife::Up && reaches(s.id); });
-    return heard < server.needed ? StageText::tr("can reach %1, needs %2").arg(heard).arg(server.needed) : QString();
+        if (!looks) return {};
+    ServerIds heard;   // it joins on the word of a quorum (§2.4)
+    for (const ServerView& s : view.servers)
+        if (s.id != server.id && s.votes() && s.life == ServerLife::Up && reaches(s.id)) heard.push_back(s.id);
+    if (isQuorumFor(view, server, heard) || server.group != 0) return {};   // with groups, a count does not tell
+    return StageText::tr("can reach %1, needs %2").arg(heard.size()).arg(server.needed);
 }
 
 QString holdingWord(const std::string& path, const std::string& data) {

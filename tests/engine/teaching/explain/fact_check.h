@@ -230,6 +230,8 @@ private:
             case AboveByEpoch: return isForFirst && byEpoch();
             case AboveByZxid: return isForFirst && byZxid();
             case AboveById: return isForFirst && ownVote(actor(2)) == votedFor() && actor(1) > actor(2);
+            case OnlyIdsCount:
+                return isForFirst && actor(1) > actor(2) && !m_lab.world().config().variants.holds(Seal::VoteOrder);
             case JoinedLeader:
                 return is(K::LeaderElected, actor(1)) && server(1).leader == actor(2) &&
                        find(
