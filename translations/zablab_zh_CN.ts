@@ -355,608 +355,6 @@
     </message>
 </context>
 <context>
-    <name>Caption</name>
-    <message>
-        <source>One epoch had two leaders at the same time.</source>
-        <translation>两台服务器曾同时领导同一个 epoch。</translation>
-    </message>
-    <message>
-        <source>One epoch had two leaders.</source>
-        <translation>一个 epoch 有过两个 leader。</translation>
-    </message>
-    <message>
-        <source>Two servers&apos; histories diverged.</source>
-        <translation>两台服务器的历史出现了分歧。</translation>
-    </message>
-    <message>
-        <source>A server applied a write that no leader proposed.</source>
-        <translation>一台服务器上出现了谁也没发起过的写入。</translation>
-    </message>
-    <message>
-        <source>Two servers each applied a write that the other lacked.</source>
-        <translation>两台服务器各应用了一次对方没有的写入。</translation>
-    </message>
-    <message>
-        <source>Two servers disagreed about what came before a write.</source>
-        <translation>同一次写入之前的历史，两台服务器不一致。</translation>
-    </message>
-    <message>
-        <source>A server skipped a write or applied two out of order.</source>
-        <translation>一台服务器漏掉了写入，或颠倒了顺序。</translation>
-    </message>
-    <message>
-        <source>An old leader&apos;s write came after a new leader&apos;s.</source>
-        <translation>旧 leader 的写入排到了新 leader 的写入后面。</translation>
-    </message>
-    <message>
-        <source>A leader began serving while missing earlier writes.</source>
-        <translation>一个 leader 还缺旧的写入，就开始工作了。</translation>
-    </message>
-    <message>
-        <source>A follower&apos;s history differed from its leader&apos;s.</source>
-        <translation>一个 follower 的历史与它的 leader 出现了分歧。</translation>
-    </message>
-    <message>
-        <source>A new leader did not pick up where the old one left off.</source>
-        <translation>新 leader 没有接上旧 leader 的写入。</translation>
-    </message>
-    <message>
-        <source>A leader was missing a committed write.</source>
-        <translation>一个 leader 缺了一次已经完成的写入。</translation>
-    </message>
-    <message>
-        <source>A server had to discard a committed write.</source>
-        <translation>一台服务器被迫丢弃了已经完成的写入。</translation>
-    </message>
-    <message>
-        <source>Two clients held the same lock at once.</source>
-        <translation>两个客户端曾同时持有同一把锁。</translation>
-    </message>
-    <message>
-        <source>A later lock holder got a smaller fencing token.</source>
-        <translation>后来的锁持有者拿到了更小的令牌。</translation>
-    </message>
-    <message>
-        <source>A write from a former lock holder was accepted.</source>
-        <translation>旧的锁持有者仍然写入成功了。</translation>
-    </message>
-    <message>
-        <source>A write took effect before its request or after its reply.</source>
-        <translation>一次写入没有在调用与应答之间生效。</translation>
-    </message>
-    <message>
-        <source>A client got its replies in the wrong order.</source>
-        <translation>一个客户端收到应答的顺序错了。</translation>
-    </message>
-    <message>
-        <source>A client saw older data after newer data.</source>
-        <translation>一个客户端看到的数据倒退了。</translation>
-    </message>
-    <message>
-        <source>A client saw a change before being notified of it.</source>
-        <translation>一个客户端没收到通知，就先看到了变化。</translation>
-    </message>
-    <message>
-        <source>A one-shot watch fired twice.</source>
-        <translation>一次性监听通知了两次。</translation>
-    </message>
-    <message>
-        <source>A session ended without the leader closing it.</source>
-        <translation>一个会话没有经过 leader 就结束了。</translation>
-    </message>
-    <message>
-        <source>The same writes left two servers with different data.</source>
-        <translation>写入相同，两台服务器的数据却不同。</translation>
-    </message>
-    <message>
-        <source>A quorum was healthy, but no leader was elected.</source>
-        <translation>过半服务器正常，却没有选出 leader。</translation>
-    </message>
-    <message>
-        <source>A quorum was healthy, but a write was not committed.</source>
-        <translation>过半服务器正常，写入却没有完成。</translation>
-    </message>
-    <message>
-        <source>A quorum was healthy, but its data never converged.</source>
-        <translation>过半服务器正常，数据却仍不相同。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader, but %2 of %3 is not a majority.</source>
-        <translation>%1 只凭 %3中的 %2 台就当了 leader，其实没有过半。</translation>
-    </message>
-    <message>
-        <source>%1 is voting for %2, even though %2 has older data.</source>
-        <translation>%1 的数据比 %2 的新，却投给了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 counted a vote from an earlier round.</source>
-        <translation>%1 把较旧轮次的选票也算进去了。</translation>
-    </message>
-    <message>
-        <source>%1 forgot which epoch it promised.</source>
-        <translation>%1 忘了自己承诺过哪个 epoch。</translation>
-    </message>
-    <message>
-        <source>%1 is serving clients without synchronizing first.</source>
-        <translation>%1 还没同步数据，就开始应答了。</translation>
-    </message>
-    <message>
-        <source>%1 kept a write that its leader does not have.</source>
-        <translation>%1 留着 leader 没有的写入。</translation>
-    </message>
-    <message>
-        <source>A write was committed before an earlier one.</source>
-        <translation>后面的写入完成了，前面的还在等。</translation>
-    </message>
-    <message>
-        <source>A later packet overtook an earlier one.</source>
-        <translation>后发的数据包反而先到了。</translation>
-    </message>
-    <message>
-        <source>%1 was never told about a write.</source>
-        <translation>有一次写入没有发给 %1。</translation>
-    </message>
-    <message>
-        <source>%1 is serving clients before a quorum has synchronized.</source>
-        <translation>还没有过半服务器确认同步，%1 就开始应答了。</translation>
-    </message>
-    <message>
-        <source>%1 has lost its quorum but is not stepping down.</source>
-        <translation>%1 没有过半支持，却不退位。</translation>
-    </message>
-    <message>
-        <source>%1 is reading from %2 but has already seen newer data.</source>
-        <translation>%1 见过的数据比 %2 的新，却在 %2 上读取。</translation>
-    </message>
-    <message>
-        <source>%1 ended a session that is still alive on the leader.</source>
-        <translation>%1 结束了一个会话，它在 leader 上仍有效。</translation>
-    </message>
-    <message>
-        <source>%1 is exposing a write that is not committed yet.</source>
-        <translation>在 %1 上能读到一次还没完成的写入。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 disagree about which servers are voters.</source>
-        <translation>哪些服务器有投票权，%1 和 %2 的配置不一致。</translation>
-    </message>
-    <message>
-        <source>Two servers claim to be the leader. Only %1 has a quorum.</source>
-        <translation>两台服务器都以为自己是 leader，但只有 %1 得到过半支持。</translation>
-    </message>
-    <message>
-        <source>%2 servers claim to be the leader. Only %1 has a quorum.</source>
-        <translation>%2 台服务器都以为自己是 leader，但只有 %1 得到过半支持。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen and does not know that %2 is the leader.</source>
-        <translation>%1 被冻结了，不知道 leader 已换成 %2。</translation>
-    </message>
-    <message>
-        <source>Two servers claim to be the leader. Neither has a quorum.</source>
-        <translation>两台服务器都以为自己是 leader，但都没有过半支持。</translation>
-    </message>
-    <message>
-        <source>%1 servers claim to be the leader. None has a quorum.</source>
-        <translation>%1 台服务器都以为自己是 leader，但都没有过半支持。</translation>
-    </message>
-    <message>
-        <source>%1 thinks it is the leader but cannot commit its write.</source>
-        <translation>%1 以为自己是 leader，但这次写入没有过半确认。</translation>
-    </message>
-    <message>
-        <source>%1 thinks it is the leader, but it has no quorum.</source>
-        <translation>%1 以为自己是 leader，其实没有过半支持。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen. %2 are still following it.</source>
-        <translation>%1 被冻结了，%2 还在跟随它。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen. %2 is still following it.</source>
-        <translation>%1 被冻结了，%2 还在跟随它。</translation>
-    </message>
-    <message>
-        <source>%1 is down. %2 have not noticed yet.</source>
-        <translation>%1 已经停机，%2 还没有察觉。</translation>
-    </message>
-    <message>
-        <source>%1 is down. %2 has not noticed yet.</source>
-        <translation>%1 已经停机，%2 还没有察觉。</translation>
-    </message>
-    <message>
-        <source>%1 is no longer the leader. %2 have not noticed.</source>
-        <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
-    </message>
-    <message>
-        <source>%1 is no longer the leader. %2 has not noticed yet.</source>
-        <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
-    </message>
-    <message>
-        <source>%1 crashed. Without a leader, its session cannot expire.</source>
-        <translation>%1 已崩溃，但没有 leader，它的会话无法结束。</translation>
-    </message>
-    <message>
-        <source>No server is available. Clients are getting no replies.</source>
-        <translation>没有服务器在工作，客户端得不到应答。</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 are available. A quorum needs %3.</source>
-        <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 is available. A quorum needs %3.</source>
-        <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
-    </message>
-    <message>
-        <source>Too few servers are available to form a quorum.</source>
-        <translation>在工作的服务器未过半，选不出 leader。</translation>
-    </message>
-    <message>
-        <source>No side of the partition has the required %1 of %2.</source>
-        <translation>网络分区：%2中，哪一边都凑不齐 %1 台。</translation>
-    </message>
-    <message>
-        <source>The network is partitioned: no side has a quorum.</source>
-        <translation>网络分区：哪一边都未过半。</translation>
-    </message>
-    <message>
-        <source>%2 want to follow %1, but %1 is down.</source>
-        <translation>%2 想跟随 %1，但 %1 已停机。</translation>
-    </message>
-    <message>
-        <source>%2 wants to follow %1, but %1 is down.</source>
-        <translation>%2 想跟随 %1，但 %1 已停机。</translation>
-    </message>
-    <message>
-        <source>%2 want to follow %1, but %1 is frozen.</source>
-        <translation>%2 想跟随 %1，但 %1 被冻结了。</translation>
-    </message>
-    <message>
-        <source>%2 wants to follow %1, but %1 is frozen.</source>
-        <translation>%2 想跟随 %1，但 %1 被冻结了。</translation>
-    </message>
-    <message>
-        <source>%2 want to follow %1 but cannot reach it.</source>
-        <translation>%2 想跟随 %1，却连不上它。</translation>
-    </message>
-    <message>
-        <source>%2 wants to follow %1 but cannot reach it.</source>
-        <translation>%2 想跟随 %1，却连不上它。</translation>
-    </message>
-    <message>
-        <source>%1 was elected but does not have enough followers.</source>
-        <translation>%1 当选了，但跟随它的服务器不够多。</translation>
-    </message>
-    <message>
-        <source>No votes are in flight. The servers are waiting to retry.</source>
-        <translation>目前没有选票在途中，服务器稍后会重发。</translation>
-    </message>
-    <message>
-        <source>%1 are looking for a leader.</source>
-        <translation>%1 正在寻找 leader。</translation>
-    </message>
-    <message>
-        <source>%1 is looking for a leader.</source>
-        <translation>%1 正在寻找 leader。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both think they hold the lock. Only %2 does.</source>
-        <translation>%1 和 %2 都以为自己持有锁，其实只有 %2 持有。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 both think they won the election. Only %2 did.</source>
-        <translation>%1 和 %2 都以为自己当选了，其实只有 %2 当选。</translation>
-    </message>
-    <message>
-        <source>%1 crashed but still holds the lock.</source>
-        <translation>%1 已崩溃，锁却还在它手里。</translation>
-    </message>
-    <message>
-        <source>%1 crashed but is still the elected client.</source>
-        <translation>%1 已崩溃，却仍是当选的客户端。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen while holding the lock. %2 has to wait.</source>
-        <translation>%1 持有锁却被冻结了，%2 只好等。</translation>
-    </message>
-    <message>
-        <source>%1, the elected client, is frozen. %2 has to wait.</source>
-        <translation>%1 是当选的客户端，却被冻结了，%2 只能等待。</translation>
-    </message>
-    <message>
-        <source>%1 does not know whether it still holds the lock.</source>
-        <translation>%1 不知道锁还是不是自己的。</translation>
-    </message>
-    <message>
-        <source>%1 does not know whether it is still the elected client.</source>
-        <translation>%1 不知道自己是否仍是当选的客户端。</translation>
-    </message>
-    <message>
-        <source>%1 cannot write: its disk is full.</source>
-        <translation>%1 的磁盘满了，写不进去。</translation>
-    </message>
-    <message>
-        <source>A write is waiting for %1&apos;s slow disk.</source>
-        <translation>有一次写入在等 %1 的慢磁盘。</translation>
-    </message>
-    <message>
-        <source>A write is waiting because %1 have slow disks.</source>
-        <translation>%1 的磁盘都很慢，有一次写入只好等。</translation>
-    </message>
-    <message>
-        <source>A write is waiting for an ACK from %1.</source>
-        <translation>有一次写入在等 %1 的 ACK。</translation>
-    </message>
-    <message>
-        <source>A write is waiting for ACKs: %1 so far, %2 needed.</source>
-        <translation>有一次写入在等 ACK：已有 %1 个，需要 %2 个。</translation>
-    </message>
-    <message>
-        <source>%1 got no reply, but its write went through.</source>
-        <translation>%1 没有收到应答，但它的写入已经执行。</translation>
-    </message>
-    <message>
-        <source>%1 does not know whether its write went through.</source>
-        <translation>%1 不知道自己的写入有没有执行。</translation>
-    </message>
-    <message>
-        <source>%1 has a write that the leader, %2, does not have.</source>
-        <translation>%1 上有一次写入，leader %2 却没有。</translation>
-    </message>
-    <message>
-        <source>%2 is rejecting %1 because %1 has seen newer data.</source>
-        <translation>%1 见过的数据比 %2 的新，%2 拒绝它的连接。</translation>
-    </message>
-    <message>
-        <source>%1 is getting replies from Eureka but not from ZooKeeper.</source>
-        <translation>Eureka 应答了 %1，ZooKeeper 没有。</translation>
-    </message>
-    <message>
-        <source>Eureka still lists %1, which is gone.</source>
-        <translation>%1 已经不在了，Eureka 还列着它。</translation>
-    </message>
-    <message>
-        <source>%2 changed, but %1&apos;s watch notification has not arrived.</source>
-        <translation>%2 已经变了，%1 在监听它，却还没有收到通知。</translation>
-    </message>
-    <message>
-        <source>%1 is still serving clients, but its data is stale.</source>
-        <translation>%1 还在应答客户端，但它的数据是旧的。</translation>
-    </message>
-    <message>
-        <source>%1 cannot start: one of its log entries is corrupt.</source>
-        <translation>%1 无法启动：磁盘上有一条记录损坏。</translation>
-    </message>
-    <message>
-        <source>%1 cannot start: some of its data is missing.</source>
-        <translation>%1 无法启动：磁盘上的数据不完整。</translation>
-    </message>
-    <message>
-        <source>%1 cannot start: the data on its disk is inconsistent.</source>
-        <translation>%1 无法启动：磁盘上的数据自相矛盾。</translation>
-    </message>
-    <message>
-        <source>%1 cannot start: its zoo.cfg is invalid.</source>
-        <translation>%1 无法启动：它的 zoo.cfg 有误。</translation>
-    </message>
-    <message>
-        <source>%1 shut down because its disk is full.</source>
-        <translation>%1 的磁盘满了，它已自行退出。</translation>
-    </message>
-    <message>
-        <source>%1 shut down after an error.</source>
-        <translation>%1 出错后自行退出了。</translation>
-    </message>
-    <message>
-        <source>%1 is receiving a full snapshot from %2.</source>
-        <translation>%1 正在从 %2 全量同步数据。</translation>
-    </message>
-    <message>
-        <source>%1 has to discard a write that %2 does not have.</source>
-        <translation>%1 必须丢弃 %2 没有的写入。</translation>
-    </message>
-    <message>
-        <source>%1 is catching up on the writes it missed.</source>
-        <translation>%1 正在补上错过的写入。</translation>
-    </message>
-    <message>
-        <source>%1 cannot join: its link to the leader, %2, is cut.</source>
-        <translation>%1 无法加入：它到 leader %2 的链路断了。</translation>
-    </message>
-    <message>
-        <source>%1 cannot join: it cannot reach enough servers.</source>
-        <translation>%1 没有加入：它能连上的服务器太少。</translation>
-    </message>
-    <message>
-        <source>%1 are cut off from %2 and have not noticed.</source>
-        <translation>%1 与 leader %2 断开了，自己还没察觉。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the leader, %2, and has not noticed.</source>
-        <translation>%1 与 leader %2 断开了，自己还没察觉。</translation>
-    </message>
-    <message>
-        <source>%1 cannot find a server that responds.</source>
-        <translation>%1 找不到能应答的服务器。</translation>
-    </message>
-    <message>
-        <source>%1 are cut off. The rest keep running.</source>
-        <translation>%1 被隔开了，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off. The rest keep running.</source>
-        <translation>%1 被隔开了，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>%1 are cut off. A quorum remains.</source>
-        <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off. A quorum remains.</source>
-        <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
-    </message>
-    <message>
-        <source>%1 are not serving yet. %2 is the leader.</source>
-        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
-    </message>
-    <message>
-        <source>%1 is not serving clients yet. %2 is the leader.</source>
-        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
-    </message>
-    <message>
-        <source>%1 does not know yet that its session has ended.</source>
-        <translation>%1 的会话已经结束，它自己还不知道。</translation>
-    </message>
-    <message>
-        <source>%1 crashed, but its znode %2 is still there.</source>
-        <translation>%1 已崩溃，但它的 znode %2 还在。</translation>
-    </message>
-    <message>
-        <source>%1 crashed, but its session is still alive.</source>
-        <translation>%1 已崩溃，但它的会话还在。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen, but its session is still alive.</source>
-        <translation>%1 被冻结了，但它的会话还在。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off, but its session is still alive.</source>
-        <translation>%1 的网络断了，但它的会话还在。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off from its server, %2, and has not noticed.</source>
-        <translation>%1 与它的服务器 %2 断开了，自己还没察觉。</translation>
-    </message>
-    <message>
-        <source>%1 is busy in a callback. %2 more events are waiting.</source>
-        <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
-    </message>
-    <message>
-        <source>%1 is busy in a callback. %2 more event is waiting.</source>
-        <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
-    </message>
-    <message>
-        <source>The write is committed but is not on %1&apos;s disk yet.</source>
-        <translation>%1 还在写盘，但这次写入已经完成。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s disk confirmed a write that it did not store.</source>
-        <translation>%1 的磁盘谎称已经写入，其实没有落盘。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 are up. One more failure means no quorum.</source>
-        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 is up. One more failure means no quorum.</source>
-        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
-    </message>
-    <message>
-        <source>%1 are down. The rest keep running.</source>
-        <translation>%1 停机了，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>%1 is down. The rest keep running.</source>
-        <translation>%1 停机了，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>%1 are frozen. The rest keep running.</source>
-        <translation>%1 被冻结了，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen. The rest keep running.</source>
-        <translation>%1 被冻结了，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>%1 are unavailable. The rest keep running.</source>
-        <translation>%1 已停止工作，其他服务器照常工作。</translation>
-    </message>
-    <message>
-        <source>Link %1-%2 is cut, but both ends can reach the leader, %3.</source>
-        <translation>%1 和 %2 之间的链路断了，但都连得上 leader %3。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s disk is full, but no write is waiting for it.</source>
-        <translation>%1 的磁盘满了，不过眼下没有写入在等它。</translation>
-    </message>
-    <message>
-        <source>%1 have slow disks, but no write is waiting.</source>
-        <translation>%1 的磁盘很慢，不过眼下没有写入在等。</translation>
-    </message>
-    <message>
-        <source>%1 has a slow disk, but no write is waiting.</source>
-        <translation>%1 的磁盘很慢，不过眼下没有写入在等。</translation>
-    </message>
-    <message>
-        <source>Link %1-%2 is slow, but no write is waiting.</source>
-        <translation>链路 %1-%2 很慢，不过眼下没有写入在等。</translation>
-    </message>
-    <message>
-        <source>Link %1-%2 is dropping packets, but no write is waiting.</source>
-        <translation>链路 %1-%2 会丢包，不过眼下没有写入在等。</translation>
-    </message>
-    <message>
-        <source>All %1 servers have the same data. %2 is the leader.</source>
-        <translation>%1 台服务器的数据完全相同，%2 是 leader。</translation>
-    </message>
-    <message>
-        <source>%1 is the only server, so it is a single point of failure.</source>
-        <translation>只有 %1 一台服务器，它一停机，客户端就得不到应答。</translation>
-    </message>
-    <message>
-        <source>%1 acknowledged a write that is not on its disk.</source>
-        <translation>写入还没落盘，%1 就确认了。</translation>
-    </message>
-    <message>
-        <source>%1 are refusing new client connections.</source>
-        <translation>%1 正在拒绝新的客户端连接。</translation>
-    </message>
-    <message>
-        <source>%1 is refusing new client connections.</source>
-        <translation>%1 正在拒绝新的客户端连接。</translation>
-    </message>
-    <message>
-        <source>Every packet to or from %1 is delayed by %2 ms.</source>
-        <translation>%1 收发的每个数据包都被延迟 %2 毫秒。</translation>
-    </message>
-</context>
-<context>
-    <name>CaptionName</name>
-    <message>
-        <source>%1 servers</source>
-        <translation>%1 台服务器</translation>
-    </message>
-    <message>
-        <source>%1 voters</source>
-        <translation>%1 台投票服务器</translation>
-    </message>
-    <message>
-        <source>%1 or %2</source>
-        <translation>%1 或 %2</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>%1, %2, or %3</source>
-        <translation>%1、%2 或 %3</translation>
-    </message>
-    <message>
-        <source>%1, %2, and %3</source>
-        <translation>%1、%2 和 %3</translation>
-    </message>
-    <message>
-        <source>one of %1 servers</source>
-        <translation>%1 台服务器之一</translation>
-    </message>
-    <message>
-        <source>%1 Rule disabled: %2</source>
-        <translation>%1已关闭规则：%2</translation>
-    </message>
-</context>
-<context>
     <name>ChartText</name>
     <message>
         <source>%1 exited</source>
@@ -16681,6 +16079,10 @@ Screenshots: %1, saved in %2</source>
         <source>the ensemble</source>
         <translation>集群</translation>
     </message>
+    <message>
+        <source>less than 1 ms</source>
+        <translation>不到 1 ms</translation>
+    </message>
 </context>
 <context>
     <name>ObservedText</name>
@@ -21109,22 +20511,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 没有收到应答，而是得到了 CONNECTIONLOSS。</translation>
     </message>
     <message>
-        <source>%1 servers</source>
-        <translation>%1 台服务器</translation>
-    </message>
-    <message>
-        <source>%1 clients</source>
-        <translation>%1 个客户端</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>%1, and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
         <source>%1 counted the votes for %2: %3 so far, %4 needed.</source>
         <translation>%1 统计了 %2 的票数：已有 %3 票，需要 %4 票。</translation>
     </message>
@@ -21135,6 +20521,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%2&apos;s zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2.</source>
         <translation>%2 的 zxid（%3）标志着它的 epoch 的起点，而且最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2 has the largest id, and only ids count here, so %1 switched to %2.</source>
+        <translation>这里只比较 myid，而 %2 的 myid 最大，所以 %1 改投 %2。</translation>
     </message>
 </context>
 <context>
@@ -21184,14 +20574,6 @@ Screenshots: %1, saved in %2</source>
         <translation>故障：%1</translation>
     </message>
     <message>
-        <source>Time without a leader: %1, including %2 at startup</source>
-        <translation>没有 leader 的时间：%1，其中启动时 %2</translation>
-    </message>
-    <message>
-        <source>Time without a leader: %1</source>
-        <translation>没有 leader 的时间：%1</translation>
-    </message>
-    <message>
         <source>Violations: %1</source>
         <translation>被违反的性质：%1</translation>
     </message>
@@ -21202,6 +20584,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 (%2 more like this)</source>
         <translation>%1（另有 %2 次类似事件）</translation>
+    </message>
+    <message>
+        <source>Time without a working leader: %1, including %2 at startup</source>
+        <translation>没有可用 leader 的时间：%1，其中启动时 %2</translation>
+    </message>
+    <message>
+        <source>Time without a working leader: %1</source>
+        <translation>没有可用 leader 的时间：%1</translation>
     </message>
 </context>
 <context>
@@ -23272,6 +22662,566 @@ Screenshots: %1, saved in %2</source>
         <source>%2 serves clients, with no change of its role.</source>
         <translation>%2 为客户端服务，角色不变。</translation>
     </message>
+    <message>
+        <source>One epoch had two leaders at the same time.</source>
+        <translation>两台服务器曾同时领导同一个 epoch。</translation>
+    </message>
+    <message>
+        <source>One epoch had two leaders.</source>
+        <translation>一个 epoch 有过两个 leader。</translation>
+    </message>
+    <message>
+        <source>Two servers&apos; histories diverged.</source>
+        <translation>两台服务器的历史出现了分歧。</translation>
+    </message>
+    <message>
+        <source>A server applied a write that no leader proposed.</source>
+        <translation>一台服务器上出现了谁也没发起过的写入。</translation>
+    </message>
+    <message>
+        <source>Two servers each applied a write that the other lacked.</source>
+        <translation>两台服务器各应用了一次对方没有的写入。</translation>
+    </message>
+    <message>
+        <source>Two servers disagreed about what came before a write.</source>
+        <translation>同一次写入之前的历史，两台服务器不一致。</translation>
+    </message>
+    <message>
+        <source>A server skipped a write or applied two out of order.</source>
+        <translation>一台服务器漏掉了写入，或颠倒了顺序。</translation>
+    </message>
+    <message>
+        <source>An old leader&apos;s write came after a new leader&apos;s.</source>
+        <translation>旧 leader 的写入排到了新 leader 的写入后面。</translation>
+    </message>
+    <message>
+        <source>A leader began serving while missing earlier writes.</source>
+        <translation>一个 leader 还缺旧的写入，就开始工作了。</translation>
+    </message>
+    <message>
+        <source>A follower&apos;s history differed from its leader&apos;s.</source>
+        <translation>一个 follower 的历史与它的 leader 出现了分歧。</translation>
+    </message>
+    <message>
+        <source>A new leader did not pick up where the old one left off.</source>
+        <translation>新 leader 没有接上旧 leader 的写入。</translation>
+    </message>
+    <message>
+        <source>A leader was missing a committed write.</source>
+        <translation>一个 leader 缺了一次已经完成的写入。</translation>
+    </message>
+    <message>
+        <source>A server had to discard a committed write.</source>
+        <translation>一台服务器被迫丢弃了已经完成的写入。</translation>
+    </message>
+    <message>
+        <source>Two clients held the same lock at once.</source>
+        <translation>两个客户端曾同时持有同一把锁。</translation>
+    </message>
+    <message>
+        <source>A later lock holder got a smaller fencing token.</source>
+        <translation>后来的锁持有者拿到了更小的令牌。</translation>
+    </message>
+    <message>
+        <source>A write from a former lock holder was accepted.</source>
+        <translation>旧的锁持有者仍然写入成功了。</translation>
+    </message>
+    <message>
+        <source>A write took effect before its request or after its reply.</source>
+        <translation>一次写入没有在调用与应答之间生效。</translation>
+    </message>
+    <message>
+        <source>A client got its replies in the wrong order.</source>
+        <translation>一个客户端收到应答的顺序错了。</translation>
+    </message>
+    <message>
+        <source>A client saw older data after newer data.</source>
+        <translation>一个客户端看到的数据倒退了。</translation>
+    </message>
+    <message>
+        <source>A client saw a change before being notified of it.</source>
+        <translation>一个客户端没收到通知，就先看到了变化。</translation>
+    </message>
+    <message>
+        <source>A one-shot watch fired twice.</source>
+        <translation>一次性监听通知了两次。</translation>
+    </message>
+    <message>
+        <source>A session ended without the leader closing it.</source>
+        <translation>一个会话没有经过 leader 就结束了。</translation>
+    </message>
+    <message>
+        <source>The same writes left two servers with different data.</source>
+        <translation>写入相同，两台服务器的数据却不同。</translation>
+    </message>
+    <message>
+        <source>A quorum was healthy, but no leader was elected.</source>
+        <translation>过半服务器正常，却没有选出 leader。</translation>
+    </message>
+    <message>
+        <source>A quorum was healthy, but a write was not committed.</source>
+        <translation>过半服务器正常，写入却没有完成。</translation>
+    </message>
+    <message>
+        <source>A quorum was healthy, but its data never converged.</source>
+        <translation>过半服务器正常，数据却仍不相同。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, but %2 of %3 is not a majority.</source>
+        <translation>%1 只凭 %3中的 %2 台就当了 leader，其实没有过半。</translation>
+    </message>
+    <message>
+        <source>%1 is voting for %2, even though %2 has older data.</source>
+        <translation>%1 的数据比 %2 的新，却投给了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 counted a vote from an earlier round.</source>
+        <translation>%1 把较旧轮次的选票也算进去了。</translation>
+    </message>
+    <message>
+        <source>%1 acknowledged a write that is not on its disk.</source>
+        <translation>写入还没落盘，%1 就确认了。</translation>
+    </message>
+    <message>
+        <source>%1 forgot which epoch it promised.</source>
+        <translation>%1 忘了自己承诺过哪个 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 is serving clients without synchronizing first.</source>
+        <translation>%1 还没同步数据，就开始应答了。</translation>
+    </message>
+    <message>
+        <source>%1 kept a write that its leader does not have.</source>
+        <translation>%1 留着 leader 没有的写入。</translation>
+    </message>
+    <message>
+        <source>A write was committed before an earlier one.</source>
+        <translation>后面的写入完成了，前面的还在等。</translation>
+    </message>
+    <message>
+        <source>A later packet overtook an earlier one.</source>
+        <translation>后发的数据包反而先到了。</translation>
+    </message>
+    <message>
+        <source>%1 was never told about a write.</source>
+        <translation>有一次写入没有发给 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is serving clients before a quorum has synchronized.</source>
+        <translation>还没有过半服务器确认同步，%1 就开始应答了。</translation>
+    </message>
+    <message>
+        <source>%1 has lost its quorum but is not stepping down.</source>
+        <translation>%1 没有过半支持，却不退位。</translation>
+    </message>
+    <message>
+        <source>%1 is reading from %2 but has already seen newer data.</source>
+        <translation>%1 见过的数据比 %2 的新，却在 %2 上读取。</translation>
+    </message>
+    <message>
+        <source>%1 ended a session that is still alive on the leader.</source>
+        <translation>%1 结束了一个会话，它在 leader 上仍有效。</translation>
+    </message>
+    <message>
+        <source>%1 is exposing a write that is not committed yet.</source>
+        <translation>在 %1 上能读到一次还没完成的写入。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 disagree about which servers are voters.</source>
+        <translation>哪些服务器有投票权，%1 和 %2 的配置不一致。</translation>
+    </message>
+    <message>
+        <source>Two servers claim to be the leader. Only %1 has a quorum.</source>
+        <translation>两台服务器都以为自己是 leader，但只有 %1 得到过半支持。</translation>
+    </message>
+    <message>
+        <source>%2 servers claim to be the leader. Only %1 has a quorum.</source>
+        <translation>%2 台服务器都以为自己是 leader，但只有 %1 得到过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen and does not know that %2 is the leader.</source>
+        <translation>%1 被冻结了，不知道 leader 已换成 %2。</translation>
+    </message>
+    <message>
+        <source>Two servers claim to be the leader. Neither has a quorum.</source>
+        <translation>两台服务器都以为自己是 leader，但都没有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 servers claim to be the leader. None has a quorum.</source>
+        <translation>%1 台服务器都以为自己是 leader，但都没有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 thinks it is the leader but cannot commit its write.</source>
+        <translation>%1 以为自己是 leader，但这次写入没有过半确认。</translation>
+    </message>
+    <message>
+        <source>%1 thinks it is the leader, but it has no quorum.</source>
+        <translation>%1 以为自己是 leader，其实没有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. %2 are still following it.</source>
+        <translation>%1 被冻结了，%2 还在跟随它。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. %2 is still following it.</source>
+        <translation>%1 被冻结了，%2 还在跟随它。</translation>
+    </message>
+    <message>
+        <source>%1 is down. %2 have not noticed yet.</source>
+        <translation>%1 已经停机，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 is down. %2 has not noticed yet.</source>
+        <translation>%1 已经停机，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader. %2 have not noticed.</source>
+        <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader. %2 has not noticed yet.</source>
+        <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 crashed. Without a leader, its session cannot expire.</source>
+        <translation>%1 已崩溃，但没有 leader，它的会话无法结束。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 are available. A quorum needs %3.</source>
+        <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 is available. A quorum needs %3.</source>
+        <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>Too few servers are available to form a quorum.</source>
+        <translation>在工作的服务器未过半，选不出 leader。</translation>
+    </message>
+    <message>
+        <source>No side of the partition has the required %1 of %2.</source>
+        <translation>网络分区：%2中，哪一边都凑不齐 %1 台。</translation>
+    </message>
+    <message>
+        <source>The network is partitioned: no side has a quorum.</source>
+        <translation>网络分区：哪一边都未过半。</translation>
+    </message>
+    <message>
+        <source>%2 want to follow %1, but %1 is down.</source>
+        <translation>%2 想跟随 %1，但 %1 已停机。</translation>
+    </message>
+    <message>
+        <source>%2 wants to follow %1, but %1 is down.</source>
+        <translation>%2 想跟随 %1，但 %1 已停机。</translation>
+    </message>
+    <message>
+        <source>%2 want to follow %1, but %1 is frozen.</source>
+        <translation>%2 想跟随 %1，但 %1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%2 wants to follow %1, but %1 is frozen.</source>
+        <translation>%2 想跟随 %1，但 %1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%2 want to follow %1 but cannot reach it.</source>
+        <translation>%2 想跟随 %1，却连不上它。</translation>
+    </message>
+    <message>
+        <source>%2 wants to follow %1 but cannot reach it.</source>
+        <translation>%2 想跟随 %1，却连不上它。</translation>
+    </message>
+    <message>
+        <source>%1 was elected but does not have enough followers.</source>
+        <translation>%1 当选了，但跟随它的服务器不够多。</translation>
+    </message>
+    <message>
+        <source>No votes are in flight. The servers are waiting to retry.</source>
+        <translation>目前没有选票在途中，服务器稍后会重发。</translation>
+    </message>
+    <message>
+        <source>%1 are looking for a leader.</source>
+        <translation>%1 正在寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 is looking for a leader.</source>
+        <translation>%1 正在寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both think they hold the lock. Only %2 does.</source>
+        <translation>%1 和 %2 都以为自己持有锁，其实只有 %2 持有。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both think they won the election. Only %2 did.</source>
+        <translation>%1 和 %2 都以为自己当选了，其实只有 %2 当选。</translation>
+    </message>
+    <message>
+        <source>%1 crashed but still holds the lock.</source>
+        <translation>%1 已崩溃，锁却还在它手里。</translation>
+    </message>
+    <message>
+        <source>%1 crashed but is still the elected client.</source>
+        <translation>%1 已崩溃，却仍是当选的客户端。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen while holding the lock. %2 has to wait.</source>
+        <translation>%1 持有锁却被冻结了，%2 只好等。</translation>
+    </message>
+    <message>
+        <source>%1, the elected client, is frozen. %2 has to wait.</source>
+        <translation>%1 是当选的客户端，却被冻结了，%2 只能等待。</translation>
+    </message>
+    <message>
+        <source>%1 does not know whether it still holds the lock.</source>
+        <translation>%1 不知道锁还是不是自己的。</translation>
+    </message>
+    <message>
+        <source>%1 does not know whether it is still the elected client.</source>
+        <translation>%1 不知道自己是否仍是当选的客户端。</translation>
+    </message>
+    <message>
+        <source>%1 cannot write: its disk is full.</source>
+        <translation>%1 的磁盘满了，写不进去。</translation>
+    </message>
+    <message>
+        <source>A write is waiting for %1&apos;s slow disk.</source>
+        <translation>有一次写入在等 %1 的慢磁盘。</translation>
+    </message>
+    <message>
+        <source>A write is waiting because %1 have slow disks.</source>
+        <translation>%1 的磁盘都很慢，有一次写入只好等。</translation>
+    </message>
+    <message>
+        <source>A write is waiting for an ACK from %1.</source>
+        <translation>有一次写入在等 %1 的 ACK。</translation>
+    </message>
+    <message>
+        <source>A write is waiting for ACKs: %1 so far, %2 needed.</source>
+        <translation>有一次写入在等 ACK：已有 %1 个，需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 got no reply, but its write went through.</source>
+        <translation>%1 没有收到应答，但它的写入已经执行。</translation>
+    </message>
+    <message>
+        <source>%1 does not know whether its write went through.</source>
+        <translation>%1 不知道自己的写入有没有执行。</translation>
+    </message>
+    <message>
+        <source>%1 has a write that the leader, %2, does not have.</source>
+        <translation>%1 上有一次写入，leader %2 却没有。</translation>
+    </message>
+    <message>
+        <source>%2 is rejecting %1 because %1 has seen newer data.</source>
+        <translation>%1 见过的数据比 %2 的新，%2 拒绝它的连接。</translation>
+    </message>
+    <message>
+        <source>%1 is getting replies from Eureka but not from ZooKeeper.</source>
+        <translation>Eureka 应答了 %1，ZooKeeper 没有。</translation>
+    </message>
+    <message>
+        <source>Eureka still lists %1, which is gone.</source>
+        <translation>%1 已经不在了，Eureka 还列着它。</translation>
+    </message>
+    <message>
+        <source>%2 changed, but %1&apos;s watch notification has not arrived.</source>
+        <translation>%2 已经变了，%1 在监听它，却还没有收到通知。</translation>
+    </message>
+    <message>
+        <source>%1 is still serving clients, but its data is stale.</source>
+        <translation>%1 还在应答客户端，但它的数据是旧的。</translation>
+    </message>
+    <message>
+        <source>%1 cannot start: one of its log entries is corrupt.</source>
+        <translation>%1 无法启动：磁盘上有一条记录损坏。</translation>
+    </message>
+    <message>
+        <source>%1 cannot start: some of its data is missing.</source>
+        <translation>%1 无法启动：磁盘上的数据不完整。</translation>
+    </message>
+    <message>
+        <source>%1 cannot start: the data on its disk is inconsistent.</source>
+        <translation>%1 无法启动：磁盘上的数据自相矛盾。</translation>
+    </message>
+    <message>
+        <source>%1 cannot start: its zoo.cfg is invalid.</source>
+        <translation>%1 无法启动：它的 zoo.cfg 有误。</translation>
+    </message>
+    <message>
+        <source>%1 shut down because its disk is full.</source>
+        <translation>%1 的磁盘满了，它已自行退出。</translation>
+    </message>
+    <message>
+        <source>%1 is receiving a full snapshot from %2.</source>
+        <translation>%1 正在从 %2 全量同步数据。</translation>
+    </message>
+    <message>
+        <source>%1 has to discard a write that %2 does not have.</source>
+        <translation>%1 必须丢弃 %2 没有的写入。</translation>
+    </message>
+    <message>
+        <source>%1 is catching up on the writes it missed.</source>
+        <translation>%1 正在补上错过的写入。</translation>
+    </message>
+    <message>
+        <source>%1 cannot join: its link to the leader, %2, is cut.</source>
+        <translation>%1 无法加入：它到 leader %2 的链路断了。</translation>
+    </message>
+    <message>
+        <source>%1 cannot join: it cannot reach enough servers.</source>
+        <translation>%1 没有加入：它能连上的服务器太少。</translation>
+    </message>
+    <message>
+        <source>%1 are cut off from %2 and have not noticed.</source>
+        <translation>%1 与 leader %2 断开了，自己还没察觉。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the leader, %2, and has not noticed.</source>
+        <translation>%1 与 leader %2 断开了，自己还没察觉。</translation>
+    </message>
+    <message>
+        <source>%1 are refusing new client connections.</source>
+        <translation>%1 正在拒绝新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%1 is refusing new client connections.</source>
+        <translation>%1 正在拒绝新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%1 cannot find a server that responds.</source>
+        <translation>%1 找不到能应答的服务器。</translation>
+    </message>
+    <message>
+        <source>%1 are cut off. The rest keep running.</source>
+        <translation>%1 被隔开了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off. The rest keep running.</source>
+        <translation>%1 被隔开了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 are cut off. A quorum remains.</source>
+        <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off. A quorum remains.</source>
+        <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
+    </message>
+    <message>
+        <source>%1 are not serving yet. %2 is the leader.</source>
+        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
+    </message>
+    <message>
+        <source>%1 is not serving clients yet. %2 is the leader.</source>
+        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
+    </message>
+    <message>
+        <source>%1 does not know yet that its session has ended.</source>
+        <translation>%1 的会话已经结束，它自己还不知道。</translation>
+    </message>
+    <message>
+        <source>%1 crashed, but its znode %2 is still there.</source>
+        <translation>%1 已崩溃，但它的 znode %2 还在。</translation>
+    </message>
+    <message>
+        <source>%1 crashed, but its session is still alive.</source>
+        <translation>%1 已崩溃，但它的会话还在。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen, but its session is still alive.</source>
+        <translation>%1 被冻结了，但它的会话还在。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off, but its session is still alive.</source>
+        <translation>%1 的网络断了，但它的会话还在。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from its server, %2, and has not noticed.</source>
+        <translation>%1 与它的服务器 %2 断开了，自己还没察觉。</translation>
+    </message>
+    <message>
+        <source>Every packet to or from %1 is delayed by %2 ms.</source>
+        <translation>%1 收发的每个数据包都被延迟 %2 毫秒。</translation>
+    </message>
+    <message>
+        <source>%1 is busy in a callback. %2 more events are waiting.</source>
+        <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
+    </message>
+    <message>
+        <source>%1 is busy in a callback. %2 more event is waiting.</source>
+        <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
+    </message>
+    <message>
+        <source>The write is committed but is not on %1&apos;s disk yet.</source>
+        <translation>%1 还在写盘，但这次写入已经完成。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk confirmed a write that it did not store.</source>
+        <translation>%1 的磁盘谎称已经写入，其实没有落盘。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 are up. One more failure means no quorum.</source>
+        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 is up. One more failure means no quorum.</source>
+        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>%1 are down. The rest keep running.</source>
+        <translation>%1 停机了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 is down. The rest keep running.</source>
+        <translation>%1 停机了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 are frozen. The rest keep running.</source>
+        <translation>%1 被冻结了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. The rest keep running.</source>
+        <translation>%1 被冻结了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 are unavailable. The rest keep running.</source>
+        <translation>%1 已停止工作，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>Link %1-%2 is cut, but both ends can reach the leader, %3.</source>
+        <translation>%1 和 %2 之间的链路断了，但都连得上 leader %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is full, but no write is waiting for it.</source>
+        <translation>%1 的磁盘满了，不过眼下没有写入在等它。</translation>
+    </message>
+    <message>
+        <source>%1 have slow disks, but no write is waiting.</source>
+        <translation>%1 的磁盘很慢，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>%1 has a slow disk, but no write is waiting.</source>
+        <translation>%1 的磁盘很慢，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>Link %1-%2 is slow, but no write is waiting.</source>
+        <translation>链路 %1-%2 很慢，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>Link %1-%2 is dropping packets, but no write is waiting.</source>
+        <translation>链路 %1-%2 会丢包，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>All %1 servers have the same data. %2 is the leader.</source>
+        <translation>%1 台服务器的数据完全相同，%2 是 leader。</translation>
+    </message>
+    <message>
+        <source>%1 is the only server, so it is a single point of failure.</source>
+        <translation>只有 %1 一台服务器，它一停机，客户端就得不到应答。</translation>
+    </message>
+    <message>
+        <source>%1 ranked above %2 only by its larger id, because the rule that compares histories is disabled.</source>
+        <translation>比较历史的规则已被禁用，所以 %1 仅凭更大的 myid 就排在了 %2 前面。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>
@@ -23292,8 +23242,56 @@ Screenshots: %1, saved in %2</source>
         <translation>会话 %1 s 后过期</translation>
     </message>
     <message>
-        <source>less than 1 ms</source>
-        <translation>不到 1 ms</translation>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 voters</source>
+        <translation>%1 台投票服务器</translation>
+    </message>
+    <message>
+        <source>one of %1 servers</source>
+        <translation>%1 台服务器之一</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>%1, %2, or %3</source>
+        <translation>%1、%2 或 %3</translation>
+    </message>
+    <message>
+        <source>all three servers</source>
+        <translation>全部三台服务器</translation>
+    </message>
+    <message>
+        <source>all four servers</source>
+        <translation>全部四台服务器</translation>
+    </message>
+    <message>
+        <source>all five servers</source>
+        <translation>全部五台服务器</translation>
+    </message>
+    <message>
+        <source>all %1 servers</source>
+        <translation>全部 %1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 clients</source>
+        <translation>%1 个客户端</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1 Rule disabled: %2</source>
+        <translation>%1已关闭规则：%2</translation>
     </message>
 </context>
 <context>

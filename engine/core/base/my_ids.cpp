@@ -69,6 +69,12 @@ Phrase MyIds::in(Phrase phrase) const {
     return phrase;
 }
 
+MyIds MyIds::counted(int servers) const {
+    MyIds same = *this;
+    same.m_count = servers;
+    return same;
+}
+
 MyIds MyIds::without(ServerId server) const {
     std::vector<std::int64_t> ids = m_ids;
     std::erase(ids, of(server));

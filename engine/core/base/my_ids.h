@@ -19,7 +19,7 @@ public:
     MyIds() = default;
     /// `ids` are distinct, in any order.
     explicit MyIds(std::vector<std::int64_t> ids);
-    bool operator==(const MyIds&) const = default;
+    bool operator==(const MyIds& other) const { return m_ids == other.m_ids; }
 
     bool areRanks() const { return m_ids.empty(); }
     std::int64_t of(ServerId server) const;
@@ -38,12 +38,17 @@ public:
     /// Renames the servers that a phrase still names by rank. A second call changes nothing.
     Phrase in(Phrase phrase) const;
 
+    /// The same ids, which also know how many servers there are, so that a sentence can say "all five".
+    MyIds counted(int servers) const;
+    int count() const { return m_count; }  ///< 0 if it is not known
+
     MyIds without(ServerId server) const;
     /// The first `count` ids; further servers continue after the largest.
     MyIds resized(int count) const;
 
 private:
     std::vector<std::int64_t> m_ids;  ///< ascending; empty for 1 to N
+    int m_count = 0;
 };
 
 }  // namespace zab

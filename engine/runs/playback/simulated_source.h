@@ -12,7 +12,7 @@ public:
     explicit SimulatedSource(Branches& branches) : m_branches(branches) {}
 
     Capabilities capabilities() const override { return {}; }
-    const MyIds& myIds() const override { return shown().lab.scenario().ensemble.myIds; }
+    const MyIds& myIds() const override { return shown().lab.trace().myIds(); }
     std::optional<std::int64_t> wallClock() const override { return {}; }
     RunPlace place() const override { return {shown().lab.step(), shown().lab.world().now()}; }
     Unit next(SimTime limit) override { return both() ? both()->next(limit) : shown().player.next(limit); }

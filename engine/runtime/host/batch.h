@@ -12,7 +12,7 @@
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/lab/view_kind.h"
 #include "engine/simulator/trace/trace.h"
-#include "engine/teaching/badges/caption.h"
+#include "engine/teaching/badges/badge.h"
 
 #include <cstdint>
 #include <functional>
@@ -54,7 +54,7 @@ struct Progress {
     bool choosesView = false;   ///< it is the lesson's choice
     std::optional<Asking> asking;
     std::optional<Attempt> attempt;     ///< in a challenge
-    std::optional<Caption> caption;     ///< the standing condition, where no lesson speaks
+    std::optional<Badge> badge;         ///< the standing condition, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown; an observed run is none (kNone), and has only a name and an end
     std::vector<BranchInfo> branches;   ///< all, the lesson first
     RunPlace start;             ///< this and the next two: see Branches

@@ -192,7 +192,7 @@ void LabHost::begin(std::uint64_t run) {
     m_playback.reset();
     m_observed.reset();
     m_whole = true;
-    m_captioner = {};
+    m_badges = {};
     m_beside.id = BranchInfo::kNone;
     m_run = run;
     m_notices.clear();
@@ -337,7 +337,7 @@ Progress LabHost::progressOf(int branch) {
     return p;
 }
 
-Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
+Batch LabHost::batchOf(int branch, std::uint64_t run, BadgePicker& badges) {
     PlayedRun& its = m_branches.run(branch);
     Batch batch;
     batch.run = run;
@@ -353,7 +353,7 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
     const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();
     // Where play rests at a step, the badge comes with the caption, as it does after Next.
     const bool isMoving = m_playback.isPlaying() && !m_playback.isReading();
-    if (!lessonSpeaks) batch.progress.caption = captioner.update(its.lab, *batch.view, isMoving, m_lastHandOverUs);
+    if (!lessonSpeaks) batch.progress.badge = badges.update(its.lab, *batch.view, isMoving, m_lastHandOverUs);
     batch.answered = m_answered;
     return batch;
 }
@@ -386,7 +386,7 @@ void LabHost::handOver() {
         if (m_slot.put(std::move(none))) emit batchReady();
         return;
     }
-    Batch batch = m_observed ? observedBatch() : batchOf(m_branches.shownId(), m_run, m_captioner);
+    Batch batch = m_observed ? observedBatch() : batchOf(m_branches.shownId(), m_run, m_badges);
     batch.progress.can = m_playback.can();
     batch.progress.myIds = m_playback.source().myIds();
     batch.progress.wallClock = m_playback.source().wallClock();

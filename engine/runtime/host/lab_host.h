@@ -10,7 +10,7 @@
 #include "engine/runtime/host/batch.h"
 #include "engine/runtime/host/journal_writer.h"
 #include "engine/runtime/host/request.h"
-#include "engine/teaching/badges/captioner.h"
+#include "engine/teaching/badges/badge_picker.h"
 
 #include <QDeadlineTimer>
 #include <QObject>
@@ -101,7 +101,7 @@ private:
     void broken(const std::string& what);
     void handOver();
     Progress progressOf(int branch);
-    Batch batchOf(int branch, std::uint64_t run, Captioner& captioner);
+    Batch batchOf(int branch, std::uint64_t run, BadgePicker& badges);
     Batch observedBatch();
 
     BatchSlot& m_slot;
@@ -119,12 +119,12 @@ private:
     std::unique_ptr<ShownEnsemble> m_observed;   ///< null while a branch is shown
     Playback m_playback;
     std::unique_ptr<BranchGateway> m_gateway;
-    Captioner m_captioner;
+    BadgePicker m_badges;
     /// What the window has been told of the future beside the shown one.
     struct Beside {
         int id = BranchInfo::kNone;
         std::uint64_t run = 0;
-        Captioner captioner;
+        BadgePicker badges;
     } m_beside;
     std::uint64_t m_run = 0;
     std::uint64_t m_action = 0;       ///< see Execute

@@ -81,8 +81,8 @@ void LabHost::addBeside(Batch& batch) {
     const bool isAnother = m_beside.id != m_branches.besideId();
     if (isAnother) m_beside = {m_branches.besideId(), m_beside.run + 1, {}};
     if (!m_branches.both()) return;
-    batch.beside = std::make_shared<Batch>(batchOf(m_beside.id, m_beside.run, m_beside.captioner));
-    batch.beside->progress.myIds = m_branches.run(m_beside.id).lab.scenario().ensemble.myIds;
+    batch.beside = std::make_shared<Batch>(batchOf(m_beside.id, m_beside.run, m_beside.badges));
+    batch.beside->progress.myIds = m_branches.run(m_beside.id).lab.trace().myIds();
     if (isAnother) batch.beside->first = 0;
     const auto [a, b] = std::minmax({m_branches.shownId(), m_beside.id});
     auto differences = std::make_shared<Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));

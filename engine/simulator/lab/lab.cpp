@@ -17,7 +17,7 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
 CapView buildCap(const World& world, const ServiceObserver& observer);
 std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer, const Trace& trace);
 
-Lab::Lab(Scenario scenario, bool keepTrace) : m_scenario(std::move(scenario)), m_world(m_scenario), m_trace(keepTrace, m_scenario.ensemble.myIds), m_services(m_scenario.ensemble.serverCount()), m_mostSteps(std::numeric_limits<std::size_t>::max()) {
+Lab::Lab(Scenario scenario, bool keepTrace) : m_scenario(std::move(scenario)), m_world(m_scenario), m_trace(keepTrace, m_scenario.ensemble.myIds.counted(m_scenario.ensemble.serverCount())), m_services(m_scenario.ensemble.serverCount()), m_mostSteps(std::numeric_limits<std::size_t>::max()) {
     if (keepTrace) m_steps = std::make_shared<StepTracker>(m_world);
     checkpoint();
 }

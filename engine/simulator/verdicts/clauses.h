@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The ids of everything that a verdict or an explanation can state.
+// The ids of everything that a verdict, a badge or an explanation can state.
 #pragma once
 
+#include "engine/core/base/check.h"
 #include "engine/simulator/trace/verdict.h"
 
-#include <utility>
+#include <span>
 
 namespace zab {
 
@@ -15,10 +16,31 @@ enum class ClauseId : std::uint16_t {
     Count_,
 };
 
+/// What a clause's value means, and so how it is written.
+enum class ValueType : std::uint8_t {
+    Actor,
+    Servers,  ///< "S1 and S2"
+    AnyOf,    ///< "S1 or S2"
+    Voters,   ///< "5 servers"; where some servers do not vote, "4 voters"
+    Zxid,
+    Time,     ///< measured, and rounded for reading
+    Setting,  ///< a time that somebody has chosen, written exactly
+    Number,
+    Error,
+    Path,
+    Text,  ///< a user's data, or a name from ZooKeeper's source
+    Message,
+};
+
+std::span<const ValueType> valueTypesOf(ClauseId id);
+/// It has exactly the values that its row lists.
+bool isWellFormed(const Clause& clause);
+
 template <class... Values>
 Clause clauseOf(ClauseId id, const Values&... values) {
     Clause clause{id};
     (clause.values.emplace_back(values), ...);
+    ZAB_CHECK(isWellFormed(clause));
     return clause;
 }
 

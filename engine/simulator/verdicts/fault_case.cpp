@@ -22,9 +22,9 @@ Clause whyNoLeader(const Hearing& h, ServerId winner, SimTime waited) {
 
 /// One clause for each reason why some of `absent` do not serve.
 void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
-    const auto take = [&](ClauseId id, auto isReason) {
+    const auto take = [&](ClauseId id, auto isReason, auto... more) {
         const ServerSet those = serversWith(absent, isReason);
-        if (any(those)) ruling.clauses.push_back(clauseOf(id, those, h.workingLeader));
+        if (any(those)) ruling.clauses.push_back(clauseOf(id, those, more...));
         absent = absent - those;
     };
     const auto is = [&h](Life life) { return [&h, life](ServerId s) { return h.world.host(s).life == life; }; };
@@ -34,8 +34,11 @@ void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
     take(ClauseId::DiskFull, [&](ServerId s) { return !h.serving.has(s) && hasFullDisk(h, s); });
     take(ClauseId::Exited, is(Life::Exited));
     if (!h.workingLeader) return;
-    take(ClauseId::CutOff, [&](ServerId s) { return !h.linked(s, h.workingLeader) && !h.serving.has(s); });
-    take(ClauseId::NotJoined, [](ServerId) { return true; });
+    take(
+        ClauseId::CutOff, [&](ServerId s) { return !h.linked(s, h.workingLeader) && !h.serving.has(s); },
+        h.workingLeader);
+    take(
+        ClauseId::NotJoined, [](ServerId) { return true; }, h.workingLeader);
 }
 
 /// The start of the run of uncommitted writes with which the log ends; 0 if there is none.

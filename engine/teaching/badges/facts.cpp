@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace zab::caption {
+namespace zab::badges {
 namespace {
 
 bool isAtRest(const Facts& f) {
@@ -100,4 +100,4 @@ bool Facts::isNews(EventId event) const {
     return !command || command->id <= event;
 }
 
-}  // namespace zab::caption
+}  // namespace zab::badges

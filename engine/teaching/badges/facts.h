@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The words in which the conditions of captions are written, for one moment of a run.
+// The words in which the conditions of badges are written, for one moment of a run.
 #pragma once
 
 #include "engine/simulator/facts/reach.h"
 #include "engine/simulator/lab/lab.h"
-#include "engine/teaching/badges/caption.h"
+#include "engine/teaching/badges/badge.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <vector>
 
-namespace zab::caption {
+namespace zab::badges {
 
 /// What a condition may take for granted.
 enum class Given : std::uint8_t {
@@ -40,7 +40,6 @@ struct Facts : Reach {
     /// Where half is enough because that rule is off, half of the voters neither have a quorum nor lack one.
     bool hasQuorum(ServerSet set) const { return isMajority(*config, set); }
     bool lacksQuorum(ServerSet set) const { return !isQuorum(*config, set); }
-    Caption::Voters voterCount() const { return {voters.count(), voters == all}; }
     bool isAlone(const ServerView& crowned) const;  ///< not even its next write can find a quorum
     bool canGather() const { return any(candidates()); }
 
@@ -80,4 +79,4 @@ struct Facts : Reach {
     ServerSet joined;  ///< they serve under the leader and are linked with it, itself and observers included
 };
 
-}  // namespace zab::caption
+}  // namespace zab::badges

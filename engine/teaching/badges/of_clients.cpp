@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Captions of clients: what they do not know yet, their sessions, and what registries tell them.
+// Badges of clients: what they do not know yet, their sessions, and what registries tell them.
 #include "engine/teaching/badges/situations.h"
 
 #include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 
-namespace zab::caption {
+namespace zab::badges {
 namespace {
 
 OpCode typeOf(const Txn& txn) { return bodyOf(txn).op(); }
@@ -56,7 +56,7 @@ Said noLeaderNoEnd(const Facts& f) {
         const auto closed = [&](const ServerView& s) {
             return mayHaveClosed(f, s, c.lastSession(), f.server(witness).lastProcessed);
         };
-        if (witness && !any(f.those(f.all, closed))) return tell(CaptionId::NoLeaderNoEnd, c.id());
+        if (witness && !any(f.those(f.all, closed))) return tell(ClauseId::NoLeaderNoEnd, c.id());
     }
     return {};
 }
@@ -70,7 +70,7 @@ Said doneWithoutAnswer(const Facts& f) {
             const Txn& txn = *done[done.size() - back];
             if (txn.session == fields::Call{*reply}.session() && txn.xid == fields::Call{*reply}.xid() &&
                 changesZnode(typeOf(txn)))
-                return tell(CaptionId::DoneWithoutAnswer, c.id);
+                return tell(ClauseId::DoneWithoutAnswer, c.id);
         }
     }
     return {};
@@ -78,7 +78,7 @@ Said doneWithoutAnswer(const Facts& f) {
 
 Said noAnswer(const Facts& f) {
     for (const ClientView& c : f.view.clients)
-        if (lostReply(f, f.client(c.id))) return tell(CaptionId::NoAnswer, c.id);
+        if (lostReply(f, f.client(c.id))) return tell(ClauseId::NoAnswer, c.id);
     return {};
 }
 
@@ -87,7 +87,7 @@ Said clientAhead(const Facts& f) {
     for (const ClientView& c : f.view.clients) {
         const bool triesAgain = c.nextServer || f.client(c.id).state() == Client::State::Cleaning;
         if (triesAgain && f.serving.has(c.server) && c.lastZxid > f.server(c.server).lastProcessed)
-            return tell(CaptionId::ClientAhead, c.id, c.server);
+            return tell(ClauseId::ClientAhead, c.id, c.server);
     }
     return {};
 }
@@ -100,7 +100,7 @@ Said registriesDiffer(const Facts& f) {
                    (last->outcome == LookupOutcome::Refused) == refused;
         };
         if (was(Registry::ZooKeeper, true) && was(Registry::Eureka, false))
-            return tell(CaptionId::RegistriesDiffer, c.id);
+            return tell(ClauseId::RegistriesDiffer, c.id);
     }
     return {};
 }
@@ -113,7 +113,7 @@ Said eurekaNamesTheDead(const Facts& f) {
         if (f.client(c.id).state() == Client::State::Dead) continue;
         for (const std::string& instance : c.cache)
             if (std::ranges::count(cap.truth, instance) == 0 && std::ranges::count(leader->znodes, instance) == 0)
-                return tell(CaptionId::EurekaNamesGone, instance);
+                return tell(ClauseId::EurekaNamesGone, instance);
     }
     return {};
 }
@@ -124,7 +124,7 @@ Said watchLate(const Facts& f) {
         for (const ClientWatchView& w : c.watches) {
             const Znode* z = f.leader->tree.find(w.path);
             if (w.kind == ClientWatchView::Kind::Data && (!z || z->mzxid > c.lastZxid))
-                return tell(CaptionId::WatchLate, c.id, w.path);
+                return tell(ClauseId::WatchLate, c.id, w.path);
         }
     }
     return {};
@@ -132,7 +132,7 @@ Said watchLate(const Facts& f) {
 
 Said refusesClients(const Facts& f) {
     const auto refuses = [&](const ServerView& s) { return f.lab.world().clientFaults().refusing.contains(s.id); };
-    return tellOfAll(CaptionId::RefusesClients, f.those(f.up, refuses));
+    return tellOfAll(ClauseId::RefusesClients, f.those(f.up, refuses));
 }
 
 Said clientFindsNobody(const Facts& f) {
@@ -141,7 +141,7 @@ Said clientFindsNobody(const Facts& f) {
         // Of a client without any network there is more to say: what becomes of its session.
         if (c.state == ClientState::Connecting && !c.frozen && !isRealClient(c.id) && !(c.cut && c.session) &&
             !any(inReach))
-            return tell(CaptionId::ClientFindsNobody, c.id);
+            return tell(ClauseId::ClientFindsNobody, c.id);
     }
     return {};
 }
@@ -154,7 +154,7 @@ Said sessionOverUntold(const Facts& f) {
         const Client& c = f.client(view.id);
         const bool closes = !c.pending().empty() && c.pending().back().body->request.op() == OpCode::CloseSession;
         if (c.isAlive() && !c.isReal() && c.session() && !closes && !f.lives(c.session()))
-            return tell(CaptionId::SessionOverUntold, c.id());
+            return tell(ClauseId::SessionOverUntold, c.id());
     }
     return {};
 }
@@ -164,23 +164,23 @@ Said deadClientStands(const Facts& f) {
         const Client& c = f.client(view.id);
         if (c.state() != Client::State::Dead || !staysAlive(f, c.lastSession())) continue;
         const std::vector<std::string> znodes = f.leader->tree.ephemeralsOf(c.lastSession());
-        return znodes.empty() ? tell(CaptionId::DeadClientSession, c.id())
-                              : tell(CaptionId::DeadClientZnode, c.id(), znodes.front());
+        return znodes.empty() ? tell(ClauseId::DeadClientSession, c.id())
+                              : tell(ClauseId::DeadClientZnode, c.id(), znodes.front());
     }
     return {};
 }
 
 Said clientFrozen(const Facts& f) {
     for (const ClientView& c : f.view.clients)
-        if (c.frozen && staysAlive(f, c.session)) return tell(CaptionId::ClientFrozen, c.id);
+        if (c.frozen && staysAlive(f, c.session)) return tell(ClauseId::FrozenButAlive, c.id);
     return {};
 }
 
 Said clientCut(const Facts& f) {
     for (const ClientView& c : f.view.clients) {
-        if (c.cut && staysAlive(f, c.session)) return tell(CaptionId::ClientCut, c.id);
+        if (c.cut && staysAlive(f, c.session)) return tell(ClauseId::CutButAlive, c.id);
         if (c.connected && (setOf(c.cutFrom).has(c.server) || (c.at && !f.linked(c.at, c.server))))
-            return tell(CaptionId::ClientLinkCut, c.id, c.server);
+            return tell(ClauseId::ClientLinkCut, c.id, c.server);
     }
     return {};
 }
@@ -188,15 +188,15 @@ Said clientCut(const Facts& f) {
 Said clientDelayed(const Facts& f) {
     for (const auto& [client, delay] : f.lab.world().clientFaults().delays)
         if (f.client(client).isAlive() && delay >= msec(1))
-            return tell(CaptionId::ClientDelayed, client, static_cast<int>(delay.us / 1000));
+            return tell(ClauseId::ClientDelayed, client, static_cast<int>(delay.us / 1000));
     return {};
 }
 
 Said callbackBlocks(const Facts& f) {
     for (const ClientView& c : f.view.clients)
         if (c.calling && c.waitingSize > 0 && !c.frozen)
-            return tell(CaptionId::CallbackBlocks, c.id, static_cast<int>(c.waitingSize));
+            return tell(ClauseId::CallbackBlocks, c.id, static_cast<int>(c.waitingSize));
     return {};
 }
 
-}  // namespace zab::caption
+}  // namespace zab::badges

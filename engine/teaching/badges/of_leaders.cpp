@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Captions of who leads, why nobody does, and how far an election has come.
+// Badges of who leads, why nobody does, and how far an election has come.
 #include "engine/teaching/badges/situations.h"
 
 #include <algorithm>
 
-namespace zab::caption {
+namespace zab::badges {
 namespace {
 
 ServerSet lonelyCrowns(const Facts& f) {
@@ -16,11 +16,11 @@ ServerSet frozenCrowns(const Facts& f) {
 }
 
 /// Names the first of `leaders` that some of `among` follow, and these.
-Said tellFollowed(const Facts& f, CaptionId id, ServerSet leaders, ServerSet among) {
+Said tellFollowed(const Facts& f, ClauseId id, ServerSet leaders, ServerSet among) {
     const ServerId first = firstOf(f.those(among, [&](const ServerView& s) { return leaders.has(s.leader); }));
     if (!first) return {};
     const ServerId l = f.server(first).leader;
-    return tell(id, l, allOf(f.those(among, [&](const ServerView& s) { return s.leader == l; })));
+    return tell(id, l, f.those(among, [&](const ServerView& s) { return s.leader == l; }));
 }
 
 /// With groups and weights no number says what a quorum is.
@@ -37,64 +37,64 @@ bool anyFinalizes(const Facts& f, ServerSet among) {
 Said twoLeadOneQuorum(const Facts& f) {
     const int crowns = f.crowns.count();
     if (crowns < 2 || lonelyCrowns(f) + f.leader->id != f.crowns) return {};
-    return crowns == 2 ? tell(CaptionId::TwoLeadOneQuorum, f.leader->id)
-                       : tell(CaptionId::ManyLeadOneQuorum, f.leader->id, crowns);
+    return crowns == 2 ? tell(ClauseId::TwoLeadOneQuorum, f.leader->id)
+                       : tell(ClauseId::ManyLeadOneQuorum, f.leader->id, crowns);
 }
 
-Said frozenReplaced(const Facts& f) { return tellOfFirst(CaptionId::FrozenReplaced, frozenCrowns(f), f.leader->id); }
+Said frozenReplaced(const Facts& f) { return tellOfFirst(ClauseId::FrozenReplaced, frozenCrowns(f), f.leader->id); }
 
 Said twoLeadNoQuorum(const Facts& f) {
     const int crowns = f.crowns.count();
     if (crowns < 2 || lonelyCrowns(f) != f.crowns) return {};
-    return crowns == 2 ? tell(CaptionId::TwoLeadNoQuorum) : tell(CaptionId::ManyLeadNoQuorum, crowns);
+    return crowns == 2 ? tell(ClauseId::TwoLeadNoQuorum) : tell(ClauseId::ManyLeadNoQuorum, crowns);
 }
 
 Said aloneWithAWrite(const Facts& f) {
     if (f.crowns.count() != 1 || f.server(firstOf(f.crowns)).outstanding.empty()) return {};
-    return tellOfFirst(CaptionId::AloneWithWrite, lonelyCrowns(f));
+    return tellOfFirst(ClauseId::AloneWithWrite, lonelyCrowns(f));
 }
 
 Said alone(const Facts& f) {
     if (f.crowns.count() != 1) return {};
-    return tellOfFirst(CaptionId::Alone, lonelyCrowns(f));
+    return tellOfFirst(ClauseId::Alone, lonelyCrowns(f));
 }
 
-Said frozenFollowed(const Facts& f) { return tellFollowed(f, CaptionId::FrozenFollowed, frozenCrowns(f), f.serving); }
+Said frozenFollowed(const Facts& f) { return tellFollowed(f, ClauseId::FrozenFollowed, frozenCrowns(f), f.serving); }
 
 Said goneUnnoticed(const Facts& f) {
-    if (Said said = tellFollowed(f, CaptionId::GoneUnnoticed, f.all - f.up - f.frozen, f.serving)) return said;
-    return tellFollowed(f, CaptionId::DeposedUnnoticed, f.up - f.elected, f.serving);
+    if (Said said = tellFollowed(f, ClauseId::GoneUnnoticed, f.all - f.up - f.frozen, f.serving)) return said;
+    return tellFollowed(f, ClauseId::DeposedUnnoticed, f.up - f.elected, f.serving);
 }
 
 Said nothingRuns(const Facts& f) {
     if (any(f.up)) return {};
-    return tell(CaptionId::NothingRuns);
+    return tell(ClauseId::NothingRuns);
 }
 
 Said tooFewWork(const Facts& f) {
     if (!any(f.up) || !f.lacksQuorum(f.up)) return {};
     const int working = votersOf(*f.config, f.up).count();
-    return countsHeads(f) && working > 0 ? tell(CaptionId::TooFewWork, working, f.voterCount(), quorumSize(*f.config))
-                                         : tell(CaptionId::NoQuorumWorks);
+    return countsHeads(f) && working > 0 ? tell(ClauseId::TooFewWork, working, f.voters, quorumSize(*f.config))
+                                         : tell(ClauseId::NoQuorumWorks);
 }
 
 Said noSideIsEnough(const Facts& f) {
     if (f.lacksQuorum(f.up) || f.canGather()) return {};
-    return countsHeads(f) ? tell(CaptionId::NoSideIsEnough, quorumSize(*f.config), f.voterCount())
-                          : tell(CaptionId::NoSideIsQuorum);
+    return countsHeads(f) ? tell(ClauseId::NoSideIsEnough, quorumSize(*f.config), f.voters)
+                          : tell(ClauseId::NoSideIsQuorum);
 }
 
 Said electedOutOfReach(const Facts& f) {
     const ServerSet willing = f.those(
         f.up, [](const ServerView& s) { return s.state == ServerState::Following && s.phase == Phase::Discovery; });
-    if (Said said = tellFollowed(f, CaptionId::WantedIsDown, f.all - f.up - f.frozen, willing)) return said;
-    if (Said said = tellFollowed(f, CaptionId::WantedIsFrozen, f.frozen, willing)) return said;
-    return tellFollowed(f, CaptionId::WantedIsCutOff, f.up,
+    if (Said said = tellFollowed(f, ClauseId::WantedIsDown, f.all - f.up - f.frozen, willing)) return said;
+    if (Said said = tellFollowed(f, ClauseId::WantedIsFrozen, f.frozen, willing)) return said;
+    return tellFollowed(f, ClauseId::WantedIsCutOff, f.up,
                         f.those(willing, [&](const ServerView& s) { return !f.linked(s.id, s.leader); }));
 }
 
 Said electedWaits(const Facts& f) {
-    return tellOfFirst(CaptionId::ElectedWaits, f.those(f.elected, [&](const ServerView& s) {
+    return tellOfFirst(ClauseId::ElectedWaits, f.those(f.elected, [&](const ServerView& s) {
         return f.lacksQuorum(f.followersOf(s.id) + s.id);
     }));
 }
@@ -111,9 +111,9 @@ Said electionSilent(const Facts& f) {
                           !world.isVoid(in));
     });
     if (stirs) return {};
-    return tell(CaptionId::ElectionSilent);
+    return tell(ClauseId::ElectionSilent);
 }
 
-Said electionOpen(const Facts& f) { return tellOfAll(CaptionId::ElectionOpen, f.looking); }
+Said electionOpen(const Facts& f) { return tellOfAll(ClauseId::ElectionOpen, f.looking); }
 
-}  // namespace zab::caption
+}  // namespace zab::badges

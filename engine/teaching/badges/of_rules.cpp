@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Captions of what must not happen: a property is violated, or a rule is switched off and that matters now.
+// Badges of what must not happen: a property is violated, or a rule is switched off and that matters now.
 #include "engine/teaching/badges/situations.h"
 
 #include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
 
-namespace zab::caption {
+namespace zab::badges {
 namespace {
 
-static_assert(static_cast<int>(CaptionId::HalfLeads) == static_cast<int>(Property::Count_),
-              "a sentence for each property");
+static_assert(violationOf(Property::Count_) == ClauseId::HalfLeads, "a sentence for each property");
 
 /// It has come as far as the leader, by other transactions.
 bool hasDiverged(const Facts& f, const ServerView& s) {
@@ -27,15 +26,18 @@ Said halfLeads(const Facts& f) {
     const ServerId l = firstOf(f.those(
         f.crowns, [&](const ServerView& s) { return !f.hasQuorum(f.teamOf(s.id)) && !f.lacksQuorum(f.teamOf(s.id)); }));
     if (!l) return {};
-    return tell(CaptionId::HalfLeads, l, f.teamOf(l).count(), f.voterCount());
+    return tell(ClauseId::HalfLeads, l, f.teamOf(l).count(), f.voters);
 }
 
 Said votesForOlder(const Facts& f) {
+    EnsembleConfig withRule = *f.config;
+    withRule.variants = {};
     for (const ServerView& s : f.view.servers) {
         const auto* role = std::get_if<Looking>(&f.replica(s.id).role());
         if (!role || !f.up.has(s.id) || !s.vote.leader) continue;
-        if (std::pair(s.vote.peerEpoch, s.vote.zxid) < std::pair(role->initial.peerEpoch, role->initial.zxid))
-            return tell(CaptionId::VotesForOlder, s.id, s.vote.leader);
+        const Comparison order = compareVotes(withRule, role->initial, role->proposal);
+        if (order.firstWins && order.rule != RuleId::VoteHigherIdWins)
+            return tell(ClauseId::VotesForOlder, s.id, s.vote.leader);
     }
     return {};
 }
@@ -44,7 +46,7 @@ Said countedOldVote(const Facts& f) {
     const auto counted = [&](const ServerView& s) {
         return decision(f, s.id, RuleId::WithoutElectionRound, EventKind::RoundStarted) != nullptr;
     };
-    return tellOfFirst(CaptionId::CountedOldVote, f.those(f.looking, counted));
+    return tellOfFirst(ClauseId::CountedOldVote, f.those(f.looking, counted));
 }
 
 // Without the rule the ACK goes out as soon as a proposal comes, and the write may be committed long before it is on
@@ -56,7 +58,7 @@ Said ackedUnwritten(const Facts& f) {
                              : nullptr;
         return e && s.lastSynced < fields::Write{*e}.zxid();
     };
-    return tellOfFirst(CaptionId::AckedUnwritten, f.those(f.up, acked));
+    return tellOfFirst(ClauseId::AckedUnwritten, f.those(f.up, acked));
 }
 
 Said forgotPromise(const Facts& f) {
@@ -64,17 +66,17 @@ Said forgotPromise(const Facts& f) {
         const Event* e = decision(f, s.id, RuleId::WithoutEpochPromise, EventKind::ServerCrashed);
         return e && s.acceptedEpoch < fields::Promise{*e}.acceptedEpoch();
     };
-    return tellOfFirst(CaptionId::ForgotPromise, f.those(f.up - f.serving, forgot));
+    return tellOfFirst(ClauseId::ForgotPromise, f.those(f.up - f.serving, forgot));
 }
 
 Said servesUnsynced(const Facts& f) {
-    return tellOfFirst(CaptionId::ServesUnsynced, f.those(f.joined, [&](const ServerView& s) {
+    return tellOfFirst(ClauseId::ServesUnsynced, f.those(f.joined, [&](const ServerView& s) {
         return s.lastProcessed < f.inherited() || hasDiverged(f, s);
     }));
 }
 
 Said keepsSurplus(const Facts& f) {
-    return tellOfFirst(CaptionId::KeepsSurplus, f.those(f.team, [&](const ServerView& s) {
+    return tellOfFirst(ClauseId::KeepsSurplus, f.those(f.team, [&](const ServerView& s) {
         return f.planFor(s.id) == SyncMode::Diff && (f.hasSurplus(s) || hasDiverged(f, s));
     }));
 }
@@ -82,7 +84,7 @@ Said keepsSurplus(const Facts& f) {
 Said laterWriteDone(const Facts& f) {
     if (!f.leader || f.leader->outstanding.empty() || f.leader->lastCommitted < f.leader->outstanding.front().zxid)
         return {};
-    return tell(CaptionId::LaterWriteDone);
+    return tell(ClauseId::LaterWriteDone);
 }
 
 Said packetOvertook(const Facts& f) {
@@ -93,14 +95,14 @@ Said packetOvertook(const Facts& f) {
         return e && !isOld(*e) && f.isNews(e->id);
     };
     if (!any(f.those(f.all, saw))) return {};
-    return tell(CaptionId::PacketOvertook);
+    return tell(ClauseId::PacketOvertook);
 }
 
 Said notToldOfWrite(const Facts& f) {
     const Event* e =
         f.leader ? decision(f, f.leader->id, RuleId::WithoutProposeWhileSyncing, EventKind::SyncPlanned) : nullptr;
     if (!e) return {};
-    return tell(CaptionId::NotToldOfWrite, e->peer);
+    return tell(ClauseId::NotToldOfWrite, e->peer);
 }
 
 // An established leader counts no more ACKs of NEWLEADER, so its learners are looked at.
@@ -115,7 +117,7 @@ Said leadsTooEarly(const Facts& f) {
         const Event* e = f.lacksQuorum(confirmed) ? f.newest(s.id, isSign) : nullptr;
         return e && e->kind == EventKind::LeaderEstablished;
     };
-    return tellOfFirst(CaptionId::LeadsTooEarly, f.those(f.crowns, early));
+    return tellOfFirst(ClauseId::LeadsTooEarly, f.those(f.crowns, early));
 }
 
 Said doesNotStepDown(const Facts& f) {
@@ -124,13 +126,13 @@ Said doesNotStepDown(const Facts& f) {
             f.isAlone(s) ? decision(f, s.id, RuleId::WithoutLeaderNeedsQuorum, EventKind::LeaderEstablished) : nullptr;
         return e && f.view.now - e->time <= f.config->tickTime * 2;
     };
-    return tellOfFirst(CaptionId::DoesNotStepDown, f.those(f.crowns, stays));
+    return tellOfFirst(ClauseId::DoesNotStepDown, f.those(f.crowns, stays));
 }
 
 Said readsBehind(const Facts& f) {
     for (const ClientView& c : f.view.clients)
         if (c.connected && f.serving.has(c.server) && c.lastZxid > f.server(c.server).lastProcessed)
-            return tell(CaptionId::ReadsBehind, c.id, c.server);
+            return tell(ClauseId::ReadsBehind, c.id, c.server);
     return {};
 }
 
@@ -141,11 +143,11 @@ Said endedSessionAlone(const Facts& f) {
         };
         return s.lastProcessed == f.leader->lastProcessed && std::ranges::any_of(f.view.clients, isGone);
     };
-    return tellOfFirst(CaptionId::EndedSessionAlone, f.those(f.joined, ended));
+    return tellOfFirst(ClauseId::EndedSessionAlone, f.those(f.joined, ended));
 }
 
 Said showsUncommitted(const Facts& f) {
-    return tellOfFirst(CaptionId::ShowsUncommitted, f.those(f.joined, [&](const ServerView& s) {
+    return tellOfFirst(ClauseId::ShowsUncommitted, f.those(f.joined, [&](const ServerView& s) {
         return s.lastProcessed > f.leader->lastCommitted;
     }));
 }
@@ -163,7 +165,7 @@ Said propertyViolated(const Facts& f) {
     if (found.empty() || !f.isNews(found.back().event)) return {};
     // One event may violate several: the first of them is the plainest.
     const Property property = std::ranges::find(found, found.back().event, &ViolationFound::event)->property;
-    Caption said = tell(static_cast<CaptionId>(property));
+    Badge said = tell(violationOf(property));
     for (std::size_t i = 0; i < kWithoutRule.size(); ++i) {
         const auto seal = static_cast<Seal>(i);
         if (!f.config->variants.holds(seal) &&
@@ -175,7 +177,7 @@ Said propertyViolated(const Facts& f) {
 
 Said votersDiffer(const Facts& f) {
     if (!any(f.dissenters)) return {};
-    return tell(CaptionId::VotersDiffer, firstOf(f.up + f.frozen), firstOf(f.dissenters));
+    return tell(ClauseId::VotersDiffer, firstOf(f.up + f.frozen), firstOf(f.dissenters));
 }
 
 Said ruleOff(const Facts& f) {
@@ -186,4 +188,4 @@ Said ruleOff(const Facts& f) {
     return {};
 }
 
-}  // namespace zab::caption
+}  // namespace zab::badges

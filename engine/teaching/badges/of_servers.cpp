@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Captions of a server that does not take part, and of the others that go on.
+// Badges of a server that does not take part, and of the others that go on.
 #include "engine/teaching/badges/situations.h"
 
-namespace zab::caption {
+namespace zab::badges {
 namespace {
 
-std::optional<CaptionId> refusalOf(const ServerView& s) {
+std::optional<ClauseId> refusalOf(const ServerView& s) {
     if (s.life != ServerLife::Refused) return {};
     switch (s.refusal) {
-        case RuleId::StartDamagedRecord: return CaptionId::RefusesDamaged;
+        case RuleId::StartDamagedRecord: return ClauseId::RefusesDamaged;
         case RuleId::StartLogWithoutSnapshot:
-        case RuleId::StartEmptyLogFile: return CaptionId::RefusesIncomplete;
+        case RuleId::StartEmptyLogFile: return ClauseId::RefusesIncomplete;
         case RuleId::StartCurrentEpochBehind:
-        case RuleId::StartAcceptedEpochBehind: return CaptionId::RefusesEpochs;
+        case RuleId::StartAcceptedEpochBehind: return ClauseId::RefusesEpochs;
         case RuleId::StartNotInList:
-        case RuleId::StartObserversAlone: return CaptionId::RefusesZooCfg;
+        case RuleId::StartObserversAlone: return ClauseId::RefusesZooCfg;
         default: return {};
     }
 }
@@ -47,21 +47,21 @@ Said refusesToStart(const Facts& f) {
 Said gaveUp(const Facts& f) {
     for (const ServerView& s : f.view.servers)
         if (s.life == ServerLife::Exited || s.life == ServerLife::Refused)
-            return tell(s.dataDirFull || s.dataLogDirFull ? CaptionId::GaveUpFull : CaptionId::GaveUp, s.id);
+            return tell(s.dataDirFull || s.dataLogDirFull ? ClauseId::GaveUpFull : ClauseId::GaveUp, s.id);
     return {};
 }
 
 Said catchUpSnap(const Facts& f) {
-    return tellOfFirst(CaptionId::CatchUpSnap, catchingUp(f, SyncMode::Snap), f.leader->id);
+    return tellOfFirst(ClauseId::CatchUpSnap, catchingUp(f, SyncMode::Snap), f.leader->id);
 }
 Said catchUpTrunc(const Facts& f) {
-    return tellOfFirst(CaptionId::CatchUpTrunc, catchingUp(f, SyncMode::Trunc), f.leader->id);
+    return tellOfFirst(ClauseId::CatchUpTrunc, catchingUp(f, SyncMode::Trunc), f.leader->id);
 }
 
 Said catchUpDiff(const Facts& f) {
     if (!f.config->variants.holds(Seal::SyncBeforeServe)) return {};
     const auto missed = [&](const ServerView& s) { return f.lacksData(s); };
-    return tellOfFirst(CaptionId::CatchUpDiff, f.those(catchingUp(f, SyncMode::Diff), missed));
+    return tellOfFirst(ClauseId::CatchUpDiff, f.those(catchingUp(f, SyncMode::Diff), missed));
 }
 
 Said linkToLeaderCut(const Facts& f) {
@@ -70,18 +70,18 @@ Said linkToLeaderCut(const Facts& f) {
         const bool wants = f.looking.has(s.id) || (s.leader == l && s.phase == Phase::Discovery);
         return wants && !f.linked(s.id, l) && any(f.linkedWith(s.id, f.team));
     };
-    return tellOfFirst(CaptionId::LinkToLeaderCut, f.those(f.up, isBarred), l);
+    return tellOfFirst(ClauseId::LinkToLeaderCut, f.those(f.up, isBarred), l);
 }
 
 Said hearsTooFew(const Facts& f) {
     const auto hearsFew = [&](const ServerView& s) {
         return !s.finalizing && f.lacksQuorum(f.linkedWith(s.id, f.team));
     };
-    return tellOfFirst(CaptionId::HearsTooFew, f.those(f.linkedWith(f.leader->id, f.looking), hearsFew));
+    return tellOfFirst(ClauseId::HearsTooFew, f.those(f.linkedWith(f.leader->id, f.looking), hearsFew));
 }
 
 Said cutOffUnnoticed(const Facts& f) {
-    return tellOfAll(CaptionId::CutOffUnnoticed,
+    return tellOfAll(ClauseId::CutOffUnnoticed,
                      f.those(f.serving - f.joined, [&](const ServerView& s) { return s.leader == f.leader->id; }),
                      f.leader->id);
 }
@@ -89,11 +89,11 @@ Said cutOffUnnoticed(const Facts& f) {
 Said cutOff(const Facts& f) {
     const ServerSet apart =
         f.those(f.up - f.serving, [&](const ServerView& s) { return !any(f.linkedWith(s.id, f.team)); });
-    return tellOfAll(apart + f.joined == f.all ? CaptionId::CutOff : CaptionId::CutOffFromQuorum, apart);
+    return tellOfAll(apart + f.joined == f.all ? ClauseId::CutOffFromRest : ClauseId::CutOffFromQuorum, apart);
 }
 
 Said notJoined(const Facts& f) {
-    return tellOfAll(CaptionId::NotJoined,
+    return tellOfAll(ClauseId::NotServingYet,
                      f.those(f.up, [&](const ServerView& s) { return !s.serving || s.leader != f.leader->id; }),
                      f.leader->id);
 }
@@ -102,26 +102,26 @@ Said oneMoreFailure(const Facts& f) {
     const ServerSet working = votersOf(*f.config, f.up);
     const auto isSpare = [&](const ServerView& s) { return !f.lacksQuorum(working - (ServerSet() + s.id)); };
     if (f.voters.count() < 2 || any(f.those(working, isSpare))) return {};
-    return tell(CaptionId::OneMoreFailure, working.count(), f.voterCount());
+    return tell(ClauseId::OneMoreFailure, working.count(), f.voters);
 }
 
 Said oneDown(const Facts& f) {
     if (f.joined != f.up) return {};
     const ServerSet away = f.all - f.up;
-    if (!any(f.frozen)) return tellOfAll(CaptionId::OneDown, away);
-    return tellOfAll(away == f.frozen ? CaptionId::OneFrozen : CaptionId::SomeAway, away);
+    if (!any(f.frozen)) return tellOfAll(ClauseId::OneDown, away);
+    return tellOfAll(away == f.frozen ? ClauseId::OneFrozen : ClauseId::SomeAway, away);
 }
 
 Said cutHarmless(const Facts& f) {
     for (const LinkView& link : f.view.links)
         if ((link.cutAB || link.cutBA) && f.joined.has(link.a) && f.joined.has(link.b))
-            return tell(CaptionId::CutHarmless, link.a, link.b, f.leader->id);
+            return tell(ClauseId::CutHarmless, link.a, link.b, f.leader->id);
     return {};
 }
 
 Said allEqual(const Facts& f) {
-    return f.all.count() == 1 ? tell(CaptionId::OnlyServer, f.leader->id)
-                              : tell(CaptionId::AllEqual, f.all.count(), f.leader->id);
+    return f.all.count() == 1 ? tell(ClauseId::OnlyServer, f.leader->id)
+                              : tell(ClauseId::AllEqual, f.all.count(), f.leader->id);
 }
 
-}  // namespace zab::caption
+}  // namespace zab::badges

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Captions of writes, and of the disks and links that they wait for.
+// Badges of writes, and of the disks and links that they wait for.
 #include "engine/teaching/badges/situations.h"
 
-namespace zab::caption {
+namespace zab::badges {
 namespace {
 
 bool hasSlowDisk(const ServerView& s) { return s.fsyncLatency >= kSlowDisk; }
@@ -29,7 +29,7 @@ Said fullDiskMatters(const Facts& f) {
     const auto isStuck = [&](const ServerView& s) {
         return (s.dataDirFull || s.dataLogDirFull) && (!s.serving || f.replica(s.id).disk().log.refused());
     };
-    return tellOfFirst(CaptionId::FullDiskMatters, f.those(f.up, isStuck));
+    return tellOfFirst(ClauseId::FullDiskMatters, f.those(f.up, isStuck));
 }
 
 Said slowDiskMatters(const Facts& f) {
@@ -39,8 +39,7 @@ Said slowDiskMatters(const Facts& f) {
     const ServerSet quick = f.team + setOf(oldest.acks) - slow;
     if (!f.lacksQuorum(quick)) return {};
     const ServerSet enough = completing(f, quick, slow);
-    return any(enough) ? tell(CaptionId::SlowDiskMatters, oneOf(enough))
-                       : tell(CaptionId::SlowDisksMatter, allOf(slow));
+    return any(enough) ? tell(ClauseId::SlowDiskMatters, enough) : tell(ClauseId::SlowDisksMatter, slow);
 }
 
 // Every write waits for ACKs. It is a condition only when that takes longer than on a healthy network.
@@ -53,13 +52,12 @@ Said writeWaits(const Facts& f) {
     const ServerSet acks = setOf(oldest.acks);
     if (!f.lacksQuorum(acks) || f.config->standalone()) return {};
     const ServerSet enough = completing(f, acks, f.team);
-    return any(enough) ? tell(CaptionId::WriteWaits, oneOf(enough))
-                       : tell(CaptionId::WriteCounts, acks.count(), oldest.needed);
+    return any(enough) ? tell(ClauseId::WriteWaits, enough) : tell(ClauseId::WriteCounts, acks.count(), oldest.needed);
 }
 
 Said writeLeftBehind(const Facts& f) {
     const auto hasIt = [&](const ServerView& s) { return f.planFor(s.id) == SyncMode::None && f.hasSurplus(s); };
-    return tellOfFirst(CaptionId::WriteLeftBehind, f.those(f.all - f.joined, hasIt), f.leader->id);
+    return tellOfFirst(ClauseId::WriteLeftBehind, f.those(f.all - f.joined, hasIt), f.leader->id);
 }
 
 /// Every healthy write leaves the followers behind for a moment. That is no standing condition.
@@ -73,31 +71,31 @@ bool isAboutToCatchUp(const Facts& f, const ServerView& server) {
 
 Said oldReads(const Facts& f) {
     const auto isOld = [&](const ServerView& s) { return s.sessions > 0 && f.lacksData(s) && !isAboutToCatchUp(f, s); };
-    return tellOfFirst(CaptionId::OldReads, f.those(f.serving, isOld));
+    return tellOfFirst(ClauseId::OldReads, f.those(f.serving, isOld));
 }
 
 Said slowDiskHarmless(const Facts& f) {
-    return tellOfFirst(CaptionId::SlowDiskHarmless, slowlyWriting(f, f.leader->lastCommitted));
+    return tellOfFirst(ClauseId::SlowDiskHarmless, slowlyWriting(f, f.leader->lastCommitted));
 }
 
 Said diskLies(const Facts& f) {
-    return tellOfFirst(CaptionId::DiskLies,
+    return tellOfFirst(ClauseId::DiskLied,
                        f.those(f.up, [&](const ServerView& s) { return f.replica(s.id).disk().log.claimed() > 0; }));
 }
 
 Said badDiskIdle(const Facts& f) {
-    if (Said said = tellOfFirst(CaptionId::FullDiskIdle,
+    if (Said said = tellOfFirst(ClauseId::FullDiskIdle,
                                 f.those(f.all, [](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; })))
         return said;
-    return tellOfAll(CaptionId::SlowDiskIdle, f.those(f.all, hasSlowDisk));
+    return tellOfAll(ClauseId::SlowDiskIdle, f.those(f.all, hasSlowDisk));
 }
 
 Said badLinkIdle(const Facts& f) {
     for (const LinkView& link : f.view.links) {
-        if (link.slow) return tell(CaptionId::SlowLinkIdle, link.a, link.b);
-        if (link.lossPpm > f.lab.scenario().network.lossPpm) return tell(CaptionId::LossyLinkIdle, link.a, link.b);
+        if (link.slow) return tell(ClauseId::SlowLinkIdle, link.a, link.b);
+        if (link.lossPpm > f.lab.scenario().network.lossPpm) return tell(ClauseId::LossyLinkIdle, link.a, link.b);
     }
     return {};
 }
 
-}  // namespace zab::caption
+}  // namespace zab::badges

@@ -1,41 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The situations that have a caption, each with its condition. To say "has", a condition asks for the stricter fact; to
+// The situations that have a badge, each with its condition. To say "has", a condition asks for the stricter fact; to
 // say "has not", for the wider one; between the two nothing is said.
 #pragma once
 
-#include "engine/teaching/badges/captions.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "engine/teaching/badges/facts.h"
 
 #include <optional>
 #include <string_view>
 #include <utility>
 
-namespace zab::caption {
+namespace zab::badges {
 
-using Said = std::optional<Caption>;
+using Said = std::optional<Badge>;
 
 template <class... Names>
-Caption tell(CaptionId id, Names... names) {
-    return {id, {Caption::Name(std::move(names))...}};
+Badge tell(ClauseId id, const Names&... names) {
+    return {clauseOf(id, names...)};
+}
+constexpr ClauseId violationOf(Property property) {
+    return static_cast<ClauseId>(static_cast<int>(ClauseId::ViolatesLeadership1) + static_cast<int>(property));
 }
 /// Of the first of these servers, or of all of them, as %1; nothing if there is none.
 template <class... Names>
-Said tellOfFirst(CaptionId id, ServerSet set, Names... names) {
+Said tellOfFirst(ClauseId id, ServerSet set, Names... names) {
     return any(set) ? Said(tell(id, firstOf(set), names...)) : std::nullopt;
 }
 template <class... Names>
-Said tellOfAll(CaptionId id, ServerSet set, Names... names) {
-    return any(set) ? Said(tell(id, Caption::Servers{set.bits()}, names...)) : std::nullopt;
+Said tellOfAll(ClauseId id, ServerSet set, Names... names) {
+    return any(set) ? Said(tell(id, set, names...)) : std::nullopt;
 }
-inline Caption::Servers allOf(ServerSet set) { return {set.bits(), false}; }
-inline Caption::Servers oneOf(ServerSet set) { return {set.bits(), true}; }
 
 struct Situation {
     std::string_view name;
     Given given;
     SimTime after;
     Said (*condition)(const Facts&);
-    /// Its caption, if it holds now.
+    /// Its badge, if it holds now.
     Said of(const Facts& f) const { return f.is(given) ? condition(f) : std::nullopt; }
 };
 
@@ -49,4 +50,4 @@ inline constexpr Situation kSituations[] = {
 #undef ZAB_SITUATION
 };
 
-}  // namespace zab::caption
+}  // namespace zab::badges

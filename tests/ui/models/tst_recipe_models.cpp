@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recipes as tables and in the inspector: the same facts as in the picture.
-#include "engine/teaching/badges/captioner.h"
-#include "engine/teaching/badges/captions.h"
+#include "engine/teaching/badges/badge_picker.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "engine/script/player/script_player.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/drawing/scene/recipe_samples.h"
@@ -117,8 +117,8 @@ run until quiet
         for (ScriptPlayer player(script, lab); !player.atEnd();)
             if (player.next() == Unit::Failed) return QStringLiteral("a line fails");
         view = lab.view();
-        const std::optional<Caption> caption = Captioner().update(lab, view, false, 0);
-        saysItDoesNotKnow = caption && caption->id == CaptionId::SessionOverUntold;
+        const std::optional<Badge> caption = BadgePicker().update(lab, view, false, 0);
+        saysItDoesNotKnow = caption && caption->clause.id == ClauseId::SessionOverUntold;
         return recipeSummary(view.recipes.at(0));
     };
     QCOMPARE(after(""), "C201 holds, 1 waiting");

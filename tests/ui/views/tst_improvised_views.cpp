@@ -239,11 +239,6 @@ private slots:
         const StageScene scene = sceneOf(ViewKind::Locks, after("C1 lock /l\nrun until quiet\nC1 crash\nrun 1s\n"));
         QVERIFY(textOf(scene).contains("crashed, znode stays"));
     }
-
-    void tokensAreNoDecimals() {
-        QCOMPARE(tokenWord(Zxid::make(1, 7)), "1:07");
-        QCOMPARE(tokenWord(Zxid::make(1, 10)), "1:10");
-    }
 };
 
 QTEST_MAIN(TestImprovisedViews)

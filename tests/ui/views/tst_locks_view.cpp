@@ -209,9 +209,9 @@ private slots:
                                "C1 use /l \"b\"\nrun until rule FencingRejects\n");
         const StageScene scene = locksOf(moment);
         const std::vector<RecipePartView>& parts = moment.cluster.recipes.front().parts;
-        QCOMPARE(textOfPart(scene, 1, "/l"), "thinks it's the holder token " + tokenWord(parts[0].token));
-        QVERIFY(textOf(scene).contains("write (token " + tokenWord(parts[0].token) + ") rejected"));
-        QVERIFY(textOf(scene).contains("highest token seen: " + tokenWord(parts[1].token)));
+        QCOMPARE(textOfPart(scene, 1, "/l"), "thinks it's the holder token " + zxidWord(parts[0].token));
+        QVERIFY(textOf(scene).contains("write (token " + zxidWord(parts[0].token) + ") rejected"));
+        QVERIFY(textOf(scene).contains("highest token seen: " + zxidWord(parts[1].token)));
     }
 };
 

@@ -5,9 +5,9 @@
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/step_caption.h"
 #include "ui/words/text/branch_words.h"
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QRegularExpression>
 
@@ -18,8 +18,8 @@ namespace {
 
 /// A text has no view for a badge, and has just listed the events. So it closes a stop with the standing condition.
 QString closingSentenceOf(const Batch& still) {
-    const std::optional<Caption> condition = badgeOf(still.progress, still.progress.asks).condition;
-    return condition && !isAtText(still) ? captionText(*condition, still.trace.myIds()) : sentenceOf(still);
+    const std::optional<Badge> condition = badgeOf(still.progress, still.progress.asks).condition;
+    return condition && !isAtText(still) ? badgeText(*condition, still.trace.myIds()) : sentenceOf(still);
 }
 
 bool isLesson(const Chapter& chapter) {

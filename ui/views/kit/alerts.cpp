@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/alerts.h"
 
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/property_words.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/verdict_words.h"
 
 namespace zab {
 namespace {
@@ -49,10 +49,10 @@ std::vector<Alert> alertsOf(const ViewInput& in) {
 }
 
 /// At the right end of `room`. It gives way to the alerts, which say the same more briefly.
-void drawCondition(Canvas& canvas, const Caption& condition, const QRectF& room, const MyIds& ids) {
+void drawCondition(Canvas& canvas, const Badge& condition, const QRectF& room, const MyIds& ids) {
     constexpr double kPadding = 0.8, kNarrowest = 12;
     const Type type{TextSize::Small, FontRole::Strong};
-    const QString text = captionText(condition, ids);
+    const QString text = badgeText(condition, ids);
     if (room.width() < kNarrowest) return;
     QRectF badge = room;
     badge.setLeft(std::max(room.left(), room.right() - canvas.widthOf(text, type) - 2 * kPadding - 0.2));

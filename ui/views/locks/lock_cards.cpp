@@ -34,7 +34,7 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     if (isRealClient(part.client) && part.number >= 0 && part.watches == recipe.path)
         return ViewText::tr("watches all znodes");
     const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
-    if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(tokenWord(part.token));
+    if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
     if (part.role.empty() && part.state == RecipeState::Done) return {};
     if (part.role == "discover") return ViewText::tr("instances: %1").arg(part.instances.size());
     if (recipe.kind == RecipeKind::DoubleBarrier)

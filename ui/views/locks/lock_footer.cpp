@@ -20,7 +20,7 @@ void drawResourceUse(Canvas& canvas, const LockPicture& picture, const QRectF& r
     const QRectF card = picture.card(static_cast<std::size_t>(writer - columns.begin()));
     const QRectF way(card.left() + 1.5, card.bottom() + 0.15, 0, resource.top() - card.bottom() - 0.3);
     const QColor& color = canvas.color(use.isAccepted ? Ink::LeadingText : Ink::DownText);
-    const QString token = tokenWord(use.token);
+    const QString token = zxidWord(use.token);
     const QString words = !use.isFenced    ? ViewText::tr("write accepted, token not checked")
                           : use.isAccepted ? ViewText::tr("write (token %1) accepted").arg(token)
                                            : ViewText::tr("write (token %1) rejected").arg(token);
@@ -38,7 +38,7 @@ void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& 
     const QRectF box =
         isFull ? lineOf(area, 2, std::min(3.2, area.height() - 2)) : lineOf(area, 0, std::min(2.4, area.height()));
     if (isFull) drawResourceUse(canvas, picture, box);
-    const QString token = ViewText::tr("highest token seen: %1").arg(tokenWord(recipe.highestToken));
+    const QString token = ViewText::tr("highest token seen: %1").arg(zxidWord(recipe.highestToken));
     const QString counts = ViewText::tr("writes: %1 OK, %2 rejected").arg(recipe.accepted).arg(recipe.rejected);
     canvas.begin(keyOf("resource"), {.kind = HitKind::RecipeResource, .path = recipe.path}, box);
     canvas.describe(ViewText::tr("Protected resource"), token + QLatin1Char('\n') + counts);

@@ -9,10 +9,10 @@
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/words/narration/step_caption.h"
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -230,7 +230,7 @@ std::string LessonRecorder::offeredText() const {
     if (feed.trace().size() == 0) return {};
     // The recorded lesson will have no badge, so its caption is offered the standing condition.
     if (const auto condition = badgeOf(feed.progress(), false).condition)
-        return captionText(*condition, m_bench.feed.myIds()).toStdString();
+        return badgeText(*condition, m_bench.feed.myIds()).toStdString();
     return headlineOf(told, feed.trace(), *feed.view(), feed.progress()).toStdString();
 }
 

@@ -6,8 +6,8 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/step_caption.h"
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QAccessibleWidget>
 
@@ -69,7 +69,7 @@ void Announcer::tellNews() {
         QStringList headlines = progress.comparison ? ComparisonWords::spoken(m_bench.feed) << m_captions.caption()
                                                     : QStringList(m_captions.caption());
         const ConditionBadge badge = badgeOf(progress, progress.asks);
-        if (badge.condition && !progress.comparison) headlines << captionText(*badge.condition, m_bench.feed.myIds());
+        if (badge.condition && !progress.comparison) headlines << badgeText(*badge.condition, m_bench.feed.myIds());
         for (const QString& line : headlines)
             if (!m_headlines.contains(line)) news << line;
         m_headlines = headlines;

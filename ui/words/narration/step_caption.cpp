@@ -21,22 +21,26 @@ constexpr EventId kNarrated = 20000;
 QString countdownCaption(const ClusterView& view) {
     const QString who = actorsText(view.subject.actors, view.myIds);
     const Countdown* running = countdownIn(view, view.subject.actors.front());
-    if (!running) return QCoreApplication::translate("StepText", "A timeout started running for %1.").arg(who);
+    if (!running)
+        return sentenceWith(QCoreApplication::translate("StepText", "A timeout started running for %1."), {who});
     const QString peer = actorText(running->peer, view.myIds);
     switch (running->kind) {
         case Countdown::Kind::StepsDown:
         case Countdown::Kind::StopsWaiting:
-            return QCoreApplication::translate(
-                       "StepText", "%1 cannot hear from a quorum, but will keep waiting until a timeout runs out.")
-                .arg(who);
+            return sentenceWith(
+                QCoreApplication::translate(
+                    "StepText", "%1 cannot hear from a quorum, but will keep waiting until a timeout runs out."),
+                {who});
         case Countdown::Kind::SessionExpires:
-            return QCoreApplication::translate(
-                       "StepText", "%2 no longer hears from %1, but a session lasts until its timeout runs out.")
-                .arg(who, peer);
+            return sentenceWith(
+                QCoreApplication::translate(
+                    "StepText", "%2 no longer hears from %1, but a session lasts until its timeout runs out."),
+                {who, peer});
         default:
-            return QCoreApplication::translate(
-                       "StepText", "%1 stopped hearing from %2, but will keep waiting until a timeout runs out.")
-                .arg(who, peer);
+            return sentenceWith(
+                QCoreApplication::translate(
+                    "StepText", "%1 stopped hearing from %2, but will keep waiting until a timeout runs out."),
+                {who, peer});
     }
 }
 
@@ -109,7 +113,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
 
 ConditionBadge badgeOf(const Progress& progress, bool isAsked) {
     if (progress.branch.tells && !progress.comparison) return {};
-    return {true, isAsked ? std::nullopt : progress.caption};
+    return {true, isAsked ? std::nullopt : progress.badge};
 }
 
 }  // namespace zab

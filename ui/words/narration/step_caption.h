@@ -5,7 +5,7 @@
 
 #include "engine/simulator/lab/step.h"
 #include "engine/simulator/trace/trace.h"
-#include "engine/teaching/badges/caption.h"
+#include "engine/teaching/badges/badge.h"
 
 #include <QString>
 
@@ -25,9 +25,6 @@ struct Narration {
 /// Looks at no more than the newest 20,000 events.
 Narration narrationOf(const Trace& trace);
 
-/// "S1, S3, and S4"; of many, their number.
-QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids);
-
 /// What is said of that run in large type: a text of the lesson, or else the last step or its verdict.
 QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress);
 
@@ -40,7 +37,7 @@ QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progres
 /// The standing condition, as a view shows it.
 struct ConditionBadge {
     bool hasRow = false;  ///< kept free between two conditions, so that the picture does not jump
-    std::optional<Caption> condition = {};
+    std::optional<Badge> condition = {};
     bool operator==(const ConditionBadge&) const = default;
 };
 

@@ -3,9 +3,8 @@
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/words/narration/narrator.h"
-#include "ui/words/narration/step_caption.h"
 #include "ui/words/text/event_text.h"
-#include "ui/words/text/recipe_words.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
 
@@ -34,6 +33,13 @@ private:
     QString ofSynchronization() const;
     QString ofService() const;
     QString name(ActorId actor) const { return actorText(actor, m_trace); }
+    /// It leaves the places after these names for arg().
+    template <class... Names>
+    static QString say(const QString& sentence, const Names&... names) {
+        QStringList all{names...};
+        while (all.size() < 3) all << QStringLiteral("%") + QString::number(all.size() + 1);
+        return sentenceWith(sentence, all);
+    }
     bool isOfOne() const { return m_step.actors.size() == 1; }
     static QString zxid(Zxid value) { return operandText(value.value, OperandType::Zxid); }
 
@@ -63,16 +69,16 @@ QString StepText::ofNotice() const {
     if (!why) return {};
     switch (why->rule) {
         case LeaderConnectionLost:
-            return tr("%1 noticed that its connection to %2 had closed, and started looking for a leader.")
-                .arg(m_who, name(why->peer));
+            return say(tr("%1 noticed that its connection to %2 had closed, and started looking for a leader."), m_who,
+                       name(why->peer));
         case LeaderReadTimeout:
-            return tr("%1 had not heard from %2 in time, so it started looking for a leader.")
-                .arg(m_who, name(why->peer));
+            return say(tr("%1 had not heard from %2 in time, so it started looking for a leader."), m_who,
+                       name(why->peer));
         case ConnectGivenUp:
-            return tr("%1 could not reach the winner, %2, so it started looking for a leader again.")
-                .arg(m_who, name(why->peer));
-        case JoinTimeout: return tr("%1 was elected, but no quorum joined it in time, so it gave up.").arg(m_who);
-        case QuorumLostStepsDown: return tr("%1 lost its quorum and stepped down.").arg(m_who);
+            return say(tr("%1 could not reach the winner, %2, so it started looking for a leader again."), m_who,
+                       name(why->peer));
+        case JoinTimeout: return say(tr("%1 was elected, but no quorum joined it in time, so it gave up."), m_who);
+        case QuorumLostStepsDown: return say(tr("%1 lost its quorum and stepped down."), m_who);
         default: return {};
     }
 }
@@ -86,23 +92,23 @@ QString StepText::ofComparison() const {
         });
     };
     if (hasDecided(RuleId::WithoutVoteOrder))
-        return tr("%2 has the largest id, and only ids count here, so %1 switched to %2.").arg(m_who, m_candidate);
+        return say(tr("%2 has the largest id, and only ids count here, so %1 switched to %2."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteHigherIdWins))
-        return tr("Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.")
-            .arg(m_who, m_candidate);
+        return say(tr("Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2."), m_who,
+                   m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
-        return tr("%2's zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2.")
-            .arg(m_who, m_candidate, zxid(vote.zxid()));
+        return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2."), m_who,
+                   m_candidate, zxid(vote.zxid()));
     if (hasDecided(RuleId::VoteNewerZxidWins))
-        return tr("%2's zxid, %3, is the highest, so %1 switched to %2.").arg(m_who, m_candidate, zxid(vote.zxid()));
+        return say(tr("%2's zxid, %3, is the highest, so %1 switched to %2."), m_who, m_candidate, zxid(vote.zxid()));
     if (hasDecided(RuleId::VoteHigherEpochWins))
-        return tr("%2's epoch, %3, is the highest, so %1 switched to %2.").arg(m_who, m_candidate).arg(vote.epoch());
-    return tr("%1 switched to %2.").arg(m_who, m_candidate);
+        return say(tr("%2's epoch, %3, is the highest, so %1 switched to %2."), m_who, m_candidate).arg(vote.epoch());
+    return say(tr("%1 switched to %2."), m_who, m_candidate);
 }
 
 QString StepText::ofSynchronization() const {
     if (!lacksWrites(m_event))
-        return tr("%1 compared logs with %2. Nothing is missing, so it sent an empty DIFF.").arg(m_candidate, m_who);
+        return say(tr("%1 compared logs with %2. Nothing is missing, so it sent an empty DIFF."), m_candidate, m_who);
     std::array<std::vector<ActorId>, 4> byMode;
     for (const ActorId learner : m_step.actors) {
         const Event* plan =
@@ -112,7 +118,7 @@ QString StepText::ofSynchronization() const {
     QStringList sentences;
     const auto tell = [&](SyncMode mode, const QString& sentence) {
         const std::vector<ActorId>& learners = byMode.at(static_cast<std::size_t>(mode));
-        if (!learners.empty()) sentences << sentence.arg(m_candidate, actorsText(learners, m_trace.myIds()));
+        if (!learners.empty()) sentences << say(sentence, m_candidate, actorsText(learners, m_trace.myIds()));
     };
     tell(SyncMode::Diff, tr("%1 sent the missing writes to %2 (DIFF)."));
     tell(SyncMode::Trunc, tr("%1 told %2 to discard writes that are not in the leader's history (TRUNC)."));
@@ -122,9 +128,9 @@ QString StepText::ofSynchronization() const {
 
 QString StepText::ofService() const {
     if (m_event.kind != EventKind::LeaderEstablished)
-        return tr("%1 caught up with %2 and started serving clients.").arg(m_who, m_candidate);
-    return tr("A quorum has %1's history, so %1 is the leader of epoch %3. %2 started serving clients.")
-        .arg(m_candidate, m_who)
+        return say(tr("%1 caught up with %2 and started serving clients."), m_who, m_candidate);
+    return say(tr("A quorum has %1's history, so %1 is the leader of epoch %3. %2 started serving clients."),
+               m_candidate, m_who)
         .arg(fields::Established{m_event}.epoch());
 }
 
@@ -132,36 +138,34 @@ QString StepText::ofElection() const {
     switch (m_step.topic) {
         case StepTopic::Notice: return ofNotice();
         case StepTopic::VoteForSelf:
-            return (isOfOne() ? tr("%1 started a new election round and voted for itself.")
-                              : tr("%1 started a new election round. Each voted for itself and told the others."))
-                .arg(m_who);
+            return say((isOfOne() ? tr("%1 started a new election round and voted for itself.")
+                                  : tr("%1 started a new election round. Each voted for itself and told the others.")),
+                       m_who);
         case StepTopic::NewRound:
-            return tr("%1 heard of round %2, which is newer, and started counting again.")
-                .arg(m_who)
+            return say(tr("%1 heard of round %2, which is newer, and started counting again."), m_who)
                 .arg(fields::NewRound{m_event}.round());
         case StepTopic::Compare: return ofComparison();
         case StepTopic::Stall:
-            return tr("%1 waited for more votes, but none came. Without a quorum, %2 cannot be elected.")
-                .arg(m_who, m_candidate);
+            return say(tr("%1 waited for more votes, but none came. Without a quorum, %2 cannot be elected."), m_who,
+                       m_candidate);
         case StepTopic::Quorum:
-            return tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.")
-                .arg(m_who, m_candidate);
+            return say(tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives."),
+                       m_who, m_candidate);
         case StepTopic::Join:
-            return tr("%1 heard from a quorum that %2 is already the leader, and stopped voting.")
-                .arg(m_who, m_candidate);
+            return say(tr("%1 heard from a quorum that %2 is already the leader, and stopped voting."), m_who,
+                       m_candidate);
         case StepTopic::Wait:
-            return tr("No better vote arrived, so %1 chose %2 as the leader.").arg(m_who, m_candidate);
+            return say(tr("No better vote arrived, so %1 chose %2 as the leader."), m_who, m_candidate);
         case StepTopic::NewEpoch:
-            return tr("%1 picked epoch %2, which is higher than any epoch its quorum has accepted.")
-                .arg(m_who)
+            return say(tr("%1 picked epoch %2, which is higher than any epoch its quorum has accepted."), m_who)
                 .arg(fields::Established{m_event}.epoch());
         case StepTopic::Synchronize: return ofSynchronization();
         case StepTopic::CatchUp:
             if (m_event.kind == EventKind::SnapshotLoaded)
-                return tr("%1 loaded the snapshot from %2.").arg(m_who, name(m_event.peer));
-            return (m_event.kind == EventKind::LogTruncated ? tr("%1 discarded the writes after %2.")
-                                                            : tr("%1 received the missing writes, up to %2."))
-                .arg(m_who, zxid(fields::Write{m_event}.zxid()));
+                return say(tr("%1 loaded the snapshot from %2."), m_who, name(m_event.peer));
+            return say((m_event.kind == EventKind::LogTruncated ? tr("%1 discarded the writes after %2.")
+                                                                : tr("%1 received the missing writes, up to %2.")),
+                       m_who, zxid(fields::Write{m_event}.zxid()));
         default: return ofService();
     }
 }
@@ -171,27 +175,28 @@ QString StepText::ofWrite() const {
     const QString write = m_step.topic > StepTopic::Proposed ? zxid(acks.zxid()) : QString();
     switch (m_step.topic) {
         case StepTopic::Forwarded:
-            return tr("%1 forwarded the request to the leader, %2.").arg(m_who, name(m_event.peer));
+            return say(tr("%1 forwarded the request to the leader, %2."), m_who, name(m_event.peer));
         case StepTopic::Read: {
             const Event* request =
                 newest(m_step.first, [](const Event& e) { return e.message == MessageType::ClientRequest; });
             if (!request || m_event.rule != RuleId::ReadLocal) return {};
-            return tr("%1 replied to %2 from its own tree, without asking any other server.")
-                .arg(m_who, name(request->peer));
+            return say(tr("%1 replied to %2 from its own tree, without asking any other server."), m_who,
+                       name(request->peer));
         }
         case StepTopic::Proposed:
             if (m_event.rule != RuleId::RequestFails) return {};
-            return tr("%1 rejected the request. Even so, the request gets a zxid and is logged.").arg(m_who);
-        case StepTopic::FirstReceived: return tr("%1 was the first follower to receive PROPOSAL %2.").arg(m_who, write);
-        case StepTopic::Received: return tr("%1 received PROPOSAL %2, too.").arg(m_who, write);
-        case StepTopic::Acked: return tr("%1 logged write %2 and sent an ACK.").arg(m_who, write);
+            return say(tr("%1 rejected the request. Even so, the request gets a zxid and is logged."), m_who);
+        case StepTopic::FirstReceived:
+            return say(tr("%1 was the first follower to receive PROPOSAL %2."), m_who, write);
+        case StepTopic::Received: return say(tr("%1 received PROPOSAL %2, too."), m_who, write);
+        case StepTopic::Acked: return say(tr("%1 logged write %2 and sent an ACK."), m_who, write);
         case StepTopic::Counted:
             if (acks.needsTwoQuorums()) return {};
             return tr("%1 counted the ACKs for %2: %3 so far, %4 needed.")
                 .arg(name(m_event.actor), write)
                 .arg(acks.count())
                 .arg(acks.needed());
-        case StepTopic::Applied: return tr("%1 applied write %2.").arg(m_who, write);
+        case StepTopic::Applied: return say(tr("%1 applied write %2."), m_who, write);
         default: return {};
     }
 }
@@ -204,39 +209,27 @@ QString StepText::ofClients(const Naming& naming) const {
     };
     const fields::Fencing fencing{m_event};
     if (m_event.rule == RuleId::FencingAccepts)
-        return tr("The resource accepted %1's write with token %2.")
-            .arg(name(m_event.actor), tokenWord(fencing.token()));
+        return tr("The resource accepted %1's write with token %2.").arg(name(m_event.actor), zxid(fencing.token()));
     if (m_event.rule == RuleId::FencingRejects)
         return tr("The resource rejected %1's write, because token %2 is older than %3.")
-            .arg(name(m_event.actor), tokenWord(fencing.token()), tokenWord(fencing.highest()));
+            .arg(name(m_event.actor), zxid(fencing.token()), zxid(fencing.highest()));
     if (m_event.kind == EventKind::SessionClosed)
-        return tr("%1 closed %2's session and deleted any ephemeral znodes that it owned.")
-            .arg(m_who, naming.session(fields::Session{m_event}.session()));
-    if (m_event.kind == EventKind::RecipeCreated) return tr("%1 created a znode under %2.").arg(m_who, path);
+        return say(tr("%1 closed %2's session and deleted any ephemeral znodes that it owned."), m_who,
+                   naming.session(fields::Session{m_event}.session()));
+    if (m_event.kind == EventKind::RecipeCreated) return say(tr("%1 created a znode under %2."), m_who, path);
     if (isOfOne()) return {};
     switch (m_event.kind) {
-        case EventKind::WatchFired: return tr("Watches fired for %1: %2.").arg(m_who, notification());
-        case EventKind::ClientWatchEvent: return tr("%1 got a watch notification: %2.").arg(m_who, notification());
-        case EventKind::ClientConnected: return tr("%1 connected.").arg(m_who);
-        case EventKind::ClientDisconnected: return tr("%1 lost their connections.").arg(m_who);
-        case EventKind::RecipeWaits: return tr("%1 started waiting on %2.").arg(m_who, path);
-        case EventKind::ClientReply: return tr("%1 got CONNECTIONLOSS instead of a reply.").arg(m_who);
+        case EventKind::WatchFired: return say(tr("Watches fired for %1: %2."), m_who, notification());
+        case EventKind::ClientWatchEvent: return say(tr("%1 got a watch notification: %2."), m_who, notification());
+        case EventKind::ClientConnected: return say(tr("%1 connected."), m_who);
+        case EventKind::ClientDisconnected: return say(tr("%1 lost their connections."), m_who);
+        case EventKind::RecipeWaits: return say(tr("%1 started waiting on %2."), m_who, path);
+        case EventKind::ClientReply: return say(tr("%1 got CONNECTIONLOSS instead of a reply."), m_who);
         default: return {};
     }
 }
 
 }  // namespace
-
-QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids) {
-    constexpr std::size_t kMostNamed = 6;
-    if (actors.size() > kMostNamed)
-        return (actors.front().isServer() ? StepText::tr("%1 servers") : StepText::tr("%1 clients")).arg(actors.size());
-    QStringList names;
-    for (const ActorId actor : actors) names << actorText(actor, ids);
-    if (names.size() < 2) return names.value(0);
-    const QString last = names.takeLast();
-    return (names.size() == 1 ? StepText::tr("%1 and %2") : StepText::tr("%1, and %2")).arg(listText(names), last);
-}
 
 QString Narrator::stepSentence(const StepSubject& step) const {
     const Event* event = m_trace.find(step.event);

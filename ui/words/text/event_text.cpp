@@ -50,9 +50,7 @@ QStringList arguments(const Event& e, std::span<const Operand> operands, const M
     QStringList out;
     for (std::size_t i = 0; i < operands.size() && i < e.args.size(); ++i) {
         const bool isNamed = naming.session && operands[i].type == OperandType::Session;
-        const bool isToken = operands[i].name == "token" || operands[i].name == "highest";
-        if (isToken && naming.isShort) out << tokenWord(Zxid{e.args[i]});
-        else out << (isNamed ? naming.session(SessionId{e.args[i]}) : operandText(e.args[i], operands[i].type, ids));
+        out << (isNamed ? naming.session(SessionId{e.args[i]}) : operandText(e.args[i], operands[i].type, ids));
     }
     return out;
 }

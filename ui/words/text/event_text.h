@@ -16,7 +16,7 @@ namespace zab {
 /// How a sentence names things. By default, as the trace does.
 struct Naming {
     std::function<QString(SessionId)> session = {};
-    bool isShort = false;   ///< paths go through shortNames(), and fencing tokens through tokenWord()
+    bool isShort = false;   ///< paths go through shortNames()
 };
 
 /// Who did what, with the numbers, and why if a rule decided. A rule's sentence that stands alone follows its actor: "[S1] …".

@@ -3,6 +3,7 @@
 
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/recipe_table.h"
+#include "ui/words/text/stage_words.h"
 
 #include <QCoreApplication>
 
@@ -61,10 +62,6 @@ QString recipePartWord(const RecipeView& recipe, const RecipePartView& part) {
     return isDead(part) ? RecipeText::tr("crashed") : recipeStateWord(recipe.kind, part.state);
 }
 
-QString tokenWord(Zxid token) {
-    return QStringLiteral("%1:%2").arg(token.epoch()).arg(token.counter(), 2, 10, QLatin1Char('0'));
-}
-
 QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part) {
     QStringList words{isDead(part) ? RecipeText::tr("crashed, but its znode stays until its session expires") : isOutdated(recipe, part) ? recipeStateWord(recipe.kind, part.state) : recipePartWord(recipe, part)};
     if (part.state == RecipeState::Waiting && part.waitsFor) words[0] = RecipeText::tr("waiting for %1").arg(actorText(part.waitsFor));
@@ -74,7 +71,7 @@ QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part)
                                              : RecipeText::tr("but it has no znode"));
     if (!part.role.empty()) words << recipeRoleWord(part.role);
     if (part.number >= 0) words << RecipeText::tr("number %1").arg(part.number);
-    if (part.token.value) words << RecipeText::tr("token %1").arg(tokenWord(part.token));
+    if (part.token.value) words << RecipeText::tr("token %1").arg(zxidWord(part.token));
     if (!part.detail.empty()) words << QString::fromStdString(part.detail);
     return words.join(RecipeText::tr(", "));
 }

@@ -21,8 +21,6 @@ QString recipeStateWord(RecipeKind kind, RecipeState state); ///< "holds", "lead
 QString recipePartWord(const RecipeView& recipe, const RecipePartView& part);
 /// Its process has died; its znode stands in line until its session expires.
 bool isDead(const RecipePartView& part);
-/// A fencing token: "1:07" for zxid 1.7, which would read as a larger decimal than 1.10.
-QString tokenWord(Zxid token);
 /// "C5 in /locks/a: waits for C4, number 12, token 1:09"
 QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part);
 /// "holder C1, 7 waiting"

@@ -2,11 +2,10 @@
 #include "ui/words/text/verdict_words.h"
 
 #include "engine/simulator/verdicts/clauses.h"
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/event_text.h"
-#include "ui/words/text/recipe_words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -23,41 +22,54 @@ struct ClauseSentence {
 };
 
 constexpr ClauseSentence kClauseSentences[] = {
-#define ZAB_CLAUSE(id, ...) {__VA_ARGS__},
+#define ZAB_CLAUSE(id, types, ...) {__VA_ARGS__},
 #include "engine/simulator/verdicts/clauses_list.h"
 #undef ZAB_CLAUSE
 };
 
-struct ClauseValueText {
-    const MyIds& ids;
-    ClauseId id;
+QString serversText(ServerSet servers, ValueType type, const MyIds& ids) {
+    constexpr std::size_t kMostNamed = 3;
+    if (type == ValueType::Voters) {
+        const bool areAll = servers.count() >= ids.count();
+        return (areAll ? VerdictText::tr("%1 servers") : VerdictText::tr("%1 voters")).arg(servers.count());
+    }
+    std::vector<ActorId> actors;
+    servers.forEach([&actors](ServerId s) { actors.emplace_back(s); });
+    if (type == ValueType::Servers || actors.size() == 1) return actorsText(actors, ids, kMostNamed);
+    if (actors.size() > kMostNamed) return VerdictText::tr("one of %1 servers").arg(actors.size());
+    QStringList names;
+    for (const ActorId actor : actors) names << actorText(actor, ids);
+    return filled(names.size() == 2 ? VerdictText::tr("%1 or %2") : VerdictText::tr("%1, %2, or %3"), names);
+}
 
-    QString operator()(ActorId actor) const { return actorText(actor, ids); }
-    QString operator()(ServerSet servers) const { return serverListText({servers.bits()}, ids); }
-    QString operator()(int number) const { return QString::number(number); }
-    QString operator()(ErrorCode error) const { return QString::fromUtf8(errorName(error)); }
-    QString operator()(SimTime time) const {
-        if (id >= ClauseId::WillLead && time < msec(1)) return VerdictText::tr("less than 1 ms");
-        const bool isExact = id == ClauseId::QuorumFsync || id == ClauseId::Fsync || time < msec(1);
-        // A timeout reads "10 s". An outage reads as in its chart, and so do the times in a forecast.
-        const bool isTimeout = id >= ClauseId::Decided && (id < ClauseId::WillLead || id >= ClauseId::KeepsLeading);
-        const bool isWhole = isTimeout && time.us % sec(1).us == 0;
-        return isExact || isWhole ? durationText(time) : outageText(time);
+/// Of a long path, both ends tell more than the middle.
+QString usersText(const std::string& text, ValueType type) {
+    constexpr std::size_t kMostLetters = 40, kEnd = 15;
+    QString whole = type == ValueType::Path ? spokenPath(text) : QString::fromStdString(text);
+    std::u32string letters = whole.replace(u'\n', u' ').toStdU32String();
+    if (letters.size() <= kMostLetters) return whole;
+    if (type == ValueType::Path) letters.replace(kEnd, letters.size() - 2 * kEnd, 1, U'…');
+    else letters = letters.substr(0, kMostLetters) + U'…';
+    return QString::fromStdU32String(letters);
+}
+
+QString valueText(const Clause::Value& value, ValueType type, const MyIds& ids) {
+    switch (type) {
+        case ValueType::Actor: return actorText(std::get<ActorId>(value), ids);
+        case ValueType::Servers:
+        case ValueType::AnyOf:
+        case ValueType::Voters: return serversText(std::get<ServerSet>(value), type, ids);
+        case ValueType::Zxid: return operandText(std::get<Zxid>(value).value, OperandType::Zxid);
+        case ValueType::Time: return outageText(std::get<SimTime>(value));
+        case ValueType::Setting: return durationText(std::get<SimTime>(value));
+        case ValueType::Number: return QString::number(std::get<int>(value));
+        case ValueType::Error: return QString::fromUtf8(errorName(std::get<ErrorCode>(value)));
+        case ValueType::Path:
+        case ValueType::Text: return usersText(std::get<std::string>(value), type);
+        case ValueType::Message: return messageText(std::get<MessageType>(value));
     }
-    QString operator()(MessageType type) const { return messageText(type); }
-    QString operator()(Zxid zxid) const {
-        const bool isToken = id == ClauseId::TokenAccepted || id == ClauseId::TokenRejected;
-        return isToken ? tokenWord(zxid) : operandText(zxid.value, OperandType::Zxid);
-    }
-    QString operator()(const std::string& text) const {
-        constexpr std::size_t kMostLetters = 40;
-        const QString whole =
-            text.starts_with('/') && id >= ClauseId::Decided ? spokenPath(text) : QString::fromStdString(text);
-        std::u32string letters = QString(whole).replace(u'\n', u' ').toStdU32String();
-        if (letters.size() > kMostLetters) letters = letters.substr(0, kMostLetters) + U'…';
-        return QString::fromStdU32String(letters);
-    }
-};
+    return {};
+}
 
 bool isClauseOfOne(const Clause& clause) {
     for (const Clause::Value& value : clause.values) {
@@ -69,10 +81,50 @@ bool isClauseOfOne(const Clause& clause) {
 
 }  // namespace
 
+QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids, std::size_t mostNamed) {
+    const bool areServers = !actors.empty() && std::ranges::all_of(actors, &ActorId::isServer);
+    if (areServers && std::ssize(actors) == ids.count() && ids.count() > 2) {
+        if (ids.count() == 3) return VerdictText::tr("all three servers");
+        if (ids.count() == 4) return VerdictText::tr("all four servers");
+        if (ids.count() == 5) return VerdictText::tr("all five servers");
+        return VerdictText::tr("all %1 servers").arg(ids.count());
+    }
+    if (actors.size() > mostNamed)
+        return (areServers ? VerdictText::tr("%1 servers") : VerdictText::tr("%1 clients")).arg(actors.size());
+    QStringList names;
+    for (const ActorId actor : actors) names << actorText(actor, ids);
+    if (names.size() < 2) return names.value(0);
+    const QString last = names.takeLast();
+    return (names.size() == 1 ? VerdictText::tr("%1 and %2") : VerdictText::tr("%1, and %2"))
+        .arg(listText(names), last);
+}
+
+QString sentenceWith(QString sentence, QStringList names) {
+    static const QRegularExpression place(QStringLiteral("( ?)%(\\d)( ?)"));
+    const auto isHan = [](const QString& text, qsizetype at) {
+        return at >= 0 && at < text.size() && text[at].script() == QChar::Script_Han;
+    };
+    for (auto at = place.match(sentence); at.hasMatch(); at = place.match(sentence, at.capturedEnd(2) - 1)) {
+        const qsizetype index = at.captured(2).toInt() - 1;
+        if (index < 0 || index >= names.size() || names[index].isEmpty()) continue;
+        QString& name = names[index];
+        const bool startsSentence = at.capturedStart() == 0 || sentence[at.capturedStart() - 1] == u'.';
+        if (startsSentence && name.contains(u' ')) name[0] = name[0].toUpper();
+        // Chinese has a space beside "S1", but none beside a name that is a Chinese word there.
+        if (at.capturedLength(3) > 0 && isHan(name, name.size() - 1) && isHan(sentence, at.capturedEnd()))
+            sentence.remove(at.capturedStart(3), 1);
+        if (at.capturedLength(1) > 0 && isHan(name, 0) && isHan(sentence, at.capturedStart() - 1))
+            sentence.remove(at.capturedStart(), 1);
+    }
+    return filled(sentence, names);
+}
+
 QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted) {
+    ZAB_CHECK(isWellFormed(clause));
     const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
     QStringList names;
-    for (const Clause::Value& value : clause.values) names << std::visit(ClauseValueText{ids, clause.id}, value);
+    for (std::size_t i = 0; i < clause.values.size(); ++i)
+        names << valueText(clause.values[i], valueTypesOf(clause.id)[i], ids);
     const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
     return sentenceWith(QCoreApplication::translate("Verdict", form), names << quoted);
 }
@@ -81,6 +133,12 @@ QString verdictText(const Verdict& verdict, const MyIds& ids) {
     QStringList sentences;
     for (const Clause& clause : verdict.clauses) sentences << clauseText(clause, ids);
     return paragraphText(sentences);
+}
+
+QString badgeText(const Badge& badge, const MyIds& ids) {
+    const QString text = clauseText(badge.clause, ids);
+    if (badge.ruleOff.empty()) return text;
+    return VerdictText::tr("%1 Rule disabled: %2").arg(text, QString::fromStdString(badge.ruleOff));
 }
 
 QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids) {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Verdicts and countdowns in the current language.
+// Verdicts, badges and countdowns in the current language.
 #pragma once
 
 #include "engine/core/base/my_ids.h"
 #include "engine/simulator/facts/countdown.h"
 #include "engine/simulator/trace/verdict.h"
+#include "engine/teaching/badges/badge.h"
 
-#include <QString>
+#include <QStringList>
 
 namespace zab {
 
@@ -14,6 +15,11 @@ namespace zab {
 QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted = {});
 /// Whole sentences, as plain text: paths and data in it are a user's.
 QString verdictText(const Verdict& verdict, const MyIds& ids);
+QString badgeText(const Badge& badge, const MyIds& ids);
+/// "S1, S3, and S4"; "all five servers"; of more than `mostNamed`, their number.
+QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids, std::size_t mostNamed = 6);
+/// Like filled(), for names that may be words: it starts a sentence with a capital, and spaces Chinese correctly.
+QString sentenceWith(QString sentence, QStringList names);
 /// A label for the owner's card: "gives up on S5 in 6 s".
 QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids);
 

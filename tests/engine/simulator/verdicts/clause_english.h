@@ -10,7 +10,7 @@ namespace zab::tests {
 
 inline QString englishOf(const Clause& clause) {
     static const std::vector<std::vector<const char*>> sentences = {
-#define ZAB_CLAUSE(id, ...) std::vector<const char*>(std::initializer_list<const char*>{__VA_ARGS__}),
+#define ZAB_CLAUSE(id, types, ...) std::vector<const char*>(std::initializer_list<const char*>{__VA_ARGS__}),
 #include "engine/simulator/verdicts/clauses_list.h"
 #undef ZAB_CLAUSE
     };

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Holds what a caption says against the engine, without the view and without the facts from which captions are made: by
+// Holds what a badge says against the engine, without the view and without the facts from which badges are made: by
 // the world, by what the trace has told, and by what comes of it in a copy of the run.
 #pragma once
 
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/teaching/badges/captions.h"
+#include "engine/simulator/verdicts/clauses.h"
+#include "engine/teaching/badges/badge.h"
 
 #include <algorithm>
 #include <functional>
@@ -15,12 +16,15 @@ namespace zab::tests {
 
 class Judge {
 public:
-    Judge(const Lab& lab, const Caption& caption) : m_lab(lab), m_said(caption) {}
+    Judge(const Lab& lab, const Badge& badge) : m_lab(lab), m_said(badge.clause) {}
 
     /// Of this moment. A sentence that nobody judges is false.
     bool isTrue() const {
-        if (m_said.id < HalfLeads) return m_lab.checker().isViolated(static_cast<Property>(m_said.id));
-        if (m_said.id <= ShowsUncommitted)
+        const bool isOfBadges = m_said.id >= ViolatesLeadership1;
+        if (isOfBadges && m_said.id < HalfLeads)
+            return m_lab.checker().isViolated(
+                static_cast<Property>(static_cast<int>(m_said.id) - static_cast<int>(ViolatesLeadership1)));
+        if (isOfBadges && m_said.id <= ShowsUncommitted)
             return wasDecidedWithout(static_cast<int>(m_said.id) - static_cast<int>(HalfLeads));
         for (const auto part : {&Judge::ofLeaders, &Judge::ofWrites, &Judge::ofServers, &Judge::ofClients})
             if (const Verdict verdict = (this->*part)()) return *verdict;
@@ -71,7 +75,7 @@ public:
     }
 
 private:
-    using enum CaptionId;
+    using enum ClauseId;
     using Verdict = std::optional<bool>;
     using OfServer = std::function<bool(ServerId)>;
     using OfEvent = std::function<bool(const Event&)>;
@@ -150,7 +154,7 @@ private:
             case OldReads: return serves(server(0)) && replica(server(0)).history() != replica(leader()).history();
             case SlowDiskHarmless:
                 return log(server(0)).lastSynced() < replica(leader()).lastCommitted() && replica(server(0)).fsyncing();
-            case DiskLies: return log(server(0)).atRisk() > log(server(0)).unsynced();
+            case DiskLied: return log(server(0)).atRisk() > log(server(0)).unsynced();
             case SlowDiskIdle: return each(0, slow) && !write;
             case SlowLinkIdle:
                 return m_lab.world().line(server(0), server(1)).latency > m_lab.scenario().network.latency && !write;
@@ -185,9 +189,9 @@ private:
                 return looks(server(0)) && !quorum([&](ServerId s) { return goesOn(s) && !cut(s, server(0)); });
             case CutOffUnnoticed:
                 return server(1) == leader() && each(0, [&](ServerId s) { return cut(s, leader()) && serves(s); });
-            case CutOff: return othersGoOn() && each(0, [&](ServerId s) { return cut(s, leader()); });
+            case CutOffFromRest: return othersGoOn() && each(0, [&](ServerId s) { return cut(s, leader()); });
             case CutOffFromQuorum: return each(0, [&](ServerId s) { return cut(s, leader()); });
-            case NotJoined:
+            case NotServingYet:
                 return server(1) == leader() &&
                        each(0, [&](ServerId s) { return up(s) && !(serves(s) && replica(s).leader() == leader()); });
             case OneDown: return othersGoOn() && each(0, [&](ServerId s) { return down(s); });
@@ -252,8 +256,8 @@ private:
             case SessionOverUntold: return !lives() && c.isAlive();
             case DeadClientZnode: return dead && data().find(text(1))->ephemeralOwner == c.lastSession();
             case DeadClientSession: return dead && lives();
-            case ClientFrozen: return process.frozen && lives();
-            case ClientCut: return count(reaches) == 0 && lives();
+            case FrozenButAlive: return process.frozen && lives();
+            case CutButAlive: return count(reaches) == 0 && lives();
             case ClientLinkCut: return !reaches(server(1)) && own(EventKind::ClientConnected)->peer == actor(1);
             case ClientDelayed: return m_lab.world().clientFaults().delayBetween(c.id(), {}).us / 1000 == number(1);
             case CallbackBlocks: return c.events().running() && std::ssize(c.events().waiting()) == number(1);
@@ -261,18 +265,16 @@ private:
         }
     }
 
-    // --- the names in the caption ---
-    ActorId actor(std::size_t i) const { return std::get<ActorId>(m_said.names[i]); }
+    // --- the names in the badge ---
+    ActorId actor(std::size_t i) const { return std::get<ActorId>(m_said.values.at(i)); }
     ServerId server(std::size_t i) const { return actor(i).server(); }
     const ClientHost& clientHost(std::size_t i) const {
         return *m_lab.world().clients().at(static_cast<std::size_t>(actor(i).client().value - 1));
     }
-    int number(std::size_t i) const { return std::get<int>(m_said.names[i]); }
-    int voters(std::size_t i) const { return std::get<Caption::Voters>(m_said.names[i]).count; }
-    const std::string& text(std::size_t i) const { return std::get<std::string>(m_said.names[i]); }
-    bool named(std::size_t i, ServerId s) const {
-        return (std::get<Caption::Servers>(m_said.names[i]).bits >> s.value & 1U) != 0;
-    }
+    int number(std::size_t i) const { return std::get<int>(m_said.values.at(i)); }
+    int voters(std::size_t i) const { return std::get<ServerSet>(m_said.values.at(i)).count(); }
+    const std::string& text(std::size_t i) const { return std::get<std::string>(m_said.values.at(i)); }
+    bool named(std::size_t i, ServerId s) const { return std::get<ServerSet>(m_said.values.at(i)).has(s); }
     bool each(std::size_t i, const OfServer& holds) const {
         const ServerSet all = those([&](ServerId s) { return named(i, s); });
         return all.count() > 0 && all == those([&](ServerId s) { return named(i, s) && holds(s); });
@@ -376,7 +378,7 @@ private:
     bool commitsAlone(ServerId l) const { return comesBefore(EventKind::Committed, EventKind::SyncPlanned, l); }
 
     const Lab& m_lab;
-    const Caption& m_said;
+    const Clause& m_said;
 };
 
 }  // namespace zab::tests

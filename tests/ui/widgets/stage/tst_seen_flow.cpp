@@ -57,7 +57,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
      {{"^C2.*data watch: C2 on S2", "^C2.*/price → .10"}, {"price..20", "^C2.*/price → .10.*NodeDataChanged"}}},
     {"15-two-threads", {{"^C1.*busy.*NodeDataChanged /a"}, {"^C1.*NodeDataChanged /a.NodeDataChanged /b"}}},
     {"16-lock-chain", {{"^C1.*HOLDS", "^C4.*waiting, #3"}}},
-    {"17-sleeping-holder", {{"^C1.*HOLDS"}, {"^C1.*thinks it's the holder.token 1:06", "highest token seen: 1:07"}}},
+    {"17-sleeping-holder", {{"^C1.*HOLDS"}, {"^C1.*thinks it's the holder.token 1.6", "highest token seen: 1.7"}}},
     {"18-consistent-or-available", {{"^C2.*Fresh list.*Fresh list"}, {"^C2.*No reply.*Stale list.*shop1:80.shop3:80"}}},
 };
 

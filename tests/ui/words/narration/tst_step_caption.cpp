@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // In a sandbox the caption says what the last step did, and a standing condition is a badge beside it.
 #include "engine/script/language/script.h"
-#include "engine/teaching/badges/captions.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/bridge/replay.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/step_caption.h"
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QTest>
 
@@ -31,7 +31,7 @@ class TestStepCaption : public QObject {
         else m_engine->ask(RunStatement{.statement = statement, .atOnce = true});
     }
     QString caption(StepSize size) const { return stepCaptionOf(now().trace, *now().view, now().progress, size); }
-    std::optional<Caption> badge() const { return badgeOf(now().progress, false).condition; }
+    std::optional<Badge> badge() const { return badgeOf(now().progress, false).condition; }
 
     /// Steps until the step is about such an event. Each caption on the way has to be new, and name all who acted.
     void stepTo(EventKind kind, StepSize size) {
@@ -53,7 +53,7 @@ class TestStepCaption : public QObject {
         give(run);
         QVERIFY(badge());
         const QString text = caption(StepSize::Milestone);
-        QVERIFY2(!text.isEmpty() && text != captionText(*badge(), MyIds()), qPrintable(text));
+        QVERIFY2(!text.isEmpty() && text != badgeText(*badge(), MyIds()), qPrintable(text));
     }
 
     std::unique_ptr<Replay> m_engine;
@@ -64,7 +64,7 @@ private slots:
     void aHealthyWrite() {
         give("C1 create /a");
         stepTo(EventKind::Committed, StepSize::OfWrites);
-        QVERIFY(!badge() || badge()->id != CaptionId::OldReads);
+        QVERIFY(!badge() || badge()->clause.id != ClauseId::OldReads);
         stepTo(EventKind::ClientReply, StepSize::OfWrites);
         expectBadgeAfter("run 3s");
         QVERIFY2(caption(StepSize::Milestone).contains("created /a"), qPrintable(caption(StepSize::Milestone)));
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(caption(StepSize::Milestone).contains("S5"));
         stepTo(EventKind::LeaderEstablished, StepSize::OfElection);
         expectBadgeAfter("run 5s");
-        QVERIFY(captionText(*badge(), MyIds()).contains("S5"));
+        QVERIFY(badgeText(*badge(), MyIds()).contains("S5"));
     }
 
     void aQuestionHidesTheBadgeAndKeepsItsRow() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/teaching/badges/captioner.h"
+#include "engine/teaching/badges/badge_picker.h"
 
 #include "engine/teaching/badges/situations.h"
 
@@ -8,19 +8,19 @@
 
 namespace zab {
 
-std::optional<Caption> Captioner::update(const Lab& lab, const ClusterView& view, bool playing, std::int64_t wallUs) {
+std::optional<Badge> BadgePicker::update(const Lab& lab, const ClusterView& view, bool playing, std::int64_t wallUs) {
     constexpr std::int64_t kSceneWallUs = 1'000'000;  // in slow motion a state of 2 ms is a scene
-    if (std::exchange(m_run, lab.run()) != lab.run()) m_held.assign(std::size(caption::kSituations), {});
-    const caption::Facts facts(lab, view);
-    std::optional<Caption> shown;
+    if (std::exchange(m_run, lab.run()) != lab.run()) m_held.assign(std::size(badges::kSituations), {});
+    const badges::Facts facts(lab, view);
+    std::optional<Badge> shown;
     for (std::size_t i = 0; i < m_held.size(); ++i) {
-        const caption::Situation& situation = caption::kSituations[i];
+        const badges::Situation& situation = badges::kSituations[i];
         Held& held = m_held[i];
-        if (caption::Said said = situation.of(facts); said != held.caption)
+        if (badges::Said said = situation.of(facts); said != held.badge)
             held = {std::move(said), view.now, wallUs, false};
         held.isDue = held.isDue || !playing || view.now - held.since >= situation.after ||
                      wallUs - held.sinceWallUs >= kSceneWallUs;
-        if (held.isDue && !shown) shown = held.caption;
+        if (held.isDue && !shown) shown = held.badge;
     }
     return shown;
 }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Captions: each in a run of its own, word for word; all against the engine in random runs; when one comes and goes.
-#include "engine/teaching/badges/captioner.h"
+#include "engine/teaching/badges/badge_picker.h"
 #include "engine/teaching/badges/situations.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
 #include "tests/engine/teaching/badges/judge.h"
-#include "ui/words/text/caption_words.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/language.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QDir>
 #include <QFile>
@@ -19,11 +19,11 @@
 
 using namespace zab;
 using namespace zab::tests;
-using caption::kSituations;
+using badges::kSituations;
 
 namespace {
 
-/// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the caption at the end, or where
+/// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the badge at the end, or where
 /// "# The proof" begins.
 const QString kRuns = QStringLiteral(ZAB_SOURCE_DIR "/tests/engine/teaching/badges/runs/");
 
@@ -38,32 +38,32 @@ void give(Lab& lab, const std::string& line) {
     if (const auto* statement = std::get_if<Statement>(&parsed)) lab.execute(std::get<Command>(statement->what), line);
 }
 
-/// Has every caption judged that holds, also those that a more instructive one hides.
+/// Has every badge judged that holds, also those that a more instructive one hides.
 struct Audience {
     std::set<std::string_view> situations;
-    std::map<CaptionId, Caption> sentences;
-    QMap<CaptionId, QString> refuted;
+    std::map<ClauseId, Badge> sentences;
+    QMap<ClauseId, QString> refuted;
     SimTime told, untold;
 
     void look(const Lab& lab, const QString& run) {
         const ClusterView view = lab.view();
-        const caption::Facts facts(lab, view);
+        const badges::Facts facts(lab, view);
         if (view.now > m_then)
             (std::ranges::any_of(m_before, [](const auto& said) { return said.has_value(); }) ? told : untold) +=
                 view.now - m_then;
         m_then = view.now;
         for (std::size_t i = 0; i < m_before.size(); ++i) {
-            const caption::Said said = kSituations[i].of(facts);
+            const badges::Said said = kSituations[i].of(facts);
             const bool isNew = std::exchange(m_before[i], said) != said;
             if (!said) continue;
             situations.insert(kSituations[i].name);
-            sentences.emplace(said->id, *said);
+            sentences.emplace(said->clause.id, *said);
             const Judge judge(lab, *said);
             const char* fault = !judge.isTrue() ? "is false" : nullptr;
             if (!fault && isNew && !judge.comesTrue()) fault = "turns out false";
-            if (fault && !refuted.contains(said->id))
-                refuted[said->id] =
-                    QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(captionText(*said, MyIds()), fault);
+            if (fault && !refuted.contains(said->clause.id))
+                refuted[said->clause.id] =
+                    QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(badgeText(*said, MyIds()), fault);
         }
     }
 
@@ -103,7 +103,7 @@ private:
 
     int m_steps = 0;
     EventId m_events = 0;
-    std::array<caption::Said, std::size(kSituations)> m_before;
+    std::array<badges::Said, std::size(kSituations)> m_before;
     SimTime m_then;
 };
 
@@ -114,12 +114,12 @@ struct Screen : OwnPlayer {
         const SimTime end = own.world().now() + span;
         while (span.us > 0 && own.stepInput(end)) {}
         own.advanceTo(end);
-        const auto shown = captioner.update(own, own.view(), playing, (wall += wallSpan).us);
-        return shown ? captionText(*shown, MyIds()) : QString();
+        const auto shown = badges.update(own, own.view(), playing, (wall += wallSpan).us);
+        return shown ? badgeText(*shown, MyIds()) : QString();
     }
     QString upon(const std::string& line) { return give(own, line), after({}); }
     QString paused() { return after({}, {}, false); }
-    Captioner captioner;
+    BadgePicker badges;
     SimTime wall;
 };
 
@@ -128,7 +128,7 @@ const QString kAlone = "S3 thinks it is the leader, but it has no quorum.";
 
 }  // namespace
 
-class TestCaptions : public QObject {
+class TestBadges : public QObject {
     Q_OBJECT
 
 private slots:
@@ -143,8 +143,8 @@ private slots:
         const std::string text = contentOf(kRuns + name);
         OwnPlayer player(scriptOf(text.substr(0, text.find("# The proof"))));
         QVERIFY2(player.play(), qPrintable(engineSentence(player.problem())));
-        const auto shown = Captioner().update(player.lab(), player.lab().view(), false, 0);
-        QCOMPARE(shown ? "# " + captionText(*shown, MyIds()) : QString(),
+        const auto shown = BadgePicker().update(player.lab(), player.lab().view(), false, 0);
+        QCOMPARE(shown ? "# " + badgeText(*shown, MyIds()) : QString(),
                  QString::fromStdString(text.substr(0, text.find('\n'))));
     }
 
@@ -156,17 +156,17 @@ private slots:
         QStringList missing;
         for (const auto& situation : kSituations)
             if (all && !audience.situations.contains(situation.name)) missing << QString::fromUtf8(situation.name);
-        qInfo("%zu situations by chance; %lld s with a caption, %lld s without", audience.situations.size(),
+        qInfo("%zu situations by chance; %lld s with a badge, %lld s without", audience.situations.size(),
               audience.told.us / 1'000'000LL, audience.untold.us / 1'000'000LL);
-        if (audience.untold * 30 > audience.told) missing << "a caption for most of the time";
+        if (audience.untold * 30 > audience.told) missing << "a badge for most of the time";
 
         for (const QFileInfo& file : QDir(kRuns).entryInfoList({"*.lab"}) +
                                          QDir(ZAB_SOURCE_DIR "/resources/exhibits").entryInfoList({"rule-*.lab"})) {
             OwnPlayer player(scriptOf(contentOf(file.filePath())));
             audience.watchScript(player, file.fileName());
         }
-        for (auto id = static_cast<int>(Property::Count_); id < static_cast<int>(CaptionId::Count_); ++id)
-            if (!audience.sentences.contains(static_cast<CaptionId>(id))) missing << kIds[id];
+        for (auto id = static_cast<int>(ClauseId::HalfLeads); id <= static_cast<int>(ClauseId::OnlyServer); ++id)
+            if (!audience.sentences.contains(static_cast<ClauseId>(id))) missing << kIds[id];
         for (const QString& fault : audience.refuted) qWarning("%s", qPrintable(fault));
         QVERIFY2(missing.isEmpty(), qPrintable("never appeared: " + missing.join(", ")));
         QVERIFY(audience.refuted.isEmpty());
@@ -175,16 +175,17 @@ private slots:
 
     void eachPropertyHasItsSentence() {
         for (int i = 0; i < static_cast<int>(Property::Count_); ++i) {
-            QCOMPARE(QString(kIds[i]).toLower(),
-                     QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
-            QVERIFY(captionText({static_cast<CaptionId>(i)}, MyIds()).size() <= 60);
+            const ClauseId id = badges::violationOf(static_cast<Property>(i));
+            QCOMPARE(QString(kIds[static_cast<int>(id)]).toLower(),
+                     "violates" + QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
+            QVERIFY(badgeText({{id}}, MyIds()).size() <= 60);
         }
     }
 
     void theJudgeRefutes() {
         Screen s;
         give(s.lab(), "C1 connect S3");
-        const Caption alone = caption::tell(CaptionId::Alone, ServerId{3});
+        const Badge alone = badges::tell(ClauseId::Alone, ServerId{3});
         QVERIFY(!Judge(s.lab(), alone).isTrue());
         QVERIFY(!Judge(s.lab(), alone).comesTrue());
     }
@@ -240,7 +241,7 @@ private slots:
 
     void aPathStaysPlainAndShort() {
         const auto text = [](const std::string& path) {
-            return captionText(caption::tell(CaptionId::DeadClientZnode, ClientId{1}, path), MyIds());
+            return badgeText(badges::tell(ClauseId::DeadClientZnode, ClientId{1}, path), MyIds());
         };
         QCOMPARE(text("/%1<b>"), "C1 crashed, but its znode /%1<b> is still there.");
         QCOMPARE(text("/locks/a/_c_97d2a5c0-1b2c-4d3e-8f40-0123456789ab-lock-0000000007"),
@@ -251,27 +252,33 @@ private slots:
 
 private:
     static constexpr const char* kIds[] = {
-#define ZAB_CAPTION(id, ...) #id,
-#include "engine/teaching/badges/captions_list.h"
-#undef ZAB_CAPTION
+#define ZAB_CLAUSE(id, ...) #id,
+#include "engine/simulator/verdicts/clauses_list.h"
+#undef ZAB_CLAUSE
     };
 
-    static void readAloud(const std::map<CaptionId, Caption>& sentences) {
+    static ServerSet firstServers(int count) {
+        ServerSet servers;
+        for (int s = 1; s <= count; ++s) servers.add({s});
+        return servers;
+    }
+
+    static void readAloud(const std::map<ClauseId, Badge>& sentences) {
         for (const auto& [id, said] : sentences) {
-            const QString text = captionText({id, said.names}, MyIds());
+            const QString text = badgeText({said.clause}, MyIds());
             QVERIFY2(text.size() <= 60 || text.contains('/'), qPrintable(text));
             QVERIFY2(!text.contains(QRegularExpression("^ |  | [.,]|S0|\\blab")), qPrintable(text));
         }
         Language chinese;
         chinese.use("zh_CN");
         for (const auto& [id, said] : sentences)
-            QVERIFY2(captionText({id, said.names}, MyIds()).endsWith("。"), qPrintable(captionText(said, MyIds())));
-        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110}), MyIds()),
+            QVERIFY2(badgeText({said.clause}, MyIds()).endsWith("。"), qPrintable(badgeText(said, MyIds())));
+        QCOMPARE(badgeText(badges::tell(ClauseId::FrozenFollowed, ServerId{5}, firstServers(4)), MyIds()),
                  "S5 被冻结了，4 台服务器还在跟随它。");
-        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110}), MyIds()),
+        QCOMPARE(badgeText(badges::tell(ClauseId::FrozenFollowed, ServerId{5}, firstServers(3)), MyIds()),
                  "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
     }
 };
 
-QTEST_GUILESS_MAIN(TestCaptions)
-#include "tst_captions.moc"
+QTEST_GUILESS_MAIN(TestBadges)
+#include "tst_badges.moc"

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/verdicts/clauses.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+struct ValueTypes {
+    constexpr ValueTypes(std::initializer_list<ValueType> listed) : count(listed.size()) {
+        std::ranges::copy(listed, types.begin());
+    }
+    std::array<ValueType, 5> types{};
+    std::size_t count;
+};
+
+bool hasType(const Clause::Value& value, ValueType type) {
+    switch (type) {
+        case ValueType::Actor: return std::holds_alternative<ActorId>(value);
+        case ValueType::Servers:
+        case ValueType::AnyOf:
+        case ValueType::Voters: return std::holds_alternative<ServerSet>(value);
+        case ValueType::Zxid: return std::holds_alternative<Zxid>(value);
+        case ValueType::Time:
+        case ValueType::Setting: return std::holds_alternative<SimTime>(value);
+        case ValueType::Number: return std::holds_alternative<int>(value);
+        case ValueType::Error: return std::holds_alternative<ErrorCode>(value);
+        case ValueType::Path:
+        case ValueType::Text: return std::holds_alternative<std::string>(value);
+        case ValueType::Message: return std::holds_alternative<MessageType>(value);
+    }
+    return false;
+}
+
+}  // namespace
+
+std::span<const ValueType> valueTypesOf(ClauseId id) {
+    using enum ValueType;
+    static constexpr ValueTypes kRows[] = {
+#define ZAB_LISTED(...) ValueTypes(std::initializer_list<ValueType>{__VA_ARGS__})
+#define ZAB_CLAUSE(id, types, ...) ZAB_LISTED types,
+#include "engine/simulator/verdicts/clauses_list.h"
+#undef ZAB_CLAUSE
+#undef ZAB_LISTED
+    };
+    const ValueTypes& row = kRows[static_cast<std::size_t>(id)];
+    return std::span(row.types).first(row.count);
+}
+
+bool isWellFormed(const Clause& clause) {
+    return clause.id < ClauseId::Count_ && std::ranges::equal(clause.values, valueTypesOf(clause.id), hasType);
+}
+
+}  // namespace zab
