@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/core/base/phrase.h"
+#include "engine/teaching/explain/outlook.h"
 
 #include <cstdint>
 
@@ -23,6 +24,7 @@ struct Notice {
         BrokenLesson,   ///< text = where and why a question has no answer
     } kind = Kind::Done;
     Phrase text;
+    std::vector<Repair> repairs = {};  ///< if nothing else will happen: what would undo the faults that are in force
     bool operator==(const Notice&) const = default;
 };
 

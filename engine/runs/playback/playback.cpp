@@ -405,7 +405,10 @@ bool Playback::continuesAfter(Unit unit) {
                 m_notify({Notice::Kind::LessonEnded, {}});
             m_goal.reset();
             break;
-        case Unit::Quiet: m_notify({Notice::Kind::Stopped, say::onlyPings}); return false;
+        case Unit::Quiet:
+            m_notify({Notice::Kind::Stopped, say::onlyPings,
+                      can().hasScript ? repairsOf(m_branches.shown().lab.world()) : std::vector<Repair>()});
+            return false;
         case Unit::GoalReached:
             if (!std::exchange(m_goal, std::nullopt)) return isPlaying();
             break;

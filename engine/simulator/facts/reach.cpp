@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/facts/reach.h"
 
+#include "engine/core/base/check.h"
+
 namespace zab {
 
 ServerSet operator+(ServerSet a, ServerSet b) {
@@ -106,6 +108,29 @@ ServerId Reach::workingLeaderOf(ServerId s) const {
     if (!leader || !serving.has(leader) || !leading(leader)) return {};
     const bool isInTouch = s == leader || (linked(s, leader) && learnerAt(leader, s));
     return isInTouch && isQuorumFor(leader, teamOf(leader)) ? leader : ServerId();
+}
+
+CommitDelay Reach::commitDelay() const {
+    ZAB_CHECK(workingLeader);
+    const ServerSet team = votersOf(world.configOf(workingLeader), teamOf(workingLeader));
+    const auto ofDisk = [this](ServerId s) { return world.host(s).dataLogDir.fsync; };
+    const auto ofLink = [this](ServerId s) {
+        if (s == workingLeader) return SimTime();
+        return world.line(workingLeader, s).latency + world.line(s, workingLeader).latency;
+    };
+    const auto ofFastestQuorum = [&](auto timeOf) {
+        SimTime fastest = kNever;
+        team.forEach([&](ServerId s) {
+            const ServerSet done = serversWith(team, [&](ServerId other) { return timeOf(other) <= timeOf(s); });
+            if (isQuorumFor(workingLeader, done)) fastest = std::min(fastest, timeOf(s));
+        });
+        return fastest;
+    };
+    const Scenario& usual = world.scenario();
+    return {ofFastestQuorum([&](ServerId s) { return ofDisk(s) + ofLink(s); }), ofFastestQuorum(ofDisk),
+            serversWith(team, [&](ServerId s) {
+                return ofDisk(s) > usual.disk.fsync || ofLink(s) > usual.network.latency * 2;
+            })};
 }
 
 bool carriesWork(const PendingInput& in) {

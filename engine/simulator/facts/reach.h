@@ -27,6 +27,12 @@ ServerSet serversWith(ServerSet among, Is isOne) {
 /// From here on, a disk is slow enough to be named.
 constexpr SimTime kSlowDisk = msec(50);
 
+/// From a proposal to its commit, without jitter and queues.
+struct CommitDelay {
+    SimTime total{}, ofDisks{};  ///< the second is what it would be if links took no time
+    ServerSet slow{};            ///< voters with a slow disk, or with a slow link to the leader
+};
+
 /// Lives for one look at a world. Making one is O(servers²), and allocates nothing.
 struct Reach {
     explicit Reach(const World& world);
@@ -61,6 +67,9 @@ struct Reach {
     /// The leader with a quorum that the server serves under and is in touch with, which may be itself. 0 if there is
     /// none. With different zoo.cfg files, there can be two such leaders.
     ServerId workingLeaderOf(ServerId s) const;
+
+    /// Only if there is a working leader.
+    CommitDelay commitDelay() const;
 
     /// Whether such an input is pending for a process that will handle it. O(pending inputs).
     template <class Is>

@@ -347,7 +347,7 @@ void showClients(ClusterView& v, const World& world) {
         for (const PendingInput& in : host->held) v.packets.push_back(packetView(world, in, true));
         view.connected = c.state() == Client::State::Connected;
         view.alive = c.state() != Client::State::Dead && c.state() != Client::State::Closed;
-        view.closes = c.isClosing() || c.state() == Client::State::Closed;
+        view.closes = (c.isClosing() && c.isAlive()) || c.state() == Client::State::Closed;
         view.expired = c.state() == Client::State::Expired;
         view.session = c.session();
         view.lastSession = c.lastSession();

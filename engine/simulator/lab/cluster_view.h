@@ -10,7 +10,7 @@
 #include "engine/simulator/facts/commit_history.h"
 #include "engine/simulator/lab/recipe_view.h"
 #include "engine/simulator/lab/step_subject.h"
-#include "engine/simulator/facts/countdown.h"
+#include "engine/simulator/verdicts/countdown.h"
 #include "engine/simulator/world/traffic.h"
 #include "engine/zookeeper/client/client_state.h"
 #include "engine/zookeeper/client/kept_replies.h"

@@ -19,6 +19,7 @@ public:
     /// Called after each step. `command` is nullptr if the step was an input.
     virtual void observe(const Lab& lab, const Command* command) = 0;
     virtual bool isReachedAt(std::int64_t step) const = 0;
+    virtual bool hasBeenReached() const = 0;
 };
 
 }  // namespace zab

@@ -131,7 +131,9 @@ Phrase Lab::execute(const Command& command, std::string_view line) {
     const EventId first = m_trace.size();
     const SimTime time = m_world.now();
     const std::uint32_t mark = command.isOfRealClient() ? 0 : markOf(m_world);   // it takes time with every client
+    Referee referee = m_referee.before(command, m_world, first);
     if (Phrase why = m_world.apply(command, line, m_trace); !why.empty()) return why;
+    m_referee = std::move(referee);
     forgetUndone(first);
     if (m_trace.keeps()) m_stepEvents.push_back(first);
     m_commands->push_back({m_step, command, time, std::string(line), mark});
@@ -164,6 +166,7 @@ bool Lab::replayCommand(SimTime limit) {
     beginStep();
     const EventId first = m_trace.size();
     m_world.advanceTo(c.time);
+    m_referee = m_referee.before(c.command, m_world, first);
     ZAB_CHECK(m_world.apply(c.command, c.line, m_trace).empty());
     ++m_nextCommand;
     endStep(first, &c.command);

@@ -48,6 +48,8 @@ public:
     const ServiceObserver& services() const { return m_services; }   ///< what became of every lookup
     /// An action is still playing out: its verdict will appear in the trace without another command.
     bool awaitsVerdict() const { return m_referee.isWaiting(); }
+    /// The latest faults, and what they have put at stake. nullptr where steps are not tracked.
+    const Experiment* experiment() const { return m_steps ? m_referee.experiment() : nullptr; }
     /// Also those that were undone by going back, as long as nothing else was done there.
     const std::vector<LoggedCommand>& commands() const { return *m_commands; }
     std::int64_t step() const { return m_step; }

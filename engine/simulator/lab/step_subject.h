@@ -45,7 +45,9 @@ struct StepSubject {
     bool isOfElection = false;  ///< this step is the stage that `election` names
     bool isDetail = false;      ///< one vote, packet or event, because the user has chosen such small steps
     bool isOver = false;        ///< the picture no longer shows the event, so nothing is highlighted
+    std::optional<ViewKind> viewOfVerdict = {};  ///< shows the verdict's subject, if `view` does not
 
+    ViewKind shownView() const { return verdict == kNoEvent ? view : viewOfVerdict.value_or(view); }
     bool has(ActorId actor) const { return std::ranges::find(actors, actor) != actors.end(); }
     bool operator==(const StepSubject&) const = default;
 };

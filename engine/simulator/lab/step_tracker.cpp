@@ -2,8 +2,8 @@
 #include "engine/simulator/lab/step_tracker.h"
 
 #include "engine/core/base/one_of.h"
-#include "engine/simulator/facts/countdown.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/countdown.h"
 #include "engine/simulator/world/world.h"
 
 namespace zab {
@@ -13,6 +13,12 @@ namespace {
 bool isBetterSubject(const Event& e, const Event& before) {
     if (e.kind == EventKind::SyncPlanned) return lacksWrites(e) || !lacksWrites(before);
     return before.kind != EventKind::LeaderEstablished && before.kind != EventKind::Violation;
+}
+
+bool hasLoggedWrite(const World& world) {
+    return std::ranges::any_of(world.config().members, [&world](const MemberConfig& member) {
+        return !world.host(member.id).server.replica().disk().log.empty();
+    });
 }
 
 /// The views that show everything in such a run.
@@ -139,6 +145,8 @@ void StepTracker::endStep(const Group& group, const Input& in) {
     std::ranges::sort(m_subject.actors, {}, [](ActorId actor) { return std::abs(actor.value); });
     if (group.part.topic == StepTopic::WatchFired && m_subject.view == ViewKind::Tree) m_callView = ViewKind::Tree;
     if (m_subject.isOfElection || group.part.topic == StepTopic::Expiry) m_isSettled = false;
+    // A winner that its voters cannot join has a long wait ahead, which needs a step of its own.
+    if (group.part.topic == StepTopic::Wait) m_countdownLook = in.world.now() + sec(1);
     m_lastEnd = in.step;
     m_endTime = in.world.now();
     m_ofLoad.end = 0;
@@ -187,7 +195,7 @@ void StepTracker::lookForVerdict(const Input& in) {
     const bool isVoting =
         isElecting() && m_subject.election.stage < ElectionStage::Quorum && in.world.now() - m_endTime < sec(1);
     const Verdict* verdict = in.trace.verdictAt(in.trace.size() - 1);
-    if (verdict && isVoting && !verdict->isStuck && !verdict->actor.isClient()) {
+    if (verdict && isVoting && !verdict->isStuck && (!verdict->actor.isClient() || verdict->isLast)) {
         m_heldVerdict = verdict->event;
         return;
     }
@@ -197,12 +205,16 @@ void StepTracker::lookForVerdict(const Input& in) {
 }
 
 void StepTracker::takeVerdict(const Verdict& verdict, const Input& in) {
+    m_subject.view = m_subject.shownView();
     m_subject.verdict = verdict.event;
+    m_subject.viewOfVerdict.reset();
     m_lastEnd = in.step;
     m_ofLoad.end = 0;
     m_wasRoutine = false;
     m_isSettled = verdict.isLast && !verdict.isStuck;
-    if (m_isSettled && !(isElecting() && verdict.actor.isClient())) tellOpenGroups();
+    if (m_isSettled) tellOpenGroups();
+    // An action may be a click in the view, which must not move under the pointer.
+    if (m_isSettled && !in.command && !viewOfWholeRun(in.world)) m_subject.viewOfVerdict = viewOf(verdict);
     if (m_subject.end == in.step) return;
     m_subject.isOver = true;
     if (viewOfWholeRun(in.world) || isElecting()) return;
@@ -210,16 +222,28 @@ void StepTracker::takeVerdict(const Verdict& verdict, const Input& in) {
     if (verdict.topic == Verdict::Topic::Znode && m_subject.view != ViewKind::Locks) m_subject.view = ViewKind::Tree;
 }
 
+std::optional<ViewKind> StepTracker::viewOf(const Verdict& verdict) const {
+    const ViewKind shown = m_subject.view;
+    const bool showsOnlyServers = shown == ViewKind::Election || shown == ViewKind::Logs;
+    switch (verdict.topic) {
+        case Verdict::Topic::Lock: return ViewKind::Locks;
+        case Verdict::Topic::Znode: return ViewKind::Tree;
+        case Verdict::Topic::Write: return showsOnlyServers ? std::optional(m_callView) : std::nullopt;
+        case Verdict::Topic::Ensemble: return showsOnlyServers ? std::optional(ViewKind::Overview) : std::nullopt;
+        default: return std::nullopt;
+    }
+}
+
 ViewKind StepTracker::viewOf(const Group& group, const Input& in) const {
     using enum StepTopic;
-    const ViewKind shown = m_subject.view;
+    const ViewKind shown = m_subject.shownView();
     const StepTopic topic = group.part.topic;
     // An action may be a click in the view, which must not move under the pointer. A partition is drawn in the
     // Overview.
     if (in.command && isOneOf<Partition>(*in.command)) return ViewKind::Overview;
     if (in.command) return isOneOf<ClaimLock>(*in.command) ? ViewKind::Locks : shown;
     if (topic == CatchUp || (topic == Synchronize && m_subject.election.isJoin && lacksWrites(group.event)))
-        return ViewKind::Logs;
+        return hasLoggedWrite(in.world) ? ViewKind::Logs : shown;
     if (topic == Serve && shown == ViewKind::Logs) return shown;
     if (electionStageOf(topic)) return ViewKind::Election;
     if (topic == Alarm || (topic == Reply && !in.world.leader())) return shown;

@@ -74,6 +74,7 @@ private:
     void tellOpenGroups();
     void lookForVerdict(const Input& in);
     void takeVerdict(const Verdict& verdict, const Input& in);
+    std::optional<ViewKind> viewOf(const Verdict& verdict) const;
     ViewKind viewOf(const Group& group, const Input& in) const;
 
     StepSubject m_subject, m_ofLoad;

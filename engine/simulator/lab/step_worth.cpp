@@ -155,7 +155,11 @@ bool StepTracker::isNewOfClient(const StepPart& part, const Event& e, const Inpu
 StepTracker::Worth StepTracker::worthOf(StepPart& part, const Event& e, const Input& in) {
     using enum StepTopic;
     const auto stepIf = [](bool isNew) { return isNew ? Worth::Step : Worth::Routine; };
-    if (electionStageOf(part.topic)) return stepIf(isNewInElection(part, e, in));
+    if (electionStageOf(part.topic)) {
+        // A server that cannot succeed keeps trying, which must not push the verdict off the screen.
+        const bool isHopeless = m_isSettled && !Reach(in.world).able().has(part.actor.server());
+        return stepIf(isNewInElection(part, e, in) && !isHopeless);
+    }
     switch (part.topic) {
         case Action: beginAction(e, in); return Worth::Step;
         case Alarm:

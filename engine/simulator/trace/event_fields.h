@@ -179,6 +179,12 @@ struct Watch : Session {
     }
 };
 
+/// The newest zxids that a client has seen and that the server has.
+struct Ahead : Reader<R::ClientAheadRefused> {
+    Zxid client() const { return {at(0)}; }
+    Zxid server() const { return {at(1)}; }
+};
+
 struct EpochGap : Reader<R::SyncCannotTruncAcrossEpochs> {
     Zxid next() const { return {at(1)}; }
 };

@@ -6,18 +6,15 @@
 #include <algorithm>
 
 namespace zab::verdicts {
-namespace {
-
-/// Verdicts are kept for the whole run, and a caption shows far less than this.
-std::string startOfData(const std::string& data) { return data.substr(0, 256); }
-
-}  // namespace
 
 bool CallCase::claims(const Event& e, const Hearing& h) {
     if (m_xid != 0 || e.actor != ActorId(m_client) || fields::Call{e}.op() != m_request.op() ||
         h.trace.text(e.text) != m_request.path())
         return false;
     m_xid = fields::Call{e}.xid();
+    m_made = e.id;
+    m_committedBefore = h.record.committed;
+    if (!m_request.path().empty()) h.record.experiment.touch({.path = m_request.path()}, h);
     return true;
 }
 
@@ -32,12 +29,8 @@ void CallCase::see(const Event& e, const Hearing& h) {
                 m_session = h.client(m_client).session();
             break;
         case EventKind::ProposalMade:
-            if (!m_session || fields::Proposal{{e}}.session() != m_session || fields::Proposal{{e}}.xid() != m_xid)
-                break;
-            m_zxid = fields::Write{e}.zxid();
-            m_proposer = e.actor.server();
-            if (const TxnRef txn = h.proposed(e)) m_txnError = bodyOf(*txn).error();
-            if (m_zxid.epoch() < h.record.epoch) m_successor = h.record.leader;
+            if (m_session && fields::Proposal{{e}}.session() == m_session && fields::Proposal{{e}}.xid() == m_xid)
+                seeProposal(e, h);
             break;
         case EventKind::AckCounted:
         case EventKind::Committed:
@@ -68,7 +61,32 @@ void CallCase::see(const Event& e, const Hearing& h) {
     }
 }
 
+void CallCase::seeProposal(const Event& e, const Hearing& h) {
+    m_zxid = fields::Write{e}.zxid();
+    m_proposer = e.actor.server();
+    if (const TxnRef txn = h.proposed(e)) m_txnError = bodyOf(*txn).error();
+    if (m_zxid.epoch() < h.record.epoch) m_successor = h.record.leader;
+    Record::Proposed& last = h.record.proposed;
+    m_overwrites = m_request.op() == OpCode::SetData && last.client != m_client && last.path == m_request.path() &&
+                   !last.hasFailed && last.zxid > m_committedBefore;
+    last = {m_client, m_request.path(), m_made, m_zxid, m_txnError != ErrorCode::Ok};
+}
+
+// A client that has used its session, a znode or a watch will want to know what a fault does to them.
+void CallCase::noteStakes(const Hearing& h) const {
+    Experiment& experiment = h.record.experiment;
+    experiment.touch({Stake::Kind::Session, m_client}, h);
+    if (m_request.watch()) {
+        const Stake::Kind kind = isGetChildren(m_request.op()) ? Stake::Kind::ChildWatch : Stake::Kind::DataWatch;
+        experiment.touch({kind, m_client, m_request.path()}, h, true);
+    }
+    if (m_error != ErrorCode::Ok || !isWrite(m_request.op()) || m_request.path().empty()) return;
+    const bool hasCreated = m_answer->id == ClauseId::Created || m_answer->id == ClauseId::CreatedEmpty;
+    experiment.touch({.path = hasCreated ? std::get<std::string>(m_answer->values.at(1)) : m_request.path()}, h, true);
+}
+
 void CallCase::seeReply(const Event& e, const Hearing& h) {
+    m_replied = e.id;
     m_ended = e.time;
     m_error = fields::Call{e}.error();
     if (m_error == ErrorCode::ConnectionLoss || m_error == ErrorCode::SessionExpired) return;
@@ -161,6 +179,17 @@ Ruling CallCase::judge(const Hearing& h) {
     if (!m_answer) return judgeUnanswered(h);
     const bool isOfTree = m_request.watch() || isGetChildren(m_request.op());
     Ruling ruling = Ruling::closed(isOfTree ? Topic::Znode : Topic::Write, *m_answer);
+    noteStakes(h);
+    const Record::Proposed& rival = h.record.proposed;
+    ruling.hasWonRace = m_error == ErrorCode::Ok && m_proposer && rival.hasFailed && rival.client != m_client &&
+                        rival.path == m_request.path() && rival.zxid > m_zxid && rival.request < m_replied;
+    if (ruling.hasWonRace) {
+        const ClauseId id = isCreate(m_request.op()) ? ClauseId::CreatedFirst : ClauseId::WonRace;
+        ruling.clauses = {clauseOf(id, m_client, m_request.path())};
+    } else if (m_overwrites && m_error == ErrorCode::Ok && rival.zxid == m_zxid) {
+        ruling.hasWonRace = true;
+        ruling.clauses = {clauseOf(ClauseId::WroteLast, m_client, m_request.path(), startOfData(m_request.data()))};
+    }
     if (m_stale) ruling.clauses.push_back(*m_stale);
     m_fired.addTo(ruling);
     addSpentWatch(ruling, h);
@@ -184,7 +213,7 @@ Ruling CallCase::judgeUnanswered(const Hearing& h) const {
         return Ruling::closed(Topic::Write, clauseOf(ClauseId::FailedUntold, m_client, m_txnError));
     if (m_successor) {
         const ClauseId kept = m_isCommitted ? ClauseId::SurvivedCommitted : ClauseId::Survived;
-        return Ruling::closed(Topic::Recovery, clauseOf(m_isInherited ? kept : ClauseId::Lost, m_zxid, m_successor));
+        return Ruling::closed(Topic::Write, clauseOf(m_isInherited ? kept : ClauseId::Lost, m_zxid, m_successor));
     }
     if (m_isCommitted) return Ruling::closed(Topic::Write, clauseOf(ClauseId::CommittedUntold, m_zxid, m_client));
     if (h.workingLeader != m_proposer) return Ruling::parked(Topic::Recovery, clauseOf(ClauseId::Undecided, m_zxid));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/cases.h"
 
+#include "engine/core/base/one_of.h"
+
 #include <algorithm>
 
 namespace zab::verdicts {
@@ -52,16 +54,8 @@ struct CaseOpener {
     }
 
     MaybeCase operator()(const SetFsync& c) const {
-        if (!h.workingLeader || c.part == DiskPart::DataDir)
-            return SettingCase{clauseOf(ClauseId::Fsync, oneOrAll(c.server), c.latency)};
-        const auto fsyncOf = [&](ServerId s) { return h.world.host(s).dataLogDir.fsync; };
-        const ServerSet team = h.teamOf(h.workingLeader);
-        SimTime fastest = kNever;
-        team.forEach([&](ServerId s) {
-            const ServerSet done = serversWith(team, [&](ServerId other) { return fsyncOf(other) <= fsyncOf(s); });
-            if (h.isQuorumFor(h.workingLeader, done)) fastest = std::min(fastest, fsyncOf(s));
-        });
-        return SettingCase{clauseOf(ClauseId::QuorumFsync, oneOrAll(c.server), c.latency, fastest)};
+        const ClauseId id = c.part == DiskPart::DataDir ? ClauseId::SlowDataDir : ClauseId::Fsync;
+        return SettingCase{clauseOf(id, oneOrAll(c.server), c.latency)};
     }
 
     template <class C>
@@ -93,6 +87,23 @@ bool isAction(const Command& command) {
         return kIsAmong<C, Say, Demand, DeliverNext, DeliverInput, PassTime>;
     };
     return !command.isOfRealClient() && !std::visit(onlyNarratesOrSteps, command);
+}
+
+bool isFaultOrRepair(const Command& command) {
+    const auto onlyUses = []<class C>(const C&) {
+        return kIsAmong<C, ClientCall, ConnectClient, SetTraffic, StartRecipe, LeaveRecipe, UseResource, LookupService,
+                        ClientLoad, StandAt, CopyDisk, ClaimLock>;
+    };
+    return isAction(command) && !std::visit(onlyUses, command);
+}
+
+bool isRepair(const Command& command) {
+    if (const auto* freeze = std::get_if<FreezeServer>(&command)) return !freeze->frozen;
+    if (const auto* freeze = std::get_if<FreezeClient>(&command)) return !freeze->frozen;
+    if (const auto* fill = std::get_if<FillDisk>(&command)) return !fill->full;
+    if (const auto* lying = std::get_if<SetLying>(&command)) return !lying->lies;
+    if (const auto* refusal = std::get_if<RefuseConnections>(&command)) return !refusal->refuses;
+    return isOneOf<StartServers, HealAll, HealLink>(command);
 }
 
 MaybeCase caseOf(const Command& action, const Hearing& h) { return std::visit(CaseOpener{h}, action); }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/experiment.h"
 #include "engine/simulator/verdicts/obstacle.h"
 #include "engine/simulator/verdicts/referee.h"
 
@@ -21,11 +22,24 @@ struct Record {
         bool isOfChildren = false;
         Zxid firedAt{};  ///< 0 until it fires
     };
-    ServerId leader;  ///< the last one that was established, with its epoch
+    /// The newest write that a call has had proposed. Calls that overlap it have raced with it.
+    struct Proposed {
+        ClientId client{};
+        std::string path{};
+        EventId request = kNoEvent;
+        Zxid zxid{};
+        bool hasFailed = false;
+    };
+    ServerId leader;   ///< the last one that was established, with its epoch
+    ServerId deposed;  ///< the leader before it, until it is back
     Epoch epoch = 0;
     Zxid committed;
-    ServerSet inService;  ///< before the present step
+    ServerSet inService;        ///< before the present step
+    SimTime lackedQuorumUntil;  ///< the last action at which no quorum could form
     std::vector<Watch> watches;
+    Proposed proposed;
+    Experiment experiment;
+    std::vector<Clause> told;  ///< by the verdicts of this experiment, the newest last
 };
 
 /// One step, as all cases see it.
@@ -58,6 +72,8 @@ struct Ruling {
     Topic topic = Topic::Ensemble;
     std::vector<Clause> clauses = {};
     bool isStuck = false;
+    bool endsExperiment = false;  ///< a fault has played out, so the things at stake can be compared
+    bool hasWonRace = false;
 
     static Ruling closed(Topic topic, Clause clause) { return {State::Closed, topic, {std::move(clause)}}; }
     static Ruling parked(Topic topic, Clause clause) { return {State::Parked, topic, {std::move(clause)}}; }
@@ -84,6 +100,8 @@ public:
 
 private:
     void seeReply(const Event& e, const Hearing& h);
+    void seeProposal(const Event& e, const Hearing& h);
+    void noteStakes(const Hearing& h) const;
     Clause success(const Reply& reply, const Hearing& h) const;
     void addSpentWatch(Ruling& ruling, const Hearing& h) const;
     void addUnmovedWatch(Ruling& ruling, const Hearing& h) const;
@@ -92,16 +110,18 @@ private:
     ClientId m_client;
     Request m_request;
     std::int64_t m_xid = 0;
+    EventId m_made = kNoEvent, m_replied = kNoEvent;
     SessionId m_session;  ///< set when the request is sent
     ServerId m_server, m_serversLeader;
     SimTime m_ended = kNever;  ///< when the client stopped waiting
     ErrorCode m_error = ErrorCode::Ok, m_txnError = ErrorCode::Ok;
     std::optional<Clause> m_answer, m_stale;
 
-    Zxid m_zxid;
+    Zxid m_zxid, m_committedBefore;    ///< the second is the newest commit when the request was made
     ServerId m_proposer, m_successor;  ///< the second is the next leader, who decides what becomes of it
     ServerSet m_acks;
     bool m_isCommitted = false, m_isInherited = false, m_wasStuck = false;
+    bool m_overwrites = false;  ///< another client has written the same znode while this request was under way
     FiredWatches m_fired;
 };
 
@@ -117,6 +137,7 @@ private:
     ServerId m_wanted;
     SessionId m_session;
     SimTime m_connected = kNever;
+    std::optional<Clause> m_refusal;
 };
 
 /// A client has crashed, closed, frozen, thawed or been cut off. Does its session last?
@@ -129,15 +150,14 @@ public:
     Ruling judge(const Hearing& h);
 
 private:
+    Ruling judgeSession(const Hearing& h);
     Ruling judgeEnded(const Hearing& h) const;
-    Clause ending() const;
 
     ClientId m_client;
     SessionId m_session;
     SimTime m_since, m_ended = kNever;
     bool m_clientKnows = false;  ///< that the session is over
     TxnRef m_close;
-    std::optional<Clause> m_handover;
     FiredWatches m_fired;
 };
 
@@ -209,7 +229,9 @@ private:
 /// The action changes a setting, so its verdict is known at once.
 struct SettingCase {
     void see(const Event&, const Hearing&) {}
-    Ruling judge(const Hearing&) const { return Ruling::closed(Topic::Ensemble, clause); }
+    Ruling judge(const Hearing&) const {
+        return {.state = Ruling::State::Closed, .clauses = {clause}, .endsExperiment = true};
+    }
     Clause clause;
 };
 
@@ -226,6 +248,10 @@ using MaybeCase = std::optional<AnyCase>;
 
 /// False for a lesson's captions, a real client's packets, and commands that only choose the next input.
 bool isAction(const Command& command);
+/// It breaks, slows or repairs something, while other actions only use the ensemble.
+bool isFaultOrRepair(const Command& command);
+/// It undoes a fault.
+bool isRepair(const Command& command);
 /// Nothing for a setting that has no outcome of its own, such as the speed of a clock.
 MaybeCase caseOf(const Command& action, const Hearing& h);
 

@@ -11,35 +11,17 @@ namespace {
 /// A server that has taken a role this often without a new fault is going in circles.
 constexpr int kMostAttempts = 8;
 
-bool hasFullDisk(const Hearing& h, ServerId s) {
-    return h.replica(s).disk().dataDirFull || h.replica(s).disk().dataLogDirFull;
-}
-
 Clause whyNoLeader(const Hearing& h, ServerId winner, SimTime waited) {
     if ((h.up - h.candidates()).has(winner) && any(h.candidates())) return clauseOf(ClauseId::WinnerCutOff, winner);
     return obstacleToElection(h).value_or(clauseOf(ClauseId::StillNoLeader, waited));
 }
 
-/// One clause for each reason why some of `absent` do not serve.
 void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
-    const auto take = [&](ClauseId id, auto isReason, auto... more) {
-        const ServerSet those = serversWith(absent, isReason);
-        if (any(those)) ruling.clauses.push_back(clauseOf(id, those, more...));
-        absent = absent - those;
-    };
-    const auto is = [&h](Life life) { return [&h, life](ServerId s) { return h.world.host(s).life == life; }; };
-    take(ClauseId::Down, is(Life::Down));
-    take(ClauseId::Frozen, is(Life::Frozen));
-    take(ClauseId::RefusedToStart, is(Life::Refused));
-    take(ClauseId::DiskFull, [&](ServerId s) { return !h.serving.has(s) && hasFullDisk(h, s); });
-    take(ClauseId::Exited, is(Life::Exited));
-    if (!h.workingLeader) return;
-    take(
-        ClauseId::CutOff, [&](ServerId s) { return !h.linked(s, h.workingLeader) && !h.serving.has(s); },
-        h.workingLeader);
-    take(
-        ClauseId::NotJoined, [](ServerId) { return true; }, h.workingLeader);
+    std::ranges::move(absencesOf(h, absent), std::back_inserter(ruling.clauses));
 }
+
+/// Somebody has created a znode. Without one, it would be odd to speak of writes that were kept or sent.
+bool hasData(const Hearing& h) { return h.world.host(h.workingLeader).server.tree().find("/")->numChildren > 1; }
 
 /// The start of the run of uncommitted writes with which the log ends; 0 if there is none.
 Zxid firstUncommitted(const TxnLog& log, const SafetyChecker& checker) {
@@ -52,6 +34,19 @@ Zxid firstUncommitted(const TxnLog& log, const SafetyChecker& checker) {
         }
     }
     return first;
+}
+
+Clause outageOf(const Hearing& h) {
+    constexpr SimTime kLongestElection = sec(3);
+    const SimTime length = h.input.outageTo - h.input.outageFrom;
+    if (length >= sec(1) && (h.record.lackedQuorumUntil - h.input.outageFrom) * 2 > length)
+        return clauseOf(ClauseId::StoppedWithoutQuorum, length);
+    const bool isSafe = std::ranges::none_of(h.input.checker.violations(), [](const ViolationFound& v) {
+        return propertyGroup(v.property) == PropertyGroup::Ensemble;
+    });
+    if (!isSafe || !hasData(h)) return clauseOf(ClauseId::Stopped, length);
+    const bool isSlowMotion = h.world.traffic().isOn && length < kLongestElection;
+    return clauseOf(isSlowMotion ? ClauseId::StoppedInSlowMotion : ClauseId::StoppedSafely, length);
 }
 
 bool isOnOpenConnection(const PendingInput& in, const Hearing& h) {
@@ -132,12 +127,15 @@ bool FaultCase::haveServersSettled(const Hearing& h) const {
 
 bool FaultCase::awaitsClients(const Hearing& h) const {
     const auto isAboutToFail = [](const auto& host) {
-        return !host->frozen && host->client.cleansUp() && !host->client.pending().empty();
+        const Client& c = host->client;
+        return !host->frozen && c.cleansUp() && (!c.pending().empty() || !c.recipes().empty());
     };
     if (!h.workingLeader) return std::ranges::any_of(h.world.clients(), isAboutToFail);
     if (h.world.now() > m_settled + h.world.scenario().clientTimeout * 2) return false;
     if (h.input.outageTo == kNever) return true;  // under traffic, it ends with the first commit
     if (!m_hasElected && h.isSettling(m_settled)) return true;
+    const auto isLineMoving = [&](const std::string& path) { return h.isLineMoving(path, m_settled); };
+    if (std::ranges::any_of(h.record.experiment.locks(), isLineMoving)) return true;
     const ServerSet open = h.inService();
     return std::ranges::any_of(h.world.clients(), [&](const auto& host) {
         const Client& c = host->client;
@@ -155,16 +153,13 @@ void FaultCase::addFailover(Ruling& ruling, const Hearing& h) const {
                                                 : clauseOf(ClauseId::TookOver, leader, m_leader));
     if (m_lostCommit.value != 0) return ruling.clauses.push_back(clauseOf(ClauseId::LostCommitted, m_lostCommit));
     if (h.input.outageTo == kNever || h.input.outageTo < m_since) return;
-    const ClauseId safely = h.world.traffic().isOn ? ClauseId::StoppedInSlowMotion : ClauseId::StoppedSafely;
-    const bool isSafe = std::ranges::none_of(h.input.checker.violations(), [](const ViolationFound& v) {
-        return propertyGroup(v.property) == PropertyGroup::Ensemble;
-    });
-    ruling.clauses.push_back(clauseOf(isSafe ? safely : ClauseId::Stopped, h.input.outageTo - h.input.outageFrom));
+    ruling.clauses.push_back(outageOf(h));
 }
 
 void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
     const ServerId leader = h.workingLeader;
     std::map<std::pair<ClauseId, Zxid>, ServerSet> groups;
+    bool isOldLeaderBack = false;
     h.inService().forEach([&](ServerId s) {
         if (s == leader || !m_away.has(s)) return;
         const auto found = m_recoveries.find(s);
@@ -174,13 +169,21 @@ void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
         }
         const Recovery& r = found->second;
         ClauseId id = r.mode == SyncMode::Diff && r.wasBehind ? ClauseId::RejoinedByDiff : ClauseId::Rejoined;
-        if (r.mode == SyncMode::Snap) id = r.wasEmpty ? ClauseId::RejoinedEmpty : ClauseId::RejoinedBySnap;
+        if (r.mode == SyncMode::Snap && hasData(h))
+            id = r.wasEmpty ? ClauseId::RejoinedEmpty : ClauseId::RejoinedBySnap;
         if (r.surplus.value != 0) id = ClauseId::Discarded;
+        if (s == h.record.deposed) isOldLeaderBack = true;
+        if (s == h.record.deposed && id == ClauseId::Rejoined) return;
         if (id != ClauseId::Rejoined) ruling.topic = Topic::Recovery;
         groups[{id, r.surplus}].add(s);
     });
     for (const auto& [how, servers] : groups)
         ruling.clauses.insert(ruling.clauses.begin(), clauseOf(how.first, servers, leader, how.second));
+    if (!isOldLeaderBack) return;
+    const bool hasDiscarded = !ruling.clauses.empty() && ruling.clauses.front().id == ClauseId::Discarded;
+    ruling.clauses.insert(ruling.clauses.begin() + (hasDiscarded ? 1 : 0),
+                          clauseOf(ClauseId::OldLeaderFollows, h.record.deposed, leader));
+    h.record.deposed = {};
 }
 
 void FaultCase::addClients(Ruling& ruling, const Hearing& h) const {
@@ -220,6 +223,7 @@ Ruling FaultCase::judge(const Hearing& h) {
         else ruling.clauses.push_back(clauseOf(ClauseId::KeepsQuorum, leader, team.count(), quorumSize(config, team)));
     }
     addClients(ruling, h);
+    ruling.endsExperiment = true;
     return ruling;
 }
 

@@ -72,6 +72,34 @@ bool lacksAcks(const Reach& reach, ServerId leader, const Outstanding& proposal)
            });
 }
 
+bool hasFullDisk(const Reach& reach, ServerId s) {
+    return reach.replica(s).disk().dataDirFull || reach.replica(s).disk().dataLogDirFull;
+}
+
+std::vector<Clause> absencesOf(const Reach& reach, ServerSet absent) {
+    std::vector<Clause> clauses;
+    const auto take = [&](ClauseId id, auto isReason, auto... more) {
+        const ServerSet those = serversWith(absent, isReason);
+        if (any(those)) clauses.push_back(clauseOf(id, those, more...));
+        absent = absent - those;
+    };
+    const auto is = [&reach](Life life) {
+        return [&reach, life](ServerId s) { return reach.world.host(s).life == life; };
+    };
+    take(ClauseId::Down, is(Life::Down));
+    take(ClauseId::Frozen, is(Life::Frozen));
+    take(ClauseId::RefusedToStart, is(Life::Refused));
+    take(ClauseId::DiskFull, [&](ServerId s) { return !reach.serving.has(s) && hasFullDisk(reach, s); });
+    take(ClauseId::Exited, is(Life::Exited));
+    const ServerId leader = reach.workingLeader;
+    if (!leader) return clauses;
+    const auto isCutOff = [&](ServerId s) { return !reach.linked(s, leader) && !reach.serving.has(s); };
+    const auto isAnyOther = [](ServerId) { return true; };
+    take(ClauseId::CutOff, isCutOff, leader);
+    take(ClauseId::NotJoined, isAnyOther, leader);
+    return clauses;
+}
+
 std::optional<Clause> obstacleToElection(const Reach& reach) {
     if (!any(reach.up)) return clauseOf(ClauseId::NothingRuns);
     if (any(reach.candidates())) return {};

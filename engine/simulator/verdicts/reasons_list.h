@@ -5,8 +5,8 @@
 // clang-format off
 
 // Any event
-ZAB_CLAUSE(Decided, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1: %2"))
-ZAB_CLAUSE(Acted, (), QT_TRANSLATE_NOOP("Verdict", "The action behind it: %1"))
+ZAB_CLAUSE(Decided, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2"))
+ZAB_CLAUSE(Acted, (), QT_TRANSLATE_NOOP("Verdict", "%1"))
 ZAB_CLAUSE(Followed, (), QT_TRANSLATE_NOOP("Verdict", "It followed from this event: %1"))
 ZAB_CLAUSE(Forgotten, (), QT_TRANSLATE_NOOP("Verdict", "The deciding events are no longer in memory. Go back in the run to see them."))
 ZAB_CLAUSE(Unexplained, (), QT_TRANSLATE_NOOP("Verdict", "ZabLab cannot trace this to a single decision."))
@@ -27,6 +27,9 @@ ZAB_CLAUSE(CloseInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has n
 ZAB_CLAUSE(DisksAreFull, (Servers), QT_TRANSLATE_NOOP("Verdict", "The disks of %1 are full."),
            QT_TRANSLATE_NOOP("Verdict", "%1's disk is full."))
 ZAB_CLAUSE(SlowDataDir, (Servers, Setting), QT_TRANSLATE_NOOP("Verdict", "Writing an epoch or a snapshot takes %2 on %1."))
+ZAB_CLAUSE(ClockRuns, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1's clock runs at %2 percent of the normal speed, which changes all of its timeouts."))
+ZAB_CLAUSE(QuorumIsSlow, (Time), QT_TRANSLATE_NOOP("Verdict", "A write must wait for a quorum, and even the fastest one takes about %1."))
+ZAB_CLAUSE(QuorumIsFast, (), QT_TRANSLATE_NOOP("Verdict", "Writes are no slower, because the leader waits only for the fastest quorum."))
 
 // Faults before an event
 ZAB_CLAUSE(Crashed, (Servers), QT_TRANSLATE_NOOP("Verdict", "%1 crashed."))
@@ -62,8 +65,8 @@ ZAB_CLAUSE(WaitsForDisk, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is waiting fo
 ZAB_CLAUSE(KeepsFailing, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1 has had to start over at least %2 times without getting to serve clients."))
 
 // What a quorum lacks
-ZAB_CLAUSE(InTouchWithOnly, (Servers, Actor, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%2 is in touch with only %1, which is no quorum (voters: %3 reachable, %4 needed)."))
-ZAB_CLAUSE(InTouchWithNobody, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1 is in touch with no other voter, and a quorum needs %2."))
+ZAB_CLAUSE(InTouchWithOnly, (Servers, Actor, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%2 can reach only %1. That makes %3 votes, and a leader needs %4."))
+ZAB_CLAUSE(InTouchWithNobody, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1 can reach no other voter, and a leader needs %2 votes."))
 ZAB_CLAUSE(LeadsTooFew, (Actor, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%1 lacks a quorum (voters: %2 working, %3 needed), so it can commit no new write for now."))
 ZAB_CLAUSE(NotLooking, (Servers), QT_TRANSLATE_NOOP("Verdict", "%1 are not LOOKING, so they cast no new votes yet."),
            QT_TRANSLATE_NOOP("Verdict", "%1 is not LOOKING, so it casts no new vote yet."))
@@ -93,6 +96,8 @@ ZAB_CLAUSE(StartsWithOwnVote, (Actor), QT_TRANSLATE_NOOP("Verdict", "Every voter
 ZAB_CLAUSE(ReportsLeader, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 was no longer LOOKING, so it only reported the leader that it had chosen, %2."))
 ZAB_CLAUSE(VoteInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "A vote from %2 to %1 is still in flight."))
 ZAB_CLAUSE(StoppedCounting, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 stopped recording votes once it had a quorum."))
+ZAB_CLAUSE(EpochZxid, (Zxid, Number), QT_TRANSLATE_NOOP("Verdict", "Zxid %1 is not a write. It marks the start of epoch %2, and a server takes it on by leading that epoch or by getting a snapshot in it."))
+ZAB_CLAUSE(BeganEpoch, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1 became the leader and began epoch %2."))
 
 // Synchronization
 ZAB_CLAUSE(SyncedEqual, (Actor, Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 and %2 were both at zxid %3, so there was nothing to send."))
@@ -102,6 +107,8 @@ ZAB_CLAUSE(SyncedByTrunc, (Actor, Actor, Zxid, Zxid), QT_TRANSLATE_NOOP("Verdict
 ZAB_CLAUSE(SnapAcrossEpochs, (Actor, Actor, Zxid, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1's last write, %3, is not in %2's history, and TRUNC is not used when the leader's next write (%4) is in another epoch."))
 ZAB_CLAUSE(SnapTooOld, (Actor, Actor, Zxid, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 was at zxid %3, but the writes that %2 kept in memory started at %4, and its log on disk could not be used for the gap."))
 ZAB_CLAUSE(SnapWithoutBase, (Actor, Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 was at zxid %3, and %2 had no run of writes that continues from there, so it sent its whole tree."))
+ZAB_CLAUSE(SnapshotHolds, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1's snapshot holds its tree up to zxid %2, so a restart replays only the log after that."))
+ZAB_CLAUSE(TookSnapshot, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 wrote the snapshot itself, as every server does from time to time."))
 
 // Writes
 ZAB_CLAUSE(WriteIs, (Zxid, Actor, Text, Path), QT_TRANSLATE_NOOP("Verdict", "Write %1 is %2's %3 request for %4."))
@@ -138,6 +145,9 @@ ZAB_CLAUSE(LoadedUncommitted, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 lo
 ZAB_CLAUSE(LacksWrite, (Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 has not applied write %3, which changed %2."))
 ZAB_CLAUSE(IsPersistent, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 is persistent, so it stays until a client deletes it."))
 ZAB_CLAUSE(IsContainer, (Path, Number), QT_TRANSLATE_NOOP("Verdict", "%1 is a container, which ZooKeeper deletes some time after its last child is gone (children now: %2)."))
+ZAB_CLAUSE(ContainerUnused, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 is a container that has never had a child, so ZooKeeper does not delete it."))
+ZAB_CLAUSE(HasTtl, (Path, Setting), QT_TRANSLATE_NOOP("Verdict", "%1 has a TTL, so the leader may delete it once it has no children and is unchanged for %2."))
+ZAB_CLAUSE(CountsChildren, (Path, Number), QT_TRANSLATE_NOOP("Verdict", "The number comes from a counter in %1, which counts every child ever created there, sequential or not. It stood at %2."))
 ZAB_CLAUSE(BelongsTo, (Path, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is ephemeral, and lasts as long as %2's session."))
 ZAB_CLAUSE(BelongsToOldSession, (Path, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 belongs to an earlier session of %2, and stays until that session expires."))
 ZAB_CLAUSE(DeletedBy, (Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 deleted %1."))
@@ -147,10 +157,14 @@ ZAB_CLAUSE(WatchFiredAt, (Actor, Path, Zxid, Text), QT_TRANSLATE_NOOP("Verdict",
 ZAB_CLAUSE(WatchIsSpent, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "The notification carries no data, and %1 must set the watch again to hear of the next change."))
 ZAB_CLAUSE(NotSetAgain, (Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 had not set it again when write %3 changed %2."))
 ZAB_CLAUSE(NoWatch, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has no watch on %2, and ZooKeeper notifies only clients that have one."))
+ZAB_CLAUSE(WatchWasNotSet, (Actor, Path, Error), QT_TRANSLATE_NOOP("Verdict", "%1's read of %2 returned %3, so no watch was set."))
+ZAB_CLAUSE(OnlyExistsWatches, (), QT_TRANSLATE_NOOP("Verdict", "Only exists can set a watch on a znode that is missing."))
 ZAB_CLAUSE(WatchesDataOnly, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's data watch fires when %2 is created, set or deleted, but not for its children."))
 ZAB_CLAUSE(WatchesChildrenOnly, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's child watch fires when %2 gains or loses a child, or is deleted, but not when data changes."))
 ZAB_CLAUSE(WatchStillSet, (Actor, Actor, Path), QT_TRANSLATE_NOOP("Verdict", "No such change has happened on %1 since the watch was set there."))
 ZAB_CLAUSE(NotificationInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 has sent the notification, but %1 has not received it yet."))
+ZAB_CLAUSE(EventIsQueued, (Actor), QT_TRANSLATE_NOOP("Verdict", "The notification has arrived, but it waits in %1's EventThread, which runs one callback at a time."))
+ZAB_CLAUSE(CallbackIsRunning, (Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%1's current callback runs for another %2."))
 ZAB_CLAUSE(WatchNeedsConnection, (Actor), QT_TRANSLATE_NOOP("Verdict", "A watch lives on a connection, so %1 hears nothing until it reconnects and sets the watch again."))
 
 // Connections and sessions
@@ -176,6 +190,10 @@ ZAB_CLAUSE(NotHeard, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "The lea
 ZAB_CLAUSE(ExpiryNotCommitted, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 has decided to end %1's session, but that is a write too, and it is not committed yet."))
 ZAB_CLAUSE(ExpiryIsOpen, (Actor), QT_TRANSLATE_NOOP("Verdict", "That decision has not been committed, so %1's session is still in the tree."))
 ZAB_CLAUSE(DoesNotKnow, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 does not know yet, because no server has been able to tell it."))
+ZAB_CLAUSE(FrozenUnaware, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 does not know yet, because a frozen process handles nothing."))
+ZAB_CLAUSE(LeaderLacksSession, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 became the leader without the write that had opened %1's session."))
+ZAB_CLAUSE(TimeoutRaised, (Actor, Setting, Setting), QT_TRANSLATE_NOOP("Verdict", "%1 asked for a session timeout of %2, but the server raised it to minSessionTimeout, %3."))
+ZAB_CLAUSE(TimeoutCut, (Actor, Setting, Setting), QT_TRANSLATE_NOOP("Verdict", "%1 asked for a session timeout of %2, but the server lowered it to maxSessionTimeout, %3."))
 ZAB_CLAUSE(ClosedItself, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 closed its own session."))
 
 // Requests
@@ -185,12 +203,43 @@ ZAB_CLAUSE(ReplyInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 has r
 ZAB_CLAUSE(AwaitsLeader, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has passed the request to the leader, %2, and must wait for the outcome."))
 ZAB_CLAUSE(StillWorking, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has received the request, and has not finished it yet."))
 ZAB_CLAUSE(OutcomeUnknown, (Error), QT_TRANSLATE_NOOP("Verdict", "%1 does not tell the client whether its request took effect."))
-ZAB_CLAUSE(CheckedByLeader, (), QT_TRANSLATE_NOOP("Verdict", "The leader checks each write against the newest data, including writes that are not committed yet."))
 ZAB_CLAUSE(RepliedAfterApply, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied after it had applied write %2 itself."))
 ZAB_CLAUSE(ReadLocally, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, at zxid %2, without asking any other server."))
 ZAB_CLAUSE(ReadLackedWrite, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, which lacked the committed write %2."))
 ZAB_CLAUSE(CommitCameLater, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 was committed a moment before %1 heard of it, and reads do not wait for that."))
 ZAB_CLAUSE(ChangedSince, (Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 has changed %1 since then."))
+
+// Errors
+ZAB_CLAUSE(ErrorInjected, (Error), QT_TRANSLATE_NOOP("Verdict", "An injected fault made the server reply with %1, without carrying out the request."))
+ZAB_CLAUSE(MultiFailed, (Number, Number, Text, Path), QT_TRANSLATE_NOOP("Verdict", "Operation %1 of %2 failed (%3 on %4), so the multi changed nothing."))
+ZAB_CLAUSE(VersionOvertaken, (Actor, Number, Actor, Zxid, Number), QT_TRANSLATE_NOOP("Verdict", "%1 expected version %2, but %3's write %4 had made it %5."))
+ZAB_CLAUSE(VersionWas, (Actor, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%1 expected version %2, but the version was %3."))
+ZAB_CLAUSE(OtherConfiguration, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 expected configuration version %2, but another one was in force."))
+ZAB_CLAUSE(CreatedEarlier, (Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 had created %2 earlier, with write %3."))
+ZAB_CLAUSE(NotCreatedByThen, (Path), QT_TRANSLATE_NOOP("Verdict", "No write had created %1 by then."))
+ZAB_CLAUSE(MakesNoParents, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not create missing parents."))
+ZAB_CLAUSE(KeepsChildren, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper deletes one znode at a time, so the children must go first."))
+ZAB_CLAUSE(EphemeralIsLeaf, (), QT_TRANSLATE_NOOP("Verdict", "An ephemeral znode cannot have children, because it disappears with its session."))
+ZAB_CLAUSE(NeedsPermission, (Actor, Text, Path), QT_TRANSLATE_NOOP("Verdict", "%1 needed the %2 permission on %3, and the ACL there did not grant it."))
+ZAB_CLAUSE(AclIs, (Path, Text), QT_TRANSLATE_NOOP("Verdict", "The ACL of %1 is “%2”."))
+ZAB_CLAUSE(HasNoCredentials, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has given no credentials."))
+ZAB_CLAUSE(AskedForAcl, (Actor, Text), QT_TRANSLATE_NOOP("Verdict", "%1 asked for the ACL “%2”."))
+ZAB_CLAUSE(AclIsInvalid, (), QT_TRANSLATE_NOOP("Verdict", "An ACL needs at least one entry, each with a known scheme and a valid id. The auth scheme also needs credentials."))
+ZAB_CLAUSE(QuotaIs, (Path, Text, Text), QT_TRANSLATE_NOOP("Verdict", "The quota of %1 is “%2”, and its subtree now holds “%3”."))
+ZAB_CLAUSE(QuotaIsHard, (), QT_TRANSLATE_NOOP("Verdict", "With enforceQuota on, the leader rejects any write that would exceed a hard limit."))
+ZAB_CLAUSE(PathIsInvalid, (Path), QT_TRANSLATE_NOOP("Verdict", "“%1” is not a valid path for this request."))
+ZAB_CLAUSE(TtlIsInvalid, (), QT_TRANSLATE_NOOP("Verdict", "A TTL znode needs a positive time to live, of at most about 34 years."))
+ZAB_CLAUSE(Undeletable, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 belongs to ZooKeeper itself, and cannot be deleted."))
+ZAB_CLAUSE(MembershipIsInvalid, (), QT_TRANSLATE_NOOP("Verdict", "The new configuration must keep enough voters, name only known servers, and change no ports."))
+ZAB_CLAUSE(TtlIsOff, (), QT_TRANSLATE_NOOP("Verdict", "TTL znodes need extendedTypesEnabled, which is off."))
+ZAB_CLAUSE(IsStandalone, (), QT_TRANSLATE_NOOP("Verdict", "A standalone server cannot be reconfigured."))
+ZAB_CLAUSE(UnknownOperation, (), QT_TRANSLATE_NOOP("Verdict", "The server does not implement this kind of request."))
+ZAB_CLAUSE(ReconfigIsOff, (), QT_TRANSLATE_NOOP("Verdict", "A reconfiguration needs reconfigEnabled, which is off."))
+ZAB_CLAUSE(ReconfigIsOpen, (), QT_TRANSLATE_NOOP("Verdict", "An earlier reconfiguration was not committed yet, and the leader accepts only one at a time."))
+ZAB_CLAUSE(StartThemFirst, (), QT_TRANSLATE_NOOP("Verdict", "A new voter counts only once it is running and has synchronized with the leader."))
+ZAB_CLAUSE(Unreadable, (), QT_TRANSLATE_NOOP("Verdict", "The server could not parse the request."))
+ZAB_CLAUSE(NotTried, (), QT_TRANSLATE_NOOP("Verdict", "An earlier operation of the multi had failed, so this one was not tried."))
+ZAB_CLAUSE(ServerFailed, (), QT_TRANSLATE_NOOP("Verdict", "The server reported a failure of its own, and gave no details."))
 
 // Locks and lookups
 ZAB_CLAUSE(FirstInLine, (Actor, Path, Number), QT_TRANSLATE_NOOP("Verdict", "%1's znode has the lowest sequence number under %2, which is %3."))
@@ -209,6 +258,8 @@ ZAB_CLAUSE(HoldsLeases, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "Each inst
 ZAB_CLAUSE(EurekaIsDown, (Actor), QT_TRANSLATE_NOOP("Verdict", "Eureka is not running on %1."))
 ZAB_CLAUSE(LeaseLeft, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "Eureka on %1 keeps the lease of %2 for at least %3 more."))
 ZAB_CLAUSE(SelfPreserving, (Actor), QT_TRANSLATE_NOOP("Verdict", "Eureka on %1 is in self-preservation, so it evicts nothing."))
+ZAB_CLAUSE(LookupsAnswered, (Text, Number, Number), QT_TRANSLATE_NOOP("Verdict", "Lookups that got a list from %1: %2 of %3."))
+ZAB_CLAUSE(LookupsStale, (Text, Number, Number), QT_TRANSLATE_NOOP("Verdict", "Lists from %1 that were out of date: %2 of %3."))
 
 // Links and messages
 ZAB_CLAUSE(CarriesWrites, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 leads %2, so this link carries the writes and the pings between them."))

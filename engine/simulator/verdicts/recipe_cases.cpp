@@ -58,7 +58,10 @@ Ruling RecipeCase::judge(const Hearing& h) {
     if (m_done == kNever && (isOver || (hasPlace && m_step == Step::Start))) m_done = h.world.now();
     if (m_done == kNever || (!isOver && !hasPlace)) return Ruling::waiting(h, m_client);
     if (m_hasReleased && !m_handover && h.isLineMoving(m_path, m_done)) return {};
-    return h.isSettling(m_done) ? Ruling() : standing(*part, h);
+    if (h.isSettling(m_done)) return {};
+    h.record.experiment.touch({Stake::Kind::Session, m_client}, h);
+    if (isChain(part->kind)) h.record.experiment.touch({Stake::Kind::Lock, {}, m_path}, h, true);
+    return standing(*part, h);
 }
 
 Ruling RecipeCase::standing(const RecipePart& part, const Hearing& h) const {

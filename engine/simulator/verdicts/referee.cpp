@@ -109,12 +109,17 @@ void followExpiry(Docket& docket, const Event& e, const Hearing& h) {
 void remember(const Event& e, const Hearing& h) {
     Record& record = h.record;
     if (e.kind == EventKind::LeaderEstablished) {
+        if (e.actor != ActorId(record.leader)) record.deposed = record.leader;
+        if (fields::Established{e}.lastZxid() < record.committed) record.experiment.noteLostCommit();
         record.leader = e.actor.server();
         record.epoch = fields::Established{e}.epoch();
         record.committed = fields::Established{e}.lastZxid();
     }
     if (e.kind != EventKind::WatchFired) return;
     const bool isOfChildren = fields::Watch{{e}}.type() == WatchEventType::NodeChildrenChanged;
+    record.experiment.noteFiredWatch(
+        {isOfChildren ? Stake::Kind::ChildWatch : Stake::Kind::DataWatch, e.peer.client(), h.trace.text(e.text)},
+        fields::Watch{{e}}.type());
     for (Record::Watch& w : record.watches)
         if (ActorId(w.client) == e.peer && w.isOfChildren == isOfChildren && w.path == h.trace.text(e.text))
             w.firedAt = h.applied;
@@ -174,6 +179,35 @@ void compose(Verdict& verdict, const std::vector<Ruling>& rulings) {
     for (const auto& [place, clause] : inOrder) verdict.clauses.push_back(clause);
 }
 
+/// The most surprising changes that no verdict has told yet. The less surprising they are, the more room they leave.
+Ruling resultOf(const Hearing& h) {
+    constexpr std::array kLeast{Surprise::Survival, Surprise::Unaffected, Surprise::Ending};
+    static_assert(kLeast.size() == kMostClauses);
+    Ruling result{Ruling::State::Closed};
+    for (Change& change : h.record.experiment.changes(h)) {
+        if (result.clauses.size() == kMostClauses || change.surprise < kLeast.at(result.clauses.size())) break;
+        if (std::ranges::count(h.record.told, change.clause) > 0) continue;
+        if (result.clauses.empty()) result.topic = change.topic;
+        result.clauses.push_back(std::move(change.clause));
+    }
+    return result;
+}
+
+/// What became of a request comes first, then what became of the other things at stake, and then the faults.
+void putInOrder(std::vector<Ruling>& rulings, const Hearing& h) {
+    std::stable_partition(rulings.begin(), rulings.end(), [](const Ruling& one) { return one.hasWonRace; });
+    const auto ofFaults =
+        std::stable_partition(rulings.begin(), rulings.end(), [](const Ruling& one) { return !one.endsExperiment; });
+    Ruling result = ofFaults == rulings.end() ? Ruling() : resultOf(h);
+    if (result.clauses.empty()) return;
+    for (auto ruling = ofFaults; ruling != rulings.end(); ++ruling)
+        std::erase_if(ruling->clauses, [&](const Clause& one) { return std::ranges::count(result.clauses, one) > 0; });
+    // A write that was thrown away is the news of a repair, whatever else it brings.
+    const bool hasDiscarded = !ofFaults->clauses.empty() && ofFaults->clauses.front().id == ClauseId::Discarded;
+    rulings.insert(hasDiscarded ? rulings.end() : ofFaults, std::move(result));
+    std::erase_if(rulings, [](const Ruling& ruling) { return ruling.clauses.empty(); });
+}
+
 /// Without clauses if no case has anything new to say.
 Verdict judgeAll(Docket& docket, Hearing& h) {
     Verdict verdict{.event = h.trace.size() - 1};
@@ -196,7 +230,11 @@ Verdict judgeAll(Docket& docket, Hearing& h) {
     std::erase_if(docket.entries, [](const Docket::Entry& entry) { return entry.state == Ruling::State::Closed; });
     if (rulings.empty()) return verdict;
     if (fault != kNoEvent && !hasFault(docket)) followStranded(docket, h, fault);
+    putInOrder(rulings, h);
     compose(verdict, rulings);
+    std::vector<Clause>& told = docket.record.told;
+    told.insert(told.end(), verdict.clauses.begin(), verdict.clauses.end());
+    if (told.size() > kMostCases) told.erase(told.begin(), told.end() - kMostCases);
     std::ranges::sort(verdict.actions);
     verdict.isLast |= std::ranges::none_of(docket.entries, [&](const Docket::Entry& entry) {
         return entry.state == Ruling::State::Playing && std::ranges::max(entry.actions) > verdict.actions.back();
@@ -206,6 +244,31 @@ Verdict judgeAll(Docket& docket, Hearing& h) {
 
 }  // namespace
 }  // namespace verdicts
+
+Referee Referee::before(const Command& command, const World& world, EventId action) const {
+    if (!m_docket || !verdicts::isFaultOrRepair(command)) return *this;
+    Referee next = *this;
+    next.m_docket = std::make_shared<Docket>(*m_docket);
+    verdicts::Record& record = next.m_docket->record;
+    const Reach reach(world);
+    if (!any(reach.candidates())) record.lackedQuorumUntil = world.now();
+    const bool isPlayingOut = std::ranges::any_of(m_docket->entries, [](const Docket::Entry& entry) {
+        return std::holds_alternative<verdicts::FaultCase>(entry.matter) ||
+               std::holds_alternative<verdicts::SessionCase>(entry.matter);
+    });
+    const bool goesOn = isPlayingOut && record.experiment.firstAction() != kNoEvent;
+    if (!reach.workingLeader || goesOn) return next;
+    record.told.clear();
+    if (!verdicts::isRepair(command) || record.experiment.firstAction() == kNoEvent) {
+        record.experiment.begin(reach, action);
+        return next;
+    }
+    // A repair belongs to the experiment of its fault, but its verdict tells only what is new.
+    for (Change& change : record.experiment.changes(reach)) record.told.push_back(std::move(change.clause));
+    return next;
+}
+
+const Experiment* Referee::experiment() const { return m_docket ? &m_docket->record.experiment : nullptr; }
 
 void Referee::observe(const RefereeInput& input, Trace& trace) {
     using namespace verdicts;

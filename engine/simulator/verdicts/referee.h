@@ -8,6 +8,7 @@
 
 namespace zab {
 
+class Experiment;
 class SafetyChecker;
 class Trace;
 class World;
@@ -26,10 +27,15 @@ struct RefereeInput {
 /// A value that a Lab keeps in its checkpoints, so verdicts are the same after going back. A copy costs one pointer.
 class Referee {
 public:
+    /// The referee as it must be if the command is carried out next. A fault may destroy what it puts at stake, so
+    /// that is looked at first.
+    [[nodiscard]] Referee before(const Command& command, const World& world, EventId action) const;
     /// Adds at most one verdict to the trace.
     void observe(const RefereeInput& input, Trace& trace);
     /// An action is still playing out, so a verdict will come without another command.
     bool isWaiting() const { return m_isWaiting; }
+    /// nullptr before the first step.
+    const Experiment* experiment() const;
     SimTime lastAction() const { return m_lastAction; }
 
 private:

@@ -15,6 +15,9 @@ const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
 }  // namespace
 
 void ConnectCase::see(const Event& e, const Hearing&) {
+    if (e.rule == RuleId::ClientAheadRefused && e.peer == ActorId(m_client))
+        m_refusal =
+            clauseOf(ClauseId::RefusedAhead, m_client, e.actor, fields::Ahead{e}.client(), fields::Ahead{e}.server());
     if (e.kind == EventKind::ClientConnected && e.actor == ActorId(m_client)) m_connected = e.time;
 }
 
@@ -25,7 +28,12 @@ Ruling ConnectCase::judge(const Hearing& h) const {
     };
     if (client.state() == Client::State::Expired) return closed(ClauseId::LearnedOfExpiry);
     if (!client.isAlive()) return closed(ClauseId::Abandoned);
-    if (client.state() != Client::State::Connected) return Ruling::waiting(h, m_client);
+    if (client.state() != Client::State::Connected) {
+        // The refusal is the reason, whatever the client runs into when it tries the next server.
+        if (m_refusal) return {Ruling::State::Parked, Topic::Ensemble, {*m_refusal}, true};
+        return Ruling::waiting(h, m_client);
+    }
+    h.record.experiment.touch({Stake::Kind::Session, m_client}, h, true);
     if (h.isSettling(m_connected)) return {};
     if (m_wanted && client.server() != m_wanted) return closed(ClauseId::ConnectedElsewhere, client.server(), m_wanted);
     return closed(client.session() == m_session ? ClauseId::KeptSession : ClauseId::Connected, client.server());
@@ -34,6 +42,8 @@ Ruling ConnectCase::judge(const Hearing& h) const {
 SessionCase::SessionCase(ClientId client, const Hearing& h, SessionId session)
     : m_client(client), m_session(session), m_since(h.world.now()) {
     const Client& c = h.client(client);
+    h.record.experiment.touch({Stake::Kind::Session, client}, h);
+    h.record.experiment.aimAt(client);
     if (!session && c.state() != Client::State::Expired)
         m_session = c.isAlive() && !c.isReal() ? c.session() : c.lastSession();
 }
@@ -47,17 +57,16 @@ void SessionCase::see(const Event& e, const Hearing& h) {
         // A deposed leader expires sessions too, but cannot commit that.
         if (txn && bodyOf(*txn).op() == OpCode::CloseSession && txn->zxid.epoch() >= h.record.epoch) m_close = txn;
     }
-    if (!m_close) return;
-    m_fired.see(e, h, m_close->zxid);
-    if (e.kind != EventKind::RecipeAcquired || fields::Acquired{e}.isAgain() || m_handover) return;
-    const std::string& path = h.trace.text(e.text);
-    const RecipePart* part = h.client(e.actor.client()).recipes().find(path);
-    const auto wasInLine = [&](const std::string& znode) { return parentPath(znode) == path; };
-    if (part && isChain(part->kind) && std::ranges::any_of(ephemeralsClosedBy(*m_close), wasInLine))
-        m_handover = clauseOf(ClauseId::PassedOn, e.actor, path);
+    if (m_close) m_fired.see(e, h, m_close->zxid);
 }
 
 Ruling SessionCase::judge(const Hearing& h) {
+    Ruling ruling = judgeSession(h);
+    ruling.endsExperiment = ruling.state == Ruling::State::Closed;
+    return ruling;
+}
+
+Ruling SessionCase::judgeSession(const Hearing& h) {
     if (!m_session) return Ruling::closed(Topic::Ensemble, clauseOf(ClauseId::NoSession, m_client));
     const Server* leader = h.workingLeader ? &h.world.host(h.workingLeader).server : nullptr;
     if (m_ended == kNever && leader && !leader->tree().sessionTimeout(m_session)) m_ended = h.world.now();
@@ -68,23 +77,13 @@ Ruling SessionCase::judge(const Hearing& h) {
     const bool isBack = client.state() == Client::State::Connected && client.session() == m_session &&
                         !h.isFrozen(m_client) && client.lastHeard() > m_since && !client.isClosing();
     // Until the leader hears of the client again, the session may still expire.
-    if (isBack && h.linkedWith(m_client, h.inService()).has(client.server()) && leader->canExpire(m_session) &&
+    const auto isLineMoving = [&](const std::string& path) { return h.isLineMoving(path, m_since); };
+    if (isBack && std::ranges::none_of(h.record.experiment.locks(), isLineMoving) &&
+        h.linkedWith(m_client, h.inService()).has(client.server()) && leader->canExpire(m_session) &&
         leader->expiryOf(m_session) > h.world.host(h.workingLeader).clock.at(m_since) + client.negotiated())
         return Ruling::closed(Topic::Ensemble, clauseOf(ClauseId::KeptSession, m_client, client.server()));
     return h.overdue.us > 0 ? Ruling::closed(Topic::Ensemble, clauseOf(ClauseId::StillOpen, h.overdue, m_client))
                             : Ruling();
-}
-
-Clause SessionCase::ending() const {
-    constexpr std::size_t kLongestName = 24;  // a recipe's znode has a UUID in its name
-    const std::vector<std::string>& paths = ephemeralsClosedBy(*m_close);
-    const int count = static_cast<int>(paths.size());
-    if (m_close->xid != 0) return clauseOf(ClauseId::Closed, m_client, count);
-    if (count != 1) return clauseOf(count == 0 ? ClauseId::Expired : ClauseId::ExpiredWithMany, m_client, count);
-    const std::string parent(parentPath(paths.front()));
-    return paths.front().size() - parent.size() > kLongestName
-               ? clauseOf(ClauseId::ExpiredWithChild, m_client, parent)
-               : clauseOf(ClauseId::ExpiredWithZnode, m_client, paths.front());
 }
 
 Ruling SessionCase::judgeEnded(const Hearing& h) const {
@@ -98,17 +97,12 @@ Ruling SessionCase::judgeEnded(const Hearing& h) const {
     const auto passesOn = [&](const std::string& znode) {
         return h.isLineMoving(std::string(parentPath(znode)), m_ended);
     };
-    if (h.isSettling(m_ended) || (!m_handover && std::ranges::any_of(ephemeralsClosedBy(*m_close), passesOn)))
-        return {};
-    Ruling ruling = Ruling::closed(ephemeralsClosedBy(*m_close).empty() ? Topic::Ensemble : Topic::Znode, ending());
-    if (m_handover) ruling.clauses.push_back(*m_handover);
-    else m_fired.addTo(ruling);
-    if (m_handover || ruling.clauses.front().id == ClauseId::ExpiredWithChild) ruling.topic = Topic::Lock;
-    for (std::size_t i = 0; i < client.recipes().size(); ++i) {
-        const RecipePart& part = client.recipes().part(i);
-        if (isChain(part.kind) && part.state == RecipeState::Holding && part.session == m_session && client.isAlive())
-            ruling.clauses.push_back(clauseOf(ClauseId::StillBelieves, m_client, part.path));
-    }
+    if (h.isSettling(m_ended) || std::ranges::any_of(ephemeralsClosedBy(*m_close), passesOn)) return {};
+    const Topic topic = ephemeralsClosedBy(*m_close).empty() ? Topic::Ensemble : Topic::Znode;
+    Ruling ruling = Ruling::closed(topic, endingOf(m_client, *m_close));
+    // A waiter's watch is only the means by which a lock is handed on.
+    const auto isWaiter = [&h](ClientId id) { return !h.client(id).recipes().empty(); };
+    if (!std::ranges::all_of(m_fired.clients, isWaiter)) m_fired.addTo(ruling);
     return ruling;
 }
 

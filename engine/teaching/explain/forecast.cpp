@@ -249,7 +249,8 @@ Clause Forecast::missed() const {
     switch (m_goal.kind) {
         case Goal::Kind::AnyLeader: return now(WontElect);
         case Goal::Kind::Leads: return now(WontLead, m_goal.actor);
-        case Goal::Kind::Serves: return now(WontServe, m_goal.actor);
+        case Goal::Kind::Serves:
+            return now(m_world.host(m_goal.actor.server()).life == Life::Down ? StaysOff : WontServe, m_goal.actor);
         case Goal::Kind::Connected: return now(m_goal.number != 0 ? WontKeepSession : WontConnect, m_goal.actor);
         case Goal::Kind::Commit: return now(WontCommit, m_goal.zxid);
         case Goal::Kind::Apply: return now(WontApply, m_goal.actor, m_goal.zxid);

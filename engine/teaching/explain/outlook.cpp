@@ -186,6 +186,20 @@ bool hasRealClient(const World& world) {
 
 namespace zab {
 
+std::vector<Repair> repairsOf(const World& world) {
+    std::vector<ActorId> clients;
+    for (const auto& host : world.clients())
+        if (host->frozen) clients.emplace_back(host->client.id());
+    const why::Remedies found = why::undoingsOfFaults(Reach(world), clients);
+    std::vector<Repair> repairs;
+    for (const Repair& one : found.single) {
+        if (std::ranges::count(repairs, one.label.id, [](const Repair& known) { return known.label.id; }) > 0) continue;
+        const bool startsSeveral = !found.combined.empty() && found.combined.front().label.id == one.label.id;
+        repairs.push_back(startsSeveral ? found.combined.front() : one);
+    }
+    return repairs;
+}
+
 Slices<Outlook> outlookOf(const Lab& lab, const Answer& answer) {
     if (why::hasRealClient(lab.world())) return [] { return Outlook{{clauseOf(ClauseId::DependsOnRealClients)}}; };
     return [search = std::make_shared<why::OutlookSearch>(lab, answer)] { return (*search)(); };

@@ -22,6 +22,10 @@ struct Outlook {
     bool operator==(const Outlook&) const = default;
 };
 
+class World;
+/// One for each kind of fault that is in force. They have not been tried, so they have no outcome.
+std::vector<Repair> repairsOf(const World& world);
+
 /// It has its own copy of the run, so it may go on in any thread. Actions that lie ahead in the run are left out.
 Slices<Outlook> outlookOf(const Lab& lab, const Answer& answer);
 

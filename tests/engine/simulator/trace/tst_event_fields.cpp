@@ -17,8 +17,9 @@ class TestEventFields : public QObject {
         e.message = message;
         return e;
     }
-    static Event of(R rule) {
+    static Event of(R rule, K kind = K::Decided) {
         Event e;
+        e.kind = kind;
         e.rule = rule;
         return e;
     }
@@ -44,7 +45,7 @@ class TestEventFields : public QObject {
 private slots:
     void aReconfigurationNeedsBothQuorums() {
         const auto areEnough = [](std::int64_t current, std::int64_t other) {
-            Event e = of(R::AcksOfTwoLists);
+            Event e = of(R::AcksOfTwoLists, K::AckCounted);
             e.args = std::array<std::int64_t, 6>{1, 3, current, 2, other, 3};
             return fields::Acks{e}.areEnough();
         };
@@ -101,9 +102,10 @@ private slots:
             QCOMPARE(names<Write>(e, &Write::zxid), "zxid");
         QCOMPARE(names<Proposal>(of(K::ProposalMade), &Proposal::zxid, &Proposal::session, &Proposal::xid),
                  "zxid session xid");
-        for (const Event& e : {of(K::AckCounted), of(K::Committed), of(R::AcksOfTwoLists), of(R::TwoQuorumsCommit)})
+        for (const Event& e : {of(K::AckCounted), of(K::Committed), of(R::AcksOfTwoLists, K::AckCounted),
+                               of(R::TwoQuorumsCommit, K::Committed)})
             QCOMPARE(names<Acks>(e, &Acks::zxid, &Acks::count, &Acks::needed), "zxid acks needed");
-        QCOMPARE(names<TwoQuorums>(of(R::TwoQuorumsCommit), &TwoQuorums::current, &TwoQuorums::other,
+        QCOMPARE(names<TwoQuorums>(of(R::TwoQuorumsCommit, K::Committed), &TwoQuorums::current, &TwoQuorums::other,
                                    &TwoQuorums::otherNeeded),
                  "current other otherNeeded");
         QCOMPARE(names<Membership>(of(R::ListInForce), &Membership::version), "version");
@@ -129,7 +131,8 @@ private slots:
             QCOMPARE(names<Watch>(e, &Watch::session, &Watch::type), "session type");
         QCOMPARE(names<Acquired>(of(K::RecipeAcquired), &Acquired::isAgain), "again");
         using fields::Fencing;
-        QCOMPARE(names<Fencing>(of(R::FencingRejects), &Fencing::token, &Fencing::highest), "token highest");
+        QCOMPARE(names<Fencing>(of(R::FencingRejects, K::ResourceAnswered), &Fencing::token, &Fencing::highest),
+                 "token highest");
     }
 
     void lookups() {
@@ -137,15 +140,17 @@ private slots:
         QCOMPARE(names<Lookup>(of(K::LookupStarted), &Lookup::number, &Lookup::registry), "lookup registry");
         QCOMPARE(names<Lookup>(of(K::LookupDone), &Lookup::number, &Lookup::registry, &Lookup::hasFound),
                  "lookup registry found");
-        for (const Event& e : {of(R::LookupFromServer), of(R::LookupTimeout), of(R::LookupStale), of(R::InstanceGone)})
+        for (const Event& e : {of(R::LookupFromServer, K::LookupAnswered), of(R::LookupTimeout, K::LookupRefused),
+                               of(R::LookupStale, K::LookupJudged), of(R::InstanceGone, K::InstanceCalled)})
             QCOMPARE(names<Lookup>(e, &Lookup::number), "lookup");
-        QCOMPARE(names<StaleList>(of(R::LookupStale), &StaleList::gone, &StaleList::missing), "wrong missing");
+        QCOMPARE(names<StaleList>(of(R::LookupStale, K::LookupJudged), &StaleList::gone, &StaleList::missing),
+                 "wrong missing");
     }
 
     void packetsAndTimers() {
         using fields::Packet, fields::Timer;
         for (const Event& e : {of(K::PacketSent), of(K::PacketDelivered, MessageType::Notification),
-                               of(R::PacketDropped), of(R::PacketSenderGone)})
+                               of(R::PacketDropped, K::PacketLost), of(R::PacketSenderGone, K::PacketLost)})
             QCOMPARE(names<Packet>(e, &Packet::number), "packet");
         QCOMPARE(names<Packet>(of(K::PacketSent, MessageType::ClientRequest), &Packet::xid), "xid");
         QCOMPARE(names<Timer>(of(K::TimerFired), &Timer::kind), "timer");

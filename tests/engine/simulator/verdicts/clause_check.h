@@ -2,22 +2,17 @@
 // Checks a clause against the trace, the view and copies of the run. It shares no code with the Referee.
 #pragma once
 
-#include "engine/simulator/lab/lab.h"
-#include "engine/simulator/trace/event_fields.h"
-#include "engine/simulator/verdicts/clauses.h"
 #include "engine/zookeeper/ops/sessions.h"
-
-#include <algorithm>
-#include <functional>
+#include "tests/engine/simulator/verdicts/stake_check.h"
 
 namespace zab::tests {
 
-class ClauseCheck {
+class ClauseCheck : StakeCheck {
 public:
-    ClauseCheck(const Lab& lab, const Verdict& verdict, const Clause& clause)
-        : m_lab(lab), m_trace(lab.trace()), m_view(lab.view()), m_from(verdict.actions.front()), m_clause(clause) {}
+    using StakeCheck::StakeCheck;
 
     bool isTrue() const {
+        if (m_clause.id > StillOpen) return ofStakes();
         if (m_clause.id < CommittedBy) return ofReply();
         if (m_clause.id < Connected) return ofWriteOrObstacle();
         if (m_clause.id < Holds) return ofSession();
@@ -26,103 +21,6 @@ public:
     }
 
 private:
-    using enum ClauseId;
-    using K = EventKind;
-    using Is = std::function<bool(const Event&)>;
-
-    template <class T>
-    const T& get(std::size_t n) const {
-        return std::get<T>(m_clause.values.at(n - 1));
-    }
-    ActorId actor(std::size_t n) const { return get<ActorId>(n); }
-    const std::string& text(std::size_t n) const { return get<std::string>(n); }
-    const ServerView& server(std::size_t n) const { return *serverIn(m_view, actor(n)); }
-    const ClientView& client(std::size_t n = 1) const { return *clientIn(m_view, actor(n)); }
-    const ServerView& leader() const { return *serverIn(m_view, m_lab.world().leader()); }
-    bool isCut(ServerId a, ServerId b) const {
-        return a != b && (m_lab.world().line(a, b).cut || m_lab.world().line(b, a).cut);
-    }
-    bool isCut(const ClientView& c, ServerId s) const {
-        return std::ranges::count(c.cutFrom, s) > 0 || (c.at && isCut(c.at, s));
-    }
-    int count(const std::function<bool(const ServerView&)>& is) const {
-        return static_cast<int>(std::ranges::count_if(m_view.servers, is));
-    }
-    bool each(const std::function<bool(const ServerView&)>& is) const {
-        const ServerSet named = get<ServerSet>(1);
-        return named.count() > 0 &&
-               count([&](const ServerView& s) { return named.has(s.id) && is(s); }) == named.count();
-    }
-
-    /// The newest such event since `from`, by default since the action. No actor means any.
-    const Event* find(K kind, ActorId who, const Is& is = {}, EventId from = kNoEvent) const {
-        for (EventId id = m_trace.size(); id-- > (from == kNoEvent ? m_from : from);) {
-            const Event& e = m_trace.at(id);
-            if (e.kind == kind && (who == ActorId() || e.actor == who) && (!is || is(e))) return &e;
-        }
-        return nullptr;
-    }
-    static Is about(Zxid zxid) {
-        return [zxid](const Event& e) { return fields::Write{e}.zxid() == zxid; };
-    }
-    Is atPath() const {
-        return [this](const Event& e) { return m_trace.text(e.text) == text(2); };
-    }
-    bool replied(ErrorCode error, const Is& is = {}) const {
-        return find(K::ClientReply, actor(1),
-                    [&](const Event& e) { return fields::Call{e}.error() == error && (!is || is(e)); });
-    }
-    Is fromServer() const {
-        return [this](const Event& e) { return e.peer == actor(3) && atPath()(e); };
-    }
-
-    /// The newest such transaction in any log.
-    const Txn* logged(const std::function<bool(const Txn&)>& is) const {
-        const Txn* found = nullptr;
-        for (const ServerView& s : m_view.servers)
-            for (const LogFile& file : m_lab.world().host(s.id).server.replica().disk().log.files())
-                for (std::size_t i = 0; i < file.readable(); ++i)
-                    if (const Txn& txn = *file.records[i]; is(txn) && (!found || txn.zxid > found->zxid)) found = &txn;
-        return found;
-    }
-    bool isInHistory(Zxid zxid) const {
-        return logged(
-            [&](const Txn& txn) { return txn.zxid == zxid && m_lab.checker().wasCommitted(zxid, txn.digest); });
-    }
-    bool wasValue(const Event& reply) const {
-        const Txn* txn = logged([&](const Txn& t) {
-            return t.zxid <= fields::Call{reply}.zxid() && bodyOf(t).path() == text(2) &&
-                   m_lab.checker().wasCommitted(t.zxid, t.digest);
-        });
-        return fromServer()(reply) && txn && bodyOf(*txn).data() == text(4);
-    }
-
-    /// Whether `good` happens before `end` if nothing more is done.
-    bool comes(const Is& good, const Is& end, SimTime within) const {
-        Lab copy = m_lab;
-        for (EventId id = m_trace.size(); copy.stepInput(m_view.now + within);) {
-            for (; id < copy.trace().size(); ++id) {
-                if (good(copy.trace().at(id))) return true;
-                if (end && end(copy.trace().at(id))) return false;
-            }
-        }
-        return false;
-    }
-    bool staysStuck() const {
-        const auto isServed = [this](const Event& e) {
-            return e.actor == actor(1) &&
-                   (e.kind == K::ClientConnected || (e.kind == K::ClientReply && fields::Call{e}.zxid().value > 0));
-        };
-        const auto givesUp = [this](const Event& e) {
-            return e.actor == actor(1) && (e.kind == K::ClientDisconnected || e.kind == K::ClientRefused ||
-                                           e.rule == RuleId::CuratorEndsSession);
-        };
-        return !comes(isServed, givesUp, sec(5));
-    }
-    bool staysLeaderless() const {
-        return !comes([](const Event& e) { return e.kind == K::LeaderEstablished; }, {}, sec(5));
-    }
-
     bool ofReply() const {
         const auto isOp = [](OpCode op) { return [op](const Event& e) { return fields::Call{e}.op() == op; }; };
         const auto isNamedOp = [this](const Event& e) { return opName(fields::Call{e}.op()) == text(2); };
@@ -347,27 +245,6 @@ private:
         }
     }
 
-    int votersBeside(const ServerView& s, bool mustFollow) const {
-        return count([&](const ServerView& o) {
-            return o.life == ServerLife::Up && o.votes() && !isCut(s.id, o.id) &&
-                   (!mustFollow || (o.leader == s.id && o.phase >= Phase::Synchronization));
-        });
-    }
-    bool leads(const ServerView& s) const {
-        return s.life == ServerLife::Up && s.serving && s.id == m_view.leader && votersBeside(s, true) >= s.needed;
-    }
-    /// A stretch of that length without a commit ends after the action.
-    bool hasGap() const {
-        SimTime next = m_view.now;
-        for (EventId id = m_trace.size(); id-- > 0;) {
-            const Event& e = m_trace.at(id);
-            if (next - e.time >= get<SimTime>(1)) return true;
-            if (e.kind == K::Committed && id < m_from) break;
-            if (e.kind == K::Committed) next = e.time;
-        }
-        return false;
-    }
-
     bool ofLeader() const {
         const Event* won = find(K::LeaderEstablished, {});
         const auto ledBefore = [&](ActorId who) {
@@ -440,10 +317,6 @@ private:
                 return !find(K::Committed, {}, about(get<Zxid>(3)), 0) && each([&](const ServerView& s) {
                     return follows(s) && find(K::LogAppended, s.id, about(get<Zxid>(3)), 0);
                 });
-            case QuorumFsync:
-                return each([this](const ServerView& s) { return s.fsyncLatency == get<SimTime>(2); }) &&
-                       count([this](const ServerView& s) { return s.votes() && s.fsyncLatency <= get<SimTime>(3); }) >=
-                           m_view.needed;
             case Fsync: return each([this](const ServerView& s) { return s.fsyncLatency == get<SimTime>(2); });
             case FullUnnoticed: return isFull(server(1));
             case DiskReplaced:
@@ -457,12 +330,6 @@ private:
             default: return false;
         }
     }
-
-    const Lab& m_lab;
-    const Trace& m_trace;
-    ClusterView m_view;
-    EventId m_from;
-    const Clause& m_clause;
 };
 
 }  // namespace zab::tests

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/simulator/facts/countdown.h"
+#include "engine/simulator/verdicts/countdown.h"
 
 #include "engine/core/base/find.h"
 #include "engine/simulator/verdicts/obstacle.h"
