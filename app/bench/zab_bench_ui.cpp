@@ -3,6 +3,7 @@
 #include "app/bench/zab_bench.h"
 #include "app/desktop/bench_figures.h"
 #include "engine/script/player/played_run.h"
+#include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
 
 #include <QCoreApplication>
@@ -98,6 +99,29 @@ QJsonObject longRun(EventId events) {
     return out;
 }
 
+/// The time to find the deciding ones of ten faults, for the main question about the ensemble, two servers and a
+/// client.
+QJsonObject decidingActions() {
+    const Script script = std::get<Script>(parseScript(
+        "servers 5\nstart all\nrun 1s\nC1 connect S1\nC1 create /a ephemeral\nrun 1s\n"
+        "crash S5\nrun 2s\nstart S5\nrun 2s\nfreeze S2\nrun 2s\nthaw S2\nrun 2s\ncrash S1\nrun 2s\nstart S1\nrun 2s\n"
+        "cut S2-S3\nrun 2s\nheal all\nrun 2s\nfsync S3 100ms\nrun 2s\ncrash S2\nrun 2s\nstart S2\nrun 2s\n"
+        "partition S1 S2 S3 | S4 S5\nrun 15s\nheal all\nrun 15s\nC1 crash\nrun 15s\ncrash S1\nrun 2s\ncrash S2\nrun 2s\n"
+        "crash S3\nrun 2s\n",
+        "bench"));
+    Lab lab(script.scenario);
+    bool hasFailed = false;
+    for (const Statement& statement : script.statements) carryOut(statement, lab, hasFailed);
+    std::vector<double> times;
+    for (const Subject& subject :
+         {Subject(), Subject{Subject::Kind::Server, ServerId{4}}, Subject{Subject::Kind::Server, ServerId{5}},
+          Subject{Subject::Kind::Client, ClientId{1}}}) {
+        const Answer answer = explain(lab, subject).front();
+        times.push_back(millisecondsOf([&] { finishSlices(withDecidingActions(lab, subject, answer)); }));
+    }
+    return medianAndWorst(times);
+}
+
 /// The reason and the outlook for the ensemble, each server, each client and a znode, on five servers under traffic: at
 /// the end of a long run, and then during a failover and a partition.
 QJsonObject explanations(EventId events) {
@@ -123,7 +147,9 @@ QJsonObject explanations(EventId events) {
             outlooks.push_back(millisecondsOf([&] { finishSlices(outlookOf(lab, answers.front())); }));
         }
     }
-    return {{"reasonMilliseconds", medianAndWorst(reasons)}, {"forecastMilliseconds", medianAndWorst(outlooks)}};
+    return {{"reasonMilliseconds", medianAndWorst(reasons)},
+            {"forecastMilliseconds", medianAndWorst(outlooks)},
+            {"decidingActionsMilliseconds", decidingActions()}};
 }
 
 /// What zablab measures, which stands beside this program; empty, and one sentence why.

@@ -8,7 +8,9 @@
 #include "engine/script/language/words.h"
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/verdicts/clauses.h"
+#include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
+#include "engine/teaching/explain/what_changed.h"
 #include "ui/words/details/answer_words.h"
 #include "ui/words/text/language.h"
 
@@ -32,7 +34,8 @@ const Syntax<ExplainWords>& explainSyntax() {
         .summary = QT_TRANSLATE_NOOP("zab",
                                      "Says why something in a run is as it is, what happens next, and what\n"
                                      "would change that. SUBJECT is a server (S2), a client (C1), a link\n"
-                                     "(S1-S2), a zxid (1.4), or a path. Without one, it explains the ensemble."),
+                                     "(S1-S2), a zxid (1.4), or a path. Without one, it lists what the latest\n"
+                                     "faults have changed, and explains the ensemble."),
         .options =
             {
                 {"--at", "POINT",
@@ -98,11 +101,14 @@ std::optional<Subject> subjectNamed(const QString& typed, const Lab& lab) {
 
 class ExplanationPrinter {
 public:
-    ExplanationPrinter(const Batch& still, const std::vector<Answer>& answers)
+    ExplanationPrinter(const Batch& still, const Subject& subject, const std::vector<Answer>& answers)
         : m_still(still), m_trace(still.trace), m_isHidden(hasOpenQuestion(still.progress)) {
-        for (const Answer& answer : m_isHidden ? std::vector<Answer>() : answers)
-            m_answers.emplace_back(
-                answer, still.progress.asksLater ? Outlook() : finishSlices(outlookOf(*still.copyOfRun, answer)));
+        if (m_isHidden) return;
+        const Lab& run = *still.copyOfRun;
+        if (subject == Subject()) m_changes = whatChanged(run);
+        for (const Answer& answer : answers)
+            m_answers.emplace_back(finishSlices(withDecidingActions(run, subject, answer)),
+                                   still.progress.asksLater ? Outlook() : finishSlices(outlookOf(run, answer)));
     }
 
     QString text() const {
@@ -125,6 +131,7 @@ public:
             for (QString& line : lines) line = printable(line);
             blocks << lines.join('\n') + '\n';
         }
+        if (!m_changes.empty()) blocks.prepend(changesText());
         return blocks.join('\n');
     }
 
@@ -141,11 +148,14 @@ public:
                                    {"forecast", forecast},
                                    {"repairs", repairs}};
         }
+        QJsonArray changes;
+        for (const ChangeLine& line : m_changes) changes << jsonOf(line.clause);
         return {{"step", qint64{m_still.view->step}},
                 {"timeUs", qint64{m_still.view->now.us}},
                 {"hasOpenQuestion", m_isHidden},
                 {"hasQuestionAhead", m_still.progress.asksLater},
                 {"hasActionsAhead", m_still.progress.actsLater},
+                {"changes", changes},
                 {"answers", answers}};
     }
 
@@ -168,6 +178,12 @@ private:
 
     QString words(const Clause& clause) const { return AnswerWords::of(clause, m_trace); }
 
+    QString changesText() const {
+        QString text = AnswerWords::changesHeading() + '\n';
+        for (const ChangeLine& line : m_changes) text += "  " + printable(words(line.clause)) + '\n';
+        return text;
+    }
+
     QJsonObject jsonOf(const Clause& clause) const {
         static constexpr const char* kNames[] = {
 #define ZAB_CLAUSE(id, ...) #id,
@@ -176,7 +192,9 @@ private:
         };
         QJsonArray values;
         for (const Clause::Value& value : clause.values) values << std::visit(JsonValue{m_trace.myIds()}, value);
-        return {{"id", kNames[static_cast<std::size_t>(clause.id)]}, {"values", values}, {"text", words(clause)}};
+        // Programs know both wordings of this forecast by one id.
+        const ClauseId id = clause.id == ClauseId::StaysOff ? ClauseId::WontServe : clause.id;
+        return {{"id", kNames[static_cast<std::size_t>(id)]}, {"values", values}, {"text", words(clause)}};
     }
 
     QJsonObject jsonOf(const Fact& fact) const {
@@ -197,6 +215,7 @@ private:
     const Batch& m_still;
     const Trace& m_trace;
     bool m_isHidden;
+    std::vector<ChangeLine> m_changes;
     std::vector<std::pair<Answer, Outlook>> m_answers;
 };
 
@@ -219,7 +238,7 @@ int explainFile(const QStringList& words, Language& texts) {
         return badInput(QCoreApplication::translate(
                             "zab", "'%1' is not a server, client, link, write or znode of this run at this point.")
                             .arg(read.subject.value_or(QString()).left(80)));
-    const ExplanationPrinter printer(still, answers);
+    const ExplanationPrinter printer(still, *subject, answers);
     if (read.isJson) platform::print(stdout, QJsonDocument(printer.json()).toJson().toStdString());
     else platform::ConsoleStream(stdout) << printer.text();
     for (const BranchFailure& remark : opened.run->remarks())

@@ -329,7 +329,7 @@ ZAB_PHRASE(doesNotHold, 2, QT_TRANSLATE_NOOP("Engine", "'%1' does not hold: %2."
 
 // --- Why play stops by itself (engine/runtime/host) ------------------------------------------------------------------------------
 ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is violated from here to the end of the script."))
-ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing else will change on its own. Crash or start a server, or have a client write something."))
+ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing else will change on its own. Crash a server, or have a client write something."))
 ZAB_PHRASE(noNewDifference, 0, QT_TRANSLATE_NOOP("Engine", "There are no new differences after this point."))
 ZAB_PHRASE(noCommonMoment, 0, QT_TRANSLATE_NOOP("Engine", "The two branches have no matching event after this point. Use “Step on a shared clock” instead."))
 ZAB_PHRASE(lessonIsOver, 0, QT_TRANSLATE_NOOP("Engine", "This is the end of the lesson. Try something yourself, or choose another lesson on the Home page."))

@@ -321,7 +321,8 @@ Progress LabHost::progressOf(int branch) {
     p.title = its.script().title;
     const std::optional<ViewKind> chosen = m_branches.chosenView(branch);
     p.choosesView = chosen.has_value();
-    p.view = chosen ? *chosen : m_branches.run(branch).lab.subject().view;
+    const StepSubject& step = m_branches.run(branch).lab.subject();
+    p.view = chosen.value_or(its.narrates() ? step.view : step.shownView());
     if (its.hasGoal()) p.goal = m_playback.goal();
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
     if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();
@@ -392,7 +393,8 @@ void LabHost::handOver() {
     batch.progress.wallClock = m_playback.source().wallClock();
     if (std::exchange(m_whole, false)) batch.first = 0;
     if (!m_observed) addBeside(batch);
-    if (!m_observed && m_sendsCopies) batch.copyOfRun = std::make_shared<const Lab>(lab());
+    const bool explainsWin = batch.progress.attempt && batch.progress.attempt->win && !batch.progress.playing;
+    if (!m_observed && (m_sendsCopies || explainsWin)) batch.copyOfRun = std::make_shared<const Lab>(lab());
     batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
     for (Notice& each : batch.notices) each.text = batch.progress.myIds.in(std::move(each.text));

@@ -88,7 +88,8 @@ void LabHost::addBeside(Batch& batch) {
     auto differences = std::make_shared<Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));
     const SimTime parted = m_branches.parting().value_or(Parting()).time;
     for (std::size_t side = 0; side < differences->views.size(); ++side) {
-        const ClusterView& view = differences->views.at(side);
+        ClusterView& view = differences->views.at(side);
+        view.commits = m_branches.run(side == 0 ? a : b).lab.commits();
         differences->stops.at(side) = view.commits.outagesSince(parted, view.now);
     }
     batch.differences = batch.beside->differences = std::move(differences);

@@ -29,6 +29,7 @@ public:
 
     std::shared_ptr<GoalObserver> clone() const override { return std::make_shared<AttemptObserver>(*this); }
     bool isReachedAt(std::int64_t step) const override { return m_attempt.win && m_attempt.win->step == step; }
+    bool hasBeenReached() const override { return m_attempt.win != nullptr; }
 
     void observe(const Lab& lab, const Command* command) override {
         if (m_attempt.win || !m_attempt.foul.empty()) return;

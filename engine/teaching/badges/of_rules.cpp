@@ -3,6 +3,7 @@
 #include "engine/teaching/badges/situations.h"
 
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/teaching/badges/violation_clause.h"
 
 #include <algorithm>
 

@@ -18,9 +18,6 @@ template <class... Names>
 Badge tell(ClauseId id, const Names&... names) {
     return {clauseOf(id, names...)};
 }
-constexpr ClauseId violationOf(Property property) {
-    return static_cast<ClauseId>(static_cast<int>(ClauseId::ViolatesLeadership1) + static_cast<int>(property));
-}
 /// Of the first of these servers, or of all of them, as %1; nothing if there is none.
 template <class... Names>
 Said tellOfFirst(ClauseId id, ServerSet set, Names... names) {

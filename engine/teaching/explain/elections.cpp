@@ -48,6 +48,12 @@ std::optional<Vote> firstVote(const Inquiry& q, ServerId s, const Event* at) {
     return fields::Vote{*begun}.value();
 }
 
+/// Nothing for the zxid of a write.
+Facts meaningOf(Zxid zxid) {
+    const bool startsEpoch = zxid.epoch() > 0 && zxid.counter() == 0;
+    return startsEpoch ? fact(EpochZxid, zxid, static_cast<int>(zxid.epoch())) : Facts();
+}
+
 /// Why the vote in `e` beats the one with which `voter` began. Nothing if it does not.
 Facts ranking(const Inquiry& q, const Event& e, ServerId voter) {
     const Vote winner = fields::Vote{e}.value();
@@ -58,7 +64,8 @@ Facts ranking(const Inquiry& q, const Event& e, ServerId voter) {
         case RuleId::VoteHigherEpochWins:
             return fact(&e, AboveByEpoch, winner.leader, voter, static_cast<int>(winner.peerEpoch),
                         static_cast<int>(own->peerEpoch));
-        case RuleId::VoteNewerZxidWins: return fact(&e, AboveByZxid, winner.leader, voter, winner.zxid, own->zxid);
+        case RuleId::VoteNewerZxidWins:
+            return fact(&e, AboveByZxid, winner.leader, voter, winner.zxid, own->zxid) + meaningOf(winner.zxid);
         case RuleId::WithoutVoteOrder: return fact(&e, OnlyIdsCount, winner.leader, voter);
         default: return fact(&e, AboveById, winner.leader, voter, winner.zxid);
     }
@@ -160,7 +167,7 @@ Facts howLeaderWon(const Inquiry& q, ServerId leader) {
     if (rule == RuleId::WithoutVoteOrder) return fact(elected, OnlyIdsCount, leader, second->leader);
     if (rule == RuleId::VoteHigherIdWins) return fact(elected, WonById, leader, tied, winner.zxid);
     if (rule == RuleId::VoteNewerZxidWins)
-        return fact(elected, WonByZxid, leader, second->leader, winner.zxid, second->zxid);
+        return fact(elected, WonByZxid, leader, second->leader, winner.zxid, second->zxid) + meaningOf(winner.zxid);
     return fact(elected, WonByEpoch, leader, second->leader, static_cast<int>(winner.peerEpoch),
                 static_cast<int>(second->peerEpoch));
 }
@@ -288,6 +295,26 @@ Answers aboutSynchronization(const Inquiry& q, const Event* planned) {
         else facts = (stop ? fact(stop, Crashed, only(s.server())) : whyRoleEnded(q, looking).first()) + facts;
     }
     return q.answer(clauseOf(WhySynced, s, std::string(syncName(sync.mode())), leader), facts);
+}
+
+Answers aboutSnapshot(const Inquiry& q, ServerId s) {
+    const Event* planned = q.last(K::SyncPlanned, {}, nullptr, [s](const Event& e) {
+        return e.peer == s && fields::Sync{e}.mode() == SyncMode::Snap;
+    });
+    const Zxid stored = q.lab.view().servers.at(static_cast<std::size_t>(s.value - 1)).diskSnapshot;
+    if (planned && stored <= fields::Sync{*planned}.lastProcessed()) return aboutSynchronization(q, planned);
+    const Event* taken = q.last(K::SnapshotTaken, s);
+    return q.answer(clauseOf(WhySnapshot, s),
+                    (taken ? fact(taken, TookSnapshot, s) : Facts()) + fact(SnapshotHolds, s, stored));
+}
+
+Answers aboutStartOfEpoch(const Inquiry& q, Zxid zxid) {
+    if (meaningOf(zxid).empty()) return {};
+    const Event* term = q.last(K::LeaderEstablished, {}, nullptr,
+                               [zxid](const Event& e) { return fields::Established{e}.epoch() == zxid.epoch(); });
+    if (!term) return {};
+    return q.answer(clauseOf(WhyZxid, zxid),
+                    fact(term, BeganEpoch, term->actor, static_cast<int>(zxid.epoch())) + meaningOf(zxid));
 }
 
 }  // namespace zab::why

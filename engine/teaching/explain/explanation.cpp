@@ -56,9 +56,11 @@ Answers aboutClient(const Inquiry& q, ClientId c) {
     const bool hasEnded = !session.empty() && session.front().question.id == WhySessionEnded;
 
     Answers answers = (isOwn(q.last(K::ClientRequest, c)) && !recipes.empty() ? open : Answers()) + lookups + recipes;
-    if (!client.isAlive() || q.isFrozen(c) || hasEnded)
+    if (client.state() == Client::State::AuthFailed) answers = connection + answers;
+    else if (!client.isAlive() || q.isFrozen(c) || hasEnded)
         answers = client.isAlive() ? answers + session : session + answers;
-    answers += open;
+    answers += aboutQueuedEvent(q, c) + open;
+    if (client.state() == Client::State::Connected && isOwnWork) answers += aboutWatchNeverSet(q, c, q.textOf(*reply));
     if (!connection.empty() && connection.front().question.id == WhyReadOnly && !hasFailed) answers += connection;
     if (client.state() != Client::State::Connected) answers += hasFailed ? ofReply + connection : connection;
     for (const Answer& watch : watches)
@@ -68,8 +70,8 @@ Answers aboutClient(const Inquiry& q, ClientId c) {
         answers += connection;
     if (reply && (hasFailed || !connected || connected->id < reply->id))
         answers += isOwnWork ? ofReply : aboutRecipes(q, c, true);
-    return answers + connection + spent + watches + ofReply + aboutMissingWatch(q, c, ofReply) + session +
-           ofNotification;
+    return answers + aboutSessionTimeout(q, c) + connection + spent + watches + ofReply +
+           aboutMissingWatch(q, c, ofReply) + session + ofNotification;
 }
 
 /// A recipe's requests are means to its end, so the questions about the client cover those.
@@ -157,7 +159,7 @@ Answers answersAbout(const Inquiry& q, const Subject& subject) {
         case Kind::Reply: return c ? aboutLastReply(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Link: return s && subject.other && s != subject.other ? aboutLink(q, s, subject.other) : Answers();
         case Kind::Vote: return s && subject.other ? aboutBallot(q, s, subject.other) + aboutServer(q, s) : Answers();
-        case Kind::Write: return aboutWrite(q, subject.zxid, s, subject.other);
+        case Kind::Write: return aboutWrite(q, subject.zxid, s, subject.other) + aboutStartOfEpoch(q, subject.zxid);
         case Kind::Znode: return aboutZnode(q, s, subject.path);
         case Kind::Waiter: return c ? aboutWaiter(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Watch:
@@ -165,6 +167,9 @@ Answers answersAbout(const Inquiry& q, const Subject& subject) {
                            aboutZnode(q, q.client(c).server(), subject.path)
                      : Answers();
         case Kind::Eureka: return s ? aboutEureka(q, s) : Answers();
+        case Kind::Snapshot: return s ? aboutSnapshot(q, s) + aboutServer(q, s) : Answers();
+        case Kind::Availability:
+        case Kind::Staleness: return aboutScore(q, subject.path, subject.kind == Kind::Staleness);
         case Kind::Event: return aboutEvent(q, subject.event);
     }
     return {};

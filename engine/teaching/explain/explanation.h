@@ -17,15 +17,18 @@ struct Subject {
         Ensemble,
         Server,
         Client,
-        Reply,   ///< the last one that the client got; `path`: from which registry, if it is that of a lookup
-        Link,    ///< between `actor` and `other`
-        Vote,    ///< that of `other` in the ballot box of `actor`
-        Write,   ///< `actor`: in whose log, if any; `other`: whose ACK, if any
-        Znode,   ///< `actor`: in whose tree; none means the most advanced one
-        Waiter,  ///< the client's part in the recipe at `path`
-        Watch,   ///< the client's, on `path` or in the recipe there
-        Eureka,  ///< the one beside the server `actor`
-        Event,   ///< also a message, by its PacketSent event
+        Reply,         ///< the last one that the client got; `path`: from which registry, if it is that of a lookup
+        Link,          ///< between `actor` and `other`
+        Vote,          ///< that of `other` in the ballot box of `actor`
+        Write,         ///< `actor`: in whose log, if any; `other`: whose ACK, if any
+        Znode,         ///< `actor`: in whose tree; none means the most advanced one
+        Waiter,        ///< the client's part in the recipe at `path`
+        Watch,         ///< the client's, on `path` or in the recipe there
+        Eureka,        ///< the one beside the server `actor`
+        Snapshot,      ///< the one on the disk of `actor`, or on its way there
+        Availability,  ///< of the registry that `path` names
+        Staleness,     ///< likewise
+        Event,         ///< also a message, by its PacketSent event
     };
     Kind kind = Kind::Ensemble;
     ActorId actor = {};

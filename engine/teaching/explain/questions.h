@@ -24,6 +24,19 @@ Answers aboutVoteEvent(const Inquiry& q, const Event& e, ServerId voter);
 Answers aboutBallot(const Inquiry& q, ServerId owner, ServerId voter);
 bool isEmptySynchronization(const Event& planned);
 Answers aboutSynchronization(const Inquiry& q, const Event* planned);
+Answers aboutSnapshot(const Inquiry& q, ServerId s);
+/// Nothing unless the zxid is the start of an epoch that has had a leader.
+Answers aboutStartOfEpoch(const Inquiry& q, Zxid zxid);
+
+// unusual.cpp
+/// What is wrong with the server's disks, clock or link to the leader. Nothing if all is as usual.
+Answers aboutOddities(const Inquiry& q, ServerId s);
+/// Nothing unless a voter is slow.
+Answers aboutSpeed(const Inquiry& q);
+/// Nothing if the client was granted the timeout that it asked for.
+Answers aboutSessionTimeout(const Inquiry& q, ClientId c);
+/// Nothing unless a notification waits for the client's EventThread.
+Answers aboutQueuedEvent(const Inquiry& q, ClientId c);
 
 // servers.cpp
 Facts whyNoLeader(const Inquiry& q);
@@ -72,10 +85,21 @@ Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session);
 /// The client cannot keep its session alive, not even by moving to another server.
 bool isSessionDoomed(const Inquiry& q, ClientId c);
 bool isSessionAlive(const Inquiry& q, SessionId session);
+/// Why the client has not heard of the end of its session.
+Facts whyUnaware(const Inquiry& q, ClientId c);
 Answers aboutSession(const Inquiry& q, ClientId c);
 Answers aboutConnection(const Inquiry& q, ClientId c);
 
+// errors.cpp
+/// The reason for a ClientReply's error. `request` is its ClientRequest event, if that is still kept.
+Facts whyFailed(const Inquiry& q, const Event& reply, const Event* request);
+/// Nothing unless a test has made the server send this error.
+Facts injectedError(const Inquiry& q, const Event& reply, const Event* request);
+Facts whyAuthFailed(const Inquiry& q, ClientId c);
+
 // requests.cpp
+/// Why the client's own library has failed a request.
+Facts whyUnanswered(const Inquiry& q, const Event& reply);
 /// The ReplySent behind a ClientReply; nullptr if the client's own library has made the reply.
 const Event* sendingOf(const Inquiry& q, const Event& reply);
 /// The newest write to the znode that was committed when the server replied without it.
@@ -88,6 +112,10 @@ Answers aboutReply(const Inquiry& q, const Event* reply);
 // znodes.cpp
 /// The committed write that the server's copy of the znode lacks; 0 if there is none.
 Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isOfChildren);
+/// `deletion` is the committed write that removed the znode.
+Facts whyDeleted(const Inquiry& q, const Txn& deletion, const std::string& path);
+/// The client's last read of the znode asked for a watch, and failed.
+Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path);
 Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path);
 Answers aboutNotification(const Inquiry& q, const Event& received);
 Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path);
@@ -95,12 +123,15 @@ Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path);
 Answers aboutSpentWatch(const Inquiry& q, const Event* received);
 
 // recipes.cpp
+/// -1 if the name does not end like that of a sequential znode.
+int sequenceNumberOf(std::string_view name);
 Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path);
 /// Whether a recipe of the client works at that path, so that the requests and watches there are not the user's own.
 bool isOfRecipe(const Client& client, std::string_view path);
 Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path);
 /// `first`: the name of the registry whose answer comes first. Without it, those that went wrong do.
 Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first = {});
+Answers aboutScore(const Inquiry& q, std::string_view registry, bool isOfStaleness);
 Answers aboutEureka(const Inquiry& q, ServerId s);
 
 // messages.cpp

@@ -8,14 +8,6 @@
 namespace zab::why {
 namespace {
 
-/// -1 if the znode is not sequential.
-int sequenceNumberOf(std::string_view name) {
-    constexpr std::size_t kDigits = 10;
-    int number = -1;
-    if (name.size() >= kDigits) std::from_chars(name.data() + name.size() - kDigits, name.data() + name.size(), number);
-    return number;
-}
-
 /// The znodes that the part has to wait for, the first in line first. A reader waits only for writers.
 std::vector<std::string> znodesAhead(const DataTree& tree, const RecipePart& part) {
     std::vector<std::string> ahead = tree.childPaths(part.path);
@@ -38,7 +30,7 @@ Facts lastDecisionAt(const Inquiry& q, ClientId c, const std::string& path) {
 
 Facts whyRecipeWaits(const Inquiry& q, ClientId c) {
     if (!troubleOf(q, c).empty() && q.client(c).state() != Client::State::Connected) return whyNotConnected(q, c);
-    return troubleOf(q, c) + Facts(aboutOpenRequest(q, c));
+    return troubleOf(q, c) + Facts(aboutQueuedEvent(q, c) + aboutOpenRequest(q, c));
 }
 
 Facts whyBehindInLine(const Inquiry& q, ClientId c, const RecipePart& part, const std::vector<std::string>& ahead,
@@ -79,7 +71,7 @@ Answers aboutPlaceInLine(const Inquiry& q, ClientId c, const RecipePart& part, c
                               q.client(c).session() == part.session;
         if (isHolding)
             return q.answer(clauseOf(WhyStillBelieves, c, part.path),
-                            gone + fact(isUntold ? DoesNotKnow : HasNotNoticed, c),
+                            gone + (isUntold ? whyUnaware(q, c) : fact(HasNotNoticed, c)),
                             isUntold ? Goal{Goal::Kind::Learn, c} : Goal());
         return q.answer(notItsTurn, gone + whyRecipeWaits(q, c), goal);
     }
@@ -94,7 +86,9 @@ Answers aboutPlaceInLine(const Inquiry& q, ClientId c, const RecipePart& part, c
         return q.answer(clauseOf(WhyHolds, c, part.path), moved.first(2) + first + risk);
     }
     if (ahead.empty()) {
-        const bool wasHolding = part.state == RecipeState::Unsure && part.acquired;
+        const Event* last = q.trace.newest({{K::RecipeCreated, K::RecipeAcquired}, c},
+                                           [&](const Event& e) { return q.textOf(e).starts_with(part.path); });
+        const bool wasHolding = last && last->kind == K::RecipeAcquired;
         return q.answer(
             notItsTurn,
             (wasHolding ? lastDecisionAt(q, c, part.path) : fact(FirstButUntold, c, part.path)) + whyRecipeWaits(q, c),
@@ -143,6 +137,13 @@ Facts whyLookupEnded(const Inquiry& q, ClientId c, Registry registry, const Look
 }
 
 }  // namespace
+
+int sequenceNumberOf(std::string_view name) {
+    constexpr std::size_t kDigits = 10;
+    int number = -1;
+    const char* end = name.data() + name.size();
+    return name.size() >= kDigits && std::from_chars(end - kDigits, end, number).ptr == end ? number : -1;
+}
 
 Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path) {
     const RecipePart* part = q.client(c).recipes().find(path);
@@ -200,6 +201,31 @@ Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first) {
         answers = comesFirst ? one + answers : answers + one;
     }
     return answers;
+}
+
+Answers aboutScore(const Inquiry& q, std::string_view registry, bool isOfStaleness) {
+    constexpr std::array kRegistries{Registry::Eureka, Registry::ZooKeeperCache, Registry::ZooKeeper};
+    const auto* named = std::ranges::find(kRegistries, registry, registryName);
+    if (named == kRegistries.end()) return {};
+    const auto number = static_cast<std::int32_t>(*named);
+    const std::string title(registryTitle(*named));
+    const LookupCounts counts = q.lab.view().cap.score.of(number);
+    const auto isOfRegistry = [&](const Event& e) {
+        const Event* started = q.last(K::LookupStarted, e.actor, &e, [&](const Event& one) {
+            return fields::Lookup{one}.number() == fields::Lookup{e}.number();
+        });
+        return started && fields::Lookup{*started}.registry() == number;
+    };
+    const auto isStale = [&](const Event& e) { return e.rule == RuleId::LookupStale && isOfRegistry(e); };
+    Facts facts =
+        isOfStaleness
+            ? fact(LookupsStale, title, static_cast<int>(counts.stale), static_cast<int>(counts.answered()))
+            : fact(LookupsAnswered, title, static_cast<int>(counts.answered()), static_cast<int>(counts.asked()));
+    const Event* newest = nullptr;
+    if (isOfStaleness && counts.stale > 0) newest = q.last(K::LookupJudged, {}, nullptr, isStale);
+    if (!isOfStaleness && counts.refused > 0) newest = q.last(K::LookupRefused, {}, nullptr, isOfRegistry);
+    if (newest) facts += q.faultsBefore(*newest, newest->actor, q.all, nullptr).first() + decided(newest);
+    return q.answer(clauseOf(isOfStaleness ? WhyStaleness : WhyAvailability, title), facts);
 }
 
 Answers aboutEureka(const Inquiry& q, ServerId s) {

@@ -46,6 +46,38 @@ Facts whereRequestIs(const Inquiry& q, ClientId c, const Event* request, const W
     return fact(received, StillWorking, s);
 }
 
+Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
+    const ClientId c = reply.actor.client();
+    const ServerId s = sent.actor.server();
+    const fields::Call call{reply};
+    const std::string& path = q.textOf(reply);
+    const bool isOfChildren = isGetChildren(call.op());
+    const auto goalOf = [&](Zxid zxid) {
+        return Goal{Goal::Kind::ReadNew, c, zxid, path, static_cast<std::int64_t>(call.op())};
+    };
+    if (const TxnRef missed = writeMissedBy(q, sent, path, isOfChildren)) {
+        const Write write(q, missed->zxid);
+        const Event* decision = write.committed ? write.committed : write.successor;
+        Facts cause = decision ? q.faultsBefore(sent, s, only(decision->actor.server()), write.proposed) : Facts();
+        if (cause.empty()) cause = fact(decision, CommitCameLater, s, write.zxid);
+        return q.answer(clauseOf(WhyOldRead, c, path),
+                        fact(&sent, ReadLackedWrite, s, write.zxid) + cause + write.origin(q), goalOf(write.zxid));
+    }
+    const auto isChange = [&](const Txn& txn) { return changes(txn, path, isOfChildren); };
+    Facts facts =
+        call.error() == ErrorCode::Ok ? Facts() : Facts(&reply, rejectionOf(c, call.op(), path, s, call.error()));
+    facts += fact(&sent, ReadLocally, s, call.zxid());
+    const TxnRef later = lastCommitted(q, call.zxid(), Zxid{INT64_MAX}, isChange);
+    if (const TxnRef source = lastCommitted(q, {}, call.zxid(), isChange);
+        source && (!later || call.error() == ErrorCode::Ok))
+        facts += call.error() == ErrorCode::NoNode && !isOfChildren ? whyDeleted(q, *source, path).last(1)
+                                                                    : Write(q, source->zxid).origin(q);
+    if (later) facts += fact(Write(q, later->zxid).committed, ChangedSince, path, later->zxid);
+    return q.answer(clauseOf(WhyRead, c, path), facts, later ? goalOf(later->zxid) : Goal());
+}
+
+}  // namespace
+
 Facts whyUnanswered(const Inquiry& q, const Event& reply) {
     const ClientId c = reply.actor.client();
     const fields::Call call{reply};
@@ -79,37 +111,6 @@ Facts whyUnanswered(const Inquiry& q, const Event& reply) {
     if (write.isLost()) return cause.first(2) + fact(write.successor, Lost, write.zxid, write.successor->actor);
     return cause.first(2) + fact(OutcomeUnknown, call.error());
 }
-
-Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
-    const ClientId c = reply.actor.client();
-    const ServerId s = sent.actor.server();
-    const fields::Call call{reply};
-    const std::string& path = q.textOf(reply);
-    const bool isOfChildren = isGetChildren(call.op());
-    const auto goalOf = [&](Zxid zxid) {
-        return Goal{Goal::Kind::ReadNew, c, zxid, path, static_cast<std::int64_t>(call.op())};
-    };
-    if (const TxnRef missed = writeMissedBy(q, sent, path, isOfChildren)) {
-        const Write write(q, missed->zxid);
-        const Event* decision = write.committed ? write.committed : write.successor;
-        Facts cause = decision ? q.faultsBefore(sent, s, only(decision->actor.server()), write.proposed) : Facts();
-        if (cause.empty()) cause = fact(decision, CommitCameLater, s, write.zxid);
-        return q.answer(clauseOf(WhyOldRead, c, path),
-                        fact(&sent, ReadLackedWrite, s, write.zxid) + cause + write.origin(q), goalOf(write.zxid));
-    }
-    const auto isChange = [&](const Txn& txn) { return changes(txn, path, isOfChildren); };
-    Facts facts =
-        call.error() == ErrorCode::Ok ? Facts() : Facts(&reply, rejectionOf(c, call.op(), path, s, call.error()));
-    facts += fact(&sent, ReadLocally, s, call.zxid());
-    const TxnRef later = lastCommitted(q, call.zxid(), Zxid{INT64_MAX}, isChange);
-    if (const TxnRef source = lastCommitted(q, {}, call.zxid(), isChange);
-        source && (!later || call.error() == ErrorCode::Ok))
-        facts += Write(q, source->zxid).origin(q);
-    if (later) facts += fact(Write(q, later->zxid).committed, ChangedSince, path, later->zxid);
-    return q.answer(clauseOf(WhyRead, c, path), facts, later ? goalOf(later->zxid) : Goal());
-}
-
-}  // namespace
 
 TxnRef writeMissedBy(const Inquiry& q, const Event& sent, const std::string& path, bool isOfChildren) {
     const Event *commit = q.last(K::Committed, {}, &sent), *term = q.last(K::LeaderEstablished, {}, &sent);
@@ -161,21 +162,14 @@ Answers aboutReply(const Inquiry& q, const Event* reply) {
     const Event* request = requestOf(q, c, call.xid(), reply);
     const Write write = writeBehind(q, *reply);
     const Event* sent = sendingOf(q, *reply);
+    if (const Facts injected = injectedError(q, *reply, request); !injected.empty()) return q.answer(failed, injected);
     if (call.error() == ErrorCode::ConnectionLoss || (call.error() == ErrorCode::SessionExpired && !sent))
         return q.answer(failed, whyUnanswered(q, *reply)) + aboutWrite(q, write.zxid);
     const ServerId s = sent ? sent->actor.server() : ServerId();
     const bool isOfPath = call.op() == OpCode::GetData || call.op() == OpCode::Exists || isGetChildren(call.op());
     if (sent && isOfPath && (call.error() == ErrorCode::Ok || call.error() == ErrorCode::NoNode))
         return aboutRead(q, *reply, *sent);
-    if (call.error() != ErrorCode::Ok) {
-        const std::string& path = q.textOf(*reply);
-        Facts facts(reply, rejectionOf(c, call.op(), path, s, call.error()));
-        if (!write) return q.answer(failed, facts + decided(q.causeOf(sent ? *sent : *reply)));
-        const TxnRef earlier = lastCommitted(
-            q, {}, write.zxid, [&](const Txn& txn) { return changes(txn, path, call.error() == ErrorCode::NotEmpty); });
-        if (earlier) facts += Write(q, earlier->zxid).origin(q);
-        return q.answer(failed, facts + fact(write.proposed, CheckedByLeader));
-    }
+    if (call.error() != ErrorCode::Ok) return q.answer(failed, whyFailed(q, *reply, request));
     if (!sent) return q.answer(succeeded, {});
     if (write)
         return q.answer(succeeded,

@@ -103,7 +103,7 @@ Answers aboutLeader(const Inquiry& q, ServerId s) {
     }
     if (!q.serving.has(s)) return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
     if (!q.isQuorumFor(s, q.activeTeam(s)))
-        return q.answer(clauseOf(WhyStillLeads, s), whyQuorumIsGone(q, s) + timeoutOrUnaware(q, s), goal);
+        return q.answer(clauseOf(WhyStillLeads, s), timeoutOrUnaware(q, s) + whyQuorumIsGone(q, s), goal);
     const Facts won = howLeaderWon(q, s);
     const bool isForgotten = won.empty() && q.trace.firstKept() > 0;
     return q.answer(clauseOf(WhyLeads, s),
@@ -227,7 +227,9 @@ Answers aboutRole(const Inquiry& q, ServerId s) {
 }
 
 Answers aboutServer(const Inquiry& q, ServerId s) {
-    Answers answers = aboutRole(q, s) + aboutNotLeading(q, s);
+    const Answers role = aboutRole(q, s), oddities = aboutOddities(q, s);
+    const bool isInUsualRole = role.front().question.id == WhyLeads || role.front().question.id == WhyFollows;
+    Answers answers = (isInUsualRole ? oddities + role : role + oddities) + aboutNotLeading(q, s);
     if (!(q.up + q.frozen).has(s)) return answers + (q.workingLeader ? aboutRole(q, q.workingLeader) : Answers());
     answers += aboutOpenWrite(q, s);
     if (const ServerId ahead = mostAdvanced(q); ahead && q.server(ahead).applied() > q.server(s).applied())
@@ -241,7 +243,7 @@ Answers aboutServer(const Inquiry& q, ServerId s) {
         if (plan && !isEmptySynchronization(*plan)) answers += aboutSynchronization(q, plan);
     }
     if (const ServerId leader = q.replica(s).leader(); leader && leader != s) answers += aboutRole(q, leader);
-    return answers;
+    return answers + aboutStartOfEpoch(q, q.replica(s).lastProcessed());
 }
 
 Answers aboutEnsemble(const Inquiry& q) {
@@ -257,6 +259,8 @@ Answers aboutEnsemble(const Inquiry& q) {
                              });
         answers = isNewer ? stillServing + answers : answers + stillServing;
     }
+    if (const Answers speed = aboutSpeed(q); !speed.empty())
+        answers = speed.front().question.id == WhySlowWrites || !any(absent) ? speed + answers : answers + speed;
     q.up.forEach([&](ServerId s) {
         if (!q.leading(s)) return;
         answers += aboutRole(q, s);

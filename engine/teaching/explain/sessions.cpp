@@ -56,6 +56,57 @@ Answers aboutWorkingConnection(const Inquiry& q, ClientId c) {
     return q.answer(question, cause + picked + fact(q.last(K::ClientConnected, c), TookSessionAlong, c, s));
 }
 
+/// The newest refusal of a server that is still behind what the client has seen.
+Facts refusalAsAhead(const Inquiry& q, ClientId c) {
+    const Event* connected = q.last(K::ClientConnected, c);
+    const Event* refusal =
+        q.trace.newest({{K::Decided}, {}, q.trace.size(), connected ? connected->id : 0},
+                       [c](const Event& e) { return e.rule == RuleId::ClientAheadRefused && e.peer == c; });
+    if (!refusal) return {};
+    const fields::Ahead ahead{*refusal};
+    const ServerId s = refusal->actor.server();
+    if (q.server(s).applied() != ahead.server()) return decided(refusal);
+    return fact(refusal, RefusedAhead, c, s, ahead.client(), ahead.server());
+}
+
+/// A session that nobody has ended is missing if the leader's history lacks the write that opened it.
+Facts whySessionIsMissing(const Inquiry& q, ClientId c, SessionId session) {
+    const ServerId leader = q.workingLeader;
+    if (!leader || q.server(leader).tree().sessionTimeout(session) || q.trace.firstKept() > 0) return {};
+    const Event* term = q.last(K::LeaderEstablished, leader);
+    const Event* connected = q.last(K::ClientConnected, c, nullptr,
+                                    [session](const Event& e) { return fields::Session{e}.session() == session; });
+    const auto isOfSession = [session](const Event& e) { return fields::Proposal{{e}}.session() == session; };
+    if (!term || !connected || !q.last(K::ProposalMade, {}, term, isOfSession)) return {};
+    return fact(term, LeaderLacksSession, c, leader) + fact(SessionLost, c);
+}
+
+Facts whatKeepsItOut(const Inquiry& q, ClientId c) {
+    const Client& client = q.client(c);
+    if (const std::optional<Clause> obstacle = obstacleOf(q, c);
+        obstacle && (client.isLinked() || obstacle->id == NoServer)) {
+        const Facts stuck(nullptr, *obstacle);
+        if (obstacle->id == NoServer) return stuck + whyNoServerServes(q, c);
+        const ServerId s = client.server(), leader = q.replica(s).leader();
+        if (obstacle->id == SessionLacksAcks) return stuck + q.apart(leader, q.votersFor(leader));
+        if (obstacle->id == SessionNeedsLeader) return stuck + q.apart(s, only(leader));
+        return q.apart(c, only(s)) + stuck + q.timeoutOf(c);
+    }
+    Facts facts;
+    const Event* lost = q.trace.newest({{K::ClientDisconnected, K::ClientConnected}, c});
+    if (lost && lost->kind == K::ClientDisconnected) facts = whyDisconnected(q, *lost).first(2);
+    const Event* refused = q.last(K::ClientRefused, c);
+    if (refused && (!lost || lost->id < refused->id) && facts.empty() && refusalAsAhead(q, c).empty())
+        facts = whyDisconnected(q, *refused).first(2);
+    if (client.isReal()) return facts.empty() ? fact(AwaitsConnection, c, client.server()) : facts;
+    if (!any(q.serving) && !client.canBeReadOnly()) return facts + fact(NobodyServes) + whyNoLeader(q);
+    if (client.next()) return facts + fact(TriesNext, c, client.next(), client.retryAt() - q.world.now());
+    return client.state() == Client::State::Connecting
+               ? facts.first() + fact(q.last(K::ClientConnecting, c), AwaitsConnection, c, client.server()) +
+                     q.apart(c, only(client.server()))
+               : facts;
+}
+
 }  // namespace
 
 Facts whyDisconnected(const Inquiry& q, const Event& lost) {
@@ -106,31 +157,7 @@ Facts whyNotConnected(const Inquiry& q, ClientId c) {
     const Client& client = q.client(c);
     if (q.isFrozen(c) || client.state() == Client::State::Dead) return troubleOf(q, c);
     if (client.state() == Client::State::Idle) return fact(NeverConnected, c);
-    if (const std::optional<Clause> obstacle = obstacleOf(q, c);
-        obstacle && (client.isLinked() || obstacle->id == NoServer)) {
-        const Facts stuck(nullptr, *obstacle);
-        if (obstacle->id == NoServer) return stuck + whyNoServerServes(q, c);
-        const ServerId s = client.server(), leader = q.replica(s).leader();
-        if (obstacle->id == SessionLacksAcks) return stuck + q.apart(leader, q.votersFor(leader));
-        if (obstacle->id == SessionNeedsLeader) return stuck + q.apart(s, only(leader));
-        return q.apart(c, only(s)) + stuck + q.timeoutOf(c);
-    }
-    Facts facts;
-    const Event* lost = q.trace.newest({{K::ClientDisconnected, K::ClientConnected}, c});
-    if (lost && lost->kind == K::ClientDisconnected) facts = whyDisconnected(q, *lost).first(2);
-    if (const Event* refused = q.last(K::ClientRefused, c); refused && (!lost || lost->id < refused->id)) {
-        const auto isAhead = [](const Event& e) { return e.rule == RuleId::ClientAheadRefused; };
-        facts = q.among(*refused, isAhead) ? facts.first() + decided(q.among(*refused, isAhead))
-                : facts.empty()            ? whyDisconnected(q, *refused).first(2)
-                                           : facts;
-    }
-    if (client.isReal()) return facts.empty() ? fact(AwaitsConnection, c, client.server()) : facts;
-    if (!any(q.serving) && !client.canBeReadOnly()) return facts + fact(NobodyServes) + whyNoLeader(q);
-    if (client.next()) return facts + fact(TriesNext, c, client.next(), client.retryAt() - q.world.now());
-    return client.state() == Client::State::Connecting
-               ? facts.first() + fact(q.last(K::ClientConnecting, c), AwaitsConnection, c, client.server()) +
-                     q.apart(c, only(client.server()))
-               : facts;
+    return refusalAsAhead(q, c) + whatKeepsItOut(q, c);
 }
 
 Facts troubleOf(const Inquiry& q, ClientId c) {
@@ -169,9 +196,10 @@ Facts whySessionLasts(const Inquiry& q, ClientId c) {
     const Event* established = q.last(K::LeaderEstablished, q.workingLeader);
     const bool hasRestarted = established && !trouble.empty() && established->id > trouble.all().front().event &&
                               q.world.now() - established->time < timeout + q.world.config().tickTime;
-    return trouble +
-           (hasRestarted ? fact(established, TimeoutRestarted, q.workingLeader) : fact(LeaderCannotTell, c, timeout)) +
-           q.sessionTimeoutOf(c);
+    Facts wait(aboutSessionTimeout(q, c));
+    if (wait.empty()) wait = fact(LeaderCannotTell, c, timeout);
+    if (hasRestarted) wait = fact(established, TimeoutRestarted, q.workingLeader);
+    return trouble + wait + q.sessionTimeoutOf(c);
 }
 
 Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session) {
@@ -190,11 +218,13 @@ Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session) {
     const Event* expired =
         q.last(K::SessionExpired, proposed ? proposed->actor : ActorId(), proposed ? proposed : closed, isIt);
     const Event* rule = expired ? q.causeOf(*expired) : nullptr;
-    if (!rule) return {};
+    if (!rule) return closed || close ? Facts() : whySessionIsMissing(q, c, session);
     if (rule->rule != RuleId::SessionExpires) return decided(rule);
     return whySilent(q, c, session, *expired) +
            fact(expired, NotHeard, c, expired->actor, fields::Expiry{{*expired}}.timeout());
 }
+
+Facts whyUnaware(const Inquiry& q, ClientId c) { return fact(q.isFrozen(c) ? FrozenUnaware : DoesNotKnow, c); }
 
 Answers aboutSession(const Inquiry& q, ClientId c) {
     const Client& client = q.client(c);
@@ -211,7 +241,7 @@ Answers aboutSession(const Inquiry& q, ClientId c) {
         return {};  // a local session, or one that is only in the new leader's log
     if (!facts.empty() && q.reference() && isSessionAlive(q, session)) facts += fact(ExpiryIsOpen, c);
     if (client.isAlive() && !client.isReal() && client.session() == session && !client.isClosing())
-        return q.answer(clauseOf(WhySessionEnded, c), facts + fact(DoesNotKnow, c), {Goal::Kind::Learn, c});
+        return q.answer(clauseOf(WhySessionEnded, c), facts + whyUnaware(q, c), {Goal::Kind::Learn, c});
     return q.answer(clauseOf(WhySessionEnded, c), facts, client.isReal() ? Goal() : Goal{Goal::Kind::Connected, c});
 }
 
@@ -219,10 +249,7 @@ Answers aboutConnection(const Inquiry& q, ClientId c) {
     const Client& client = q.client(c);
     const Goal goal{Goal::Kind::Connected, c};
     if (client.state() == Client::State::AuthFailed)
-        return q.answer(
-            clauseOf(WhyNotConnected, c),
-            decided(q.last(K::Decided, c, nullptr, [](const Event& e) { return e.rule == RuleId::ClientAuthFails; })),
-            goal);
+        return q.answer(clauseOf(WhyNotConnected, c), whyAuthFailed(q, c), goal);
     if (client.state() == Client::State::Closed && isSessionAlive(q, client.lastSession())) {
         const Event* lost =
             q.last(K::Decided, c, nullptr, [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; });

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Why a znode is as a server has it, and why a watch on it has fired or has not.
 #include "engine/teaching/explain/questions.h"
+#include "engine/zookeeper/ops/create.h"
 
 #include <algorithm>
 
 namespace zab::why {
 namespace {
+
+constexpr EventId kRecentEvents = 100'000;  ///< under traffic, an older reply or notification is not worth the search
 
 /// `isLogComplete`: the log has all committed writes, and none of them is of that znode.
 Facts whyNotCreated(const Inquiry& q, const std::string& path, bool isLogComplete) {
@@ -50,14 +53,26 @@ Facts whyZnodeIsMissing(const Inquiry& q, ServerId s, const std::string& path) {
         return fact(write.committed, LacksWrite, s, path, last->zxid) + whyBehind(q, s, last->zxid);
     const OpCode op = bodyOf(*last).op();
     if (isCreate(op) || op == OpCode::SetData) return fact(LoadedUncommitted, s, q.server(s).applied());
-    const ClientId owner = op == OpCode::CloseSession ? q.ownerOf(last->session) : ClientId();
-    const Facts deleted = fact(write.committed ? write.committed : write.successor, DeletedBy, path, last->zxid);
-    if (owner) return whySessionEnded(q, owner, last->session).first(2) + deleted;
-    const auto isCleanUp = [](const Event& e) {
-        return e.rule == RuleId::ContainerIsEmpty || e.rule == RuleId::TtlIsOver;
-    };
-    return deleted + (op == OpCode::DeleteContainer && write.proposed ? decided(q.among(*write.proposed, isCleanUp))
-                                                                      : write.origin(q));
+    return whyDeleted(q, *last, path);
+}
+
+/// For a znode that belongs to no known client.
+Facts lifetimeOf(const std::string& path, const Znode& znode, const Event* created) {
+    if (znode.isContainer() && znode.cversion == 0) return fact(created, ContainerUnused, path);
+    if (znode.isContainer()) return fact(created, IsContainer, path, static_cast<int>(znode.numChildren));
+    if (znode.ttlMs() > 0) return fact(created, HasTtl, path, msec(znode.ttlMs()));
+    return znode.ephemeralOwner ? Facts() : fact(created, IsPersistent, path);
+}
+
+/// Nothing unless the leader has appended the number to the name that the client asked for.
+Answers aboutSequenceNumber(const Inquiry& q, const std::string& path, const Znode& znode) {
+    const int number = sequenceNumberOf(path);
+    if (number < 0) return {};
+    const Write write(q, znode.czxid);
+    const auto* create = write.txn ? bodyOf(*write.txn).as<ops::CreateTxn>() : nullptr;
+    if (!create || create->parentCVersion - std::int64_t{1} != number) return {};
+    return q.answer(clauseOf(WhyNumbered, path),
+                    fact(write.proposed, CountsChildren, std::string(parentPath(path)), number));
 }
 
 Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path, const Znode& znode) {
@@ -71,16 +86,15 @@ Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path
     const Event* created = Write(q, znode.czxid).committed;
     const bool isOfOldSession = owner && q.client(owner).lastSession() != znode.ephemeralOwner;
     const Facts kind = owner ? fact(created, isOfOldSession ? BelongsToOldSession : BelongsTo, path, owner)
-                       : znode.isContainer()  ? fact(created, IsContainer, path, static_cast<int>(znode.numChildren))
-                       : znode.ephemeralOwner ? Facts()
-                                              : fact(created, IsPersistent, path);
+                             : lifetimeOf(path, znode, created);
     const Facts origin = write.origin(q);
     Answers value = q.answer(question, origin +
                                            (origin.empty() || znode.mzxid != znode.czxid
                                                 ? fact(write.committed, LastApplied, s, path, write.zxid)
                                                 : Facts()) +
                                            kind);
-    if (!owner) return value;
+    if (!owner) return aboutSequenceNumber(q, path, znode) + value;
+    value += aboutSequenceNumber(q, path, znode);
     const Goal deleted{Goal::Kind::Delete, owner, {}, path};
     if (isOfOldSession) {  // its process has come back with a new session
         const Event* crash = q.crashOf(owner);
@@ -113,6 +127,30 @@ bool hasWatch(const Client& client, const std::string& path, bool isOfChildren) 
 }
 
 }  // namespace
+
+Facts whyDeleted(const Inquiry& q, const Txn& deletion, const std::string& path) {
+    const Write write(q, deletion.zxid);
+    const OpCode op = bodyOf(deletion).op();
+    const ClientId owner = op == OpCode::CloseSession ? q.ownerOf(deletion.session) : ClientId();
+    const Facts deleted = fact(write.committed ? write.committed : write.successor, DeletedBy, path, deletion.zxid);
+    if (owner) return whySessionEnded(q, owner, deletion.session).first(2) + deleted;
+    const auto isCleanUp = [](const Event& e) {
+        return e.rule == RuleId::ContainerIsEmpty || e.rule == RuleId::TtlIsOver;
+    };
+    return deleted + (op == OpCode::DeleteContainer && write.proposed ? decided(q.among(*write.proposed, isCleanUp))
+                                                                      : write.origin(q));
+}
+
+Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path) {
+    const Event* reply = q.trace.newest({{K::ClientReply}, c, q.trace.size(), q.trace.size() - kRecentEvents},
+                                        [&](const Event& e) { return q.textOf(e) == path; });
+    const Event* next = reply ? q.trace.find(reply->id + 1) : nullptr;
+    if (!next || next->rule != RuleId::ClientKeepsNoWatch) return {};
+    const ErrorCode error = fields::Call{*reply}.error();
+    return q.answer(clauseOf(WhyNotNotified, c, path),
+                    fact(next, WatchWasNotSet, c, path, error) +
+                        (error == ErrorCode::NoNode ? fact(OnlyExistsWatches) : Facts(aboutReply(q, reply))));
+}
 
 Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isOfChildren) {
     const TxnRef missed = lastCommitted(q, q.server(s).applied(), Zxid{INT64_MAX},
@@ -194,11 +232,11 @@ Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path) {
     const bool ofData = watches.data().contains(path) || watches.exist().contains(path),
                ofChildren = watches.child().contains(path);
     if (!ofData && !ofChildren) {
-        constexpr EventId kRecentEvents = 100'000;  // under traffic, an older notification is not worth the search
         const Event* received =
             q.trace.newest({{K::ClientWatchEvent}, c, q.trace.size(), q.trace.size() - kRecentEvents},
                            [&](const Event& e) { return q.textOf(e) == path; });
-        return received ? aboutSpentWatch(q, received) + aboutNotification(q, *received) : Answers();
+        if (!received) return aboutWatchNeverSet(q, c, path);
+        return aboutQueuedEvent(q, c) + aboutSpentWatch(q, received) + aboutNotification(q, *received);
     }
     const Clause question = clauseOf(WhyNotNotified, c, path);
     const Goal goal{Goal::Kind::Notify, c, {}, path};

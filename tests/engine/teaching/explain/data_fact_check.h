@@ -19,8 +19,9 @@ protected:
 
     std::optional<bool> ofData() const {
         for (const auto check : {&DataFactCheck::ofRules, &DataFactCheck::ofOpenWrites, &DataFactCheck::ofPastWrites,
-                                 &DataFactCheck::ofZnodes, &DataFactCheck::ofWatches, &DataFactCheck::ofConnections,
-                                 &DataFactCheck::ofSessions, &DataFactCheck::ofRequests, &DataFactCheck::ofRecipes})
+                                 &DataFactCheck::ofZnodes, &DataFactCheck::ofSurprises, &DataFactCheck::ofWatches,
+                                 &DataFactCheck::ofConnections, &DataFactCheck::ofSessions, &DataFactCheck::ofRequests,
+                                 &DataFactCheck::ofRecipes})
             if (const std::optional<bool> result = (this->*check)()) return result;
         return {};
     }
@@ -110,7 +111,8 @@ private:
 
     /// These state a rule of ZooKeeper, and nothing about the run.
     std::optional<bool> ofRules() const {
-        constexpr std::array kRules{AdoptsHistory,  AnyServerWillDo,   StaysUntilSilent, CheckedByLeader,
+        constexpr std::array kRules{AdoptsHistory,  AnyServerWillDo,   StaysUntilSilent, MakesNoParents,
+                                    StartThemFirst, KeepsChildren,     EphemeralIsLeaf,  OnlyExistsWatches,
                                     OutcomeUnknown, ListedUntilExpiry, EurekaHasNoLeader};
         return std::ranges::count(kRules, m_clause.id) > 0 ? std::optional(true) : std::nullopt;
     }
@@ -221,6 +223,37 @@ private:
                 return is(K::ClientReply, actor(1)) && isCreate(fields::Call{*m_event}.op()) &&
                        fields::Call{*m_event}.error() == get<ErrorCode>(2);
             case ChangedSince: return hasChanged(zxid(2), text(1));
+            default: return {};
+        }
+    }
+
+    /// The reasons for errors, and for numbers that surprise people.
+    std::optional<bool> ofSurprises() const {
+        const auto creates = [](const std::string& path) {
+            return [path](const TxnBody& body) { return isCreate(body.op()) && body.path() == path; };
+        };
+        const EnsembleConfig& config = m_lab.world().config();
+        switch (m_clause.id) {
+            case CreatedEarlier: {
+                const Txn* txn = txnOf(zxid(3));
+                return txn && hasHad(actor(1), txn->session) && creates(text(2))(bodyOf(*txn));
+            }
+            case NotCreatedByThen: return true;  // it has no time of its own, so tst_reasons checks it by example
+            case CountsChildren: return anyZnode(text(1), [this](const Znode& z) { return z.cversion > number(2); });
+            case ContainerUnused:
+                return anyZnode(text(1), [](const Znode& z) { return z.isContainer() && z.pzxid == z.czxid; });
+            case HasTtl:
+                return anyZnode(text(1), [this](const Znode& z) { return msec(z.ttlMs()) == get<SimTime>(2); });
+            case WatchWasNotSet: return isRule(RuleId::ClientKeepsNoWatch, actor(1));
+            case EventIsQueued:
+                return !m_lab.world().clients().at(actor(1).client().value - 1)->client.events().waiting().empty();
+            case CallbackIsRunning: return is(K::CallbackStarted, actor(1)) || is(K::ReplyCallbackStarted, actor(1));
+            case FrozenUnaware: return client().frozen && client().alive && !client().expired;
+            case TimeoutRaised: return get<SimTime>(2) < get<SimTime>(3) && get<SimTime>(3) == config.minSession();
+            case TimeoutCut: return get<SimTime>(2) > get<SimTime>(3) && get<SimTime>(3) == config.maxSession();
+            case RefusedAhead: return isRule(RuleId::ClientAheadRefused, actor(2)) && zxid(3) > zxid(4);
+            case LeaderLacksSession: return is(K::LeaderEstablished, actor(2));
+            case SessionLost: return !m_lab.checker().violations().empty();
             default: return {};
         }
     }

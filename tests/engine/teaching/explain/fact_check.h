@@ -25,6 +25,19 @@ private:
             return c.kind == kind && c.owner == actor(1) && c.deadline - m_view.now == get<SimTime>(2);
         });
     }
+    bool hasQuickQuorum() const {
+        const Scenario& usual = m_lab.scenario();
+        return count([&](const ServerView& leader) {
+                   const auto isQuick = [&](const ServerView& s) {
+                       const bool isNear =
+                           s.id == leader.id || m_lab.world().line(leader.id, s.id).latency <= usual.network.latency;
+                       return isUp(s) && s.leader == leader.id && s.phase >= Phase::Synchronization &&
+                              counts(leader, s.id) && !isCut(s.id, leader.id) && isNear &&
+                              s.fsyncLatency <= usual.disk.fsync;
+                   };
+                   return isWorkingLeader(leader) && count(isQuick) >= leader.needed;
+               }) > 0;
+    }
     bool happenedToEach(K kind) const {
         return m_event && each([&](const ServerView& s) { return find(kind, s.id, {}, m_event->id + 1); });
     }
@@ -88,6 +101,15 @@ private:
             case SlowDataDir:
                 return each(
                     [this](const ServerView& s) { return m_lab.world().host(s.id).dataDir.fsync == get<SimTime>(2); });
+            case DiskLies:
+                return each([this](const ServerView& s) {
+                    return m_lab.world().host(s.id).server.replica().disk().log.lies();
+                });
+            case ClockRuns: return m_lab.world().host(actor(1).server()).clock.percent == number(2);
+            case QuorumIsSlow: return !hasQuickQuorum();
+            case QuorumIsFast: return hasQuickQuorum();
+            case SnapshotHolds: return server(1).diskSnapshot == zxid(2);
+            case TookSnapshot: return is(K::SnapshotTaken, actor(1));
             case Wiped: return m_event && std::get<WipeDisk>(*m_trace.command(*m_event)).server == actor(1);
             case Crashed: return happenedToEach(K::ServerCrashed);
             case WereFrozen: return happenedToEach(K::ServerFrozen);
@@ -208,8 +230,7 @@ private:
     }
 
     std::optional<bool> ofElections() const {
-        const bool isForFirst = m_event && !m_clause.values.empty() &&
-                                m_clause.values.front() == Clause::Value(ActorId(fields::Vote{*m_event}.candidate()));
+        const auto isForFirst = [this] { return m_event && fields::Vote{*m_event}.candidate() == actor(1); };
         const auto byEpoch = [this] {
             return votedFor().first == number(3) && ownVote(actor(2)).first == number(4) && number(3) > number(4);
         };
@@ -227,11 +248,11 @@ private:
                                return s.id == actor(1) || (s.id < actor(1).server() && ownVote(s.id) == votedFor());
                            },
                            2);
-            case AboveByEpoch: return isForFirst && byEpoch();
-            case AboveByZxid: return isForFirst && byZxid();
-            case AboveById: return isForFirst && ownVote(actor(2)) == votedFor() && actor(1) > actor(2);
+            case AboveByEpoch: return isForFirst() && byEpoch();
+            case AboveByZxid: return isForFirst() && byZxid();
+            case AboveById: return isForFirst() && ownVote(actor(2)) == votedFor() && actor(1) > actor(2);
             case OnlyIdsCount:
-                return isForFirst && actor(1) > actor(2) && !m_lab.world().config().variants.holds(Seal::VoteOrder);
+                return isForFirst() && actor(1) > actor(2) && !m_lab.world().config().variants.holds(Seal::VoteOrder);
             case JoinedLeader:
                 return is(K::LeaderElected, actor(1)) && server(1).leader == actor(2) &&
                        find(
@@ -239,10 +260,13 @@ private:
                            [](const Event& e) { return fields::State{e}.state() == ServerState::Leading; },
                            m_event->id);
             case LeaderStays: return count([this](const ServerView& s) { return isWorkingLeader(s); }) > 0;
-            case StartsWithOwnVote: return isForFirst;
+            case StartsWithOwnVote: return isForFirst();
             case ReportsLeader:
                 return is(K::PacketSent, actor(1)) && fields::Vote{*m_event}.state() != ServerState::Looking;
             case VoteInFlight: return hasPacket(actor(2), actor(1), MessageType::Notification);
+            case EpochZxid: return zxid(1) == Zxid::make(number(2), 0);
+            case BeganEpoch:
+                return is(K::LeaderEstablished, actor(1)) && fields::Established{*m_event}.epoch() == number(2);
             case StoppedCounting: return server(1).finalizing || server(1).state != ServerState::Looking;
             default: return {};
         }

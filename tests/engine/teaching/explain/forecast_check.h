@@ -87,6 +87,7 @@ private:
             case NoRoleChanges: return !comes(K::StateChanged, {});
             case WontElect: return count(isLeader) == 0;
             case WontLead: return !isWorkingLeader(server(2));
+            case StaysOff: return !isRunning(server(2));
             case WontServe: return !isInService(server(2));
             case WontConnect: return !isServed(client(2));
             case WontKeepSession:

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/explain/deciding_actions.h"
+
+#include "engine/simulator/lab/goal_observer.h"
+#include "engine/teaching/explain/questions.h"
+#include "engine/teaching/explain/replays.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+using FaultSet = Replays::FaultSet;
+using Faults = std::vector<Replays::Fault>;
+
+// --- Which facts name which faults -----------------------------------------------------------------------------------
+
+/// The server, if the fault is of the kind that the clause lists servers for.
+ServerId serverListed(const Command& fault, ClauseId id) {
+    if (const auto* crash = std::get_if<CrashServer>(&fault); crash && (id == Crashed || id == HaveCrashed))
+        return crash->server;
+    if (const auto* freeze = std::get_if<FreezeServer>(&fault); freeze && (id == WereFrozen || id == Frozen))
+        return freeze->server;
+    const auto* disk = std::get_if<SetFsync>(&fault);
+    return disk && id == Fsync ? disk->server : ServerId();
+}
+
+/// The command of which the fact tells the direct effect; kNoEvent if it tells of something else.
+EventId actionOf(const Fact& fact, const Trace& trace) {
+    constexpr std::array kEffects{K::Command, K::ServerCrashed, K::ServerFrozen, K::ClientFrozen,
+                                  K::LinkCut, K::ClientCut,     K::DiskFull,     K::PacketLost};
+    const Event* e = trace.find(fact.event);
+    while (e && e->kind != K::Command && std::ranges::count(kEffects, e->kind) > 0) e = trace.find(e->cause);
+    return e && e->kind == K::Command ? e->id : kNoEvent;
+}
+
+FaultSet faultsNamedBy(const Fact& fact, const Faults& faults, const Trace& trace) {
+    const EventId action = actionOf(fact, trace);
+    const auto* list = fact.clause.values.empty() ? nullptr : std::get_if<ServerSet>(&fact.clause.values.front());
+    ServerSet left = list ? *list : ServerSet();
+    FaultSet named;
+    for (std::size_t i = faults.size(); i-- > 0;) {
+        const ServerId s = serverListed(faults[i].command, fact.clause.id);
+        const bool isListed = s && left.has(s) && faults[i].event <= fact.event;
+        if (isListed) left = left - only(s);
+        named[i] = isListed || faults[i].event == action;
+    }
+    return named;
+}
+
+FaultSet faultsNamedIn(const std::vector<Answer>& answers, const Faults& faults, const Trace& trace) {
+    FaultSet named;
+    for (const Answer& answer : answers)
+        for (const Fact& one : answer.facts) named |= faultsNamedBy(one, faults, trace);
+    return named;
+}
+
+// --- Trying ----------------------------------------------------------------------------------------------------------
+
+struct Findings {
+    FaultSet deciding;  ///< together they bring about the outcome, and none of them can be left out
+    FaultSet idle;      ///< the reason names them, but they cannot even stand in for a deciding one
+};
+
+/// Faults that are left out stay out. So if four of five servers are down, three crashes remain, although no single
+/// one decides.
+Slices<Findings> tryFaults(Replays& replays, FaultSet named) {
+    const Slices<bool> preparation = replays.prepare();
+    if (!co_await preparation) co_return Findings();
+    const std::size_t count = replays.faults().size();
+    const Slices<bool> needsNoFault = replays.persistsWithout(FaultSet((1U << count) - 1));
+    if (co_await needsNoFault) co_return Findings();
+    FaultSet omitted;
+    Findings found;
+    // Where either of two faults would do, the one that the reason names is kept.
+    for (const bool isNamed : {false, true}) {
+        for (std::size_t i = count; i-- > 0;) {
+            if (named[i] != isNamed) continue;
+            const Slices<bool> persists = replays.persistsWithout(FaultSet(omitted).set(i));
+            if (co_await persists) omitted.set(i);
+            else found.deciding.set(i);
+        }
+    }
+    found.idle = omitted & named;
+    for (std::size_t spare = 0; spare < count; ++spare) {
+        for (std::size_t needed = 0; needed < count && found.idle[spare]; ++needed) {
+            if (!found.deciding[needed]) continue;
+            const Slices<bool> standsIn = replays.persistsWithout(FaultSet(omitted).reset(spare).set(needed));
+            if (co_await standsIn) found.idle.reset(spare);
+        }
+    }
+    co_return replays.isExhausted() || found.deciding.none() ? Findings() : found;
+}
+
+// --- Correcting the reason -------------------------------------------------------------------------------------------
+
+void dropIdleFaults(Answer& answer, FaultSet idle, const Faults& faults, const Trace& trace) {
+    std::vector<Fact> kept;
+    for (Fact one : answer.facts) {
+        const FaultSet dropped = faultsNamedBy(one, faults, trace) & idle;
+        bool isLeft = true;
+        for (std::size_t i = 0; i < faults.size(); ++i) {
+            if (!dropped[i]) continue;
+            const ServerId s = serverListed(faults[i].command, one.clause.id);
+            if (s) one.clause.values.front() = std::get<ServerSet>(one.clause.values.front()) - only(s);
+            isLeft = s && any(std::get<ServerSet>(one.clause.values.front()));
+        }
+        if (isLeft) kept.push_back(std::move(one));
+    }
+    if (!kept.empty()) answer.facts = std::move(kept);
+}
+
+void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, const Trace& trace) {
+    constexpr std::size_t kMostAdded = 3;
+    if (missed.none()) return;
+    if (answer.isGeneric()) answer.facts.clear();
+    Facts added;
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        if (!missed[i]) continue;
+        const Event* action = trace.find(faults[i].event);
+        if (const ServerId s = serverListed(faults[i].command, Crashed)) added.group(fact(action, Crashed, only(s)));
+        else added += fact(action, Acted);
+    }
+    // The reason's own crashes join the added ones.
+    if (added.has(Crashed) && !answer.facts.empty() && answer.facts.front().clause.id == Crashed) {
+        added.group(Facts(trace.find(answer.facts.front().event), answer.facts.front().clause));
+        answer.facts.erase(answer.facts.begin());
+    }
+    added = added.last(kMostAdded);
+    answer.facts.insert(answer.facts.begin(), added.all().begin(), added.all().end());
+}
+
+Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int64_t lastStep, Replays::Outcome outcome,
+                                      std::vector<Answer> answers) {
+    if (lab.step() != lastStep) lab.seek(lastStep);
+    Replays replays(lab, firstStep, std::move(outcome));
+    const FaultSet named = faultsNamedIn(answers, replays.faults(), lab.trace());
+    const Slices<Findings> trial = tryFaults(replays, named);
+    const Findings found = co_await trial;
+    for (Answer& answer : answers) dropIdleFaults(answer, found.idle, replays.faults(), lab.trace());
+    if (!answers.empty()) addMissedFaults(answers.front(), found.deciding & ~named, replays.faults(), lab.trace());
+    co_return answers;
+}
+
+// --- The same question in another run --------------------------------------------------------------------------------
+
+/// Zxids and event ids shift in a replay, but a client numbers its requests in the same way.
+struct CallName {
+    ClientId client;
+    std::int64_t xid = 0;
+};
+
+std::optional<CallName> callBehind(const Inquiry& q, const Subject& subject) {
+    if (subject.kind == Subject::Kind::Event) {
+        const Event* e = q.trace.find(subject.event);
+        if (!e || e->kind != K::ClientReply) return {};
+        return CallName{e->actor.client(), fields::Call{*e}.xid()};
+    }
+    const Write write(q, subject.zxid);
+    if (!write.proposed) return {};
+    const fields::Proposal proposal{{*write.proposed}};
+    const ClientId client = q.ownerOf(proposal.session());
+    if (!client || proposal.xid() == 0) return {};
+    return CallName{client, proposal.xid()};
+}
+
+std::vector<Answer> explainCall(const Lab& replay, Subject subject, const CallName& call) {
+    const Inquiry q(replay);
+    const bool isReply = subject.kind == Subject::Kind::Event;
+    const Event* e = q.last(isReply ? K::ClientReply : K::ClientRequest, call.client, nullptr,
+                            [&](const Event& one) { return fields::Call{one}.xid() == call.xid; });
+    if (!e) return {};
+    if (isReply) subject.event = e->id;
+    else subject.zxid = writeBehind(q, *e).zxid;
+    return explain(replay, subject);
+}
+
+bool isSameQuestion(Clause a, const Clause& b) {
+    if (a.id == WhySynced && b.id == WhySynced) a.values.back() = b.values.back();  // any leader would have sent it
+    return a.id == b.id && std::ranges::equal(a.values, b.values, [](const auto& one, const auto& other) {
+               return one == other || std::holds_alternative<Zxid>(one);
+           });
+}
+
+/// These are asked about the faults that are in force, or about something that any run has.
+bool needsNoTrial(ClauseId question) {
+    constexpr std::array kQuestions{WhatIsUnusual,   WhyNoSlowWrites, WhyStillServing, WhyDown,      WhyFrozen,
+                                    WhyLink,         WhyCut,          WhyConnected,    WhyValue,     WhyZxid,
+                                    WhyTimeout,      WhyNumbered,     WhyRead,         WhySucceeded, WhyHappened,
+                                    WhyAvailability, WhyStaleness};
+    return std::ranges::count(kQuestions, question) > 0;
+}
+
+}  // namespace
+}  // namespace zab::why
+
+namespace zab {
+
+Slices<Answer> withDecidingActions(const Lab& lab, const Subject& subject, const Answer& answer) {
+    using namespace why;
+    const bool isOfCall = subject.kind == Subject::Kind::Write || subject.kind == Subject::Kind::Event;
+    const std::optional<CallName> call = isOfCall ? callBehind(Inquiry(lab), subject) : std::nullopt;
+    if ((isOfCall && !call) || needsNoTrial(answer.question.id)) return [answer] { return answer; };
+    Subject fixed = subject;
+    if (subject.kind == Subject::Kind::Znode && subject.actor == ActorId()) fixed.actor = Inquiry(lab).reference();
+    const auto raisesQuestion = [fixed, call, question = answer.question](const Lab& replay) {
+        return std::ranges::any_of(call ? explainCall(replay, fixed, *call) : explain(replay, fixed),
+                                   [&](const Answer& one) { return isSameQuestion(one.question, question); });
+    };
+    return [next = corrected(lab, 0, lab.step(), raisesQuestion, {answer})]() -> std::optional<Answer> {
+        const std::optional<std::vector<Answer>> done = next();
+        return done ? std::optional(done->front()) : std::nullopt;
+    };
+}
+
+Slices<std::vector<Answer>> withDecidingMoves(const Lab& lab, std::int64_t startStep, std::int64_t winStep,
+                                              std::vector<Answer> answers) {
+    const auto isWon = [](const Lab& replay) { return replay.goal()->hasBeenReached(); };
+    return why::corrected(lab, startStep, winStep, isWon, std::move(answers));
+}
+
+}  // namespace zab

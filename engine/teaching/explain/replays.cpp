@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/teaching/explain/replays.h"
+
+#include "engine/core/base/one_of.h"
+#include "engine/simulator/verdicts/cases.h"
+
+#include <algorithm>
+
+namespace zab::why {
+namespace {
+
+constexpr std::int64_t kLongestReplay = 40'000, kMostReplayedSteps = 600'000;
+
+/// It would hit something else, or nothing, if the run before it were different.
+bool dependsOnExactPast(const Command& command) {
+    return isOneOf<DropPacket, DuplicatePacket, DelayPacket, DeliverNext, DeliverInput, DropInput, DuplicateInput>(
+        command);
+}
+
+Command withoutRunningServers(Command command, const World& world) {
+    if (auto* start = std::get_if<StartServers>(&command)) {
+        const Reach reach(world);
+        std::erase_if(start->servers, [&reach](ServerId s) { return (reach.up + reach.frozen).has(s); });
+    }
+    return command;
+}
+
+}  // namespace
+
+Replays::Replays(const Lab& run, std::int64_t firstStep, Outcome outcome)
+    : m_run(run), m_outcome(std::move(outcome)), m_stepsLeft(kMostReplayedSteps) {
+    if (!run.trace().keeps()) return;
+    const auto stepOf = [](const LoggedCommand& one) { return one.step; };
+    const std::vector<LoggedCommand>& all = run.commands();
+    m_commands.assign(std::ranges::lower_bound(all, std::max(firstStep, run.step() - kLongestReplay), {}, stepOf),
+                      std::ranges::lower_bound(all, run.step(), {}, stepOf));
+    const Event* event = nullptr;
+    for (std::size_t i = m_commands.size(); i-- > 0 && m_faults.size() < kMostFaults;) {
+        const Command& command = m_commands[i].command;
+        if (command.isOfRealClient()) break;  // nobody can tell what a program outside would have done
+        if (verdicts::isFaultOrRepair(command) && !verdicts::isRepair(command)) {
+            event = run.trace().newest({{EventKind::Command}, {}, event ? event->id : run.trace().size()},
+                                       [&](const Event& e) {
+                                           const Command* logged = run.trace().command(e);
+                                           return logged && *logged == command;
+                                       });
+            if (!event) break;
+            m_faults.insert(m_faults.begin(), {command, event->id, i});
+        }
+        if (dependsOnExactPast(command)) break;
+    }
+}
+
+Slices<bool> Replays::prepare() {
+    constexpr std::size_t kSeedsNeeded = 3;
+    constexpr std::uint64_t kMostSeeds = 5;
+    if (m_faults.empty()) co_return false;
+    Lab start = m_run;
+    start.seek(m_commands[m_faults.front().index].step);
+    start.forgetFuture();
+    start.stopTrackingSteps();
+    for (std::uint64_t seed = 1; seed <= kMostSeeds && m_variants.size() < kSeedsNeeded; ++seed) {
+        Variant variant{seed};
+        const Slices<bool> replay = play(start, 0, {}, seed, &variant);
+        if (co_await replay) m_variants.push_back(std::move(variant));
+    }
+    co_return m_variants.size() == kSeedsNeeded;
+}
+
+Slices<bool> Replays::persistsWithout(FaultSet omitted) {
+    ZAB_CHECK(omitted.any());
+    std::size_t first = 0;
+    while (!omitted[first]) ++first;
+    for (const Variant& variant : m_variants) {
+        const Slices<bool> replay = play(variant.before.at(first), first, omitted, variant.seed, nullptr);
+        if (co_await replay) co_return true;
+    }
+    co_return false;
+}
+
+Slices<bool> Replays::play(Lab lab, std::size_t firstFault, FaultSet omitted, std::uint64_t seed, Variant* recorded) {
+    std::size_t fault = firstFault;
+    for (std::size_t i = m_faults[firstFault].index; i < m_commands.size(); ++i) {
+        const LoggedCommand& logged = m_commands[i];
+        const bool followsAtOnce = i == m_faults[firstFault].index || m_commands[i - 1].step + 1 == logged.step;
+        const Slices<> wait = runTo(lab, logged.time);
+        if (!followsAtOnce) co_await wait;
+        lab.advanceTo(logged.time);
+        if (fault < m_faults.size() && m_faults[fault].index == i) {
+            if (recorded) recorded->before.emplace(fault, lab);
+            // The delays start afresh at each fault, so that leaving one out shifts as few of them as possible.
+            lab.reseed(seed * kMostFaults + fault);
+            if (omitted[fault++]) continue;
+        }
+        lab.execute(withoutRunningServers(logged.command, lab.world()), logged.line);  // a needless repair is refused
+    }
+    // With other delays, the outcome may come a little later, or only at the leader's next tick.
+    for (const SimTime grace : {SimTime(), msec(20), msec(300), m_run.world().config().tickTime}) {
+        const Slices<> wait = runTo(lab, m_run.world().now() + grace);
+        co_await wait;
+        if (m_outcome(lab)) co_return true;
+    }
+    co_return false;
+}
+
+Slices<> Replays::runTo(Lab& lab, SimTime time) {
+    constexpr std::int64_t kStepsPerSlice = 1024;
+    while (!isExhausted() && lab.stepInput(time))
+        if (--m_stepsLeft % kStepsPerSlice == 0) co_yield {};
+    lab.advanceTo(time);
+}
+
+}  // namespace zab::why

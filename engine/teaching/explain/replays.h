@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plays the recent part of a run again without some of its faults, to see whether it still ends the same way.
+#pragma once
+
+#include "engine/core/base/slices.h"
+#include "engine/simulator/lab/lab.h"
+
+#include <bitset>
+#include <map>
+
+namespace zab::why {
+
+class Replays {
+public:
+    static constexpr std::size_t kMostFaults = 12;
+    /// By their places in faults().
+    using FaultSet = std::bitset<kMostFaults>;
+    /// Whether a replay has come to the same outcome as the run.
+    using Outcome = std::function<bool(const Lab&)>;
+    struct Fault {
+        Command command;
+        EventId event = kNoEvent;
+        std::size_t index = 0;  ///< in the run's commands
+    };
+
+    /// Leaves out no fault before `firstStep`.
+    Replays(const Lab& run, std::int64_t firstStep, Outcome outcome);
+
+    /// The newest ones, the oldest first. None if the run cannot be replayed in other ways.
+    const std::vector<Fault>& faults() const { return m_faults; }
+    /// Plays the run with all its faults under several seeds. False if the outcome is a matter of luck, and then
+    /// leaving out a fault would prove nothing.
+    Slices<bool> prepare();
+    /// False only if the outcome changes under every seed.
+    Slices<bool> persistsWithout(FaultSet omitted);
+    /// The limit of work was reached, so the answers since then mean nothing.
+    bool isExhausted() const { return m_stepsLeft <= 0; }
+
+private:
+    /// The run with all its faults and other random delays.
+    struct Variant {
+        std::uint64_t seed = 0;
+        std::map<std::size_t, Lab> before = {};  ///< by fault: the state just before it
+    };
+
+    Slices<bool> play(Lab lab, std::size_t firstFault, FaultSet omitted, std::uint64_t seed, Variant* recorded);
+    Slices<> runTo(Lab& lab, SimTime time);
+
+    Lab m_run;
+    Outcome m_outcome;
+    std::vector<LoggedCommand> m_commands;  ///< up to the run's present step
+    std::vector<Fault> m_faults;
+    std::vector<Variant> m_variants;
+    std::int64_t m_stepsLeft;
+};
+
+}  // namespace zab::why

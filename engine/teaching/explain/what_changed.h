@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The whole result of the latest faults, of which a verdict has room for only the most surprising part.
+#pragma once
+
+#include "engine/teaching/explain/explanation.h"
+
+namespace zab {
+
+struct ChangeLine {
+    Clause clause;
+    Subject subject;  ///< explain() gives the reason for the line
+    bool operator==(const ChangeLine&) const = default;
+};
+
+/// The most surprising first. Empty until a fault has hit an ensemble that had a leader.
+std::vector<ChangeLine> whatChanged(const Lab& lab);
+
+}  // namespace zab

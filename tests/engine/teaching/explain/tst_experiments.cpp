@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The last verdict leads with what the user has put at stake, and "What changed?" has the rest.
+#include "engine/teaching/explain/what_changed.h"
+#include "tests/engine/teaching/explain/told.h"
+
+#include <QtTest>
+
+using namespace zab;
+using namespace zab::tests;
+
+class TestExperiments : public QObject {
+    Q_OBJECT
+
+    static QString lastVerdictOf(const Lab& lab) {
+        QStringList sentences;
+        for (const Clause& clause : lab.trace().lastVerdict(lab.trace().size())->clauses)
+            sentences << englishOf(clause);
+        return sentences.join(' ');
+    }
+
+private slots:
+    void theResultIsAboutWhatWasAtStake_data() {
+        QTest::addColumn<QString>("lines");
+        QTest::addColumn<QString>("verdict");
+        QTest::addColumn<QString>("change");
+        const auto add = [](const char* name, const char* lines, const char* verdict, const char* change) {
+            QTest::newRow(name) << lines << verdict << change;
+        };
+        add("all off and on",
+            "C1 connect S1; C2 connect S2; run 1s; C1 create /a ephemeral; run 1s; crash S1; crash S2; crash S3; crash S4; crash S5; run 1s; start all; run 9s",
+            "/a is still there. C1's session survived", "S5 was elected again.");
+        add("frozen holder",
+            "C1 connect S1; C2 connect S2; run 1s; C1 lock /l; run 1s; C2 lock /l; run 1s; freeze C1; run 20s",
+            "C2 was next in line and holds /l now. C1's session expired", "C1 still thinks that it holds /l.");
+        add("slow quorum",
+            "C1 connect S1; C2 connect S2; run 1s; fsync S1 505ms; fsync S2 505ms; fsync S3 505ms; run 1s",
+            "Writes now take 500 ms longer to commit, because every quorum includes a slow disk.",
+            "Writes now take 500 ms longer");
+        add("slow minority", "C1 connect S1; C2 connect S2; run 1s; fsync S1 500ms; run 1s",
+            "Writes take no longer to commit", "Writes take no longer");
+        add("watch in a failover",
+            "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; C1 get /a watch; run 1s; crash S5; run 9s",
+            "C1's watch on /a is still set.", "Writes stopped for");
+        add("repair continues",
+            "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; run 1s; crash S5; run 9s; start S5; run 9s",
+            "S5, the old leader, now follows S4.", "S4 took over from S5.");
+    }
+    void theResultIsAboutWhatWasAtStake() {
+        QFETCH(QString, lines);
+        QFETCH(QString, verdict);
+        QFETCH(QString, change);
+        OwnPlayer run(scriptOf(onFiveServers(lines)));
+        QVERIFY(run.play());
+        QVERIFY2(lastVerdictOf(run.own).startsWith(verdict), qPrintable(lastVerdictOf(run.own)));
+        QString changes;
+        for (const ChangeLine& line : whatChanged(run.own)) {
+            changes += englishOf(line.clause) + ' ';
+            QVERIFY2(!explain(run.own, line.subject).front().isGeneric(), qPrintable(englishOf(line.clause)));
+        }
+        QVERIFY2(changes.contains(change), qPrintable(changes));
+    }
+
+    void aRaceGoesToTheRequestThatReachesTheLeaderFirst() {
+        OwnPlayer run(
+            scriptOf(onFiveServers("C1 connect S1; C2 connect S5; run 1s; C1 create /a; C2 create /a; run 1s")));
+        QVERIFY(run.play());
+        QVERIFY2(lastVerdictOf(run.own).startsWith(
+                     "C2 created /a, because its request reached the leader first. C1 got NODEEXISTS"),
+                 qPrintable(lastVerdictOf(run.own)));
+    }
+
+    void nothingHasChangedBeforeTheFirstFault() {
+        OwnPlayer run(scriptOf(onFiveServers("C1 connect S1; C1 create /a; run 1s")));
+        QVERIFY(run.play());
+        QVERIFY(whatChanged(run.own).empty());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestExperiments)
+#include "tst_experiments.moc"
