@@ -465,10 +465,6 @@
         <translation>%1 查找 %2。</translation>
     </message>
     <message>
-        <source>From now on, each of %1&apos;s callbacks takes %2.</source>
-        <translation>从现在起，%1 的每次回调耗时 %2。</translation>
-    </message>
-    <message>
         <source>%1 checks whether %2 exists and sets a watch.</source>
         <translation>%1 查询 %2 是否存在，并注册监听。</translation>
     </message>
@@ -501,145 +497,6 @@
         <translation>关闭规则 %1</translation>
     </message>
     <message>
-        <source>We start %1.</source>
-        <translation>我们启动 %1。</translation>
-    </message>
-    <message>
-        <source>We crash %1, but its unsynced writes survive.</source>
-        <translation>我们让 %1 崩溃。已写入但未落盘的数据得以保留。</translation>
-    </message>
-    <message>
-        <source>We crash %1.</source>
-        <translation>我们让 %1 崩溃。</translation>
-    </message>
-    <message>
-        <source>We freeze %1.</source>
-        <translation>我们冻结 %1。</translation>
-    </message>
-    <message>
-        <source>We thaw %1.</source>
-        <translation>我们解冻 %1。</translation>
-    </message>
-    <message>
-        <source>We force %1 to time out.</source>
-        <translation>我们强制 %1 超时。</translation>
-    </message>
-    <message>
-        <source>We change the disk speed on %1: writing an epoch file or a snapshot now takes %2.</source>
-        <translation>我们调整 %1 的磁盘：现在写一个 epoch 文件或快照要 %2。</translation>
-    </message>
-    <message>
-        <source>We change the disk speed on %1: a log fsync now takes %2.</source>
-        <translation>我们调整 %1 的磁盘：现在日志的一次 fsync 要 %2。</translation>
-    </message>
-    <message>
-        <source>We delete all of %1&apos;s files.</source>
-        <translation>我们删除 %1 的全部文件。</translation>
-    </message>
-    <message>
-        <source>We delete %1&apos;s %2.</source>
-        <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>我们删除 %1 的 %2。</translation>
-    </message>
-    <message>
-        <source>We back up %1&apos;s files.</source>
-        <translation>我们备份 %1 的文件。</translation>
-    </message>
-    <message>
-        <source>We restore %1&apos;s files from its backup.</source>
-        <translation>我们从备份恢复 %1 的文件。</translation>
-    </message>
-    <message>
-        <source>We restore %1 from %2&apos;s backup.</source>
-        <translation>我们用 %2 的备份恢复 %1。</translation>
-    </message>
-    <message>
-        <source>We fill up %1&apos;s disk.</source>
-        <translation>我们写满 %1 的磁盘。</translation>
-    </message>
-    <message>
-        <source>We free up space on %1&apos;s disk.</source>
-        <translation>我们在 %1 的磁盘上腾出空间。</translation>
-    </message>
-    <message>
-        <source>We fill up %1&apos;s %2.</source>
-        <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>我们写满 %1 的 %2。</translation>
-    </message>
-    <message>
-        <source>We free up space in %1&apos;s %2.</source>
-        <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>我们在 %1 的 %2 中腾出空间。</translation>
-    </message>
-    <message>
-        <source>We change zoo.cfg on %1.</source>
-        <translation>我们修改 %1 的 zoo.cfg。</translation>
-    </message>
-    <message>
-        <source>We cut all links to and from %1.</source>
-        <translation>我们切断 %1 的全部链路。</translation>
-    </message>
-    <message>
-        <source>We cut the link from %1 to %2 (one direction only).</source>
-        <translation>我们切断从 %1 到 %2 的链路，反方向仍然畅通。</translation>
-    </message>
-    <message>
-        <source>We cut the link between %1 and %2.</source>
-        <translation>我们切断 %1 与 %2 之间的链路。</translation>
-    </message>
-    <message>
-        <source>We heal the link between %1 and %2.</source>
-        <translation>我们恢复 %1 与 %2 之间的链路。</translation>
-    </message>
-    <message>
-        <source>We heal all links to and from %1.</source>
-        <translation>我们恢复 %1 的所有链路。</translation>
-    </message>
-    <message>
-        <source>We heal all links.</source>
-        <translation>我们恢复所有链路。</translation>
-    </message>
-    <message>
-        <source>We partition the network: %1.</source>
-        <translation>我们制造网络分区：%1。</translation>
-    </message>
-    <message>
-        <source>We set the latency between %1 and %2 to %3.</source>
-        <translation>我们调整 %1 与 %2 之间的链路：延迟为 %3。</translation>
-    </message>
-    <message>
-        <source>We drop a packet.</source>
-        <translation>我们丢弃一个数据包。</translation>
-    </message>
-    <message>
-        <source>We duplicate a packet.</source>
-        <translation>我们复制一个数据包。</translation>
-    </message>
-    <message>
-        <source>We delay a packet by %1.</source>
-        <translation>我们让一个数据包推迟 %1。</translation>
-    </message>
-    <message>
-        <source>We deliver one packet ahead of the others.</source>
-        <translation>我们让一个数据包抢先送达。</translation>
-    </message>
-    <message>
-        <source>We connect %1 to %2.</source>
-        <translation>我们让 %1 连接 %2。</translation>
-    </message>
-    <message>
-        <source>We connect %1.</source>
-        <translation>我们让 %1 连接集群。</translation>
-    </message>
-    <message>
-        <source>We close the session for %1.</source>
-        <translation>我们关闭 %1 的会话。</translation>
-    </message>
-    <message>
-        <source>We place %1 next to %2.</source>
-        <translation>我们把 %1 放在 %2 旁边。</translation>
-    </message>
-    <message>
         <source>%1 asks to add %2 to the ensemble.</source>
         <translation>%1 请求把 %2 加入集群。</translation>
     </message>
@@ -650,10 +507,6 @@
     <message>
         <source>%1 sends its credentials.</source>
         <translation>%1 表明身份。</translation>
-    </message>
-    <message>
-        <source>We make %1&apos;s disk honest again.</source>
-        <translation>我们让 %1 的磁盘恢复如实写入。</translation>
     </message>
     <message>
         <source>%1 asks to set %2 to “%3” if its version is %4.</source>
@@ -692,18 +545,6 @@
         <translation>%1 请求创建顺序节点 %2。</translation>
     </message>
     <message>
-        <source>We make %1&apos;s disk lie: it reports each fsync as done but writes nothing.</source>
-        <translation>我们让 %1 的磁盘说谎：每次 fsync 都报告完成，却什么也不写。</translation>
-    </message>
-    <message>
-        <source>From now on, whenever %1 is the leader, it takes %2 to check each write.</source>
-        <translation>从现在起，%1 作为 leader 检查一次写入需要 %2。</translation>
-    </message>
-    <message>
-        <source>From now on, %1 takes %2 to apply each write.</source>
-        <translation>从现在起，%1 应用一次写入需要 %2。</translation>
-    </message>
-    <message>
         <source>%1&apos;s clock now runs at %2% of normal speed.</source>
         <translation>我们让 %1 的时钟按正常速度的 %2% 走。</translation>
     </message>
@@ -740,10 +581,6 @@
         <translation>%1 在 %2 及其下所有节点上设置持久监听。</translation>
     </message>
     <message>
-        <source>We set the latency on all of %1&apos;s links to %2.</source>
-        <translation>我们调整 %1 的全部链路：延迟为 %2。</translation>
-    </message>
-    <message>
         <source>Jitter: %1.</source>
         <translation>抖动：%1。</translation>
     </message>
@@ -754,10 +591,6 @@
     <message>
         <source>Duplicated votes: %1%.</source>
         <translation>重复送达的选票：%1%。</translation>
-    </message>
-    <message>
-        <source>We change zoo.cfg on %1. Voters: %2.</source>
-        <translation>我们修改 %1 的 zoo.cfg。其中的投票者：%2。</translation>
     </message>
     <message>
         <source>the next request</source>
@@ -784,70 +617,6 @@
         <translation>由 %2 发出的%1</translation>
     </message>
     <message>
-        <source>We will lose %1.</source>
-        <translation>我们将丢弃%1。</translation>
-    </message>
-    <message>
-        <source>We will lose the reply to %1.</source>
-        <translation>我们将丢弃%1的应答。</translation>
-    </message>
-    <message>
-        <source>We will make %1 fail with %2.</source>
-        <translation>我们将让%1以 %2 失败。</translation>
-    </message>
-    <message>
-        <source>We will crash the leader before it commits %1.</source>
-        <translation>我们将让 leader 在提交%1之前崩溃。</translation>
-    </message>
-    <message>
-        <source>We will crash the leader after it commits %1.</source>
-        <translation>我们将让 leader 在提交%1之后崩溃。</translation>
-    </message>
-    <message>
-        <source>We will lose %1 and expire its session.</source>
-        <translation>我们将丢弃%1，并让它的会话过期。</translation>
-    </message>
-    <message>
-        <source>We will break the connection after the reply to %1.</source>
-        <translation>我们将在%1 得到应答后断开连接。</translation>
-    </message>
-    <message>
-        <source>We will expire the session after the reply to %1.</source>
-        <translation>我们将在%1 得到应答后让会话过期。</translation>
-    </message>
-    <message>
-        <source>We expire %1&apos;s session.</source>
-        <translation>我们让 %1 的会话过期。</translation>
-    </message>
-    <message>
-        <source>We expire session %1.</source>
-        <translation>我们让会话 %1 过期。</translation>
-    </message>
-    <message>
-        <source>We break %1&apos;s connection. Its session stays alive.</source>
-        <translation>我们断开 %1 的连接。它的会话仍然有效。</translation>
-    </message>
-    <message>
-        <source>We break the connection of session %1. The session stays alive.</source>
-        <translation>我们断开会话 %1 的连接。会话仍然有效。</translation>
-    </message>
-    <message>
-        <source>We make %1 refuse new client connections.</source>
-        <translation>我们让 %1 拒绝新的客户端连接。</translation>
-    </message>
-    <message>
-        <source>We let %1 accept client connections again.</source>
-        <translation>我们让 %1 重新接受客户端连接。</translation>
-    </message>
-    <message>
-        <source>We delay every packet to or from %1 by %2.</source>
-        <translation>我们把 %1 收发的每个数据包都延迟 %2。</translation>
-    </message>
-    <message>
-        <source>We stop delaying %1&apos;s packets.</source>
-        <translation>我们不再延迟 %1 的数据包。</translation>
-    </message>
-    <message>
         <source>%1 expired</source>
         <translation>%1 已过期</translation>
     </message>
@@ -858,10 +627,6 @@
     <message>
         <source>Three clients keep writing: a configuration, a list of workers and a lock.</source>
         <translation>三个客户端持续写入：一份配置、一份工作进程列表和一把锁。</translation>
-    </message>
-    <message>
-        <source>We stop the traffic. Its clients close their sessions.</source>
-        <translation>我们停止流量。这些客户端关闭各自的会话。</translation>
     </message>
     <message>
         <source>traffic started</source>
@@ -898,6 +663,277 @@
     <message>
         <source>link %1 changed</source>
         <translation>链路 %1 已更改</translation>
+    </message>
+    <message>
+        <source>The network split into these sides: %1.</source>
+        <translation>网络分成了这几部分：%1。</translation>
+    </message>
+    <message>
+        <source>A partition cut %1 off from the rest.</source>
+        <translation>网络分区把 %1 与其余部分隔开了。</translation>
+    </message>
+    <message>
+        <source>The network will lose %1.</source>
+        <translation>网络将丢失%1。</translation>
+    </message>
+    <message>
+        <source>The network will lose the reply to %1.</source>
+        <translation>网络将丢失对%1的应答。</translation>
+    </message>
+    <message>
+        <source>An injected fault will make %1 fail with %2.</source>
+        <translation>注入的故障将使%1以 %2 失败。</translation>
+    </message>
+    <message>
+        <source>The leader will crash before it commits %1.</source>
+        <translation>leader 将在提交%1之前崩溃。</translation>
+    </message>
+    <message>
+        <source>The leader will crash after it commits %1.</source>
+        <translation>leader 将在提交%1之后崩溃。</translation>
+    </message>
+    <message>
+        <source>The network will lose %1, and its session will expire.</source>
+        <translation>网络将丢失%1，它的会话也将过期。</translation>
+    </message>
+    <message>
+        <source>The connection will break after the reply to %1.</source>
+        <translation>应答%1之后，连接将断开。</translation>
+    </message>
+    <message>
+        <source>The session will expire after the reply to %1.</source>
+        <translation>应答%1之后，会话将过期。</translation>
+    </message>
+    <message>
+        <source>%1 started.</source>
+        <translation>%1 启动了。</translation>
+    </message>
+    <message>
+        <source>%1 crashed, but its unsynced writes survived.</source>
+        <translation>%1 崩溃了，但还没 fsync 的写入保留了下来。</translation>
+    </message>
+    <message>
+        <source>%1 crashed.</source>
+        <translation>%1 崩溃了。</translation>
+    </message>
+    <message>
+        <source>%1 froze.</source>
+        <translation>%1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%1 thawed.</source>
+        <translation>%1 解冻了。</translation>
+    </message>
+    <message>
+        <source>%1 was forced to time out.</source>
+        <translation>%1 被强制超时。</translation>
+    </message>
+    <message>
+        <source>Writing an epoch or a snapshot takes %2 on %1.</source>
+        <translation>在 %1 上写入 epoch 或快照需要 %2。</translation>
+    </message>
+    <message>
+        <source>An fsync on %1 now takes %2.</source>
+        <translation>%1 上的一次 fsync 现在需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk now lies: it reports each fsync as done but writes nothing.</source>
+        <translation>%1 的磁盘开始说谎：每次 fsync 都报告完成，却什么也不写。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is honest again.</source>
+        <translation>%1 的磁盘不再说谎了。</translation>
+    </message>
+    <message>
+        <source>All of %1&apos;s files were deleted.</source>
+        <translation>%1 的所有文件都被删除了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 was deleted.</source>
+        <comment>%2 is dataDir or dataLogDir</comment>
+        <translation>%1 的 %2 被删除了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s files were backed up.</source>
+        <translation>%1 的文件已备份。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s files were restored from its backup.</source>
+        <translation>%1 的文件已从它的备份恢复。</translation>
+    </message>
+    <message>
+        <source>%1 was restored from %2&apos;s backup.</source>
+        <translation>%1 已从 %2 的备份恢复。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk filled up.</source>
+        <translation>%1 的磁盘写满了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk has free space again.</source>
+        <translation>%1 的磁盘又有空间了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 filled up.</source>
+        <comment>%2 is dataDir or dataLogDir</comment>
+        <translation>%1 的 %2 写满了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 has free space again.</source>
+        <comment>%2 is dataDir or dataLogDir</comment>
+        <translation>%1 的 %2 又有空间了。</translation>
+    </message>
+    <message>
+        <source>The zoo.cfg on %1 was changed.</source>
+        <translation>%1 上的 zoo.cfg 被修改了。</translation>
+    </message>
+    <message>
+        <source>The zoo.cfg on %1 was changed. Voters: %2.</source>
+        <translation>%1 上的 zoo.cfg 被修改了。有投票权的服务器：%2。</translation>
+    </message>
+    <message>
+        <source>%1 was cut off from everyone.</source>
+        <translation>%1 的所有链路都被切断了。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was cut, in that direction only.</source>
+        <translation>从 %1 到 %2 的链路被单向切断了。</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 was cut.</source>
+        <translation>%1 与 %2 之间的链路被切断了。</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 was healed.</source>
+        <translation>%1 与 %2 之间的链路恢复了。</translation>
+    </message>
+    <message>
+        <source>All of %1&apos;s links were healed.</source>
+        <translation>%1 的所有链路都恢复了。</translation>
+    </message>
+    <message>
+        <source>All links were healed.</source>
+        <translation>所有链路都恢复了。</translation>
+    </message>
+    <message>
+        <source>The latency between %1 and %2 is now %3.</source>
+        <translation>%1 与 %2 之间的延迟现在是 %3。</translation>
+    </message>
+    <message>
+        <source>The latency on all of %1&apos;s links is now %2.</source>
+        <translation>%1 所有链路的延迟现在都是 %2。</translation>
+    </message>
+    <message>
+        <source>A packet was dropped.</source>
+        <translation>一个数据包被丢弃了。</translation>
+    </message>
+    <message>
+        <source>A packet was duplicated.</source>
+        <translation>一个数据包被复制了一份。</translation>
+    </message>
+    <message>
+        <source>A packet was delayed by %1.</source>
+        <translation>一个数据包被延迟了 %1。</translation>
+    </message>
+    <message>
+        <source>One packet was delivered ahead of the others.</source>
+        <translation>一个数据包被提前送达了。</translation>
+    </message>
+    <message>
+        <source>%1 began to connect to %2.</source>
+        <translation>%1 开始连接 %2。</translation>
+    </message>
+    <message>
+        <source>%1 began to connect.</source>
+        <translation>%1 开始连接。</translation>
+    </message>
+    <message>
+        <source>%1 asked to close the session.</source>
+        <translation>%1 请求关闭会话。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session was forced to expire.</source>
+        <translation>%1 的会话被强制过期。</translation>
+    </message>
+    <message>
+        <source>Session %1 was forced to expire.</source>
+        <translation>会话 %1 被强制过期。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s connection broke. Its session stays alive.</source>
+        <translation>%1 的连接断了，但会话还在。</translation>
+    </message>
+    <message>
+        <source>The connection of session %1 broke. The session stays alive.</source>
+        <translation>会话 %1 的连接断了，但会话还在。</translation>
+    </message>
+    <message>
+        <source>Every packet to or from %1 is now delayed by %2.</source>
+        <translation>%1 收发的每个数据包现在都会延迟 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s packets are no longer delayed.</source>
+        <translation>%1 的数据包不再延迟。</translation>
+    </message>
+    <message>
+        <source>%1 starts using %2.</source>
+        <translation>%1 开始使用 %2。</translation>
+    </message>
+    <message>
+        <source>%1 stops using %2.</source>
+        <translation>%1 不再使用 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was placed next to %2.</source>
+        <translation>%1 被放到了 %2 旁边。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer next to any server.</source>
+        <translation>%1 不再位于任何服务器旁边。</translation>
+    </message>
+    <message>
+        <source>%1 stops looking up %2.</source>
+        <translation>%1 不再查找 %2。</translation>
+    </message>
+    <message>
+        <source>The traffic stopped. Its clients are closing their sessions.</source>
+        <translation>流量停止了，这些客户端正在关闭各自的会话。</translation>
+    </message>
+    <message>
+        <source>%1 asks to change the membership of the ensemble.</source>
+        <translation>%1 请求更改集群成员。</translation>
+    </message>
+    <message>
+        <source>As the leader, %1 now takes %2 to check each write.</source>
+        <translation>%1 担任 leader 时，现在检查每次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 now takes %2 to apply each write.</source>
+        <translation>%1 现在应用每次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 began to refuse new client connections.</source>
+        <translation>%1 开始拒绝新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%1 began to accept client connections again.</source>
+        <translation>%1 重新开始接受客户端连接。</translation>
+    </message>
+    <message>
+        <source>Each of %1&apos;s callbacks now takes %2.</source>
+        <translation>%1 的每个回调现在需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 must now recover within %2.</source>
+        <translation>%1 现在必须在 %2 内恢复。</translation>
+    </message>
+    <message>
+        <source>%1 passed, and nothing was delivered.</source>
+        <translation>过去了 %1，其间没有任何消息送达。</translation>
+    </message>
+    <message>
+        <source>%1 went next, ahead of everything else that was due.</source>
+        <translation>%1 被安排先走一步，排在其他所有到期的事件之前。</translation>
     </message>
 </context>
 <context>
@@ -2825,10 +2861,6 @@
         <translation>这次运行由早期版本保存，现在的过程可能不同</translation>
     </message>
     <message>
-        <source>Nothing else will change on its own. Crash or start a server, or have a client write something.</source>
-        <translation>不会再有新的变化。试试让服务器崩溃或启动，或让客户端写入。</translation>
-    </message>
-    <message>
         <source>There are no new differences after this point.</source>
         <translation>往后看不到新的差异。</translation>
     </message>
@@ -4600,6 +4632,10 @@
         <source>A real server accepts a TTL only with zookeeper.extendedTypesEnabled=true.</source>
         <translation>真实的服务器只有在设置 zookeeper.extendedTypesEnabled=true 后才接受 TTL。</translation>
     </message>
+    <message>
+        <source>Nothing else will change on its own. Crash a server, or have a client write something.</source>
+        <translation>不会再有变化了。可以让一台服务器崩溃，或者让客户端写入数据。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -5778,7 +5814,7 @@
     </message>
     <message>
         <source>Not automatically. If there is already a leader, the old one becomes a follower. Until it catches up, it loses any election to a server that has followed a newer leader.</source>
-        <translation>不会因为当过 leader 就再当。如果已有 leader，它就跟随。在追上之前，它在选举中会输给任何跟随过更新 leader 的服务器。</translation>
+        <translation>不会因为当过 leader 就再当。如果已有 leader，它就跟随。在追上之前，它在选举中会输给任何跟随过后来的 leader 的服务器。</translation>
     </message>
     <message>
         <source>If they don&apos;t specify a version, the last write wins. If both send the version they read, the first write wins, and the second fails with BADVERSION.</source>
@@ -6426,7 +6462,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 started.</source>
-        <translation>%1 启动。</translation>
+        <translation>%1 启动了。</translation>
     </message>
     <message>
         <source>%1 went down.</source>
@@ -8947,7 +8983,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The watch has fired and is gone. C2 won&apos;t be notified of further changes until it reads the znode and sets a new watch.</source>
-        <translation>监听已经用完。之后的变化悄无声息，直到 C2 再次读取。</translation>
+        <translation>监听已经用完。之后的变化悄无声息，直到 C2 再次读取并重新设置监听。</translation>
     </message>
     <message>
         <source>Watches survive a reconnect because the client resends them</source>
@@ -14853,14 +14889,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 收到了监听通知：%2。</translation>
     </message>
     <message>
-        <source>%1 reached the front of the line for %2.</source>
-        <translation>%1 在 %2 排到了。</translation>
-    </message>
-    <message>
-        <source>%1 started waiting on %2.</source>
-        <translation>%1 要在 %2 等待。</translation>
-    </message>
-    <message>
         <source>%1&apos;s sync returned.</source>
         <translation>%1 的 sync 返回了。</translation>
     </message>
@@ -14875,14 +14903,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 did not hear from %2 within the session timeout, so it expired the session. The session&apos;s ephemeral znodes will be deleted.</source>
         <translation>%1 在整个超时时间内都没收到 %2 的消息，于是结束这个会话，它的临时节点随之被删除。</translation>
-    </message>
-    <message>
-        <source>A notification is only a hint, so %1 listed the znodes again.</source>
-        <translation>通知只是提醒，所以 %1 重新读取子节点列表。</translation>
-    </message>
-    <message>
-        <source>%1 could not get the list because no ZooKeeper server was available.</source>
-        <translation>%1 连不上任何在提供服务的 ZooKeeper 服务器，查不到列表。</translation>
     </message>
     <message>
         <source>ZooKeeper sent %1 this list: %2.</source>
@@ -14901,36 +14921,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 连上了 %2。只有失联满 %3，会话才会结束。</translation>
     </message>
     <message>
-        <source>%1 won the election for %2.</source>
-        <translation>%1 在 %2 当选。</translation>
-    </message>
-    <message>
-        <source>%1 registered under %2.</source>
-        <translation>%1 已在 %2 注册。</translation>
-    </message>
-    <message>
         <source>%1 had not heard from %2 in time, so it decided to expire the session.</source>
         <translation>%1 太久没有收到 %2 的消息，要结束这个会话。</translation>
     </message>
     <message>
-        <source>%1 acquired the lock on %2.</source>
-        <translation>%1 获得了锁 %2。</translation>
-    </message>
-    <message>
         <source>%1 sent %2 a notification: %3.</source>
         <translation>%1 通知 %2：%3。</translation>
-    </message>
-    <message>
-        <source>%1 compared two votes. %2</source>
-        <translation>%1 比较两张选票。%2</translation>
-    </message>
-    <message>
-        <source>%1 gave up the session it was using for %2.</source>
-        <translation>%1 放弃了它用于 %2 的会话。</translation>
-    </message>
-    <message>
-        <source>%1 lost its place in line for %2.</source>
-        <translation>%1 失去了在 %2 的位置。</translation>
     </message>
     <message>
         <source>%1 called %2.</source>
@@ -14965,24 +14961,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 告诉 %1，%3 没有实例。</translation>
     </message>
     <message>
-        <source>%1&apos;s list is correct.</source>
-        <translation>%1 得到的列表是正确的。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s list is out of date. Instances gone or unreachable: %2. Instances missing: %3.</source>
-        <translation>%1 得到的列表已过时。已消失或连不上的：%2 个；缺少的：%3 个。</translation>
-    </message>
-    <message>
-        <source>%1 got AUTHFAILED. All further requests will fail.</source>
-        <translation>%1 得到 AUTHFAILED：此后它的所有调用都会失败。</translation>
-    </message>
-    <message>
         <source>%1 confirmed that it still holds %2.</source>
         <translation>%1 再次确认自己持有 %2。</translation>
-    </message>
-    <message>
-        <source>%1 could not look up %2 in ZooKeeper. The client is disconnected or has nothing cached yet.</source>
-        <translation>%1 没有从 ZooKeeper 得到 %2 的列表：它没有连接，或者还没有本地缓存。</translation>
     </message>
     <message>
         <source>%1 used its cached %2 list for %3: %4.</source>
@@ -14993,24 +14973,48 @@ Screenshots: %1, saved in %2</source>
         <translation>没有实例</translation>
     </message>
     <message>
-        <source>%1 was disconnected. It is using its last known copy of %2, which may be stale.</source>
-        <translation>%1 连接已断，继续使用它最后知道的 %2，而这可能已经变了。</translation>
-    </message>
-    <message>
         <source>A watch fired, and %1 sent %2 to %3.</source>
         <translation>Watch 触发：%1 向 %3 发送 %2。</translation>
     </message>
     <message>
-        <source>%1 gave up its place in line for %2 by deleting its znode.</source>
-        <translation>%1 删除自己的 znode，让出在 %2 的位置。</translation>
+        <source>%1 applied the end of %2&apos;s session.</source>
+        <translation>%1 应用了结束 %2 会话的写入。</translation>
     </message>
     <message>
-        <source>%1 rejected %2&apos;s credentials and closed the connection.</source>
-        <translation>%1 拒绝了 %2 的凭据，并关闭了连接。</translation>
+        <source>%1 applied write %2.</source>
+        <translation>%1 应用了写入 %2。</translation>
     </message>
     <message>
-        <source>%1 ignored a late ACK from %2 because %3 was already committed.</source>
-        <translation>%3 已经提交，所以 %1 忽略了 %2 迟到的 ACK。</translation>
+        <source>%1 lost its connection to %2.</source>
+        <translation>%1 与 %2 的连接断了。</translation>
+    </message>
+    <message>
+        <source>%1 created a znode under %2.</source>
+        <translation>%1 在 %2 下创建了 znode。</translation>
+    </message>
+    <message>
+        <source>%1 updated its copy of %2.</source>
+        <translation>%1 更新了自己缓存的 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watcher returned.</source>
+        <translation>%1 的 Watcher 返回了。</translation>
+    </message>
+    <message>
+        <source>%1 says that it holds %2.</source>
+        <translation>%1 声称自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 says that it no longer holds %2.</source>
+        <translation>%1 声称自己不再持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot tell whether it still holds the lock on %2.</source>
+        <translation>%1 无法确定自己是否还持有 %2 上的锁。</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for its turn at %2.</source>
+        <translation>%1 正在 %2 排队等候。</translation>
     </message>
 </context>
 <context>
@@ -18690,6 +18694,1429 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
+    <name>RuleWords</name>
+    <message>
+        <source>%A began election round %1 by voting for %2.</source>
+        <translation>%A 开始第 %1 轮选举，把票投给了 %2。</translation>
+    </message>
+    <message>
+        <source>%A preferred %1 to %2, because epoch %3 is higher than %4.</source>
+        <translation>%A 选 %1 而不选 %2，因为 epoch %3 高于 %4。</translation>
+    </message>
+    <message>
+        <source>%A preferred %1 to %2, because zxid %4 is newer than %5.</source>
+        <translation>%A 选 %1 而不选 %2，因为 zxid %4 比 %5 新。</translation>
+    </message>
+    <message>
+        <source>%A preferred %1 to %2. Their epochs and zxids were equal, so the larger id won.</source>
+        <translation>%A 选 %1 而不选 %2：两者的 epoch 和 zxid 相同，myid 大的胜出。</translation>
+    </message>
+    <message>
+        <source>%A got a vote for %1, which it was already voting for.</source>
+        <translation>%A 收到一张投给 %1 的选票，和它自己的选择相同。</translation>
+    </message>
+    <message>
+        <source>%A passed over %1, because a server with weight 0 can never win.</source>
+        <translation>%A 没有选 %1，因为权重为 0 的服务器永远不能当选。</translation>
+    </message>
+    <message>
+        <source>%A moved on to round %1 and discarded the votes of round %2.</source>
+        <translation>%A 进入第 %1 轮，并丢弃了第 %2 轮的选票。</translation>
+    </message>
+    <message>
+        <source>%A ignored a vote from round %1, because it was already in round %2.</source>
+        <translation>%A 已经在第 %2 轮，所以忽略了一张第 %1 轮的选票。</translation>
+    </message>
+    <message>
+        <source>%A ignored a vote from a server whose data is missing.</source>
+        <translation>%A 忽略了一张选票，因为发送方的数据丢失了。</translation>
+    </message>
+    <message>
+        <source>%A sent %1 its vote for %2. %1 is not a voter, so its own vote did not count.</source>
+        <translation>%A 把自己投给 %2 的选票发给了 %1。%1 没有投票权，它的选票不算数。</translation>
+    </message>
+    <message>
+        <source>%A did not count %1&apos;s vote for %2, because one of the two is not a voter.</source>
+        <translation>%A 没有计入 %1 投给 %2 的选票，因为两者中有一个没有投票权。</translation>
+    </message>
+    <message>
+        <source>%1 was still in round %2, so %A told it about round %3.</source>
+        <translation>%1 还在第 %2 轮，所以 %A 告诉它现在已是第 %3 轮。</translation>
+    </message>
+    <message>
+        <source>%A told %1 that %2 had already been elected.</source>
+        <translation>%A 告诉 %1：%2 已经当选。</translation>
+    </message>
+    <message>
+        <source>%A ignored a vote from %1, because neither was looking for a leader.</source>
+        <translation>%A 忽略了 %1 的选票，因为两者都不在寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%A replaced its unsent vote to %1 with a newer one.</source>
+        <translation>%A 用新选票替换了还没发给 %1 的旧选票。</translation>
+    </message>
+    <message>
+        <source>%A counted the votes for %1: %2 so far, %3 needed.</source>
+        <translation>%A 统计了 %1 的得票：已有 %2 票，需要 %3 票。</translation>
+    </message>
+    <message>
+        <source>%A counted a quorum of votes for %1, and began a short wait in case a better vote arrives.</source>
+        <translation>%A 统计到 %1 的得票已经过半，于是稍等片刻，看是否还有更好的选票。</translation>
+    </message>
+    <message>
+        <source>%A got a better vote, for %1, during its final wait, so the election continued.</source>
+        <translation>%A 在最后的等待中收到了更好的选票（投给 %1），所以选举继续。</translation>
+    </message>
+    <message>
+        <source>%A got a vote for %1 during its final wait, but it was no better than its own.</source>
+        <translation>%A 在最后的等待中收到一张投给 %1 的选票，但它并不比自己的更好。</translation>
+    </message>
+    <message>
+        <source>%A chose %1, because %1 had a quorum of votes and no better vote arrived.</source>
+        <translation>%A 选定了 %1，因为 %1 的得票已经过半，而且没有更好的选票到来。</translation>
+    </message>
+    <message>
+        <source>%A heard from a quorum that %1 was already the leader, so it needed no election.</source>
+        <translation>%A 从过半服务器得知 %1 已经是 leader，所以不需要再选举。</translation>
+    </message>
+    <message>
+        <source>%A heard from a quorum that %1 leads, but still needed to hear it from %1.</source>
+        <translation>%A 从过半服务器得知 %1 是 leader，但还需要 %1 亲自确认。</translation>
+    </message>
+    <message>
+        <source>%A was chosen in round %1, but it was already in round %2, so it did not lead.</source>
+        <translation>%A 在第 %1 轮被选中，但它已经在第 %2 轮，所以没有成为 leader。</translation>
+    </message>
+    <message>
+        <source>%A heard from a quorum that it had been elected in round %4.</source>
+        <translation>%A 从过半服务器得知自己已在第 %4 轮当选。</translation>
+    </message>
+    <message>
+        <source>%A counted the servers that say %1 leads: %2 so far, %3 needed.</source>
+        <translation>%A 统计了认定 %1 是 leader 的服务器：已有 %2 台，需要 %3 台。</translation>
+    </message>
+    <message>
+        <source>%A heard something in time, so its timeout started over.</source>
+        <translation>%A 及时收到了消息，所以超时重新计时。</translation>
+    </message>
+    <message>
+        <source>%A got no vote for %1, so it sent its own again.</source>
+        <translation>%A 已有 %1 没收到选票，于是重发了自己的选票。</translation>
+    </message>
+    <message>
+        <source>%A got no vote for %1 and could not deliver its own, so it tried to reconnect.</source>
+        <translation>%A 已有 %1 没收到选票，自己的选票也没送出去，于是尝试重新连接。</translation>
+    </message>
+    <message>
+        <source>%A, an observer, waited a random time before asking who leads.</source>
+        <translation>%A 是 observer，它先随机等待一会儿，再询问谁是 leader。</translation>
+    </message>
+    <message>
+        <source>%A did not count the vote of %1, which is an observer.</source>
+        <translation>%1 是 observer，所以 %A 没有计入它的选票。</translation>
+    </message>
+    <message>
+        <source>%A had no connection to %1, so its vote stayed in the queue.</source>
+        <translation>%A 与 %1 之间没有连接，所以选票留在了队列里。</translation>
+    </message>
+    <message>
+        <source>%1 runs standalone, so it does not listen for votes.</source>
+        <translation>%1 以单机模式运行，所以不接收选票。</translation>
+    </message>
+    <message>
+        <source>%A collected the epochs of its voters: %2 so far, %3 needed.</source>
+        <translation>%A 在收集各服务器的 epoch：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%A picked epoch %1, one more than the highest in its quorum.</source>
+        <translation>%A 选定 epoch %1，比过半服务器中最高的 epoch 大 1。</translation>
+    </message>
+    <message>
+        <source>%A accepted epoch %1, and promised to refuse older leaders.</source>
+        <translation>%A 接受了 epoch %1，并承诺不再接受更早的 leader。</translation>
+    </message>
+    <message>
+        <source>%A had already accepted epoch %1, so its reply did not count toward the quorum.</source>
+        <translation>%A 之前已经接受过 epoch %1，所以它的应答不计入过半。</translation>
+    </message>
+    <message>
+        <source>%A refused a leader with epoch %1, because it had already accepted epoch %2.</source>
+        <translation>%A 已经接受过 epoch %2，所以拒绝了 epoch 为 %1 的 leader。</translation>
+    </message>
+    <message>
+        <source>%A did not count %1, which had accepted the epoch before.</source>
+        <translation>%1 之前已经接受过这个 epoch，所以 %A 没有把它计入。</translation>
+    </message>
+    <message>
+        <source>%A dropped %1, because %1 had a newer history than the leader.</source>
+        <translation>%1 的历史比 leader 还新，所以 %A 断开了与它的连接。</translation>
+    </message>
+    <message>
+        <source>%A counted the ACKs for epoch %3: %1 so far, %2 needed.</source>
+        <translation>%A 统计了 epoch %3 的 ACK：已有 %1 个，需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>A quorum accepted epoch %3, so %A began to synchronize its followers.</source>
+        <translation>过半服务器接受了 epoch %3，于是 %A 开始同步它的 follower。</translation>
+    </message>
+    <message>
+        <source>%A was elected, but no quorum joined it within %1, so it gave up.</source>
+        <translation>%A 当选了，但 %1 内没有过半服务器加入，于是它放弃了。</translation>
+    </message>
+    <message>
+        <source>%A stopped waiting for a quorum after %2, because its voter %1 was LOOKING again.</source>
+        <translation>%A 等了 %2 后不再等待过半，因为投票给它的 %1 又回到了 LOOKING。</translation>
+    </message>
+    <message>
+        <source>%A could not join %1 yet, and tried again.</source>
+        <translation>%A 暂时还加入不了 %1，于是再试一次。</translation>
+    </message>
+    <message>
+        <source>%A chose %1, but could not join it, and started looking for a leader again.</source>
+        <translation>%A 选定了 %1，却没能加入它，于是重新开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%A and its learner were both at zxid %1, so there was nothing to send.</source>
+        <translation>%A 和它的 learner 都在 zxid %1，所以没有什么要发送的。</translation>
+    </message>
+    <message>
+        <source>%A sent a full snapshot, because forceSnapshotSync is set.</source>
+        <translation>因为设置了 forceSnapshotSync，%A 发送了完整快照。</translation>
+    </message>
+    <message>
+        <source>%A did not have its learner&apos;s write %1, so it told the learner to go back to %2.</source>
+        <translation>%A 没有 learner 的写入 %1，所以让 learner 退回到 %2。</translation>
+    </message>
+    <message>
+        <source>%A sent its learner the writes after %1, up to %2.</source>
+        <translation>%A 把 %1 之后直到 %2 的写入发给了 learner。</translation>
+    </message>
+    <message>
+        <source>%A did not have its learner&apos;s write %1, and TRUNC cannot cross epochs, so it sent a snapshot.</source>
+        <translation>%A 没有 learner 的写入 %1，而 TRUNC 不能跨越 epoch，所以它发送了快照。</translation>
+    </message>
+    <message>
+        <source>%A read the writes after %1 from its disk, because they were no longer in memory.</source>
+        <translation>%1 之后的写入已经不在内存里，所以 %A 从磁盘读取。</translation>
+    </message>
+    <message>
+        <source>%A could not continue from its learner&apos;s zxid %1, so it sent a snapshot.</source>
+        <translation>%A 无法从 learner 的 zxid %1 接着往下发，所以发送了快照。</translation>
+    </message>
+    <message>
+        <source>%A started forwarding all writes after %1 to its new learner.</source>
+        <translation>%A 开始把 %1 之后的所有写入转发给新的 learner。</translation>
+    </message>
+    <message>
+        <source>%A stored its leader&apos;s history and epoch %2, and acknowledged NEWLEADER.</source>
+        <translation>%A 保存了 leader 的历史和 epoch %2，并确认了 NEWLEADER。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s timeout ran out, but %A was too busy with its disk to notice.</source>
+        <translation>%A 的超时已到，但它正忙于写磁盘，没有察觉。</translation>
+    </message>
+    <message>
+        <source>%A counted the ACKs for NEWLEADER: %1 so far, %2 needed.</source>
+        <translation>%A 统计了 NEWLEADER 的 ACK：已有 %1 个，需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>A quorum has %A&apos;s history, so %A can serve clients in epoch %3.</source>
+        <translation>过半服务器已有 %A 的历史，所以 %A 可以在 epoch %3 中为客户端提供服务了。</translation>
+    </message>
+    <message>
+        <source>%A did not count an ACK from %1, which was for %2 instead of %3.</source>
+        <translation>%1 的 ACK 针对的是 %2 而不是 %3，所以 %A 没有计入。</translation>
+    </message>
+    <message>
+        <source>%A got UPTODATE and started serving clients.</source>
+        <translation>%A 收到 UPTODATE，开始为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%A got COMMIT %1 without its proposal, and started looking for a leader again (ZOOKEEPER-4394).</source>
+        <translation>%A 收到了 COMMIT %1 却没有对应的提议，于是重新开始寻找 leader（ZOOKEEPER-4394）。</translation>
+    </message>
+    <message>
+        <source>With ZabLab&apos;s fix, %A also deleted its snapshots that were newer than %1.</source>
+        <translation>有了 ZabLab 的修复，%A 同时删除了比 %1 新的快照。</translation>
+    </message>
+    <message>
+        <source>%A could not go back to exactly %1, so with ZabLab&apos;s fix it asked for a snapshot.</source>
+        <translation>%A 无法恰好退回到 %1，有了 ZabLab 的修复，它转而请求快照。</translation>
+    </message>
+    <message>
+        <source>With ZabLab&apos;s fix, %A started a new log after snapshot %1.</source>
+        <translation>有了 ZabLab 的修复，%A 在快照 %1 之后开始写新的日志。</translation>
+    </message>
+    <message>
+        <source>With ZabLab&apos;s fix, %A stopped counting %1&apos;s ACKs for the writes after %3.</source>
+        <translation>有了 ZabLab 的修复，%A 不再计入 %1 对 %3 之后写入的 ACK。</translation>
+    </message>
+    <message>
+        <source>With ZabLab&apos;s fix, %A discarded its unfinished snapshot %1.</source>
+        <translation>有了 ZabLab 的修复，%A 丢弃了还没写完的快照 %1。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s tree was ahead of its log, so %A reloaded it from disk.</source>
+        <translation>%A 的数据树比日志更新，所以它从磁盘重新加载。</translation>
+    </message>
+    <message>
+        <source>%A could not go back to %1, because it had no log.</source>
+        <translation>%A 没有日志，无法退回到 %1。</translation>
+    </message>
+    <message>
+        <source>%A proposed write %1.</source>
+        <translation>%A 提议了写入 %1。</translation>
+    </message>
+    <message>
+        <source>%A stepped down, because epoch %1 had run out of zxids.</source>
+        <translation>epoch %1 的 zxid 用完了，所以 %A 退位。</translation>
+    </message>
+    <message>
+        <source>%A logged write %1 and sent an ACK.</source>
+        <translation>%A 把写入 %1 记入日志，并发出 ACK。</translation>
+    </message>
+    <message>
+        <source>%1 is the only server, so it runs standalone and needs no election.</source>
+        <translation>%1 是唯一的服务器，所以以单机模式运行，不需要选举。</translation>
+    </message>
+    <message>
+        <source>%A runs standalone, so it committed write %1 as soon as that was on its disk.</source>
+        <translation>%A 以单机模式运行，所以写入 %1 一落盘就提交了。</translation>
+    </message>
+    <message>
+        <source>%A had to finish writing its log before it could look for a leader.</source>
+        <translation>%A 必须先写完日志，才能开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%A counted the ACKs for %1: %2 so far, %3 needed.</source>
+        <translation>%A 统计了 %1 的 ACK：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%A committed write %1, because a quorum had acknowledged it.</source>
+        <translation>过半服务器已确认写入 %1，所以 %A 提交了它。</translation>
+    </message>
+    <message>
+        <source>Write %1 had enough ACKs, but %A had to commit %2 first.</source>
+        <translation>写入 %1 的 ACK 已经够了，但 %A 必须先提交 %2。</translation>
+    </message>
+    <message>
+        <source>%A got the reply to its UPTODATE, which needs no counting.</source>
+        <translation>%A 收到了对 UPTODATE 的应答，这不需要计数。</translation>
+    </message>
+    <message>
+        <source>%A ignored a late ACK from %P, because write %1 was already committed.</source>
+        <translation>写入 %1 已经提交，所以 %A 忽略了 %P 迟到的 ACK。</translation>
+    </message>
+    <message>
+        <source>%A ignored an ACK for %1, which it was not waiting for.</source>
+        <translation>%A 并没有在等 %1 的 ACK，所以忽略了它。</translation>
+    </message>
+    <message>
+        <source>%A did not count %1&apos;s ACK for %2, because %1 is not a voter.</source>
+        <translation>%1 没有投票权，所以 %A 没有计入它对 %2 的 ACK。</translation>
+    </message>
+    <message>
+        <source>%A learned that write %1 is committed.</source>
+        <translation>%A 得知写入 %1 已经提交。</translation>
+    </message>
+    <message>
+        <source>%A got COMMIT %1, although it was waiting for that of %2.</source>
+        <translation>%A 在等 %2 的 COMMIT，收到的却是 %1 的。</translation>
+    </message>
+    <message>
+        <source>%A got COMMIT %1 without its proposal, and only logged a warning.</source>
+        <translation>%A 收到了 COMMIT %1 却没有对应的提议，只记录了一条警告。</translation>
+    </message>
+    <message>
+        <source>%A got PROPOSAL %1 right after %2, and only logged a warning about the gap.</source>
+        <translation>%A 在 %2 之后直接收到了 PROPOSAL %1，对中间的缺口只记录了一条警告。</translation>
+    </message>
+    <message>
+        <source>%A, an observer, applied the committed write %1 without sending an ACK.</source>
+        <translation>%A 是 observer，它直接应用了已提交的写入 %1，不发送 ACK。</translation>
+    </message>
+    <message>
+        <source>%A ignored a message about write %1, because observers wait for INFORM.</source>
+        <translation>%A 忽略了一条关于写入 %1 的消息，因为 observer 只等 INFORM。</translation>
+    </message>
+    <message>
+        <source>%A held a sync request back until write %1 is committed.</source>
+        <translation>%A 暂缓处理 sync 请求，直到写入 %1 提交。</translation>
+    </message>
+    <message>
+        <source>%A replied to a sync request right after its last COMMIT.</source>
+        <translation>%A 紧接着最后一个 COMMIT 应答了 sync 请求。</translation>
+    </message>
+    <message>
+        <source>%A checks one request at a time, so this one had to wait.</source>
+        <translation>%A 一次只检查一个请求，所以这个请求要排队。</translation>
+    </message>
+    <message>
+        <source>%A could not apply write %1 yet, because it was busy with earlier ones.</source>
+        <translation>%A 还在处理更早的写入，暂时不能应用写入 %1。</translation>
+    </message>
+    <message>
+        <source>%A was applying a write, so reads and pings had to wait.</source>
+        <translation>%A 正在应用一次写入，所以读请求和 ping 都要等待。</translation>
+    </message>
+    <message>
+        <source>%A lost its quorum and stepped down.</source>
+        <translation>%A 失去了过半支持，于是退位。</translation>
+    </message>
+    <message>
+        <source>%A dropped %1, which had not acknowledged write %2 within %3.</source>
+        <translation>%1 没有在 %3 内确认写入 %2，所以 %A 断开了与它的连接。</translation>
+    </message>
+    <message>
+        <source>%A heard nothing from %1 for %2, and dropped it.</source>
+        <translation>%A 已有 %2 没收到 %1 的消息，于是断开了与它的连接。</translation>
+    </message>
+    <message>
+        <source>%A heard nothing from its leader, %1, for %2 and gave up.</source>
+        <translation>%A 已有 %2 没收到 leader %1 的消息，于是放弃了它。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection to its leader, %1.</source>
+        <translation>%A 与 leader %1 的连接断了。</translation>
+    </message>
+    <message>
+        <source>%A ignored a packet of a connection that was already closed.</source>
+        <translation>%A 忽略了一个数据包，因为它所属的连接已经关闭。</translation>
+    </message>
+    <message>
+        <source>%A ignored a packet that did not fit its phase.</source>
+        <translation>%A 忽略了一个与当前阶段不符的数据包。</translation>
+    </message>
+    <message>
+        <source>%A was forced to time out.</source>
+        <translation>%A 被强制超时。</translation>
+    </message>
+    <message>
+        <source>%A found a log on its disk, but no valid snapshot.</source>
+        <translation>%A 的磁盘上有日志，却没有有效的快照。</translation>
+    </message>
+    <message>
+        <source>%A found that its log entry %1 is corrupt.</source>
+        <translation>%A 发现日志记录 %1 已损坏。</translation>
+    </message>
+    <message>
+        <source>%A skipped its last log entry, %1, which was only partly written.</source>
+        <translation>%A 的最后一条日志记录 %1 只写了一半，所以被跳过了。</translation>
+    </message>
+    <message>
+        <source>%A found epoch %1 on its disk, which is older than its last write, %2.</source>
+        <translation>%A 磁盘上的 epoch 是 %1，比它最后的写入 %2 还旧。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s files disagree: it has accepted epoch %1, but is in epoch %2.</source>
+        <translation>%A 的文件互相矛盾：接受过的是 epoch %1，所处的却是 epoch %2。</translation>
+    </message>
+    <message>
+        <source>%A took epoch %1 from a temporary file, because its epoch file was out of date.</source>
+        <translation>%A 的 epoch 文件已经过时，所以它从临时文件中取得了 epoch %1。</translation>
+    </message>
+    <message>
+        <source>%A had no epoch file, so it took epoch %1 from its last write.</source>
+        <translation>%A 没有 epoch 文件，所以根据最后的写入得出 epoch %1。</translation>
+    </message>
+    <message>
+        <source>%1 has no data, and db.autocreate is off, so its votes do not count until it has synchronized.</source>
+        <translation>%1 没有数据，而且 db.autocreate 已关闭，所以同步之前它的选票不算数。</translation>
+    </message>
+    <message>
+        <source>%1 is missing from its own zoo.cfg.</source>
+        <translation>%1 不在它自己的 zoo.cfg 里。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s zoo.cfg has observers, but fewer than the two voters that they need.</source>
+        <translation>%A 的 zoo.cfg 里有 observer，但有投票权的服务器不足两台。</translation>
+    </message>
+    <message>
+        <source>%A could not load its data, because the full disk had left an empty log file (ZOOKEEPER-2332).</source>
+        <translation>磁盘写满留下了一个空日志文件，所以 %A 无法加载数据（ZOOKEEPER-2332）。</translation>
+    </message>
+    <message>
+        <source>%A deleted an empty log file that the full disk had left.</source>
+        <translation>%A 删除了磁盘写满时留下的空日志文件。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s disk is full, so %A stopped logging and acknowledging writes.</source>
+        <translation>%A 的磁盘满了，所以它不再记录和确认写入。</translation>
+    </message>
+    <message>
+        <source>%A could not write its log, so it gave up its role.</source>
+        <translation>%A 写不了日志，于是放弃了自己的角色。</translation>
+    </message>
+    <message>
+        <source>%A could not store epoch %1, because its disk is full.</source>
+        <translation>%A 的磁盘满了，无法保存 epoch %1。</translation>
+    </message>
+    <message>
+        <source>%A could not store a snapshot on its full disk, so it shut down.</source>
+        <translation>%A 的磁盘满了，无法保存快照，于是退出了。</translation>
+    </message>
+    <message>
+        <source>%A refused %P, because %P has seen zxid %1 and %A is only at %2.</source>
+        <translation>%A 拒绝了 %P，因为 %P 已经见过 zxid %1，而 %A 只到 %2。</translation>
+    </message>
+    <message>
+        <source>%A accepted %P, which has seen nothing that %A lacks.</source>
+        <translation>%A 接受了 %P，因为 %P 见过的数据 %A 都有。</translation>
+    </message>
+    <message>
+        <source>%A closed a client&apos;s connection, because it was not serving.</source>
+        <translation>%A 当时不提供服务，所以关闭了客户端的连接。</translation>
+    </message>
+    <message>
+        <source>An injected fault made %1 refuse a client.</source>
+        <translation>注入的故障让 %1 拒绝了一个客户端。</translation>
+    </message>
+    <message>
+        <source>%A replied from its own tree, at zxid %1.</source>
+        <translation>%A 用自己的数据树（zxid %1）作了应答。</translation>
+    </message>
+    <message>
+        <source>%A held %1&apos;s read back until %1&apos;s earlier request is done.</source>
+        <translation>%A 暂缓处理 %1 的读请求，直到 %1 之前的请求完成。</translation>
+    </message>
+    <message>
+        <source>%A held %1&apos;s ping back until %1&apos;s earlier request is done.</source>
+        <translation>%A 暂缓处理 %1 的 ping，直到 %1 之前的请求完成。</translation>
+    </message>
+    <message>
+        <source>%A runs standalone, so %1&apos;s request had to wait for the disk.</source>
+        <translation>%A 以单机模式运行，所以 %1 的请求要等磁盘。</translation>
+    </message>
+    <message>
+        <source>%A dropped a request from %1, whose session was ending.</source>
+        <translation>%1 的会话正在结束，所以 %A 丢弃了它的请求。</translation>
+    </message>
+    <message>
+        <source>%A stopped reading from a client, because it had %1 requests in progress and its limit is %2.</source>
+        <translation>%A 正在处理 %1 个请求，而上限是 %2，所以暂停读取一个客户端的请求。</translation>
+    </message>
+    <message>
+        <source>%A forwarded the request to the leader, %1.</source>
+        <translation>%A 把请求转发给了 leader %1。</translation>
+    </message>
+    <message>
+        <source>%A rejected the %1 request with %2. Even so, it got a zxid and was logged.</source>
+        <translation>%A 以 %2 拒绝了 %1 请求。即便如此，它也得到了 zxid 并记入日志。</translation>
+    </message>
+    <message>
+        <source>%A closed the connection, because the request had %1 bytes and jute.maxbuffer allows %2.</source>
+        <translation>请求有 %1 字节，而 jute.maxbuffer 只允许 %2 字节，所以 %A 关闭了连接。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session had moved to %2, but the request came through %3.</source>
+        <translation>%1 的会话已经转到 %2，请求却是经由 %3 发来的。</translation>
+    </message>
+    <message>
+        <source>%A closed %1&apos;s old connection, because the session had moved to another server.</source>
+        <translation>%1 的会话已经转到别的服务器，所以 %A 关闭了旧连接。</translation>
+    </message>
+    <message>
+        <source>The znode was a container, and %A deleted it because its last child was gone.</source>
+        <translation>这是一个容器节点，最后一个子节点没有了，所以 %A 删除了它。</translation>
+    </message>
+    <message>
+        <source>%A kept a container, because it has never had a child.</source>
+        <translation>%A 保留了一个容器节点，因为它从来没有过子节点。</translation>
+    </message>
+    <message>
+        <source>%A deleted the znode, because it had no children and was unchanged for its TTL of %1.</source>
+        <translation>这个 znode 没有子节点，并且在 %1 的 TTL 内没有变化，所以 %A 删除了它。</translation>
+    </message>
+    <message>
+        <source>The sequence counter reached %1, the largest Java int, and cannot grow.</source>
+        <translation>顺序节点的计数器到了 Java int 的最大值 %1，不能再增长。</translation>
+    </message>
+    <message>
+        <source>The version passed the largest Java int and wrapped around to %2.</source>
+        <translation>版本超过了 Java int 的最大值，回绕到 %2。</translation>
+    </message>
+    <message>
+        <source>%A had not heard from %1 in time, so it decided to expire the session.</source>
+        <translation>%A 没有及时收到 %1 的消息，于是决定让会话过期。</translation>
+    </message>
+    <message>
+        <source>An injected fault made %A expire %1&apos;s session early.</source>
+        <translation>注入的故障让 %A 提前使 %1 的会话过期。</translation>
+    </message>
+    <message>
+        <source>%A, the new leader, gave every session a full timeout again.</source>
+        <translation>新 leader %A 让每个会话的超时重新计时。</translation>
+    </message>
+    <message>
+        <source>%A did not know %1&apos;s session, and replied that it had expired.</source>
+        <translation>%A 不认识 %1 的会话，于是应答说它已过期。</translation>
+    </message>
+    <message>
+        <source>%A got a wrong password for %1&apos;s session, and replied that it had expired.</source>
+        <translation>%A 收到的 %1 会话密码不对，于是应答说它已过期。</translation>
+    </message>
+    <message>
+        <source>%A heard from the leader about %1&apos;s session only after the connection had closed.</source>
+        <translation>%A 收到 leader 关于 %1 会话的应答时，连接已经关闭了。</translation>
+    </message>
+    <message>
+        <source>%A closed a client&apos;s connection that had been silent for %2.</source>
+        <translation>%A 关闭了一个已沉默 %2 的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%A keeps %1&apos;s credentials for this connection. Only an ACL will check them.</source>
+        <translation>%A 为这条连接记下了 %1 的凭据，只有 ACL 才会检查它。</translation>
+    </message>
+    <message>
+        <source>%A did not know the scheme of %1&apos;s credentials, and closed the connection.</source>
+        <translation>%A 不认识 %1 凭据所用的方案，于是关闭了连接。</translation>
+    </message>
+    <message>
+        <source>%A replied to %1&apos;s exists request without checking the ACL (ZOOKEEPER-2590).</source>
+        <translation>%A 没有检查 ACL 就应答了 %1 的 exists 请求（ZOOKEEPER-2590）。</translation>
+    </message>
+    <message>
+        <source>%A still had no quorum, so it started serving read-only clients.</source>
+        <translation>%A 仍未凑够过半，于是开始为只读客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%A was in read-only mode, so it rejected the %1 request.</source>
+        <translation>%A 处于只读模式，所以拒绝了 %1 请求。</translation>
+    </message>
+    <message>
+        <source>%A discarded the watches of a connection that had closed.</source>
+        <translation>%A 丢弃了一条已关闭连接上的监听。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s %1 request succeeded, so %A registered its watcher.</source>
+        <translation>%A 的 %1 请求成功了，于是它注册了 Watcher。</translation>
+    </message>
+    <message>
+        <source>%A registered its watcher, to be called when the znode is created.</source>
+        <translation>%A 注册了 Watcher，znode 被创建时会调用它。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s %1 request returned %2, so no watch was set.</source>
+        <translation>%A 的 %1 请求返回了 %2，所以没有设置监听。</translation>
+    </message>
+    <message>
+        <source>%A sent %2 to %1, and removed the watch.</source>
+        <translation>%A 向 %1 发送了 %2，并移除了监听。</translation>
+    </message>
+    <message>
+        <source>%A sent %2 to %1, and kept the persistent watch.</source>
+        <translation>%A 向 %1 发送了 %2，持久监听继续保留。</translation>
+    </message>
+    <message>
+        <source>The znode had changed while %1 was disconnected, so %A sent %2 at once.</source>
+        <translation>%1 断开期间 znode 发生了变化，所以 %A 立即发送了 %2。</translation>
+    </message>
+    <message>
+        <source>%A did not notify %1, which may not read the znode.</source>
+        <translation>%1 无权读取这个 znode，所以 %A 没有通知它。</translation>
+    </message>
+    <message>
+        <source>%A set a persistent watch for %1.</source>
+        <translation>%A 为 %1 设置了持久监听。</translation>
+    </message>
+    <message>
+        <source>%A set a persistent watch for %1 that also covers everything below the znode.</source>
+        <translation>%A 为 %1 设置了持久监听，范围包括这个 znode 下的所有节点。</translation>
+    </message>
+    <message>
+        <source>%A replaced %1&apos;s persistent watch with its new one-shot watch (ZOOKEEPER-4466).</source>
+        <translation>%A 用 %1 新的一次性监听替换了它的持久监听（ZOOKEEPER-4466）。</translation>
+    </message>
+    <message>
+        <source>%A removed %1&apos;s watches on the znode.</source>
+        <translation>%A 移除了 %1 对这个 znode 的监听。</translation>
+    </message>
+    <message>
+        <source>%A had no such watch of %1 to remove.</source>
+        <translation>%A 上没有 %1 的这种监听可以移除。</translation>
+    </message>
+    <message>
+        <source>%A confirmed that %1 has the watch, and kept it.</source>
+        <translation>%A 确认 %1 有这个监听，并保留了它。</translation>
+    </message>
+    <message>
+        <source>%A restored a client&apos;s watches, and fired those whose znodes had changed since zxid %1.</source>
+        <translation>%A 恢复了客户端的监听，并触发了其中在 zxid %1 之后有变化的那些。</translation>
+    </message>
+    <message>
+        <source>%A sent its watches to its new server.</source>
+        <translation>%A 把自己的监听发给了新的服务器。</translation>
+    </message>
+    <message>
+        <source>%A removed its watchers, and told them with %2.</source>
+        <translation>%A 移除了自己的 Watcher，并用 %2 通知了它们。</translation>
+    </message>
+    <message>
+        <source>%A had no such watcher to remove.</source>
+        <translation>%A 没有这种 Watcher 可以移除。</translation>
+    </message>
+    <message>
+        <source>%A queued %2 for its watchers, which are now used up.</source>
+        <translation>%A 把 %2 放入队列，等待交给 Watcher；这些 Watcher 就此用掉了。</translation>
+    </message>
+    <message>
+        <source>%A queued %2 for its persistent watchers, which stay registered.</source>
+        <translation>%A 把 %2 放入队列，等待交给持久 Watcher；它们继续有效。</translation>
+    </message>
+    <message>
+        <source>%A queued the change of its connection for all its watchers.</source>
+        <translation>%A 把连接状态的变化放入队列，等待交给所有 Watcher。</translation>
+    </message>
+    <message>
+        <source>%A had no watcher left for %2.</source>
+        <translation>%A 已经没有 Watcher 来接收 %2。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s EventThread called the watcher with %2.</source>
+        <translation>%A 的 EventThread 用 %2 调用了 Watcher。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s EventThread told a watcher that the connection had changed.</source>
+        <translation>%A 的 EventThread 通知 Watcher：连接状态变了。</translation>
+    </message>
+    <message>
+        <source>%A queued the reply to its asynchronous %3 request for the EventThread.</source>
+        <translation>%A 把异步 %3 请求的应答放入队列，等待 EventThread 处理。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s EventThread ran the callback of the %3 request, with the result %4.</source>
+        <translation>%A 的 EventThread 执行了 %3 请求的回调，结果是 %4。</translation>
+    </message>
+    <message>
+        <source>%A had already told its watchers about this state.</source>
+        <translation>%A 已经把这个状态通知过 Watcher 了。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s EventThread had already exited, so its last event was never delivered.</source>
+        <translation>%A 的 EventThread 已经退出，所以最后一个事件没有送达。</translation>
+    </message>
+    <message>
+        <source>%A sent its credentials again on the new connection.</source>
+        <translation>%A 在新连接上重新发送了凭据。</translation>
+    </message>
+    <message>
+        <source>%A got AUTHFAILED. All further requests will fail.</source>
+        <translation>%A 得到了 AUTHFAILED，之后的请求都会失败。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s library did not send the %1 request, because its path is invalid.</source>
+        <translation>%1 请求的路径不合法，所以 %A 的客户端库没有发送它。</translation>
+    </message>
+    <message>
+        <source>%A waited %2 before trying the next server on its list, %1.</source>
+        <translation>%A 等了 %2，再尝试列表中的下一台服务器 %1。</translation>
+    </message>
+    <message>
+        <source>%A tried the next server on its list, %1.</source>
+        <translation>%A 尝试了列表中的下一台服务器 %1。</translation>
+    </message>
+    <message>
+        <source>%A had tried every server, so it waited %3 before starting over.</source>
+        <translation>%A 已经试过所有服务器，于是等了 %3 再从头开始。</translation>
+    </message>
+    <message>
+        <source>%A had tried every server, so it waited %2 before starting over.</source>
+        <translation>%A 已经试过所有服务器，于是等了 %2 再从头开始。</translation>
+    </message>
+    <message>
+        <source>%A got no reply from %P for %2, and gave up on that server.</source>
+        <translation>%A 已有 %2 没收到 %P 的应答，于是放弃了这台服务器。</translation>
+    </message>
+    <message>
+        <source>%A heard nothing from its server for %2, so it dropped the connection.</source>
+        <translation>%A 已有 %2 没收到服务器的消息，于是断开了连接。</translation>
+    </message>
+    <message>
+        <source>%A read the new membership and updated its list of servers.</source>
+        <translation>%A 读取了新的集群成员，并更新了自己的服务器列表。</translation>
+    </message>
+    <message>
+        <source>%A has given up on its session, after %2 without a connection.</source>
+        <translation>%A 已有 %2 没有连接，于是放弃了自己的会话。</translation>
+    </message>
+    <message>
+        <source>%A asked for a new session.</source>
+        <translation>%A 申请了新的会话。</translation>
+    </message>
+    <message>
+        <source>%A created the missing parent znodes for %T.</source>
+        <translation>%A 为 %T 创建了缺少的父节点。</translation>
+    </message>
+    <message>
+        <source>%A found two znodes of its own under %T, and deleted the second.</source>
+        <translation>%A 发现 %T 下有两个自己的 znode，于是删除了第二个。</translation>
+    </message>
+    <message>
+        <source>%A had nothing to release at %T.</source>
+        <translation>%A 在 %T 没有什么可以释放的。</translation>
+    </message>
+    <message>
+        <source>%A gave up on %T, because its create request failed with %2.</source>
+        <translation>%A 的 create 请求以 %2 失败，于是它放弃了 %T。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection, and does not know whether its %2 request for %T went through.</source>
+        <translation>%A 的连接断了，不知道它对 %T 的 %2 请求是否已经生效。</translation>
+    </message>
+    <message>
+        <source>%A found its own znode under %T, so only the reply had been lost.</source>
+        <translation>%A 在 %T 下找到了自己的 znode，可见丢失的只是应答。</translation>
+    </message>
+    <message>
+        <source>%A found no znode of its own under %T, so it sent the request again.</source>
+        <translation>%A 在 %T 下没找到自己的 znode，于是重发了请求。</translation>
+    </message>
+    <message>
+        <source>%A deleted its znode under %T, which belonged to its old session.</source>
+        <translation>%A 删除了自己在 %T 下的 znode，因为它属于旧会话。</translation>
+    </message>
+    <message>
+        <source>%A kept its znode under %T, although that will vanish with its old session.</source>
+        <translation>%A 保留了自己在 %T 下的 znode，尽管它会随旧会话一起消失。</translation>
+    </message>
+    <message>
+        <source>%A created another znode under %T, so its first one may now block the line.</source>
+        <translation>%A 在 %T 下又创建了一个 znode，之前那个可能会堵住队伍。</translation>
+    </message>
+    <message>
+        <source>%A has a new session, so it went to the back of the line for %T.</source>
+        <translation>%A 有了新会话，所以重新排到 %T 的队尾。</translation>
+    </message>
+    <message>
+        <source>%A crashed. Its znode under %T stays until its session expires.</source>
+        <translation>%A 崩溃了。它在 %T 下的 znode 会一直保留到会话过期。</translation>
+    </message>
+    <message>
+        <source>%A acquired the lock on %T.</source>
+        <translation>%A 获得了 %T 上的锁。</translation>
+    </message>
+    <message>
+        <source>%A is waiting for %T, and watches only the znode ahead of its own.</source>
+        <translation>%A 在等待 %T，只监听排在它前面的那个 znode。</translation>
+    </message>
+    <message>
+        <source>%A is waiting for %T, and watches the holder&apos;s znode, like all other waiters.</source>
+        <translation>%A 在等待 %T，和其他等待者一样监听持有者的 znode。</translation>
+    </message>
+    <message>
+        <source>The znode that %A wanted to watch was already gone, so %A looked at the line for %T again.</source>
+        <translation>%A 想监听的 znode 已经没有了，于是它重新查看 %T 的队伍。</translation>
+    </message>
+    <message>
+        <source>A notification is only a hint, so %A looked at the line for %T again.</source>
+        <translation>通知只是一个提示，所以 %A 重新查看 %T 的队伍。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s znode under %T was gone, so %A went to the back of the line.</source>
+        <translation>%A 在 %T 下的 znode 不见了，于是它重新排到队尾。</translation>
+    </message>
+    <message>
+        <source>%A gave up its place in line for %T by deleting its znode.</source>
+        <translation>%A 删除了自己的 znode，让出了在 %T 队伍中的位置。</translation>
+    </message>
+    <message>
+        <source>%A repeated its delete, because a znode left under %T would block everyone.</source>
+        <translation>%A 重发了删除请求，因为留在 %T 下的 znode 会挡住所有人。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection, so it can no longer be sure of its place at %T.</source>
+        <translation>%A 的连接断了，所以它无法再确定自己在 %T 的位置。</translation>
+    </message>
+    <message>
+        <source>%A reconnected with the same session, and kept its place at %T.</source>
+        <translation>%A 用同一个会话重新连上，保住了在 %T 的位置。</translation>
+    </message>
+    <message>
+        <source>%A took %T with a znode of its old session, and will not notice when that is deleted.</source>
+        <translation>%A 凭旧会话的 znode 取得了 %T，这个 znode 被删除时它不会察觉。</translation>
+    </message>
+    <message>
+        <source>%A has given up on its session, and with it on %T.</source>
+        <translation>%A 放弃了自己的会话，也就放弃了 %T。</translation>
+    </message>
+    <message>
+        <source>%A acquired the read lock on %T, because no writer was ahead of it.</source>
+        <translation>%A 前面没有写者，所以它获得了 %T 上的读锁。</translation>
+    </message>
+    <message>
+        <source>%A is waiting for a writer that is ahead of it at %T.</source>
+        <translation>%A 在 %T 等待排在它前面的写者。</translation>
+    </message>
+    <message>
+        <source>%A won the election for %T.</source>
+        <translation>%A 赢得了 %T 的选举。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection, so it stepped down at %T: its session could expire unnoticed.</source>
+        <translation>%A 的连接断了，所以它在 %T 主动退位：它的会话可能在不知不觉中过期。</translation>
+    </message>
+    <message>
+        <source>%A got %1, so it read %T again and set a new watch.</source>
+        <translation>%A 收到了 %1，于是重新读取 %T 并设置新的监听。</translation>
+    </message>
+    <message>
+        <source>%A has given up on its session, so what it knew about %T may be out of date.</source>
+        <translation>%A 放弃了自己的会话，它所知道的 %T 可能已经过时。</translation>
+    </message>
+    <message>
+        <source>%A has a new session, so it started over with %T.</source>
+        <translation>%A 有了新会话，于是在 %T 从头开始。</translation>
+    </message>
+    <message>
+        <source>%T does not exist yet, so %A set a watch for its creation.</source>
+        <translation>%T 还不存在，所以 %A 设置了监听，等它被创建。</translation>
+    </message>
+    <message>
+        <source>%A joined %T with an ephemeral znode, and stays a member as long as its session lasts.</source>
+        <translation>%A 用一个临时节点加入了 %T，会话在，它就一直是成员。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s name in %T still belongs to another session, so %A will take it over when that ends.</source>
+        <translation>%A 在 %T 中的名字还属于另一个会话，等那个会话结束后由 %A 接手。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection. The others still see it in %T until its session expires.</source>
+        <translation>%A 的连接断了。在它的会话过期之前，其他成员仍能在 %T 中看到它。</translation>
+    </message>
+    <message>
+        <source>%A registered under %T, with an ephemeral znode that holds its address.</source>
+        <translation>%A 在 %T 下注册了一个临时节点，里面是它的地址。</translation>
+    </message>
+    <message>
+        <source>%A was disconnected. It is using its last known copy of %T, which may be stale.</source>
+        <translation>%A 的连接断了。它还在使用最后一次读到的 %T，内容可能已经过时。</translation>
+    </message>
+    <message>
+        <source>%A got %1, and read only that znode into its cache.</source>
+        <translation>%A 收到了 %1，只把那一个 znode 读入缓存。</translation>
+    </message>
+    <message>
+        <source>%A got %1, and removed that znode from its cache.</source>
+        <translation>%A 收到了 %1，把那个 znode 从缓存中移除。</translation>
+    </message>
+    <message>
+        <source>%A is waiting for the barrier %T to be deleted.</source>
+        <translation>%A 在等待屏障 %T 被删除。</translation>
+    </message>
+    <message>
+        <source>%A passed the barrier %T, because its znode does not exist.</source>
+        <translation>屏障 %T 的 znode 不存在，所以 %A 通过了。</translation>
+    </message>
+    <message>
+        <source>%A is waiting for participants at %T: %2 so far, %3 needed.</source>
+        <translation>%A 在 %T 等待参与者：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%A was the last participant needed at %T, so it gave the signal to begin.</source>
+        <translation>%A 是 %T 所需的最后一个参与者，于是它发出了开始的信号。</translation>
+    </message>
+    <message>
+        <source>%A entered the barrier %T with the others.</source>
+        <translation>%A 和其他参与者一起进入了屏障 %T。</translation>
+    </message>
+    <message>
+        <source>%A is done at %T, and is waiting for the others to leave.</source>
+        <translation>%A 在 %T 的工作已完成，正在等其他参与者离开。</translation>
+    </message>
+    <message>
+        <source>%A was the last to leave %T, which lets everyone go.</source>
+        <translation>%A 最后一个离开 %T，于是所有参与者都可以离开了。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection while waiting at %T, and cannot tell how far the others got.</source>
+        <translation>%A 在 %T 等待时连接断了，不知道其他参与者进行到了哪一步。</translation>
+    </message>
+    <message>
+        <source>%A entered %T too early, because losing its connection woke it up.</source>
+        <translation>连接断开唤醒了 %A，所以它过早地进入了 %T。</translation>
+    </message>
+    <message>
+        <source>%A added element %1 to the queue %T.</source>
+        <translation>%A 向队列 %T 加入了元素 %1。</translation>
+    </message>
+    <message>
+        <source>%A got no reply, so it added its element to %T again, which may make a duplicate.</source>
+        <translation>%A 没收到应答，于是再次向 %T 加入元素，这可能造成重复。</translation>
+    </message>
+    <message>
+        <source>%A got %2, and cannot tell whether its element was added to %T.</source>
+        <translation>%A 得到了 %2，不知道元素是否已加入 %T。</translation>
+    </message>
+    <message>
+        <source>%A found the queue %T empty, and is waiting for an element.</source>
+        <translation>%A 发现队列 %T 是空的，正在等待新元素。</translation>
+    </message>
+    <message>
+        <source>%A took element %1 from the queue %T.</source>
+        <translation>%A 从队列 %T 取走了元素 %1。</translation>
+    </message>
+    <message>
+        <source>%A found the queue %T empty, and got nothing.</source>
+        <translation>%A 发现队列 %T 是空的，什么也没取到。</translation>
+    </message>
+    <message>
+        <source>Another client took element %1 first, so %A tried the next one.</source>
+        <translation>元素 %1 被别的客户端先取走了，于是 %A 尝试下一个。</translation>
+    </message>
+    <message>
+        <source>Element %1 is gone, but %A got no reply, so it assumed that another client took it.</source>
+        <translation>元素 %1 已经没有了，但 %A 没收到应答，于是认为是别的客户端取走的。</translation>
+    </message>
+    <message>
+        <source>%A thinks that it holds %T, so it wrote to the resource with token %1.</source>
+        <translation>%A 认为自己持有 %T，于是带着令牌 %1 写入资源。</translation>
+    </message>
+    <message>
+        <source>%A ignores its connection&apos;s state, so it wrote to the resource with token %1.</source>
+        <translation>%A 不理会连接状态，带着令牌 %1 写入了资源。</translation>
+    </message>
+    <message>
+        <source>%A wrote nothing, because it does not think that it holds %T.</source>
+        <translation>%A 不认为自己持有 %T，所以什么也没写。</translation>
+    </message>
+    <message>
+        <source>The resource accepted %A&apos;s write with token %1.</source>
+        <translation>资源接受了 %A 带着令牌 %1 的写入。</translation>
+    </message>
+    <message>
+        <source>The resource rejected %A&apos;s write, because token %1 is older than %2.</source>
+        <translation>资源拒绝了 %A 的写入，因为令牌 %1 比 %2 旧。</translation>
+    </message>
+    <message>
+        <source>The resource accepted %A&apos;s write without checking its token.</source>
+        <translation>资源没有检查令牌就接受了 %A 的写入。</translation>
+    </message>
+    <message>
+        <source>The packet is waiting at a link that is cut.</source>
+        <translation>数据包停在一条被切断的链路前。</translation>
+    </message>
+    <message>
+        <source>The packet was lost, because its receiver was down.</source>
+        <translation>接收方已停机，所以数据包丢失了。</translation>
+    </message>
+    <message>
+        <source>The packet was lost, because it was meant for a process that had exited.</source>
+        <translation>数据包丢失了，因为它要找的进程已经退出。</translation>
+    </message>
+    <message>
+        <source>The packet was lost, because its sender stopped before it had left.</source>
+        <translation>数据包还没发出，发送方就停止了，所以它丢失了。</translation>
+    </message>
+    <message>
+        <source>TCP discarded a duplicate of a packet that it had already delivered.</source>
+        <translation>TCP 丢弃了一个已经送达过的重复数据包。</translation>
+    </message>
+    <message>
+        <source>A packet was dropped. TCP cannot skip one, so the connection broke.</source>
+        <translation>一个数据包被丢弃了。TCP 不能跳过数据包，所以连接断了。</translation>
+    </message>
+    <message>
+        <source>A vote was lost. It will be sent again when the two servers next connect.</source>
+        <translation>一张选票丢失了。两台服务器下次连接时会重发它。</translation>
+    </message>
+    <message>
+        <source>The packet is waiting, because TCP gets no confirmations through the cut in the other direction.</source>
+        <translation>反方向的链路被切断，TCP 收不到确认，所以数据包在等待。</translation>
+    </message>
+    <message>
+        <source>TCP will resend the packet in %2, and doubles its wait after each failure.</source>
+        <translation>TCP 将在 %2 后重发数据包，每失败一次，等待时间就加倍。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A registered an instance, with a lease of %1.</source>
+        <translation>%A 上的 Eureka 注册了一个实例，租约为 %1。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A replaced an instance&apos;s registration with the one that had just arrived.</source>
+        <translation>%A 上的 Eureka 用刚收到的注册信息替换了实例原有的。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A kept an instance&apos;s registration, because the one that arrived was older.</source>
+        <translation>刚收到的注册信息更旧，所以 %A 上的 Eureka 保留了原有的。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A renewed a lease for %2.</source>
+        <translation>%A 上的 Eureka 把一份租约续期了 %2。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A had no lease for that instance, and replied with 404.</source>
+        <translation>%A 上的 Eureka 没有这个实例的租约，于是应答 404。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A had an outdated registration, and replied with 404 to get the new one.</source>
+        <translation>%A 上的 Eureka 的注册信息已过时，于是应答 404，以便拿到新的。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A had a newer registration than its peer, and sent that back.</source>
+        <translation>%A 上的 Eureka 的注册信息比对等节点的新，于是把它发了回去。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A removed an instance that had signed off.</source>
+        <translation>%A 上的 Eureka 移除了一个主动下线的实例。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A queued the change for its peers, without waiting for them.</source>
+        <translation>%A 上的 Eureka 把变更放入发往对等节点的队列，不等它们应答。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A got the change from %1, and did not pass it on.</source>
+        <translation>%A 上的 Eureka 从 %1 收到变更，不再继续转发。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A sent its pending changes to %1.</source>
+        <translation>%A 上的 Eureka 把积压的变更发给了 %1。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A got no reply from %1, and will try again in %3.</source>
+        <translation>%A 上的 Eureka 没收到 %1 的应答，将在 %3 后重试。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A dropped a change for %1 that had waited too long.</source>
+        <translation>%A 上的 Eureka 丢弃了一项等待太久、没能发给 %1 的变更。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A sent %1 an instance that %1 did not know.</source>
+        <translation>%A 上的 Eureka 把 %1 还不知道的实例发给了它。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A adopted a newer registration from %1.</source>
+        <translation>%A 上的 Eureka 采用了 %1 那份更新的注册信息。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A evicted an instance whose lease had expired %1 earlier.</source>
+        <translation>%A 上的 Eureka 剔除了一个租约已过期 %1 的实例。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A evicts only part of its expired leases at a time (expired: %1, limit: %2).</source>
+        <translation>%A 上的 Eureka 每次只剔除一部分过期租约（已过期：%1，上限：%2）。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A was running %1 late, so it extended every lease by that much.</source>
+        <translation>%A 上的 Eureka 晚了 %1 才运行，于是把每份租约都延长了这么久。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A got too few renewals, so it entered self-preservation and evicts nothing.</source>
+        <translation>%A 上的 Eureka 收到的续约太少，于是进入自我保护，不再剔除实例。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A got enough renewals again, so leases can expire.</source>
+        <translation>%A 上的 Eureka 又收到了足够的续约，租约可以过期了。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A recalculated its threshold. Renewals per minute must exceed %2.</source>
+        <translation>%A 上的 Eureka 重新计算了阈值：每分钟的续约数必须超过 %2。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A had suspiciously few instances, so it kept its threshold.</source>
+        <translation>%A 上的 Eureka 的实例少得可疑，所以它保持阈值不变。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A started counting renewals, so leases can now expire.</source>
+        <translation>%A 上的 Eureka 开始统计续约，从现在起租约可以过期。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A started, and copied its list from %1.</source>
+        <translation>%A 上的 Eureka 启动了，并从 %1 复制了列表。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A got no list from %1, and tried its next peer.</source>
+        <translation>%A 上的 Eureka 没能从 %1 取得列表，于是尝试下一个对等节点。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A replied with its current list.</source>
+        <translation>%A 上的 Eureka 用当前的列表作了应答。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A replied with a cached list that was %2 old.</source>
+        <translation>%A 上的 Eureka 用 %2 前缓存的列表作了应答。</translation>
+    </message>
+    <message>
+        <source>Eureka on %A refreshed its cached list.</source>
+        <translation>%A 上的 Eureka 刷新了缓存的列表。</translation>
+    </message>
+    <message>
+        <source>%A fetched a list from Eureka that was already %2 old.</source>
+        <translation>%A 从 Eureka 取回的列表已经是 %2 前的了。</translation>
+    </message>
+    <message>
+        <source>%A reached no Eureka server, so it kept its list, which is %1 old.</source>
+        <translation>%A 连不上任何 Eureka 服务器，于是继续使用 %1 前的列表。</translation>
+    </message>
+    <message>
+        <source>%A got no reply from Eureka on %1, and tried again.</source>
+        <translation>%A 没收到 %1 上 Eureka 的应答，于是再试一次。</translation>
+    </message>
+    <message>
+        <source>%A left Eureka on %1 and picked a server again, as it does every 10 to 30 minutes.</source>
+        <translation>%A 离开 %1 上的 Eureka 并重新挑选服务器，它每 10 到 30 分钟就会这样做一次。</translation>
+    </message>
+    <message>
+        <source>%A gave up on Eureka until its next scheduled request.</source>
+        <translation>%A 暂时放弃了 Eureka，等到下一次定时请求再试。</translation>
+    </message>
+    <message>
+        <source>%A got no reply from Eureka for %1, and will ask again in %2.</source>
+        <translation>%A 已有 %1 没收到 Eureka 的应答，将在 %2 后再次请求。</translation>
+    </message>
+    <message>
+        <source>Eureka did not know %A&apos;s instance, so %A registered it again.</source>
+        <translation>Eureka 不认识 %A 的实例，于是 %A 重新注册。</translation>
+    </message>
+    <message>
+        <source>%A read the list from its ZooKeeper server.</source>
+        <translation>%A 从它连接的 ZooKeeper 服务器读取了列表。</translation>
+    </message>
+    <message>
+        <source>%A could not get the list, because it had no connection to ZooKeeper.</source>
+        <translation>%A 没有连上 ZooKeeper，所以拿不到列表。</translation>
+    </message>
+    <message>
+        <source>%A lost its connection to ZooKeeper before the list arrived.</source>
+        <translation>列表还没到，%A 与 ZooKeeper 的连接就断了。</translation>
+    </message>
+    <message>
+        <source>%A waited %2 for the list, and gave up.</source>
+        <translation>%A 等了 %2 还没拿到列表，于是放弃了。</translation>
+    </message>
+    <message>
+        <source>%A had no list, because it had never reached a Eureka server.</source>
+        <translation>%A 从来没连上过 Eureka 服务器，所以没有列表。</translation>
+    </message>
+    <message>
+        <source>%A used its cached list, which ZooKeeper&apos;s watches keep up to date.</source>
+        <translation>%A 使用了缓存的列表，这份列表靠 ZooKeeper 的监听保持更新。</translation>
+    </message>
+    <message>
+        <source>%A used its cached Eureka list, which was %3 old, without asking any server.</source>
+        <translation>%A 没有询问任何服务器，直接使用了 %3 前缓存的 Eureka 列表。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s list was correct.</source>
+        <translation>%A 的列表是正确的。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s list had been out of date for %2 (instances gone or unreachable: %3, missing: %4).</source>
+        <translation>%A 的列表已经过时了 %2（已消失或连不上的实例：%3，缺少的实例：%4）。</translation>
+    </message>
+    <message>
+        <source>%A called an instance and got a reply.</source>
+        <translation>%A 调用了一个实例，并收到了应答。</translation>
+    </message>
+    <message>
+        <source>%A called an instance that was no longer running.</source>
+        <translation>%A 调用了一个已经不在运行的实例。</translation>
+    </message>
+    <message>
+        <source>%A called an instance, and got no reply within %3.</source>
+        <translation>%A 调用了一个实例，但 %3 内没收到应答。</translation>
+    </message>
+    <message>
+        <source>%A still needs a quorum of the other configuration: %1 so far, %2 needed.</source>
+        <translation>%A 还需要另一份配置也过半：已有 %1 台，需要 %2 台。</translation>
+    </message>
+    <message>
+        <source>%A proposed to go from %3 to %2 voters. Until that is committed, both configurations need a quorum.</source>
+        <translation>%A 提议把有投票权的服务器从 %3 台改为 %2 台。提交之前，两份配置都要过半。</translation>
+    </message>
+    <message>
+        <source>%A switched to the new configuration (voters: %2, quorum: %3).</source>
+        <translation>%A 启用了新配置（有投票权的服务器：%2，过半需要：%3）。</translation>
+    </message>
+    <message>
+        <source>The new configuration gave %A another leader or role, so %A closed its connection.</source>
+        <translation>新配置改变了 %A 的 leader 或角色，所以它关闭了连接。</translation>
+    </message>
+    <message>
+        <source>%A learned of a newer configuration from a vote, and restarted its election.</source>
+        <translation>%A 从一张选票得知有更新的配置，于是重新开始选举。</translation>
+    </message>
+    <message>
+        <source>%A is no voter in the new configuration, so it named %1 as its successor.</source>
+        <translation>%A 在新配置中没有投票权，于是指定 %1 为继任者。</translation>
+    </message>
+    <message>
+        <source>%A had already handed over, so it ignored the ACK for %1.</source>
+        <translation>%A 已经交出了 leader 角色，所以忽略了 %1 的 ACK。</translation>
+    </message>
+    <message>
+        <source>The reconfiguration named %1 as the leader, so %A needed no election.</source>
+        <translation>重新配置指定了 %1 为 leader，所以 %A 不需要选举。</translation>
+    </message>
+    <message>
+        <source>%A dropped %1, which had a newer configuration than the leader.</source>
+        <translation>%1 的配置比 leader 的还新，所以 %A 断开了与它的连接。</translation>
+    </message>
+    <message>
+        <source>%A counted the ACKs for %1 twice: %3 of %4 needed in this configuration, and %5 of %6 in the other.</source>
+        <translation>%A 分两份统计 %1 的 ACK：当前配置需要 %4 个，已有 %3 个；另一份配置需要 %6 个，已有 %5 个。</translation>
+    </message>
+    <message>
+        <source>%A committed write %1, because it had a quorum in both configurations.</source>
+        <translation>写入 %1 在两份配置中都已过半，所以 %A 提交了它。</translation>
+    </message>
+    <message>
+        <source>The new configuration would have no quorum (voters connected and up to date: %1, needed: %2).</source>
+        <translation>新配置将无法过半（已连接且已同步的投票服务器：%1，需要：%2）。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A took %1 of %2 voters for a quorum.</source>
+        <translation>规则已被禁用，%A 把 %2 台中的 %1 台当成了过半。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A preferred %1 to %2 only for its larger id.</source>
+        <translation>规则已被禁用，%A 仅因为 myid 更大就选 %1 而不选 %2。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A counted a vote from round %1 in round %2.</source>
+        <translation>规则已被禁用，%A 在第 %2 轮计入了一张第 %1 轮的选票。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A acknowledged write %1 before it was on disk.</source>
+        <translation>规则已被禁用，写入 %1 还没落盘，%A 就确认了它。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A forgot that it had accepted epoch %1.</source>
+        <translation>规则已被禁用，%A 忘了自己接受过 epoch %1。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A let a learner serve at zxid %1 instead of %2.</source>
+        <translation>规则已被禁用，%A 让 learner 停在 zxid %1 而不是 %2 就开始提供服务。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, a learner kept write %1 instead of going back to %2.</source>
+        <translation>规则已被禁用，learner 保留了写入 %1，而没有退回到 %2。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A committed write %1 before the earlier write %2.</source>
+        <translation>规则已被禁用，%A 先于更早的写入 %2 提交了写入 %1。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, a packet overtook an earlier one on the same connection.</source>
+        <translation>规则已被禁用，一个数据包超过了同一连接上更早的数据包。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A did not send write %1 to %2, which was still synchronizing.</source>
+        <translation>规则已被禁用，%A 没有把写入 %1 发给还在同步的 %2。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A started serving before a quorum had its history.</source>
+        <translation>规则已被禁用，过半服务器还没拿到 %A 的历史，它就开始提供服务了。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A stayed the leader without a quorum.</source>
+        <translation>规则已被禁用，%A 未过半却仍然当着 leader。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A accepted a client that had seen zxid %1, although %A was only at %2.</source>
+        <translation>规则已被禁用，%A 只到 %2，却接受了已经见过 zxid %1 的客户端。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A ended %1&apos;s session on its own, without a write.</source>
+        <translation>规则已被禁用，%A 没有经过写入就自行结束了 %1 的会话。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A applied write %1 before it was committed.</source>
+        <translation>规则已被禁用，写入 %1 还没提交，%A 就应用了它。</translation>
+    </message>
+    <message>
+        <source>%A sent only a DIFF, so its learner kept write %1, which the leader does not have (ZOOKEEPER-1154).</source>
+        <translation>%A 只发送了 DIFF，所以 learner 保留了 leader 没有的写入 %1（ZOOKEEPER-1154）。</translation>
+    </message>
+    <message>
+        <source>%A took %1 as its last zxid, although its data ended at %2 (ZOOKEEPER-2355).</source>
+        <translation>%A 的数据只到 %2，却把 %1 当成了自己最后的 zxid（ZOOKEEPER-2355）。</translation>
+    </message>
+    <message>
+        <source>%A cut its log back to %2, but snapshot %1 brought the removed writes back (ZOOKEEPER-1549).</source>
+        <translation>%A 把日志截断到 %2，但快照 %1 又把删掉的写入带了回来（ZOOKEEPER-1549）。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s log still ends at %1, and the writes up to %2 are only in its snapshot (ZOOKEEPER-2846).</source>
+        <translation>%A 的日志仍然止于 %1，直到 %2 的写入只存在于快照中（ZOOKEEPER-2846）。</translation>
+    </message>
+    <message>
+        <source>%A will vote with zxid %1, although its log ends at %2 (ZOOKEEPER-5094).</source>
+        <translation>%A 的日志止于 %2，它却会用 zxid %1 投票（ZOOKEEPER-5094）。</translation>
+    </message>
+    <message>
+        <source>%1 lost its writes after %3, but %A still counted its ACKs for them.</source>
+        <translation>%1 丢掉了 %3 之后的写入，%A 却仍然计入它对这些写入的 ACK。</translation>
+    </message>
+    <message>
+        <source>%A will vote with zxid %2, although its log goes on to %1 (ZOOKEEPER-2845).</source>
+        <translation>%A 的日志已经到了 %1，它却会用 zxid %2 投票（ZOOKEEPER-2845）。</translation>
+    </message>
+    <message>
+        <source>%A lost its role before it served, so it will vote with zxid %2, although its log goes on to %1.</source>
+        <translation>%A 还没提供服务就失去了角色，所以日志虽已到 %1，它却会用 zxid %2 投票。</translation>
+    </message>
+    <message>
+        <source>%A started looking for a leader while it was still writing its log (ZOOKEEPER-4712).</source>
+        <translation>%A 还在写日志就开始寻找 leader 了（ZOOKEEPER-4712）。</translation>
+    </message>
+    <message>
+        <source>%A acknowledged NEWLEADER with the leader&apos;s writes only in memory (ZOOKEEPER-3911).</source>
+        <translation>leader 的写入还只在内存里，%A 就确认了 NEWLEADER（ZOOKEEPER-3911）。</translation>
+    </message>
+    <message>
+        <source>%A acknowledged NEWLEADER before the leader&apos;s writes were on its disk (ZOOKEEPER-4646).</source>
+        <translation>leader 的写入还没落盘，%A 就确认了 NEWLEADER（ZOOKEEPER-4646）。</translation>
+    </message>
+    <message>
+        <source>%A stored epoch %2 before the leader&apos;s writes were on its disk (ZOOKEEPER-4643).</source>
+        <translation>leader 的写入还没落盘，%A 就先保存了 epoch %2（ZOOKEEPER-4643）。</translation>
+    </message>
+    <message>
+        <source>%A stored the leader&apos;s writes after epoch %2, and then acknowledged NEWLEADER.</source>
+        <translation>%A 先保存 epoch %2，再保存 leader 的写入，然后确认了 NEWLEADER。</translation>
+    </message>
+    <message>
+        <source>%A acknowledged write %1 before NEWLEADER, so the leader will mix up the two ACKs (ZOOKEEPER-4685).</source>
+        <translation>%A 先于 NEWLEADER 确认了写入 %1，leader 会把这两个 ACK 弄混（ZOOKEEPER-4685）。</translation>
+    </message>
+    <message>
+        <source>%A started serving with its tree only at %2, before it had applied all committed writes (ZOOKEEPER-3023).</source>
+        <translation>%A 的数据树只到 %2，还没应用完已提交的写入就开始提供服务（ZOOKEEPER-3023）。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s zxid ran over from %1 to %2, into an epoch that has no leader (ZOOKEEPER-1277).</source>
+        <translation>%A 的 zxid 从 %1 溢出到 %2，进入了一个没有 leader 的 epoch（ZOOKEEPER-1277）。</translation>
+    </message>
+    <message>
+        <source>%A mistook write %1 for NEWLEADER, so no server will apply it (ZOOKEEPER-1277).</source>
+        <translation>%A 把写入 %1 误当成 NEWLEADER，所以没有服务器会应用它（ZOOKEEPER-1277）。</translation>
+    </message>
+    <message>
+        <source>%A queued NEWLEADER before it had read the snapshot that must come first (ZOOKEEPER-3104).</source>
+        <translation>%A 还没读取本应先发的快照，就把 NEWLEADER 放入了队列（ZOOKEEPER-3104）。</translation>
+    </message>
+    <message>
+        <source>%A read the snapshot late, at zxid %1, and sent it ahead of older packets (ZOOKEEPER-3104).</source>
+        <translation>%A 到 zxid %1 才读取快照，并把它排在更早的数据包之前发出（ZOOKEEPER-3104）。</translation>
+    </message>
+    <message>
+        <source>%A also passed %2 to a recursive watcher, which should never get it (ZOOKEEPER-4475).</source>
+        <translation>%A 把 %2 也交给了递归 Watcher，而它本不该收到这种事件（ZOOKEEPER-4475）。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s tree is at %1, but its log ends at %2, and nobody will fill the gap (ZOOKEEPER-4882).</source>
+        <translation>%A 的数据树到了 %1，日志却止于 %2，而且没有谁会补上这段缺口（ZOOKEEPER-4882）。</translation>
+    </message>
+    <message>
+        <source>%A left the writes up to %2 out of its committedLog (ZOOKEEPER-4925).</source>
+        <translation>%A 没有把直到 %2 的写入加入 committedLog（ZOOKEEPER-4925）。</translation>
+    </message>
+    <message>
+        <source>%A left write %1 out of its committedLog, because it arrived after TRUNC.</source>
+        <translation>写入 %1 是在 TRUNC 之后到达的，%A 没有把它加入 committedLog。</translation>
+    </message>
+</context>
+<context>
     <name>Seal</name>
     <message>
         <source>A quorum is more than half of the voters.</source>
@@ -20319,6 +21746,10 @@ Screenshots: %1, saved in %2</source>
         <comment>a word that is only inferred</comment>
         <translation>%1？</translation>
     </message>
+    <message>
+        <source>closed</source>
+        <translation>已关闭</translation>
+    </message>
 </context>
 <context>
     <name>StepText</name>
@@ -20347,24 +21778,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 未能及时收到 %2 的消息，于是开始寻找 leader。</translation>
     </message>
     <message>
-        <source>%1 could not reach the winner, %2, so it started looking for a leader again.</source>
-        <translation>%1 连不上胜出的 %2，于是重新寻找 leader。</translation>
-    </message>
-    <message>
         <source>%1 was elected, but no quorum joined it in time, so it gave up.</source>
         <translation>%1 已当选，但及时加入的服务器未过半，于是放弃了。</translation>
     </message>
     <message>
         <source>%1 lost its quorum and stepped down.</source>
         <translation>%1 失去过半支持，退位了。</translation>
-    </message>
-    <message>
-        <source>%2&apos;s zxid, %3, is the highest, so %1 switched to %2.</source>
-        <translation>%2 的 zxid（%3）最大，所以 %1 改投 %2。</translation>
-    </message>
-    <message>
-        <source>%2&apos;s epoch, %3, is the highest, so %1 switched to %2.</source>
-        <translation>%2 的 epoch（%3）最大，所以 %1 改投 %2。</translation>
     </message>
     <message>
         <source>%1 switched to %2.</source>
@@ -20471,18 +21890,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 应用了写入 %2。</translation>
     </message>
     <message>
-        <source>The resource accepted %1&apos;s write with token %2.</source>
-        <translation>资源接受了 %1 带令牌 %2 的写入。</translation>
-    </message>
-    <message>
-        <source>The resource rejected %1&apos;s write, because token %2 is older than %3.</source>
-        <translation>资源拒绝了 %1 的写入，因为令牌 %2 比 %3 旧。</translation>
-    </message>
-    <message>
-        <source>%1 closed %2&apos;s session and deleted any ephemeral znodes that it owned.</source>
-        <translation>%1 关闭了 %2 的会话，并删除了该会话的所有临时节点。</translation>
-    </message>
-    <message>
         <source>%1 created a znode under %2.</source>
         <translation>%1 在 %2 下创建了 znode。</translation>
     </message>
@@ -20515,16 +21922,36 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 统计了 %2 的票数：已有 %3 票，需要 %4 票。</translation>
     </message>
     <message>
-        <source>Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2.</source>
-        <translation>在 epoch 和 zxid 最大的候选者中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
-    </message>
-    <message>
-        <source>%2&apos;s zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2.</source>
-        <translation>%2 的 zxid（%3）标志着它的 epoch 的起点，而且最大，所以 %1 改投 %2。</translation>
-    </message>
-    <message>
         <source>%2 has the largest id, and only ids count here, so %1 switched to %2.</source>
         <translation>这里只比较 myid，而 %2 的 myid 最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%1 chose %2, but %2 was not ready to lead, so %1 started looking again.</source>
+        <translation>%1 选定了 %2，但 %2 还没准备好当 leader，于是 %1 重新开始寻找。</translation>
+    </message>
+    <message>
+        <source>Of the votes that %1 has seen, the one for %2 is best: same history, larger id. So %1 switched.</source>
+        <translation>在 %1 见过的选票中，投给 %2 的最好：历史相同，myid 更大。于是 %1 改投。</translation>
+    </message>
+    <message>
+        <source>Of those with the highest epoch and zxid so far, %2 has the largest id, so %1 switched to %2.</source>
+        <translation>在目前 epoch 和 zxid 都最大的服务器中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2.</source>
+        <translation>%2 的 zxid %3 标志着它的 epoch 的开始，目前最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s zxid, %3, is the highest so far, so %1 switched to %2.</source>
+        <translation>%2 的 zxid %3 目前最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s epoch, %3, is the highest so far, so %1 switched to %2.</source>
+        <translation>%2 的 epoch %3 目前最高，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session ended, and any ephemeral znodes that it owned were deleted.</source>
+        <translation>%1 的会话结束了，它拥有的临时节点都被删除。</translation>
     </message>
 </context>
 <context>
@@ -21007,30 +22434,6 @@ Screenshots: %1, saved in %2</source>
         <translation>这是旧数据：%1 用自己的数据树应答，而其中还没有写入 %2。</translation>
     </message>
     <message>
-        <source>%3 told %1 that the parent of %2 does not exist (%4).</source>
-        <translation>%3 告诉 %1：%2 的父节点不存在（%4）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 does not exist (%4).</source>
-        <translation>%3 告诉 %1：%2 不存在（%4）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 already exists (%4).</source>
-        <translation>%3 告诉 %1：%2 已经存在（%4）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 cannot be deleted while it has children (%4).</source>
-        <translation>%3 告诉 %1：%2 还有子节点，不能删除（%4）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 cannot be a child of an ephemeral znode (%4).</source>
-        <translation>%3 告诉 %1：%2 不能作为临时节点的子节点（%4）。</translation>
-    </message>
-    <message>
-        <source>%3 told %1 that %2 has a different version (%4).</source>
-        <translation>%3 告诉 %1：%2 的版本不符（%4）。</translation>
-    </message>
-    <message>
         <source>%1&apos;s %2 request was rejected (%3).</source>
         <translation>%1 的 %2 请求被拒绝（%3）。</translation>
     </message>
@@ -21129,10 +22532,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 cannot connect yet: a session needs the leader, and %2 gets no reply from %3.</source>
         <translation>%1 还连不上：会话需要 leader 确认，而 %2 收不到 %3 的应答。</translation>
-    </message>
-    <message>
-        <source>%1 is stuck: it cannot reach its server, %2.</source>
-        <translation>%1 卡住了：它连不上自己的服务器 %2。</translation>
     </message>
     <message>
         <source>%1 is stuck: its server, %2, is frozen.</source>
@@ -21235,10 +22634,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 失去了在 %2 中的位置。</translation>
     </message>
     <message>
-        <source>%1 was next in line and got %2.</source>
-        <translation>%1 排在下一位，得到了 %2。</translation>
-    </message>
-    <message>
         <source>%1 still thinks that it holds %2.</source>
         <translation>%1 仍然以为自己持有 %2。</translation>
     </message>
@@ -21296,7 +22691,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 still has a quorum (voters: %2 working, %3 needed).</source>
-        <translation>%1 的支持者仍然已够（投票成员：%2 个正常，需要 %3 个）。</translation>
+        <translation>%1 仍然得到过半成员的支持（投票成员：%2 个正常，需要 %3 个）。</translation>
     </message>
     <message>
         <source>%1 remains the leader, because it never lost its quorum.</source>
@@ -21403,10 +22798,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 加入了 %2，并丢弃了从 %3 开始的所有未提交写入。</translation>
     </message>
     <message>
-        <source>An fsync on %1 now takes %2. A write waits only for the fastest quorum of disks: %3.</source>
-        <translation>%1 上的一次 fsync 现在需要 %2。写入只等待最快的过半磁盘：%3。</translation>
-    </message>
-    <message>
         <source>An fsync on %1 now takes %2.</source>
         <translation>%1 上的一次 fsync 现在需要 %2。</translation>
     </message>
@@ -21441,14 +22832,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 joined %2 without any write to build on, and got a full snapshot.</source>
         <translation>%1 加入 %2 时还没有任何写入，于是收到了完整的快照。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>The action behind it: %1</source>
-        <translation>背后的操作：%1</translation>
     </message>
     <message>
         <source>It followed from this event: %1</source>
@@ -21508,11 +22891,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2&apos;s links to %1 were cut.</source>
-        <translation>%2 与 %1 之间的链路曾被切断。</translation>
+        <translation>%2 与 %1 之间的链路被切断了。</translation>
     </message>
     <message>
         <source>%2&apos;s link to %1 was cut.</source>
-        <translation>%2 与 %1 之间的链路曾被切断。</translation>
+        <translation>%2 与 %1 之间的链路被切断了。</translation>
     </message>
     <message>
         <source>A packet from %1 to %2 was dropped, which broke their connection.</source>
@@ -21581,10 +22964,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 is waiting for its disk.</source>
         <translation>%1 正在等待磁盘。</translation>
-    </message>
-    <message>
-        <source>%1 is in touch with no other voter, and a quorum needs %2.</source>
-        <translation>%1 与其他投票成员都没有联系，而过半需要 %2 个。</translation>
     </message>
     <message>
         <source>%1 are not LOOKING, so they cast no new votes yet.</source>
@@ -21792,7 +23171,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is not serving under a leader, so it gets no new writes.</source>
-        <translation>%1 没有在某个 leader 之下提供服务，所以收不到新的写操作。</translation>
+        <translation>%1 目前没有跟随 leader 提供服务，所以收不到新的写入。</translation>
     </message>
     <message>
         <source>%1 has not joined the new leader, %2.</source>
@@ -21981,10 +23360,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 does not tell the client whether its request took effect.</source>
         <translation>客户端无法从 %1 得知请求是否已生效。</translation>
-    </message>
-    <message>
-        <source>The leader checks each write against the newest data, including writes that are not committed yet.</source>
-        <translation>leader 根据最新数据检查每个写操作，其中包括尚未提交的写操作。</translation>
     </message>
     <message>
         <source>%1 replied after it had applied write %2 itself.</source>
@@ -22344,7 +23719,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, %2 starts serving under %3.</source>
-        <translation>%1 后，%2 开始在 %3 之下提供服务。</translation>
+        <translation>%1 后，%2 跟随 %3，开始提供服务。</translation>
     </message>
     <message>
         <source>In %1, write %2 is committed.</source>
@@ -22527,10 +23902,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 已至少从头再来 %2 次，始终没能为客户端服务。</translation>
     </message>
     <message>
-        <source>%2 is in touch with only %1, which is no quorum (voters: %3 reachable, %4 needed).</source>
-        <translation>%2 只与 %1 保持联系，未过半（投票成员：能连上 %3 个，需要 %4 个）。</translation>
-    </message>
-    <message>
         <source>%1 can join only when messages pass both ways between it and the leader, %2.</source>
         <translation>只有 %1 与 leader %2 之间能双向通信，它才能加入。</translation>
     </message>
@@ -22593,10 +23964,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Even after %1, %2 is not a working leader.</source>
         <translation>即使过了 %1，%2 也不是正常工作的 leader。</translation>
-    </message>
-    <message>
-        <source>Even after %1, %2 is not serving under a working leader.</source>
-        <translation>即使过了 %1，%2 也没有在正常工作的 leader 之下提供服务。</translation>
     </message>
     <message>
         <source>Even after %1, %2 is not connected to a server with a working leader.</source>
@@ -23221,6 +24588,406 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 ranked above %2 only by its larger id, because the rule that compares histories is disabled.</source>
         <translation>比较历史的规则已被禁用，所以 %1 仅凭更大的 myid 就排在了 %2 前面。</translation>
+    </message>
+    <message>
+        <source>%1 got %4, because the parent of %2 did not exist.</source>
+        <translation>%1 得到了 %4，因为 %2 的父节点不存在。</translation>
+    </message>
+    <message>
+        <source>%1 got %4, because %2 did not exist on %3.</source>
+        <translation>%1 得到了 %4，因为 %3 上没有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 got %4, because %2 already existed.</source>
+        <translation>%1 得到了 %4，因为 %2 已经存在。</translation>
+    </message>
+    <message>
+        <source>%1 got %4, because %2 still had children.</source>
+        <translation>%1 得到了 %4，因为 %2 还有子节点。</translation>
+    </message>
+    <message>
+        <source>%1 got %4, because the parent of %2 is ephemeral.</source>
+        <translation>%1 得到了 %4，因为 %2 的父节点是临时节点。</translation>
+    </message>
+    <message>
+        <source>%1 got %4, because %2 did not have the expected version.</source>
+        <translation>%1 得到了 %4，因为 %2 的版本与预期不符。</translation>
+    </message>
+    <message>
+        <source>%1 is stuck, because it cannot reach %2.</source>
+        <translation>%1 卡住了，因为它连不上 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was next in line and holds %2 now.</source>
+        <translation>%1 排在下一位，现在由它持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is still there.</source>
+        <translation>%1 还在。</translation>
+    </message>
+    <message>
+        <source>%1 still has the value “%2”.</source>
+        <translation>%1 的值仍是“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 now has the value “%2”.</source>
+        <translation>%1 的值现在是“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 went back to an older value, “%2”.</source>
+        <translation>%1 退回到了旧值“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 exists now.</source>
+        <translation>%1 现在存在了。</translation>
+    </message>
+    <message>
+        <source>%1 has been deleted.</source>
+        <translation>%1 已被删除。</translation>
+    </message>
+    <message>
+        <source>%1 is gone, although nobody deleted it.</source>
+        <translation>%1 不见了，尽管没有人删除过它。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session survived: the new leader restarted its timeout, and %1 reconnected.</source>
+        <translation>%1 的会话保住了：新 leader 重新开始计时，%1 也重新连上了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session was lost with the servers&apos; data.</source>
+        <translation>%1 的会话随服务器的数据一起丢失了。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watch on %2 is still set.</source>
+        <translation>%1 对 %2 的监听仍然有效。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watch on %2 ended with its session.</source>
+        <translation>%1 对 %2 的监听随会话一起失效了。</translation>
+    </message>
+    <message>
+        <source>%1 still holds %2.</source>
+        <translation>%1 仍然持有 %2。</translation>
+    </message>
+    <message>
+        <source>Nobody holds %1 now.</source>
+        <translation>现在没有客户端持有 %1。</translation>
+    </message>
+    <message>
+        <source>Writes now take %1 longer to commit, because every quorum includes a slow disk.</source>
+        <translation>现在提交一次写入要多花 %1，因为无论怎样凑够过半，都少不了一块慢磁盘。</translation>
+    </message>
+    <message>
+        <source>Writes now take %1 longer to commit, because every quorum needs a slow link.</source>
+        <translation>现在提交一次写入要多花 %1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
+    </message>
+    <message>
+        <source>Writes take no longer to commit, because the leader waits only for the fastest quorum.</source>
+        <translation>写入的提交没有变慢，因为 leader 只等最快的过半服务器。</translation>
+    </message>
+    <message>
+        <source>Writes now commit %1 sooner.</source>
+        <translation>现在提交一次写入快了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 serve clients again.</source>
+        <translation>%1 又开始为客户端提供服务了。</translation>
+    </message>
+    <message>
+        <source>%1 serves clients again.</source>
+        <translation>%1 又开始为客户端提供服务了。</translation>
+    </message>
+    <message>
+        <source>%1 created %2, because its request reached the leader first.</source>
+        <translation>%1 创建了 %2，因为它的请求先到达 leader。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s write to %2 succeeded, because it reached the leader first.</source>
+        <translation>%1 对 %2 的写入成功了，因为它先到达 leader。</translation>
+    </message>
+    <message>
+        <source>%2 ends up with %1&apos;s value, “%3”, because that request reached the leader last.</source>
+        <translation>%2 最终是 %1 写的值“%3”，因为这个请求最后到达 leader。</translation>
+    </message>
+    <message>
+        <source>%2 refused %1, because %1 has seen zxid %3 and %2 is only at %4.</source>
+        <translation>%2 拒绝了 %1，因为 %1 已经见过 zxid %3，而 %2 只到 %4。</translation>
+    </message>
+    <message>
+        <source>%1, the old leader, now follows %2.</source>
+        <translation>旧 leader %1 现在跟随 %2。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1, mostly for lack of a quorum.</source>
+        <translation>写入中断了 %1，主要是因为未过半。</translation>
+    </message>
+    <message>
+        <source>%2</source>
+        <translation>%2</translation>
+    </message>
+    <message>
+        <source>%1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>%2 can reach only %1. That makes %3 votes, and a leader needs %4.</source>
+        <translation>%2 只连得上 %1，一共 %3 票，而 leader 需要 %4 票。</translation>
+    </message>
+    <message>
+        <source>%1 can reach no other voter, and a leader needs %2 votes.</source>
+        <translation>%1 连不上其他任何有投票权的服务器，而 leader 需要 %2 票。</translation>
+    </message>
+    <message>
+        <source>Even after %1, %2 does not serve clients.</source>
+        <translation>即使再过 %1，%2 也不会为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%2 stays off until you start it.</source>
+        <translation>在你启动 %2 之前，它会一直停机。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs at %2 percent of the normal speed, which changes all of its timeouts.</source>
+        <translation>%1 的时钟以正常速度的百分之 %2 运行，它的所有超时都会随之改变。</translation>
+    </message>
+    <message>
+        <source>A write must wait for a quorum, and even the fastest one takes about %1.</source>
+        <translation>写入必须等待过半成员确认，而最快的一组也需要约 %1。</translation>
+    </message>
+    <message>
+        <source>Writes are no slower, because the leader waits only for the fastest quorum.</source>
+        <translation>写入并没有变慢，因为 leader 只等最快的过半成员。</translation>
+    </message>
+    <message>
+        <source>Zxid %1 is not a write. It marks the start of epoch %2, and a server takes it on by leading that epoch or by getting a snapshot in it.</source>
+        <translation>zxid %1 不是一次写入，它标记的是 epoch %2 的起点。服务器在这个 epoch 中担任 leader 或收到快照后，就会带上这个 zxid。</translation>
+    </message>
+    <message>
+        <source>%1 became the leader and began epoch %2.</source>
+        <translation>%1 成为 leader，开启了 epoch %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s snapshot holds its tree up to zxid %2, so a restart replays only the log after that.</source>
+        <translation>%1 的快照保存了截至 zxid %2 的整棵树，所以重启时只需重放此后的日志。</translation>
+    </message>
+    <message>
+        <source>%1 wrote the snapshot itself, as every server does from time to time.</source>
+        <translation>这个快照是 %1 自己生成的，每台服务器都会不时这样做。</translation>
+    </message>
+    <message>
+        <source>%1 is a container that has never had a child, so ZooKeeper does not delete it.</source>
+        <translation>%1 是容器节点，但从未有过子节点，所以 ZooKeeper 不会删除它。</translation>
+    </message>
+    <message>
+        <source>%1 has a TTL, so the leader may delete it once it has no children and is unchanged for %2.</source>
+        <translation>%1 设有 TTL：如果它没有子节点，并且 %2 内没有变化，leader 就可以删除它。</translation>
+    </message>
+    <message>
+        <source>The number comes from a counter in %1, which counts every child ever created there, sequential or not. It stood at %2.</source>
+        <translation>编号来自 %1 的一个计数器。在它下面创建过的每个子节点都会计入，无论是不是顺序节点。当时计数器的值是 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s read of %2 returned %3, so no watch was set.</source>
+        <translation>%1 读取 %2 时得到 %3，所以监听没有设置成功。</translation>
+    </message>
+    <message>
+        <source>Only exists can set a watch on a znode that is missing.</source>
+        <translation>只有 exists 能对不存在的 znode 设置监听。</translation>
+    </message>
+    <message>
+        <source>The notification has arrived, but it waits in %1&apos;s EventThread, which runs one callback at a time.</source>
+        <translation>通知已经到达，但还在 %1 的 EventThread 中排队，这个线程一次只运行一个回调。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s current callback runs for another %2.</source>
+        <translation>%1 当前的回调还要运行 %2。</translation>
+    </message>
+    <message>
+        <source>%1 does not know yet, because a frozen process handles nothing.</source>
+        <translation>%1 还不知道，因为被冻结的进程什么都不处理。</translation>
+    </message>
+    <message>
+        <source>%2 became the leader without the write that had opened %1&apos;s session.</source>
+        <translation>%2 成为 leader 时，并没有创建 %1 会话的那次写入。</translation>
+    </message>
+    <message>
+        <source>%1 asked for a session timeout of %2, but the server raised it to minSessionTimeout, %3.</source>
+        <translation>%1 请求的会话超时是 %2，但服务器把它提高到了 minSessionTimeout，即 %3。</translation>
+    </message>
+    <message>
+        <source>%1 asked for a session timeout of %2, but the server lowered it to maxSessionTimeout, %3.</source>
+        <translation>%1 请求的会话超时是 %2，但服务器把它降低到了 maxSessionTimeout，即 %3。</translation>
+    </message>
+    <message>
+        <source>An injected fault made the server reply with %1, without carrying out the request.</source>
+        <translation>注入的故障让服务器直接应答 %1，请求并没有执行。</translation>
+    </message>
+    <message>
+        <source>Operation %1 of %2 failed (%3 on %4), so the multi changed nothing.</source>
+        <translation>%2 个操作中的第 %1 个（对 %4 执行 %3）失败了，所以整个 multi 都没有生效。</translation>
+    </message>
+    <message>
+        <source>%1 expected version %2, but %3&apos;s write %4 had made it %5.</source>
+        <translation>%1 期望的版本是 %2，但 %3 的写入 %4 已经把它变成了 %5。</translation>
+    </message>
+    <message>
+        <source>%1 expected version %2, but the version was %3.</source>
+        <translation>%1 期望的版本是 %2，但实际版本是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 expected configuration version %2, but another one was in force.</source>
+        <translation>%1 期望的配置版本是 %2，但当时生效的是另一个版本。</translation>
+    </message>
+    <message>
+        <source>%1 had created %2 earlier, with write %3.</source>
+        <translation>%1 此前已经通过写入 %3 创建了 %2。</translation>
+    </message>
+    <message>
+        <source>No write had created %1 by then.</source>
+        <translation>当时还没有任何写入创建过 %1。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper does not create missing parents.</source>
+        <translation>ZooKeeper 不会自动创建缺少的父节点。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper deletes one znode at a time, so the children must go first.</source>
+        <translation>ZooKeeper 每次只删除一个 znode，所以必须先删除子节点。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode cannot have children, because it disappears with its session.</source>
+        <translation>临时节点会随会话一起消失，所以不能有子节点。</translation>
+    </message>
+    <message>
+        <source>%1 needed the %2 permission on %3, and the ACL there did not grant it.</source>
+        <translation>%1 需要 %3 上的 %2 权限，但那里的 ACL 没有授予它。</translation>
+    </message>
+    <message>
+        <source>The ACL of %1 is “%2”.</source>
+        <translation>%1 的 ACL 是“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 has given no credentials.</source>
+        <translation>%1 没有提供任何凭据。</translation>
+    </message>
+    <message>
+        <source>%1 asked for the ACL “%2”.</source>
+        <translation>%1 请求设置的 ACL 是“%2”。</translation>
+    </message>
+    <message>
+        <source>An ACL needs at least one entry, each with a known scheme and a valid id. The auth scheme also needs credentials.</source>
+        <translation>ACL 至少要有一项，每一项的 scheme 必须已知，id 必须合法。使用 auth scheme 时还必须先提供凭据。</translation>
+    </message>
+    <message>
+        <source>The quota of %1 is “%2”, and its subtree now holds “%3”.</source>
+        <translation>%1 的配额是“%2”，它的子树目前是“%3”。</translation>
+    </message>
+    <message>
+        <source>With enforceQuota on, the leader rejects any write that would exceed a hard limit.</source>
+        <translation>开启 enforceQuota 后，leader 会拒绝任何将超出硬限制的写入。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid path for this request.</source>
+        <translation>“%1”不是这个请求可以使用的合法路径。</translation>
+    </message>
+    <message>
+        <source>A TTL znode needs a positive time to live, of at most about 34 years.</source>
+        <translation>TTL 节点的存活时间必须为正数，且不超过约 34 年。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to ZooKeeper itself, and cannot be deleted.</source>
+        <translation>%1 属于 ZooKeeper 自身，不能删除。</translation>
+    </message>
+    <message>
+        <source>The new configuration must keep enough voters, name only known servers, and change no ports.</source>
+        <translation>新配置必须保留足够的投票成员，只能包含已知的服务器，并且不能改动端口。</translation>
+    </message>
+    <message>
+        <source>TTL znodes need extendedTypesEnabled, which is off.</source>
+        <translation>TTL 节点需要开启 extendedTypesEnabled，而它是关闭的。</translation>
+    </message>
+    <message>
+        <source>A standalone server cannot be reconfigured.</source>
+        <translation>单机模式的服务器不能重新配置。</translation>
+    </message>
+    <message>
+        <source>The server does not implement this kind of request.</source>
+        <translation>服务器没有实现这种请求。</translation>
+    </message>
+    <message>
+        <source>A reconfiguration needs reconfigEnabled, which is off.</source>
+        <translation>重新配置需要开启 reconfigEnabled，而它是关闭的。</translation>
+    </message>
+    <message>
+        <source>An earlier reconfiguration was not committed yet, and the leader accepts only one at a time.</source>
+        <translation>上一次重新配置还没有提交，而 leader 一次只接受一个。</translation>
+    </message>
+    <message>
+        <source>A new voter counts only once it is running and has synchronized with the leader.</source>
+        <translation>新的投票成员只有在启动并与 leader 同步之后才算数。</translation>
+    </message>
+    <message>
+        <source>The server could not parse the request.</source>
+        <translation>服务器无法解析这个请求。</translation>
+    </message>
+    <message>
+        <source>An earlier operation of the multi had failed, so this one was not tried.</source>
+        <translation>multi 中前面的操作已经失败，所以这个操作没有执行。</translation>
+    </message>
+    <message>
+        <source>The server reported a failure of its own, and gave no details.</source>
+        <translation>服务器报告自身出错，但没有给出细节。</translation>
+    </message>
+    <message>
+        <source>Lookups that got a list from %1: %2 of %3.</source>
+        <translation>在 %3 次查询中，有 %2 次从 %1 得到了列表。</translation>
+    </message>
+    <message>
+        <source>Lists from %1 that were out of date: %2 of %3.</source>
+        <translation>%1 返回的 %3 份列表中，有 %2 份已经过时。</translation>
+    </message>
+    <message>
+        <source>What is unusual about %1?</source>
+        <translation>%1 有什么异常？</translation>
+    </message>
+    <message>
+        <source>Why are writes slow?</source>
+        <translation>为什么写入变慢了？</translation>
+    </message>
+    <message>
+        <source>Why aren&apos;t writes slower?</source>
+        <translation>为什么写入没有变慢？</translation>
+    </message>
+    <message>
+        <source>Why does %1 have a snapshot?</source>
+        <translation>为什么 %1 有快照？</translation>
+    </message>
+    <message>
+        <source>Where does zxid %1 come from?</source>
+        <translation>zxid %1 是从哪里来的？</translation>
+    </message>
+    <message>
+        <source>Why does %1 have this number?</source>
+        <translation>为什么 %1 是这个编号？</translation>
+    </message>
+    <message>
+        <source>Why hasn&apos;t %1 reacted to its notification?</source>
+        <translation>为什么 %1 还没有处理收到的通知？</translation>
+    </message>
+    <message>
+        <source>Why is %1&apos;s session timeout %2?</source>
+        <translation>为什么 %1 的会话超时是 %2？</translation>
+    </message>
+    <message>
+        <source>Where does the availability of %1 come from?</source>
+        <translation>%1 的可用性是怎么算出来的？</translation>
+    </message>
+    <message>
+        <source>Where does the staleness of %1 come from?</source>
+        <translation>%1 的过时率是怎么算出来的？</translation>
+    </message>
+    <message>
+        <source>%1 is back, although it had been deleted.</source>
+        <translation>%1 本已删除，现在又出现了。</translation>
     </message>
 </context>
 <context>
@@ -24502,7 +26269,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>CONNECTED to %1</source>
-        <translation>CONNECTED 到 %1</translation>
+        <translation>CONNECTED，连接到 %1</translation>
     </message>
     <message>
         <source>sent: %1</source>
@@ -25469,6 +27236,14 @@ Screenshots: %1, saved in %2</source>
         <source>serves no clients</source>
         <translation>不服务客户端</translation>
     </message>
+    <message>
+        <source>closed</source>
+        <translation>已关闭</translation>
+    </message>
+    <message>
+        <source>%1&apos;s snapshot</source>
+        <translation>%1 的快照</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -25737,8 +27512,8 @@ Screenshots: %1, saved in %2</source>
         <translation>我们还会指定下一个到达的数据包，这些步骤没有全部列出。</translation>
     </message>
     <message>
-        <source>We run the command shown on the right.</source>
-        <translation>我们执行右侧的命令。</translation>
+        <source>The command shown on the right was run.</source>
+        <translation>执行了右侧所示的命令。</translation>
     </message>
 </context>
 <context>
@@ -27664,14 +29439,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
 （默认：课程选定的视图，或与当前操作相符的视图）</translation>
     </message>
     <message>
-        <source>Says why something in a run is as it is, what happens next, and what
-would change that. SUBJECT is a server (S2), a client (C1), a link
-(S1-S2), a zxid (1.4), or a path. Without one, it explains the ensemble.</source>
-        <translation>说明运行中的某样东西为什么是这样、接下来会发生什么，以及怎样
-才能改变。SUBJECT 是服务器（S2）、客户端（C1）、链路（S1-S2）、
-zxid（1.4）或路径。省略时解释整个集群。</translation>
-    </message>
-    <message>
         <source>A point in the run: start, end (default), here, text3, mark2,
 step839, or 4.2s</source>
         <translation>运行中的位置：start、end（默认）、here、text3、mark2、
@@ -27816,6 +29583,19 @@ and judge it by its requests, znodes and watches</source>
         <source>Not checked, unless the program does it: whether its results are right, whether it handles every error, and whether two clients act as lock holder or master at once.</source>
         <translation>未检查（除非程序自己检查）：结果是否正确，是否处理了每个错误，以及是否有两个客户端同时以锁的持有者或 master 的身份工作。</translation>
     </message>
+    <message>
+        <source>Says why something in a run is as it is, what happens next, and what
+would change that. SUBJECT is a server (S2), a client (C1), a link
+(S1-S2), a zxid (1.4), or a path. Without one, it lists what the latest
+faults have changed, and explains the ensemble.</source>
+        <translation>说明运行中的某样东西为什么是这样、接下来会发生什么，以及怎样
+才能改变。SUBJECT 是服务器（S2）、客户端（C1）、链路（S1-S2）、
+zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再解释整个集群。</translation>
+    </message>
+    <message>
+        <source>client, closed</source>
+        <translation>客户端，已关闭</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -27857,6 +29637,10 @@ and judge it by its requests, znodes and watches</source>
         <source>Back to where you asked</source>
         <translation>回到提问时的位置</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
 </context>
 <context>
     <name>zab::AnswerWords</name>
@@ -27879,6 +29663,10 @@ and judge it by its requests, znodes and watches</source>
     <message>
         <source>Forecasts are hidden while the lesson has a question ahead.</source>
         <translation>课程后面还有问题，所以暂不显示预测。</translation>
+    </message>
+    <message>
+        <source>What changed?</source>
+        <translation>有什么变化？</translation>
     </message>
 </context>
 <context>
@@ -29578,7 +31366,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Make another move, click Play to let time pass, or click Back to act earlier.</source>
-        <translation>再走一步，单击“播放”让时间流逝，或单击“上一步”回到更早的时刻。</translation>
+        <translation>再走一步，单击“播放”让时间流逝，或单击“后退”回到更早的时刻。</translation>
     </message>
     <message>
         <source>This challenge comes with a %1-move solution.</source>
@@ -29652,20 +31440,8 @@ S%1 多一次写入</translation>
         <translation>从第 %1 课开始</translation>
     </message>
     <message>
-        <source>Back to previous sandbox</source>
-        <translation>回到之前的沙盒</translation>
-    </message>
-    <message>
-        <source>This is a new sandbox, based on the ensemble from the Home page.</source>
-        <translation>这是一个新沙盒，使用的是首页上的服务器。</translation>
-    </message>
-    <message>
         <source>A lecture, server logs, or a zoo.cfg</source>
         <translation>课堂、服务器日志或 zoo.cfg</translation>
-    </message>
-    <message>
-        <source>This is the sandbox as you left it.</source>
-        <translation>这是你上次离开时的沙盒。</translation>
     </message>
     <message>
         <source>Challenges</source>
@@ -30261,6 +32037,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Five servers are running, and %1 is the leader. Turn %1 off and watch the others elect a new one.</source>
         <translation>五台服务器正在运行，%1 是 leader。把它关掉，看其他服务器如何选出新 leader。</translation>
+    </message>
+    <message>
+        <source>This is the sandbox as you left it.</source>
+        <translation>这是你上次离开时的沙盒。</translation>
     </message>
 </context>
 <context>
@@ -31380,6 +33160,18 @@ S%1 多一次写入</translation>
         <source>That znode does not exist yet.</source>
         <translation>这个节点还不存在。</translation>
     </message>
+    <message>
+        <source>The requests wait, and will leave together.</source>
+        <translation>这些请求正在等待，会一起发出。</translation>
+    </message>
+    <message>
+        <source>The request waits, so that you can have another client race with it.</source>
+        <translation>请求正在等待，你可以让另一个客户端和它竞争。</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
 </context>
 <context>
     <name>zab::RunActions</name>
@@ -31641,6 +33433,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Nothing else will change on its own. Make a move, or start over.</source>
         <translation>不会再有自发的变化了。请再走一步，或从头开始。</translation>
+    </message>
+    <message>
+        <source>Nothing else will change on its own.</source>
+        <translation>不会再有变化了。</translation>
     </message>
 </context>
 <context>

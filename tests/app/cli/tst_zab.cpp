@@ -180,7 +180,7 @@ private slots:
         const QString trace = m_dir.filePath("refused.json");
         const Result r = zab({"run", write(script), "--trace", trace});
         QCOMPARE(r.exitCode, 2);
-        QVERIFY2(r.out.contains("We start S1"), qPrintable(r.out));
+        QVERIFY2(r.out.contains("All three servers started."), qPrintable(r.out));
         QVERIFY(QFileInfo(trace).size() > 0);
         QCOMPARE(r.err.count('\n'), 1);
         QVERIFY2(r.err.startsWith("zab: ") && r.err.size() > 15, qPrintable(r.err));

@@ -94,7 +94,7 @@ private slots:
         const auto told = [](const char* name) {
             return callZab({"run", QStringLiteral(ZAB_SOURCE_DIR "/resources/questions/%1.lab").arg(name)}).out;
         };
-        QVERIFY(told("two-rooms").contains("Why: We crash S1, S2, S3."));
+        QVERIFY(told("two-rooms").contains("Why: S1, S2, and S3 crashed."));
         QVERIFY(told("leader-fails").contains("Why: S3 chose S2 as its leader."));
         const QTemporaryDir folder;
         const auto why = [&](const QByteArray& deeds) {
@@ -107,15 +107,15 @@ private slots:
         };
         QVERIFY(
             why("fsync S1 3ms\nfsync S2 3ms\nfsync S3 3ms\nfsync S4 3ms\ncrash S7\ncrash S6\ncrash S5\ncrash S4\nfsync S1 4ms\nfsync S2 4ms\n")
-                .contains("We crash S7, S6, S5, S4."));
+                .contains("S7, S6, S5, and S4 crashed."));
         const QString fourMoments = why("crash S1\nrun 2s\ncrash S7\nrun until leader\nfreeze S5\nrun 2s\ncrash S4\n");
-        for (const char* deed : {"We crash S1.", "We crash S7.", "We freeze S5.", "We crash S4."})
+        for (const char* deed : {"S1 crashed.", "S7 crashed.", "S5 froze.", "S4 crashed."})
             QVERIFY2(fourMoments.contains(deed) && !fourMoments.contains("…"), deed);
         const QByteArray cutBefore =
             "servers 5\nstart all\nrun 1s\ncrash S1\npartition S1 S2 | S3 S4 S5\nask \"Who?\"\noption \"None\" holds no leader\noption \"One\" holds leader\n";
         QVERIFY(callZab({"run", fileWith(folder, cutBefore + QByteArray("fsync S1 3ms\nrun 1s\n").repeated(4) +
                                                      "crash S3\nrun 30s\nreveal \"None.\"\n")})
-                    .out.contains("Why: We crash S1. We partition"));
+                    .out.contains("Why: S1 crashed. A partition"));
         QCOMPARE(why(QByteArray("fsync S1 3ms\nrun 1s\n").repeated(9) + "crash all\n").count("…"), 1);
     }
 

@@ -33,12 +33,13 @@ private slots:
                             const QStringList& parts) { QTest::newRow(name) << actions << subject << parts; };
         row("the newest zxid wins",
             "crash S3\ncrash S4\ncrash S2\nC1 set /a \"v2\"\nrun 100ms\ncrash S5\nstart S3 S4\nrun 30s", "S1",
-            {"Why is S1 the leader?\n  S2 and S5 crashed.", "S1 had the newest history: zxid 1.4 against S4's 1.3."});
+            {"Why is S1 the leader?\n  S2, S3, S4, and S5 crashed.",
+             "S1 had the newest history: zxid 1.4 against S4's 1.3."});
         row("the old leader returns", "crash S5\nrun 5s\nstart S5\nrun 5s", "S5",
             {"Why isn't S5 the leader?", "A quorum was already following S4, so S5 joined without a new election.",
              "[Crash S4]"});
         row("no quorum", "crash S1\ncrash S2\ncrash S3\nrun 20s", "S5",
-            {"Why is S5 LOOKING?\n  S5 is in touch with only S4, which is no quorum (voters: 2 reachable, 3 needed).\n  S1, S2, and S3 have crashed.",
+            {"Why is S5 LOOKING?\n  S5 can reach only S4. That makes 2 votes, and a leader needs 3.\n  S1, S2, and S3 have crashed.",
              "[Start S1]"});
         row("a stuck write", kStuckWrite, "C2",
             {"Why is C2 still waiting?\n  Write 1.4 needs 3 ACKs, and has them only from S4 and S5.\n  The partition separates S5 from S1, S2, and S3.",
@@ -65,22 +66,23 @@ private slots:
             {"Why is there no working leader?\n  S5 is frozen.", "S4 becomes the leader.",
              "[Thaw S5] S5 remains the leader."});
         row("the last straw", "crash S1\ncrash S2\nrun 1s\ncut S3-S5\nrun 1s", "S5",
-            {"S5's link to S3 is cut.\n  S1 and S2 have crashed."});
+            {"LEADING?\n  S1 and S2 crashed.", "S5's link to S3 is cut."});
         row("an old crash is not to blame", "crash S3\nrun 30s\nfsync S1 S2 S4 S5 25s\nC1 set /a \"v2\"\nrun 8s", "C1",
-            {"Why did C1 get CONNECTIONLOSS?\n  An fsync on 4 servers now takes 25 s."});
+            {"Why did C1 get CONNECTIONLOSS?\n  An fsync on S1, S2, S4, and S5 now takes 25 s."});
         row("a loop", "fill S2\nC1 set /a \"v2\"\nrun 5s", "S2",
             {"S2's disk is full.", "has had to start over at least", "[Free S2's disk]"});
         row("a healed link", "partition S1 S2 | S3 S4\ncrash S5\nrun 30s\nheal all\nrun 300ms", {},
             {"TCP resends their delayed packets only in"});
         row("a session that will expire", "cut C1\nrun 1s", "C1", {"C1's session expires."});
         row("followers that TCP holds up", "cut S5\nrun 9s\nheal all\nrun 100ms", "S5",
-            {"Why is S5 still LEADING?\n  S5 lacks a quorum"});
+            {"Why is S5 still LEADING?", "S5 lacks a quorum", "TCP resends"});
         row("a holder that only changes its server", "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\ncrash S1", "C2",
             {"C1 has not given up its place at /l."});
         row("no place in line", "cut C1\nC1 lock /l\nrun 60s", "C1",
             {"C1 gave up at /l without ever learning of a place"});
         row("a crash behind a partition", "partition S1 S5 | S2 S3 S4\nrun 1s\nfreeze S2\ncrash S3", "S5",
-            {"for now.\n  The partition separates S5 from S2, S3, and S4.\n  S5 keeps its role until"});
+            {"LEADING?\n  S5 keeps its role until",
+             "for now.\n  The partition separates S5 from S2, S3, and S4.\n  If"});
         row("a refused attempt", "crash S3 S4 S5\nrun 200ms\nC1 create /b\nrun 3s", "C1",
             {"S1 closed C1's connection, because"});
         row("a watch whose write is open", "C2 get /a watch\nrun 1s\nfsync all 2s\nC1 set /a \"v2\"\nrun 1s", "C2",
@@ -111,6 +113,15 @@ private slots:
         QVERIFY(explain(repaired, {"1.4"}).out.startsWith("Why is write 1.4 committed?"));
     }
 
+    void withoutASubjectItListsWhatChanged() {
+        const QString actions = "C1 create /e ephemeral\nrun 1s\nC1 crash\nrun 20s";
+        QVERIFY(explain(actions, {}).out.startsWith("What changed?\n  C1's session expired, so /e was deleted.\n"));
+        const QJsonValue change = QJsonDocument::fromJson(explain(actions, {"--json"}).out.toUtf8())["changes"][0];
+        QCOMPARE(change["id"].toString(), "ExpiredWithZnode");
+        QCOMPARE(change["values"].toArray(), QJsonArray({"C1", "/e"}));
+        QVERIFY(explain(actions, {"C1"}).out.startsWith("Why"));
+    }
+
     void speaksChinese() {
         const QString out = explain(kStuckWrite, {"C2", "--lang", "zh_CN"}).out;
         QVERIFY2(out.startsWith("为什么 C2 还在等待？") && !out.contains(QRegularExpression("\\b(the|is|In)\\b")),
@@ -138,7 +149,7 @@ private slots:
 
     void anUnknownSubjectGetsOneSentence() {
         for (const char* subject :
-             {"S9", "S0", "C7", "C0", "9.9", "1.0", "/nowhere", "/a//b", "leader", "", "S1-S1", "S1-S9"}) {
+             {"S9", "S0", "C7", "C0", "9.9", "7.0", "/nowhere", "/a//b", "leader", "", "S1-S1", "S1-S9"}) {
             const Called called = explain({}, {subject});
             QVERIFY2(called.code == 2 && called.out.isEmpty() && called.err.trimmed().count('\n') == 0, subject);
         }

@@ -71,8 +71,7 @@ private slots:
                      real.count("committed write") == 2,
                  real);
         QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
-        QVERIFY(
-            told("C2 connect S1\nC2 create /a\nrun 1s\n").contains("committed write 1.2: session opened or closed."));
+        QVERIFY(told("C2 connect S1\nC2 create /a\nrun 1s\n").contains("committed write 1.3: create /a."));
         QVERIFY(told("C1 create /a\nrun 1s\n").contains("committed write 1.2: create /a."));
         const QByteArray turns = told(
             "C2 connect S1\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nC2 release /l\nrun 1s\nC1 release /l\nrun 1s\n");
@@ -88,12 +87,12 @@ private slots:
         QVERIFY(told("C1 create /a\ncrash S1\nrun 9s\n").contains("CONNECTIONLOSS instead of a reply to create /a"));
         QVERIFY(told(QByteArray("C1 create /n sequential\n").repeated(45))
                     .contains("C1 asks to create /n (sequential). (45 times)"));
-        QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
+        QVERIFY(told("crash all\n").contains("All three servers crashed."));
         const QByteArray afterLoad =
             "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
         for (const char* format : {"markdown", "html"})
-            QVERIFY2(told(afterLoad, format).contains("We crash S1, S2, S3.") &&
-                         told(afterLoad, format).contains("We start S1, S2, S3."),
+            QVERIFY2(told(afterLoad, format).contains("All three servers crashed.") &&
+                         told(afterLoad, format).contains("All three servers started."),
                      format);
     }
 
@@ -135,7 +134,7 @@ private slots:
                      !told.contains("Eureka told"),
                  told);
         QVERIFY2(
-            told.contains("is out of date") && told.count("not reach any of the instances that ZooKeeper listed") == 1,
+            told.contains("had been out of date") && told.count("not reach any of the instances that ZooKeeper listed") == 1,
             told);
     }
 
@@ -177,8 +176,8 @@ private slots:
             m_folder,
             "servers 3\nstart all\nrun 1s\nbranch \"A\"\ncrash S1\nrun 1s\nsay \"a\"\nbranch \"B\"\ncrash S3\nrun 2s\nsay \"b\"\nexpect same leader as \"A\"\n");
         const Called called = callZab({"export", file, "--html", "-"});
-        QVERIFY2(called.code == 1 && called.out.contains("says\">We crash S1.") &&
-                     called.out.contains("says\">We crash S3.") && called.out.contains("same leader") &&
+        QVERIFY2(called.code == 1 && called.out.contains("says\">S1 crashed.") &&
+                     called.out.contains("says\">S3 crashed.") && called.out.contains("same leader") &&
                      called.err.startsWith("B: "),
                  qPrintable(called.err));
     }
@@ -198,7 +197,7 @@ private slots:
                 m_folder,
                 "servers 3\nstart all\nrun 1s\nC1 connect S1\nC1 create /l acl \"world:anyone:r\"\nrun 1s\nC1 lock /l\nrun 1s\nC1 use /l \"y\"\nrun 1s\n"),
             "markdown");
-        QVERIFY2(told.contains("NOAUTH") && told.contains("writes nothing"), told);
+        QVERIFY2(told.contains("NOAUTH") && told.contains("wrote nothing"), told);
     }
 
     void aNoteOfABranchIsToldWhereItStandsBeforeTheFork() {
@@ -225,7 +224,7 @@ private slots:
             exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + calls +
                                             "crash S2\n" + calls + "say \"Over.\"\n"),
                      "markdown");
-        QVERIFY2(told.contains(QRegularExpression("omitted here: 550.\n.*We crash S2.\n.*omitted here: 550.\n")),
+        QVERIFY2(told.contains(QRegularExpression("omitted here: 550.\n.*S2 crashed.\n.*omitted here: 550.\n")),
                  qPrintable(told));
     }
 
@@ -236,7 +235,7 @@ private slots:
             exported(fileWith(m_folder, setUp + "C1 reconfig remove S2\n" +
                                             QByteArray("C1 create /n sequential\n").repeated(50) + "run 2s\n"),
                      "markdown");
-        QVERIFY2(told.count("is now active") == 1, told);
+        QVERIFY2(told.count("switched to the new configuration") == 1, told);
     }
 
     void theCallsOfRecipesGoBeforeAFaultAndAnError() {
@@ -245,7 +244,7 @@ private slots:
             exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + rounds +
                                             "crash S2\nC1 delete /nope\n" + rounds + "say \"Over.\"\n"),
                      "markdown");
-        QVERIFY2(told.contains("We crash S2") && told.contains("NONODE"), told);
+        QVERIFY2(told.contains("S2 crashed") && told.contains("NONODE"), told);
     }
 
     void noCrowdOfClientsHidesWhatBecomesOfTheServers() {
@@ -259,7 +258,7 @@ private slots:
             told("C1-C30 crash\nrun 20s\ncrash S3\nrun 5s\nC31-C60 crash\nrun 30s\n").contains("leader of epoch 2"));
         QVERIFY(told("C1-C50 lock /l hold 10ms\nrun 5s\n").contains("requests the lock on /l"));
         QVERIFY(told("fill S3\nforce timeout S3\nrun 5s\n" + QByteArray("C1 get /x\nrun 50ms\n").repeated(45))
-                    .contains("S3's process exits"));
+                    .contains("so it shut down"));
     }
 
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
@@ -268,20 +267,20 @@ private slots:
                 m_folder,
                 "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"),
             "markdown");
-        QVERIFY2(told.contains("crash S5") && told.contains("became the leader of epoch 2"), told);
+        QVERIFY2(told.contains("S5 crashed") && told.contains("became the leader of epoch 2"), told);
         const QByteArray often =
             exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" +
                                             QByteArray("crash S1\nrun 1s\nstart S1\nrun 1s\n").repeated(40) +
                                             "crash S3\nrun 1s\nsay \"Over.\"\n"),
                      "markdown");
-        QVERIFY2(often.count("We crash S1") == 40 && often.count("We start S1.") == 40, often);
-        QVERIFY2(often.contains("We crash S3") && often.contains("leader of epoch 2"), often);
+        QVERIFY2(often.count("S1 crashed") == 40 && often.count("S1 started.") == 40, often);
+        QVERIFY2(often.contains("S3 crashed") && often.contains("leader of epoch 2"), often);
         const QByteArray outages =
             exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" +
                                             QByteArray("crash all\nrun 1s\nstart all\nrun 2s\n").repeated(25) +
                                             "crash S3\nrun 1s\nsay \"Over.\"\n"),
                      "markdown");
-        QVERIFY2(outages.count("We crash S1, S2") == 25 && outages.contains("leader of epoch 27"), outages);
+        QVERIFY2(outages.count("All three servers crashed") == 25 && outages.contains("leader of epoch 27"), outages);
     }
 };
 

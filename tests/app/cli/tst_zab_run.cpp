@@ -72,7 +72,7 @@ private slots:
         QCOMPARE(called.code, 0);
         QVERIFY2(called.out.count('\n') < 60, qPrintable(called.out));
         for (const char* wanted :
-             {"more like this", "Leaders: S3 \\(epoch 1, .*, S2 \\(epoch 2, ", "Faults: [^,\n]*\\(1\\)\n",
+             {"400 in total", "Leaders: S3 \\(epoch 1, .*, S2 \\(epoch 2, ", "Faults: [^,\n]*\\(1\\)\n",
               "Time without a working leader: \\d", "Requests from C1: 40\\d sent, 0 failed",
               "Requests from C2: 1 sent, 1 failed", "Violations: none", "--all"})
             QVERIFY2(has(called, wanted), qPrintable(wanted + ('\n' + called.out)));

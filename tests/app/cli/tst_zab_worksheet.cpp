@@ -55,7 +55,7 @@ private slots:
         for (const char* answer : {"S1, 6, 6.3", "S2, 0, 0.0", "S3, 7, 7.2", ">7<", ">8<", ">7.1<", "7.2", "☒",
                                    "Ids decide.", "The newest log wins.", "class=\"answer\""})
             QVERIFY2(key.contains(answer) && !blanks.contains(answer), answer);
-        for (const char* given : {"Name:", "6.1 to 6.3", "☐", "The last", "<i>z2</i>", "We crash S1.",
+        for (const char* given : {"Name:", "6.1 to 6.3", "☐", "The last", "<i>z2</i>", "S1 crashed.",
                                   "&lt;b&gt;Mine&lt;/b&gt; &amp; %1", "&lt;img"})
             QVERIFY2(blanks.contains(given), given);
         for (const char* never : {"<img", "<b>Mine", "Look at the logs"}) QVERIFY2(!blanks.contains(never), never);

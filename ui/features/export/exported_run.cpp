@@ -41,7 +41,7 @@ QString sentenceOf(const Batch& still) {
     if (isAtText(still)) return Narrator(still.trace).sentence(*n.text, Voice::Log);
     QString headline = headlineOf(n, still.trace, *still.view, still.progress);
     const Event* latest = headline.isEmpty() ? latestEventOf(still.trace) : nullptr;
-    return latest ? Narrator(still.trace).sentence(*latest, Voice::Log) : headline;
+    return latest ? Narrator(still.trace).sentence(*latest, Voice::Headline) : headline;
 }
 
 bool isOfFile(const BranchInfo& b) {

@@ -241,7 +241,7 @@ private:
             return tr("No packets arrive for the next %1.").arg(durationText(c->time));
         if (std::get_if<DeliverInput>(command)) return tr("Next to arrive: %1.").arg(rest);
         if (std::get_if<DropInput>(command)) return tr("This packet is lost: %1.").arg(rest);
-        return tr("We run the command shown on the right.");
+        return tr("The command shown on the right was run.");
     }
 
     void add(const Worksheet::UserAction& deed) {

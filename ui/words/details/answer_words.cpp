@@ -3,6 +3,7 @@
 
 #include "engine/simulator/verdicts/clauses.h"
 #include "ui/words/narration/narrator.h"
+#include "ui/words/narration/rule_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -16,8 +17,9 @@ QString AnswerWords::of(const Fact& fact, const Trace& trace) {
     if (!e || (id != ClauseId::Decided && id != ClauseId::Acted && id != ClauseId::Followed))
         return of(fact.clause, trace);
     const Naming naming = Narrator(trace).namingAt(e->id, true);
-    return clauseText(fact.clause, trace.myIds(),
-                      id == ClauseId::Decided ? ruleSentence(*e, trace.myIds(), naming) : narrate(*e, trace, naming));
+    const QString quoted =
+        id == ClauseId::Decided ? ruleWords(*e, trace, naming) : Narrator(trace).sentence(*e, Voice::Headline);
+    return clauseText(fact.clause, trace.myIds(), quoted);
 }
 
 bool hasOpenQuestion(const Progress& progress) {

@@ -15,6 +15,7 @@ struct AnswerWords {
     static QString of(const Clause& clause, const Trace& trace);
     static QString of(const Fact& fact, const Trace& trace);
 
+    static QString changesHeading() { return tr("What changed?"); }
     static QString forecastHeading() { return tr("If you do nothing"); }
     static QString repairsHeading() { return tr("What would change that"); }
     static QString actionsAheadNote() { return tr("This leaves out the actions that come later in this run."); }

@@ -329,7 +329,7 @@ Inspection inspectClient(ClientId id, const Trace& trace, const ClusterView& clu
     const auto c = std::find_if(cluster.clients.begin(), cluster.clients.end(), [id](const ClientView& v) { return v.id == id; });
     if (c == cluster.clients.end()) return i;
     i.badge = actorText(id);
-    i.title = !c->alive ? tr("client, crashed") : c->expired ? tr("client, session expired") : c->connected ? tr("client of %1").arg(actorText(c->server, trace)) : tr("client, not connected");
+    i.title = !c->alive && c->closes ? tr("client, closed") : !c->alive ? tr("client, crashed") : c->expired ? tr("client, session expired") : c->connected ? tr("client of %1").arg(actorText(c->server, trace)) : tr("client, not connected");
     if (!c->address.empty()) i.facts.emplace_back(tr("Real client at"), QString::fromStdString(c->address));
     if (c->at) i.facts.emplace_back(tr("Co-located with"), tr("%1 (cut off whenever that server is)").arg(actorText(c->at, trace)));
     if (!c->cutFrom.empty()) {

@@ -36,7 +36,7 @@ QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& tr
     const QString value = QString::fromStdString(answer.value).replace(QLatin1Char('\n'), QChar(0x21b5)) +
                           (answer.isCut ? QStringLiteral("…") : QString()),
                   path = QString::fromStdString(trace.text(e.text));
-    const QString op = opTextOf(e);
+    const QString op = e.kind == EventKind::RecipeLearned ? QString() : opTextOf(e);
     const QStringList words{actorText(e.actor, trace), path, actorText(e.peer, trace), value,
                             answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
     if (e.kind == EventKind::RecipeLearned) return filled(KeyMomentText::tr("%1 saw a change at %2: “%4”."), words);

@@ -2,10 +2,14 @@
 // The voice Headline: an event in the words of a first lecture, alone or as a link in a story.
 #include "engine/simulator/lab/cap_view.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/teaching/badges/violation_clause.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
+#include "ui/words/narration/rule_words.h"
+#include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/fault_words.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
 
@@ -41,11 +45,6 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
         return e.actor == ActorId(leader) ? tr("%1 won the election.").arg(who)
                                           : tr("%1 chose %2 as its leader.").arg(who, actorText(leader, ids));
     };
-    if (e.rule == RuleId::AuthRefused)
-        return tr("%1 rejected %2's credentials and closed the connection.").arg(who, actorText(e.peer, ids));
-    if (e.rule == RuleId::AckAlreadyCommitted)
-        return tr("%1 ignored a late ACK from %2 because %3 was already committed.")
-            .arg(who, actorText(e.peer, ids), writtenZxid(e));
     switch (e.kind) {
         case EventKind::StateChanged:
             if (fields::State{e}.state() == ServerState::Looking)
@@ -68,6 +67,9 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
         case EventKind::SessionExpired:
             return tr("%1 had not heard from %2 in time, so it decided to expire the session.")
                 .arg(who, naming.session(fields::Session{e}.session()));
+        case EventKind::SessionClosed:
+            return tr("%1 applied the end of %2's session.").arg(who, naming.session(fields::Session{e}.session()));
+        case EventKind::TxnApplied: return tr("%1 applied write %2.").arg(who, writtenZxid(e));
         case EventKind::WatchFired:
             return tr("A watch fired, and %1 sent %2 to %3.")
                 .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + shortNames(path)).trimmed(), actorText(e.peer, ids));
@@ -82,20 +84,10 @@ QString MilestoneText::ofLookup(const Event& e, const QString& text, const MyIds
                                 : e.rule == RuleId::LookupFromClientCache;
     const QString who = actorText(e.actor, ids),
                   registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
-    if (e.rule == RuleId::LookupFresh) return tr("%1's list is correct.").arg(who);
-    if (e.rule == RuleId::LookupStale)
-        return tr("%1's list is out of date. Instances gone or unreachable: %2. Instances missing: %3.")
-            .arg(who)
-            .arg(fields::StaleList{e}.gone())
-            .arg(fields::StaleList{e}.missing());
     if (e.kind == EventKind::LookupDone)
         return (fields::Lookup{e}.hasFound() ? tr("%1 reached one of the instances that %2 listed.")
                                              : tr("%1 could not reach any of the instances that %2 listed."))
             .arg(who, registry);
-    if (e.rule == RuleId::LookupNotConnected)
-        return tr("%1 could not look up %2 in ZooKeeper. The client is disconnected or has nothing cached yet.")
-            .arg(who, words.front());
-    if (e.kind == EventKind::LookupRefused) return {};
     if (e.rule != RuleId::LookupFromServer)
         return tr("%1 used its cached %2 list for %3: %4.")
             .arg(who, registry, words.front(), words.size() > 1 ? listText(words.mid(1)) : tr("no instances"));
@@ -126,7 +118,6 @@ QString MilestoneText::ofCall(const Event& e, const QString& path, const MyIds& 
 
 QString MilestoneText::ofClient(const Event& e, const QString& path, const MyIds& ids) {
     const QString who = actorText(e.actor, ids);
-    if (e.rule == RuleId::ClientAuthFails) return tr("%1 got AUTHFAILED. All further requests will fail.").arg(who);
     switch (e.kind) {
         case EventKind::ClientConnected: return tr("%1 connected to %2.").arg(who, actorText(e.peer, ids));
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer, ids));
@@ -135,29 +126,17 @@ QString MilestoneText::ofClient(const Event& e, const QString& path, const MyIds
             return tr("%1 got a watch notification: %2.")
                 .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + shortNames(path)).trimmed());
         case EventKind::RecipeAcquired:
-            if (fields::Acquired{e}.isAgain()) return tr("%1 confirmed that it still holds %2.").arg(who, path);
-            if (e.rule == RuleId::LockLowestHolds) return tr("%1 acquired the lock on %2.").arg(who, path);
-            if (e.rule == RuleId::ElectionLowestLeads) return tr("%1 won the election for %2.").arg(who, path);
-            if (e.rule == RuleId::ServiceRegistered) return tr("%1 registered under %2.").arg(who, path);
-            return tr("%1 reached the front of the line for %2.").arg(who, path);
-        case EventKind::RecipeUnsure:
-            return e.rule == RuleId::ListenerKeepsWhatItKnew
-                       ? tr("%1 was disconnected. It is using its last known copy of %2, which may be stale.")
-                             .arg(who, path)
-                       : QString();
-        case EventKind::RecipeReleased:
-            return e.rule == RuleId::LockReleases
-                       ? tr("%1 gave up its place in line for %2 by deleting its znode.").arg(who, path)
-                       : QString();
-        case EventKind::RecipeWaits: return tr("%1 started waiting on %2.").arg(who, path);
-        case EventKind::RecipeLost:
-            if (e.rule == RuleId::RecipeCannotCreate) return {};
-            return (e.rule == RuleId::RecipeSessionOver ? tr("%1 gave up the session it was using for %2.")
-                                                        : tr("%1 lost its place in line for %2."))
-                .arg(who, path);
+            if (!fields::Acquired{e}.isAgain() || e.rule == RuleId::LockSafeAgain) return {};
+            return tr("%1 confirmed that it still holds %2.").arg(who, path);
+        case EventKind::ClientDisconnected: return tr("%1 lost its connection to %2.").arg(who, actorText(e.peer, ids));
+        case EventKind::RecipeCreated: return tr("%1 created a znode under %2.").arg(who, path);
+        case EventKind::RecipeWaits:
+            return e.rule == RuleId::None ? tr("%1 is waiting for its turn at %2.").arg(who, path) : QString();
+        case EventKind::RecipeLearned: return tr("%1 updated its copy of %2.").arg(who, path);
+        case EventKind::CallbackEnded: return tr("%1's watcher returned.").arg(who);
+        case EventKind::ClientClaims: return tr("%1 says that it holds %2.").arg(who, path);
+        case EventKind::ClientYields: return tr("%1 says that it no longer holds %2.").arg(who, path);
         case EventKind::LookupAnswered:
-        case EventKind::LookupRefused:
-        case EventKind::LookupJudged:
         case EventKind::LookupDone: return ofLookup(e, path, ids);
         case EventKind::ClientRequest:
         case EventKind::ClientReply: return ofCall(e, path, ids);
@@ -165,20 +144,34 @@ QString MilestoneText::ofClient(const Event& e, const QString& path, const MyIds
     }
 }
 
-bool comparesVotes(RuleId rule) {
-    return rule == RuleId::VoteHigherEpochWins || rule == RuleId::VoteNewerZxidWins || rule == RuleId::VoteHigherIdWins;
+/// The newest word on the client's place at that path was that its turn had come.
+bool wasHolder(const Event& e, const Trace& trace) {
+    const Event* last = trace.newest({{EventKind::RecipeAcquired, EventKind::RecipeCreated}, e.actor, e.id},
+                                     [&e](const Event& one) { return one.text == e.text; });
+    return last && last->kind == EventKind::RecipeAcquired;
 }
 
 }  // namespace
 
-QString Narrator::headline(const Event& event, const Naming& naming) const {
-    if (comparesVotes(event.rule))
-        return MilestoneText::tr("%1 compared two votes. %2")
-            .arg(actorText(event.actor, m_trace), ruleSentence(event, m_trace.myIds()));
+QString Narrator::ownSentence(const Event& event, const Naming& naming) const {
+    if (event.kind == EventKind::Command) return commandSentence(m_trace.command(event), m_trace.myIds());
+    if (const auto property =
+            event.kind == EventKind::Violation ? propertyByName(m_trace.text(event.text)) : std::nullopt)
+        return clauseText(clauseOf(violationOf(*property)), m_trace.myIds());
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     const QString path = pathOfEvent(event, m_trace, naming);
-    const QString own = event.actor.isServer() ? MilestoneText::ofServer(event, path, naming, m_trace.myIds())
-                                               : MilestoneText::ofClient(event, path, m_trace.myIds());
+    if (event.rule == RuleId::LockUnsafe && wasHolder(event, m_trace))
+        return MilestoneText::tr("%1 cannot tell whether it still holds the lock on %2.")
+            .arg(actorText(event.actor, m_trace), path);
+    QString own = event.actor.isServer() ? MilestoneText::ofServer(event, path, naming, m_trace.myIds())
+                                         : MilestoneText::ofClient(event, path, m_trace.myIds());
+    return own.isEmpty() && event.rule != RuleId::None ? ruleWords(event, m_trace, naming) : std::move(own);
+}
+
+// What has no sentence of its own is a packet, a timer or the like. Only the smallest steps stop there, to read the
+// log.
+QString Narrator::headline(const Event& event, const Naming& naming) const {
+    const QString own = ownSentence(event, naming);
     return own.isEmpty() ? narrate(event, m_trace, naming) : own;
 }
 
@@ -203,17 +196,12 @@ QString Narrator::inStory(const Event& event, bool goesOn) const {
         return MilestoneText::
             tr("%1 did not hear from %2 within the session timeout, so it expired the session. The session's ephemeral znodes will be deleted.")
                 .arg(who, naming.session(fields::Session{event}.session()));
-    if (comparesVotes(rule)) return headline(event, naming);
-    if (rule == RuleId::LockReadsAgain)
-        return MilestoneText::tr("A notification is only a hint, so %1 listed the znodes again.").arg(who);
-    if (rule == RuleId::LookupNotConnected)
-        return MilestoneText::tr("%1 could not get the list because no ZooKeeper server was available.").arg(who);
     const QStringList named = pathOfEvent(event, m_trace, naming).split(QLatin1Char(' ')).mid(1);
     if (rule == RuleId::LookupFromServer && !named.isEmpty())
         return MilestoneText::tr("ZooKeeper sent %1 this list: %2.").arg(who, listText(named));
     if (rule == RuleId::LookupFromClientCache && !named.isEmpty())
         return MilestoneText::tr("%1 used its cached Eureka list: %2.").arg(who, listText(named));
-    return rule == RuleId::None ? headline(event, naming) : narrate(event, m_trace, naming);
+    return rule == RuleId::None ? headline(event, naming) : ruleWords(event, m_trace, naming);
 }
 
 }  // namespace zab

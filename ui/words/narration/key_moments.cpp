@@ -79,7 +79,8 @@ std::optional<Weight> KeyMomentFinder::weigh(const Event& e) {
     if (const std::optional<Weight> turn = weighTurn(e)) return turn;
     if (isNewsForEachClient(e)) return Weight::Call;
     const bool isStep = m_trace.observedSince() ? real::endsStep(StepSize::Milestone, e) : m_trace.isKeyMoment(e.id);
-    return isStep && e.kind != EventKind::ClientReply ? std::optional(Weight::Detail) : std::nullopt;
+    const bool isWeighedAbove = e.kind == EventKind::ClientReply || hasTrait(e.kind, trait::Lookup);
+    return isStep && !isWeighedAbove ? std::optional(Weight::Detail) : std::nullopt;
 }
 
 std::optional<Weight> KeyMomentFinder::weighTurn(const Event& e) {

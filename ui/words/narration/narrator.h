@@ -39,6 +39,8 @@ public:
     explicit Narrator(const Trace& trace) : m_trace(trace) {}
 
     QString sentence(const Event& event, Voice voice) const;
+    /// The voice Headline, but empty where that would have to quote the log.
+    QString ownSentence(const Event& event, const Naming& naming) const;
     /// Sums up a step, in the voice Headline. Empty if its event is no longer kept.
     QString stepSentence(const StepSubject& step) const;
     /// Commands, told in one go: crashes in a row are one sentence. Of more sentences than kMostActionsTold the middle

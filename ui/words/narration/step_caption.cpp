@@ -52,7 +52,8 @@ QString subjectCaption(const Trace& trace, const ClusterView& view) {
     QString outcome = verdictText(*verdict, trace.myIds());
     // An action that is decided at once has had no caption of its own.
     const bool isAtOnce = step.topic == StepTopic::Action && !step.isOver;
-    return isAtOnce ? paragraphText({Narrator(trace).stepSentence(step), outcome}) : std::move(outcome);
+    const QString action = isAtOnce ? Narrator(trace).stepSentence(step) : QString();
+    return outcome.contains(action) ? std::move(outcome) : paragraphText({action, outcome});
 }
 
 QString observedCaption(const Trace& trace, StepSize size) {
@@ -86,7 +87,7 @@ QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progres
     if (trace.observedSince()) return observedCaption(trace, size);
     const Narration n = narrationOf(trace);
     const Event* latest = n.text || progress.playing || isTracked(size) ? nullptr : latestEventOf(trace);
-    return latest ? Narrator(trace).sentence(*latest, Voice::Log) : headlineOf(n, trace, view, progress);
+    return latest ? Narrator(trace).sentence(*latest, Voice::Headline) : headlineOf(n, trace, view, progress);
 }
 
 QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress) {

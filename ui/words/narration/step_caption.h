@@ -31,7 +31,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
 /// The event that the caption names and the view emphasizes; nullptr if there is none to emphasize.
 const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind);
 
-/// The headline, or the exact words for an event if the run is paused after a small step.
+/// The headline, or the words for one event if the run is paused after a small step.
 QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progress& progress, StepSize size);
 
 /// The standing condition, as a view shows it.

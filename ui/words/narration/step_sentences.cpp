@@ -3,6 +3,7 @@
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/words/narration/narrator.h"
+#include "ui/words/narration/rule_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -74,9 +75,12 @@ QString StepText::ofNotice() const {
         case LeaderReadTimeout:
             return say(tr("%1 had not heard from %2 in time, so it started looking for a leader."), m_who,
                        name(why->peer));
-        case ConnectGivenUp:
-            return say(tr("%1 could not reach the winner, %2, so it started looking for a leader again."), m_who,
+        case ConnectGivenUp: {
+            const Event* role = m_trace.newest({{EventKind::StateChanged}, why->peer, why->id});
+            if (!role || fields::State{*role}.state() != ServerState::Looking) return ruleWords(*why, m_trace, {});
+            return say(tr("%1 chose %2, but %2 was not ready to lead, so %1 started looking again."), m_who,
                        name(why->peer));
+        }
         case JoinTimeout: return say(tr("%1 was elected, but no quorum joined it in time, so it gave up."), m_who);
         case QuorumLostStepsDown: return say(tr("%1 lost its quorum and stepped down."), m_who);
         default: return {};
@@ -91,18 +95,25 @@ QString StepText::ofComparison() const {
             return e.rule == rule && fields::VoteOrder{e}.winner() == vote.candidate();
         });
     };
+    // One server may switch on a single vote, while the picture shows better candidates that it has not heard of.
+    if (isOfOne() && hasDecided(RuleId::VoteHigherIdWins))
+        return say(
+            tr("Of the votes that %1 has seen, the one for %2 is best: same history, larger id. So %1 switched."),
+            m_who, m_candidate);
     if (hasDecided(RuleId::WithoutVoteOrder))
         return say(tr("%2 has the largest id, and only ids count here, so %1 switched to %2."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteHigherIdWins))
-        return say(tr("Of those with the highest epoch and zxid, %2 has the largest id, so %1 switched to %2."), m_who,
-                   m_candidate);
+        return say(tr("Of those with the highest epoch and zxid so far, %2 has the largest id, so %1 switched to %2."),
+                   m_who, m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
-        return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest, so %1 switched to %2."), m_who,
-                   m_candidate, zxid(vote.zxid()));
+        return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2."),
+                   m_who, m_candidate, zxid(vote.zxid()));
     if (hasDecided(RuleId::VoteNewerZxidWins))
-        return say(tr("%2's zxid, %3, is the highest, so %1 switched to %2."), m_who, m_candidate, zxid(vote.zxid()));
+        return say(tr("%2's zxid, %3, is the highest so far, so %1 switched to %2."), m_who, m_candidate,
+                   zxid(vote.zxid()));
     if (hasDecided(RuleId::VoteHigherEpochWins))
-        return say(tr("%2's epoch, %3, is the highest, so %1 switched to %2."), m_who, m_candidate).arg(vote.epoch());
+        return say(tr("%2's epoch, %3, is the highest so far, so %1 switched to %2."), m_who, m_candidate)
+            .arg(vote.epoch());
     return say(tr("%1 switched to %2."), m_who, m_candidate);
 }
 
@@ -207,14 +218,8 @@ QString StepText::ofClients(const Naming& naming) const {
         const auto type = static_cast<std::int64_t>(fields::Watch{{m_event}}.type());
         return (operandText(type, OperandType::Watch) + QLatin1Char(' ') + path).trimmed();
     };
-    const fields::Fencing fencing{m_event};
-    if (m_event.rule == RuleId::FencingAccepts)
-        return tr("The resource accepted %1's write with token %2.").arg(name(m_event.actor), zxid(fencing.token()));
-    if (m_event.rule == RuleId::FencingRejects)
-        return tr("The resource rejected %1's write, because token %2 is older than %3.")
-            .arg(name(m_event.actor), zxid(fencing.token()), zxid(fencing.highest()));
     if (m_event.kind == EventKind::SessionClosed)
-        return say(tr("%1 closed %2's session and deleted any ephemeral znodes that it owned."), m_who,
+        return say(tr("%1's session ended, and any ephemeral znodes that it owned were deleted."),
                    naming.session(fields::Session{m_event}.session()));
     if (m_event.kind == EventKind::RecipeCreated) return say(tr("%1 created a znode under %2."), m_who, path);
     if (isOfOne()) return {};

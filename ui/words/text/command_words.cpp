@@ -10,6 +10,7 @@
 #include "engine/zookeeper/ops/watches.h"
 #include "engine/zookeeper/tree/access.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -25,6 +26,23 @@ QString names(const std::vector<ServerId>& servers, const MyIds& ids) {
     QStringList out;
     for (const ServerId s : servers) out << actorText(s, ids);
     return out.join(CommandText::tr(", ", "between the names of servers"));
+}
+
+QString namesInWords(const std::vector<ServerId>& servers, const MyIds& ids) {
+    return actorsText({servers.begin(), servers.end()}, ids);
+}
+
+QString partitionSentence(const Partition& partition, const MyIds& ids) {
+    std::vector<std::vector<ActorId>> sides;
+    for (std::size_t side = 0; side < partition.sides.size(); ++side) {
+        sides.emplace_back(partition.sides[side].begin(), partition.sides[side].end());
+        for (const ClientId client : partition.clientsOn(side)) sides.back().emplace_back(client);
+    }
+    const auto smallest = std::ranges::min_element(sides, {}, [](const auto& side) { return side.size(); });
+    constexpr std::size_t kMostNamed = 6;
+    if (sides.size() != 2 || smallest->empty() || smallest->size() > kMostNamed)
+        return CommandText::tr("The network split into these sides: %1.").arg(partitionWords(partition, ids));
+    return CommandText::tr("A partition cut %1 off from the rest.").arg(actorsText(*smallest, ids));
 }
 
 QString clientRangeText(ClientId first, ClientId last) {
@@ -74,14 +92,14 @@ QString awaitedRequest(const RequestFault& fault) {
 
 QString patternOfFault(FaultKind kind) {
     switch (kind) {
-        case FaultKind::LoseRequest: return CommandText::tr("We will lose %1.");
-        case FaultKind::LoseReply: return CommandText::tr("We will lose the reply to %1.");
-        case FaultKind::FailWithError: return CommandText::tr("We will make %1 fail with %2.");
-        case FaultKind::CrashBeforeCommit: return CommandText::tr("We will crash the leader before it commits %1.");
-        case FaultKind::CrashAfterCommit: return CommandText::tr("We will crash the leader after it commits %1.");
-        case FaultKind::ExpireSession: return CommandText::tr("We will lose %1 and expire its session.");
-        case FaultKind::DisconnectAfter: return CommandText::tr("We will break the connection after the reply to %1.");
-        case FaultKind::ExpireAfter: return CommandText::tr("We will expire the session after the reply to %1.");
+        case FaultKind::LoseRequest: return CommandText::tr("The network will lose %1.");
+        case FaultKind::LoseReply: return CommandText::tr("The network will lose the reply to %1.");
+        case FaultKind::FailWithError: return CommandText::tr("An injected fault will make %1 fail with %2.");
+        case FaultKind::CrashBeforeCommit: return CommandText::tr("The leader will crash before it commits %1.");
+        case FaultKind::CrashAfterCommit: return CommandText::tr("The leader will crash after it commits %1.");
+        case FaultKind::ExpireSession: return CommandText::tr("The network will lose %1, and its session will expire.");
+        case FaultKind::DisconnectAfter: return CommandText::tr("The connection will break after the reply to %1.");
+        case FaultKind::ExpireAfter: return CommandText::tr("The session will expire after the reply to %1.");
     }
     return {};
 }
@@ -91,36 +109,33 @@ struct Sentence {
 
     // Servers
     QString operator()(const StartServers& c) const {
-        return CommandText::tr("We start %1.").arg(names(c.servers, ids));
+        return sentenceWith(CommandText::tr("%1 started."), {namesInWords(c.servers, ids)});
     }
     QString operator()(const CrashServer& c) const {
-        return (c.keepUnsynced ? CommandText::tr("We crash %1, but its unsynced writes survive.")
-                               : CommandText::tr("We crash %1."))
+        return (c.keepUnsynced ? CommandText::tr("%1 crashed, but its unsynced writes survived.")
+                               : CommandText::tr("%1 crashed."))
             .arg(actorText(c.server, ids));
     }
     QString operator()(const FreezeServer& c) const {
-        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1."))
-            .arg(actorText(c.server, ids));
+        return (c.frozen ? CommandText::tr("%1 froze.") : CommandText::tr("%1 thawed.")).arg(actorText(c.server, ids));
     }
     QString operator()(const ForceTimeout& c) const {
-        return CommandText::tr("We force %1 to time out.").arg(actorText(c.server, ids));
+        return CommandText::tr("%1 was forced to time out.").arg(actorText(c.server, ids));
     }
     QString operator()(const SetFsync& c) const {
-        return (c.part == DiskPart::DataDir
-                    ? CommandText::tr(
-                          "We change the disk speed on %1: writing an epoch file or a snapshot now takes %2.")
-                    : CommandText::tr("We change the disk speed on %1: a log fsync now takes %2."))
+        return (c.part == DiskPart::DataDir ? CommandText::tr("Writing an epoch or a snapshot takes %2 on %1.")
+                                            : CommandText::tr("An fsync on %1 now takes %2."))
             .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"), durationText(c.latency));
     }
     QString operator()(const SetLying& c) const {
-        return (c.lies ? CommandText::tr("We make %1's disk lie: it reports each fsync as done but writes nothing.")
-                       : CommandText::tr("We make %1's disk honest again."))
+        return (c.lies ? CommandText::tr("%1's disk now lies: it reports each fsync as done but writes nothing.")
+                       : CommandText::tr("%1's disk is honest again."))
             .arg(c.server ? actorText(c.server, ids) : CommandText::tr("every server"));
     }
     QString operator()(const SetProcessorTime& c) const {
         return (c.processor == Processor::Prepare
-                    ? CommandText::tr("From now on, whenever %1 is the leader, it takes %2 to check each write.")
-                    : CommandText::tr("From now on, %1 takes %2 to apply each write."))
+                    ? CommandText::tr("As the leader, %1 now takes %2 to check each write.")
+                    : CommandText::tr("%1 now takes %2 to apply each write."))
             .arg(actorText(c.server, ids), durationText(c.time));
     }
     QString operator()(const SetClock& c) const {
@@ -130,52 +145,52 @@ struct Sentence {
     }
     QString operator()(const WipeDisk& c) const {
         if (c.part == DiskPart::All)
-            return CommandText::tr("We delete all of %1's files.").arg(actorText(c.server, ids));
-        return CommandText::tr("We delete %1's %2.", "%2 is dataDir or dataLogDir")
+            return CommandText::tr("All of %1's files were deleted.").arg(actorText(c.server, ids));
+        return CommandText::tr("%1's %2 was deleted.", "%2 is dataDir or dataLogDir")
             .arg(actorText(c.server, ids), partText(c.part));
     }
     QString operator()(const CopyDisk& c) const {
-        return CommandText::tr("We back up %1's files.").arg(actorText(c.server, ids));
+        return CommandText::tr("%1's files were backed up.").arg(actorText(c.server, ids));
     }
     QString operator()(const RestoreDisk& c) const {
         if (c.from == c.server)
-            return CommandText::tr("We restore %1's files from its backup.").arg(actorText(c.server, ids));
-        return CommandText::tr("We restore %1 from %2's backup.").arg(actorText(c.server, ids), actorText(c.from, ids));
+            return CommandText::tr("%1's files were restored from its backup.").arg(actorText(c.server, ids));
+        return CommandText::tr("%1 was restored from %2's backup.")
+            .arg(actorText(c.server, ids), actorText(c.from, ids));
     }
     QString operator()(const FillDisk& c) const {
         if (c.part == DiskPart::All)
-            return (c.full ? CommandText::tr("We fill up %1's disk.")
-                           : CommandText::tr("We free up space on %1's disk."))
+            return (c.full ? CommandText::tr("%1's disk filled up.")
+                           : CommandText::tr("%1's disk has free space again."))
                 .arg(actorText(c.server, ids));
-        return (c.full ? CommandText::tr("We fill up %1's %2.", "%2 is dataDir or dataLogDir")
-                       : CommandText::tr("We free up space in %1's %2.", "%2 is dataDir or dataLogDir"))
+        return (c.full ? CommandText::tr("%1's %2 filled up.", "%2 is dataDir or dataLogDir")
+                       : CommandText::tr("%1's %2 has free space again.", "%2 is dataDir or dataLogDir"))
             .arg(actorText(c.server, ids), partText(c.part));
     }
     QString operator()(const ChangeZooCfg& c) const {
-        if (c.voters.empty()) return CommandText::tr("We change zoo.cfg on %1.").arg(names(c.servers, ids));
-        return CommandText::tr("We change zoo.cfg on %1. Voters: %2.").arg(names(c.servers, ids), names(c.voters, ids));
+        if (c.voters.empty()) return CommandText::tr("The zoo.cfg on %1 was changed.").arg(names(c.servers, ids));
+        return CommandText::tr("The zoo.cfg on %1 was changed. Voters: %2.")
+            .arg(names(c.servers, ids), names(c.voters, ids));
     }
     // Links
     QString operator()(const CutLink& c) const {
-        if (c.b == ActorId()) return CommandText::tr("We cut all links to and from %1.").arg(actorText(c.a, ids));
-        return (c.oneWay ? CommandText::tr("We cut the link from %1 to %2 (one direction only).")
-                         : CommandText::tr("We cut the link between %1 and %2."))
+        if (c.b == ActorId()) return CommandText::tr("%1 was cut off from everyone.").arg(actorText(c.a, ids));
+        return (c.oneWay ? CommandText::tr("The link from %1 to %2 was cut, in that direction only.")
+                         : CommandText::tr("The link between %1 and %2 was cut."))
             .arg(actorText(c.a, ids), actorText(c.b, ids));
     }
     QString operator()(const HealLink& c) const {
-        return c.b != ActorId() ? CommandText::tr("We heal the link between %1 and %2.")
+        return c.b != ActorId() ? CommandText::tr("The link between %1 and %2 was healed.")
                                       .arg(actorText(c.a, ids), actorText(c.b, ids))
-                                : CommandText::tr("We heal all links to and from %1.").arg(actorText(c.a, ids));
+                                : CommandText::tr("All of %1's links were healed.").arg(actorText(c.a, ids));
     }
-    QString operator()(const HealAll&) const { return CommandText::tr("We heal all links."); }
-    QString operator()(const Partition& c) const {
-        return CommandText::tr("We partition the network: %1.").arg(partitionWords(c, ids));
-    }
+    QString operator()(const HealAll&) const { return CommandText::tr("All links were healed."); }
+    QString operator()(const Partition& c) const { return partitionSentence(c, ids); }
     QString operator()(const SetLink& c) const {
         const auto percent = [](std::int64_t ppm) { return static_cast<double>(ppm) / 10000; };
-        QStringList said(c.b ? CommandText::tr("We set the latency between %1 and %2 to %3.")
+        QStringList said(c.b ? CommandText::tr("The latency between %1 and %2 is now %3.")
                                    .arg(actorText(c.a, ids), actorText(c.b, ids), durationText(c.latency))
-                             : CommandText::tr("We set the latency on all of %1's links to %2.")
+                             : CommandText::tr("The latency on all of %1's links is now %2.")
                                    .arg(actorText(c.a, ids), durationText(c.latency)));
         if (c.jitter.us > 0) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
         if (c.lossPpm > 0) said << CommandText::tr("Loss: %1%.").arg(percent(c.lossPpm));
@@ -183,46 +198,53 @@ struct Sentence {
         return paragraphText(said);
     }
     // Packets
-    QString operator()(const DropPacket&) const { return CommandText::tr("We drop a packet."); }
-    QString operator()(const DuplicatePacket&) const { return CommandText::tr("We duplicate a packet."); }
+    QString operator()(const DropPacket&) const { return CommandText::tr("A packet was dropped."); }
+    QString operator()(const DuplicatePacket&) const { return CommandText::tr("A packet was duplicated."); }
     QString operator()(const DelayPacket& c) const {
-        return CommandText::tr("We delay a packet by %1.").arg(durationText(c.by));
+        return CommandText::tr("A packet was delayed by %1.").arg(durationText(c.by));
     }
     QString operator()(const DeliverNext&) const {
-        return CommandText::tr("We deliver one packet ahead of the others.");
+        return CommandText::tr("One packet was delivered ahead of the others.");
     }
+    QString operator()(const DeliverInput& c) const {
+        if (c.input.message != MessageType::None) return (*this)(DeliverNext{});
+        return CommandText::tr("%1 went next, ahead of everything else that was due.").arg(actorText(c.input.to, ids));
+    }
+    QString operator()(const DropInput&) const { return (*this)(DropPacket{}); }
+    QString operator()(const DuplicateInput&) const { return (*this)(DuplicatePacket{}); }
     // Clients
     QString operator()(const ConnectClient& c) const {
-        return c.server ? CommandText::tr("We connect %1 to %2.")
+        return c.server ? CommandText::tr("%1 began to connect to %2.")
                               .arg(clientRangeText(c.client, c.last), actorText(c.server, ids))
-                        : CommandText::tr("We connect %1.").arg(clientRangeText(c.client, c.last));
+                        : CommandText::tr("%1 began to connect.").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const CloseClient& c) const {
-        return CommandText::tr("We close the session for %1.").arg(clientRangeText(c.client, c.last));
+        return CommandText::tr("%1 asked to close the session.").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const CrashClient& c) const {
-        return CommandText::tr("We crash %1.").arg(clientRangeText(c.client, c.last));
+        return CommandText::tr("%1 crashed.").arg(clientRangeText(c.client, c.last));
     }
     QString operator()(const FreezeClient& c) const {
-        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client));
+        return (c.frozen ? CommandText::tr("%1 froze.") : CommandText::tr("%1 thawed.")).arg(actorText(c.client));
     }
     QString operator()(const ExpireSession& c) const {
-        return (c.who.client ? CommandText::tr("We expire %1's session.") : CommandText::tr("We expire session %1."))
+        return (c.who.client ? CommandText::tr("%1's session was forced to expire.")
+                             : CommandText::tr("Session %1 was forced to expire."))
             .arg(sessionOwner(c.who));
     }
     QString operator()(const DisconnectSession& c) const {
-        return (c.who.client ? CommandText::tr("We break %1's connection. Its session stays alive.")
-                             : CommandText::tr("We break the connection of session %1. The session stays alive."))
+        return (c.who.client ? CommandText::tr("%1's connection broke. Its session stays alive.")
+                             : CommandText::tr("The connection of session %1 broke. The session stays alive."))
             .arg(sessionOwner(c.who));
     }
     QString operator()(const RefuseConnections& c) const {
-        return (c.refuses ? CommandText::tr("We make %1 refuse new client connections.")
-                          : CommandText::tr("We let %1 accept client connections again."))
-            .arg(names(c.servers, ids));
+        return sentenceWith((c.refuses ? CommandText::tr("%1 began to refuse new client connections.")
+                                       : CommandText::tr("%1 began to accept client connections again.")),
+                            {namesInWords(c.servers, ids)});
     }
     QString operator()(const DelayClient& c) const {
-        return filled(c.by.us > 0 ? CommandText::tr("We delay every packet to or from %1 by %2.")
-                                  : CommandText::tr("We stop delaying %1's packets."),
+        return filled(c.by.us > 0 ? CommandText::tr("Every packet to or from %1 is now delayed by %2.")
+                                  : CommandText::tr("%1's packets are no longer delayed."),
                       {actorText(c.client), durationText(c.by)});
     }
     QString operator()(const RequestFault& c) const {
@@ -235,30 +257,31 @@ struct Sentence {
             return filled(CommandText::tr("%1 registers as a provider of %2."), words);
         if (c.options.kind == RecipeKind::Election)
             return filled(CommandText::tr("%1 joins the election for %2."), words);
-        return c.options.kind == RecipeKind::Lock ? filled(CommandText::tr("%1 requests the lock on %2."), words)
-                                                  : QString();
+        const bool isLock = isChain(c.options.kind);
+        return filled(isLock ? CommandText::tr("%1 requests the lock on %2.") : CommandText::tr("%1 starts using %2."),
+                      words);
     }
     QString operator()(const LeaveRecipe& c) const {
-        return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock on %2.")
-                                                 .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path))
-                                           : QString();
+        const bool releases = c.end == RecipeEnd::Release;
+        return (releases ? CommandText::tr("%1 releases the lock on %2.") : CommandText::tr("%1 stops using %2."))
+            .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path));
     }
     QString operator()(const StandAt& c) const {
-        return c.server ? CommandText::tr("We place %1 next to %2.").arg(actorText(c.client), actorText(c.server, ids))
-                        : QString();
+        return c.server
+                   ? CommandText::tr("%1 was placed next to %2.").arg(actorText(c.client), actorText(c.server, ids))
+                   : CommandText::tr("%1 is no longer next to any server.").arg(actorText(c.client));
     }
     QString operator()(const UseResource& c) const {
         return CommandText::tr("%1 tries to use the resource protected by the lock on %2.")
             .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path));
     }
     QString operator()(const LookupService& c) const {
-        return c.every.us == 0
-                   ? QString()
-                   : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path));
+        return (c.every.us == 0 ? CommandText::tr("%1 stops looking up %2.") : CommandText::tr("%1 looks up %2."))
+            .arg(actorText(c.client), QString::fromStdString(c.path));
     }
     QString operator()(const SetTraffic& c) const {
         return c.isOn ? CommandText::tr("Three clients keep writing: a configuration, a list of workers and a lock.")
-                      : CommandText::tr("We stop the traffic. Its clients close their sessions.");
+                      : CommandText::tr("The traffic stopped. Its clients are closing their sessions.");
     }
     QString operator()(const ClientLoad& c) const {
         const QStringList words{actorText(c.client), QString::number(c.outstanding), QString::number(c.total)};
@@ -268,8 +291,7 @@ struct Sentence {
                       words);
     }
     QString operator()(const SetCallbackTime& c) const {
-        return CommandText::tr("From now on, each of %1's callbacks takes %2.")
-            .arg(actorText(c.client), durationText(c.takes));
+        return CommandText::tr("Each of %1's callbacks now takes %2.").arg(actorText(c.client), durationText(c.takes));
     }
     QStringList namesOfRanks(const std::string& numbers) const {
         QStringList names = QString::fromStdString(numbers).split(QLatin1Char(','));
@@ -279,7 +301,7 @@ struct Sentence {
     QString reconfigWords(const QString& who, const ops::Reconfig& r) const {
         const auto servers = [this](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
         if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos)
-            return {};
+            return CommandText::tr("%1 asks to change the membership of the ensemble.").arg(who);
         return r.leaving.empty()
                    ? CommandText::tr("%1 asks to add %2 to the ensemble.").arg(who, servers(r.joining))
                    : CommandText::tr("%1 asks to remove %2 from the ensemble.").arg(who, servers(r.leaving));
@@ -338,6 +360,13 @@ struct Sentence {
                 return filled(
                     r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 on %2."), words);
         }
+    }
+    QString operator()(const Demand& c) const {
+        return sentenceWith(CommandText::tr("%1 must now recover within %2."),
+                            {namesInWords(c.servers, ids), durationText(c.within)});
+    }
+    QString operator()(const PassTime& c) const {
+        return CommandText::tr("%1 passed, and nothing was delivered.").arg(durationText(c.time));
     }
     template <class Other>
     QString operator()(const Other&) const {
@@ -426,7 +455,7 @@ struct DoerOf {
 }  // namespace
 
 QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids) {
-    return CommandText::tr("We crash %1.").arg(names(servers, ids));
+    return sentenceWith(CommandText::tr("%1 crashed."), {namesInWords(servers, ids)});
 }
 
 QString partitionWords(const Partition& partition, const MyIds& ids) {

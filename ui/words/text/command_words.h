@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person does to the ensemble, told as a sentence: "crash S1" -> "We crash S1."
+// What a person does to the ensemble, told as a sentence: "crash S1" -> "S1 crashed."
 #pragma once
 
 #include "engine/core/base/my_ids.h"

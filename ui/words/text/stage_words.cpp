@@ -349,7 +349,7 @@ QString clientCutWord(const ClientView& client, const MyIds& ids) {
 QString clientStateSentence(const ClientView& client, const MyIds& ids) {
     QStringList parts;
     if (!client.address.empty()) parts << StageText::tr("real client at %1").arg(QString::fromStdString(client.address));
-    if (!client.alive) parts << StageText::tr("crashed");
+    if (!client.alive) parts << (client.closes ? StageText::tr("closed") : StageText::tr("crashed"));
     else if (client.expired) parts << StageText::tr("session expired");
     else if (client.connected) parts << StageText::tr("connected to %1").arg(serverWord(client.server, ids));
     else if (client.server && !isRealClient(client.id)) parts << StageText::tr("connecting to %1").arg(serverWord(client.server, ids));

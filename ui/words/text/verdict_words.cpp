@@ -27,16 +27,17 @@ constexpr ClauseSentence kClauseSentences[] = {
 #undef ZAB_CLAUSE
 };
 
-QString serversText(ServerSet servers, ValueType type, const MyIds& ids) {
-    constexpr std::size_t kMostNamed = 3;
+constexpr std::size_t kMostNamedInSentence = 4, kMostNamedInBadge = 3;
+
+QString serversText(ServerSet servers, ValueType type, const MyIds& ids, std::size_t mostNamed) {
     if (type == ValueType::Voters) {
         const bool areAll = servers.count() >= ids.count();
         return (areAll ? VerdictText::tr("%1 servers") : VerdictText::tr("%1 voters")).arg(servers.count());
     }
     std::vector<ActorId> actors;
     servers.forEach([&actors](ServerId s) { actors.emplace_back(s); });
-    if (type == ValueType::Servers || actors.size() == 1) return actorsText(actors, ids, kMostNamed);
-    if (actors.size() > kMostNamed) return VerdictText::tr("one of %1 servers").arg(actors.size());
+    if (type == ValueType::Servers || actors.size() == 1) return actorsText(actors, ids, mostNamed);
+    if (actors.size() > kMostNamedInBadge) return VerdictText::tr("one of %1 servers").arg(actors.size());
     QStringList names;
     for (const ActorId actor : actors) names << actorText(actor, ids);
     return filled(names.size() == 2 ? VerdictText::tr("%1 or %2") : VerdictText::tr("%1, %2, or %3"), names);
@@ -53,12 +54,12 @@ QString usersText(const std::string& text, ValueType type) {
     return QString::fromStdU32String(letters);
 }
 
-QString valueText(const Clause::Value& value, ValueType type, const MyIds& ids) {
+QString valueText(const Clause::Value& value, ValueType type, const MyIds& ids, std::size_t mostNamed) {
     switch (type) {
         case ValueType::Actor: return actorText(std::get<ActorId>(value), ids);
         case ValueType::Servers:
         case ValueType::AnyOf:
-        case ValueType::Voters: return serversText(std::get<ServerSet>(value), type, ids);
+        case ValueType::Voters: return serversText(std::get<ServerSet>(value), type, ids, mostNamed);
         case ValueType::Zxid: return operandText(std::get<Zxid>(value).value, OperandType::Zxid);
         case ValueType::Time: return outageText(std::get<SimTime>(value));
         case ValueType::Setting: return durationText(std::get<SimTime>(value));
@@ -77,6 +78,16 @@ bool isClauseOfOne(const Clause& clause) {
         if (const auto* number = std::get_if<int>(&value)) return *number == 1;
     }
     return false;
+}
+
+QString filledClause(const Clause& clause, const MyIds& ids, const QString& quoted, std::size_t mostNamed) {
+    ZAB_CHECK(isWellFormed(clause));
+    const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
+    QStringList names;
+    for (std::size_t i = 0; i < clause.values.size(); ++i)
+        names << valueText(clause.values[i], valueTypesOf(clause.id)[i], ids, mostNamed);
+    const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
+    return sentenceWith(QCoreApplication::translate("Verdict", form), names << quoted);
 }
 
 }  // namespace
@@ -120,13 +131,7 @@ QString sentenceWith(QString sentence, QStringList names) {
 }
 
 QString clauseText(const Clause& clause, const MyIds& ids, const QString& quoted) {
-    ZAB_CHECK(isWellFormed(clause));
-    const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
-    QStringList names;
-    for (std::size_t i = 0; i < clause.values.size(); ++i)
-        names << valueText(clause.values[i], valueTypesOf(clause.id)[i], ids);
-    const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
-    return sentenceWith(QCoreApplication::translate("Verdict", form), names << quoted);
+    return filledClause(clause, ids, quoted, kMostNamedInSentence);
 }
 
 QString verdictText(const Verdict& verdict, const MyIds& ids) {
@@ -136,7 +141,7 @@ QString verdictText(const Verdict& verdict, const MyIds& ids) {
 }
 
 QString badgeText(const Badge& badge, const MyIds& ids) {
-    const QString text = clauseText(badge.clause, ids);
+    const QString text = filledClause(badge.clause, ids, {}, kMostNamedInBadge);
     if (badge.ruleOff.empty()) return text;
     return VerdictText::tr("%1 Rule disabled: %2").arg(text, QString::fromStdString(badge.ruleOff));
 }

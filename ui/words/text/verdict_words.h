@@ -3,8 +3,8 @@
 #pragma once
 
 #include "engine/core/base/my_ids.h"
-#include "engine/simulator/facts/countdown.h"
 #include "engine/simulator/trace/verdict.h"
+#include "engine/simulator/verdicts/countdown.h"
 #include "engine/teaching/badges/badge.h"
 
 #include <QStringList>

@@ -18,8 +18,8 @@ private slots:
         const std::vector<std::pair<SimTime, QString>> expected{
             {msec(900), ""},
             {msec(1100), "S3 is down in A and is frozen in B."},
-            {sec(4), "Writes have been stalled for 3 s in B, but in A they resumed after 320 ms."},
-            {sec(30), "Writes stalled for 320 ms in A and for 9.9 s in B."}};
+            {sec(4), "Writes have been stalled for 3 s in B, but in A they resumed after 321 ms."},
+            {sec(30), "Writes stalled for 321 ms in A and for 9.9 s in B."}};
         for (const auto& [time, sentence] : expected) QCOMPARE(at(time), sentence);
         for (auto back = expected.rbegin(); back != expected.rend(); ++back) QCOMPARE(at(back->first), back->second);
         m_engine->ask(SwapShown{m_engine->now().run + 1});
@@ -32,7 +32,7 @@ private slots:
         QTest::addColumn<QString>("sentence");
         QTest::newRow("follower or leader") << "crash S1"
                                             << "crash S3"
-                                            << "Writes stalled for 320 ms in B, but not in A.";
+                                            << "Writes stalled for 321 ms in B, but not in A.";
         QTest::newRow("no quorum") << "crash S1\ncrash S2"
                                    << "crash S1"
                                    << "Writes have been stalled for 29 s in A, but they are going through in B.";
@@ -47,7 +47,7 @@ private slots:
                                       << "Writes have been stalled for 29 s in A and for 20 s in B.";
         QTest::newRow("shared stop") << "freeze S3\nrun 2s\nthaw S3\nrun 1s"
                                      << "freeze S3\nrun 2s\nthaw S3\nrun 1s\ncrash S3"
-                                     << "Writes stalled for 320 ms in B, but not in A.";
+                                     << "Writes stalled for 321 ms in B, but not in A.";
         QTest::newRow("leader") << "crash S3"
                                 << "crash S2\nC1 set /a \"2\"\nrun 1s\ncrash S3\nstart S2"
                                 << "The leader is S2 in A and S1 in B.";

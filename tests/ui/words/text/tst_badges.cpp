@@ -2,6 +2,7 @@
 // Captions: each in a run of its own, word for word; all against the engine in random runs; when one comes and goes.
 #include "engine/teaching/badges/badge_picker.h"
 #include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/violation_clause.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
 #include "tests/engine/teaching/badges/judge.h"
@@ -144,7 +145,7 @@ private slots:
         OwnPlayer player(scriptOf(text.substr(0, text.find("# The proof"))));
         QVERIFY2(player.play(), qPrintable(engineSentence(player.problem())));
         const auto shown = BadgePicker().update(player.lab(), player.lab().view(), false, 0);
-        QCOMPARE(shown ? "# " + badgeText(*shown, MyIds()) : QString(),
+        QCOMPARE(shown ? "# " + badgeText(*shown, player.lab().trace().myIds()) : QString(),
                  QString::fromStdString(text.substr(0, text.find('\n'))));
     }
 
@@ -175,7 +176,7 @@ private slots:
 
     void eachPropertyHasItsSentence() {
         for (int i = 0; i < static_cast<int>(Property::Count_); ++i) {
-            const ClauseId id = badges::violationOf(static_cast<Property>(i));
+            const ClauseId id = violationOf(static_cast<Property>(i));
             QCOMPARE(QString(kIds[static_cast<int>(id)]).toLower(),
                      "violates" + QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
             QVERIFY(badgeText({{id}}, MyIds()).size() <= 60);

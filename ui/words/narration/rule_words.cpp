@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/words/narration/rule_words.h"
+
+#include "engine/core/base/check.h"
+#include "engine/simulator/trace/event_fields.h"
+
+#include <QCoreApplication>
+
+namespace zab {
+namespace {
+
+QString spokenOperand(std::int64_t value, OperandType type, const Trace& trace, const Naming& naming) {
+    if (type == OperandType::Session) return naming.session(SessionId{value});
+    return type == OperandType::Micros ? outageText(usec(value)) : operandText(value, type, trace.myIds());
+}
+
+}  // namespace
+
+const char* ruleWordsOf(RuleId rule) {
+    static const auto sentences = [] {
+        using enum RuleId;
+        std::array<const char*, static_cast<std::size_t>(Count_)> all{};
+        const auto give = [&all](const char* sentence, std::initializer_list<RuleId> rules) {
+            for (const RuleId one : rules) all.at(static_cast<std::size_t>(one)) = sentence;
+        };
+#define ZAB_RULE_WORDS(sentence, ...) give(sentence, {__VA_ARGS__});
+#include "ui/words/narration/rule_words_list.h"
+#undef ZAB_RULE_WORDS
+        return all;
+    }();
+    return sentences.at(static_cast<std::size_t>(rule));
+}
+
+QString ruleWords(const Event& event, const Trace& trace, const Naming& naming) {
+    const char* sentence = ruleWordsOf(event.rule);
+    ZAB_CHECK(sentence);
+    constexpr qsizetype kMostOperands = 6;
+    QStringList words;
+    const std::span<const Operand> operands = ruleInfo(event.rule).operands;
+    for (std::size_t i = 0; i < operands.size(); ++i)
+        words << spokenOperand(fields::all(event).at(i), operands[i].type, trace, naming);
+    words.resize(kMostOperands);
+    words << actorText(event.actor, trace) << actorText(event.peer, trace) << spokenPath(trace.text(event.text));
+    QString pattern = QCoreApplication::translate("RuleWords", sentence);
+    pattern.replace(QLatin1String("%A"), QLatin1String("%7")).replace(QLatin1String("%P"), QLatin1String("%8"));
+    return filled(pattern.replace(QLatin1String("%T"), QLatin1String("%9")), words);
+}
+
+}  // namespace zab
