@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/explainer_client.h"
 
-#include "engine/core/base/check.h"
+#include "engine/teaching/explain/deciding_actions.h"
 #include "ui/bridge/lab_client.h"
+#include "ui/bridge/sliced_job.h"
 #include "ui/bridge/trace_feed.h"
 
 namespace zab {
@@ -21,6 +22,27 @@ std::vector<Answer> ExplainerClient::explain(const Subject& subject) const {
     return hasRun() ? zab::explain(*m_feed.copyOfRun(), subject) : std::vector<Answer>();
 }
 
+std::vector<ChangeLine> ExplainerClient::whatChanged() const {
+    return hasRun() ? zab::whatChanged(*m_feed.copyOfRun()) : std::vector<ChangeLine>();
+}
+
+Answer ExplainerClient::withDecidingActions(const Subject& subject, const Answer& answer) {
+    const ClusterView& view = *m_feed.view();
+    Asked asked{answer, view.run, view.step, view.now};
+    if (m_tried == asked) return m_corrected.value_or(answer);
+    m_trialJob.cancel();
+    m_tried.reset();
+    m_corrected.reset();
+    if (view.playing) return answer;
+    m_tried = std::move(asked);
+    startSlices(m_trialJob, zab::withDecidingActions(*m_feed.copyOfRun(), subject, answer), answer,
+                [this](const Answer& found) {
+                    m_corrected = found;
+                    if (found != m_tried->answer) emit decidingActionsArrived();
+                });
+    return answer;
+}
+
 void ExplainerClient::lookAhead(const Answer* answer) {
     if (!answer || !hasRun()) {
         m_job.cancel();
@@ -36,18 +58,9 @@ void ExplainerClient::lookAhead(const Answer* answer) {
     if (goesOn && m_job.isRunning()) return;
     if (!goesOn) m_outlook.reset();
     m_asked = std::move(asked);
-    m_job.start([this, next = outlookOf(*m_feed.copyOfRun(), *answer)](Job::Control& control) -> Job::Then {
-        std::optional<Outlook> found;
-        try {
-            found = next();
-        } catch (const BrokenPromise&) {
-            found.emplace();  // the run itself reports this if it ever gets there
-        }
-        if (!found && !control.shouldStop) return nullptr;
-        return [this, found] {
-            m_outlook = found;
-            emit outlookArrived();
-        };
+    startSlices(m_job, outlookOf(*m_feed.copyOfRun(), *answer), Outlook(), [this](const Outlook& found) {
+        m_outlook = found;
+        emit outlookArrived();
     });
 }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks the explainer about the shown run. Reasons come at once, and the outlook from a job.
+// Asks the explainer about the shown run. Reasons come at once. Whatever needs copies of the run to be played
+// comes from a job.
 #pragma once
 
 #include "engine/runtime/host/job.h"
 #include "engine/teaching/explain/outlook.h"
+#include "engine/teaching/explain/what_changed.h"
 
 namespace zab {
 
@@ -18,8 +20,13 @@ public:
     /// The engine sends copies of the run only while this is on, starting with its next batch.
     void setActive(bool isActive);
     bool hasRun() const;
-    /// Empty until the first copy has arrived.
+    /// Both are empty until the first copy has arrived.
     std::vector<Answer> explain(const Subject& subject) const;
+    std::vector<ChangeLine> whatChanged() const;
+    /// The answer with its deciding actions, once they have been found. Until then, and during play, it is unchanged.
+    Answer withDecidingActions(const Subject& subject, const Answer& answer);
+    /// Of those that withDecidingActions() was last asked for.
+    bool seeksDecidingActions() const { return m_trialJob.isRunning(); }
     /// Starts on the outlook of that answer, unless it is known or being computed. nullptr: none is wanted.
     void lookAhead(const Answer* answer);
     /// Nothing while it is being computed. During play, it is that of a few frames ago.
@@ -27,6 +34,7 @@ public:
 
 signals:
     void outlookArrived();
+    void decidingActionsArrived();
 
 private:
     struct Asked {
@@ -40,9 +48,10 @@ private:
     LabClient& m_client;
     const TraceFeed& m_feed;
     bool m_isActive = false;
-    std::optional<Asked> m_asked;
+    std::optional<Asked> m_asked, m_tried;
     std::optional<Outlook> m_outlook;
-    Job m_job{this};
+    std::optional<Answer> m_corrected;  ///< m_tried's answer, with its deciding actions
+    Job m_job{this}, m_trialJob{this};
 };
 
 }  // namespace zab

@@ -160,7 +160,7 @@ private slots:
             const EventId start = moment.trace.lastMoment(EventKind::ServerStarted, moment.trace.size())->id;
             for (EventId id = start; id < moment.trace.size(); ++id)
                 isDecided = isDecided || moment.trace.at(id).kind == EventKind::SyncPlanned;
-            isRemoved = !scene.find(surplus);
+            isRemoved = !scene.find(surplus) || scene.find(surplus)->key.startsWith("removed entry");
             const Entries expected = isDecided && !isRemoved ? Entries{{3, "1.3"}} : Entries{};
             QVERIFY2(entriesSaying(scene, "will be removed") == expected, whereIs(moment));
             marked += static_cast<int>(expected.size());

@@ -53,6 +53,9 @@ enum class HitKind {
     None, Stage, Server, Link, Packet, LogCell, HeardLamp, Tally, AckLamp, Proposal, Client, Decision,
     ClientPile,   ///< clients for which there is no room: "+15"
     Eureka, ///< the Eureka server beside a ZooKeeper server
+    Snapshot,   ///< in a server's log
+    Badge,   ///< the standing condition; `client`: whom it is about, if it is about one
+    Availability, Staleness,   ///< a bar of the registry that `path` names
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
     Watch,   ///< the band of a client's watch on a znode

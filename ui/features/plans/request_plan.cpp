@@ -51,7 +51,7 @@ ConnectClient RequestPlanner::connectNew(ServerId server) {
 }
 
 bool RequestPlanner::takesCalls(const ClientView& client) {
-    return client.alive && !client.expired && !isRealClient(client.id);
+    return client.alive && !client.closes && !client.expired && !isRealClient(client.id);
 }
 
 ServerId RequestPlanner::selectedServer() const {
@@ -103,8 +103,14 @@ void RequestPlanner::ensure(ClientId by, std::string_view path, const std::strin
     m_creates.emplace_back(ClientCall{by, createRequest(std::string(path), CreateMode::Persistent, data)});
 }
 
+// Cutting a client off also selects it, so that selection says nothing about who should act.
+ClientId RequestPlanner::actingClient() {
+    const ClientView* selected = clientIn(m_view, m_at);
+    return client({}, !selected || !selected->cut);
+}
+
 RequestPlan RequestPlanner::write(const std::string& path, const std::string& data) {
-    const ClientId by = client({}, true);
+    const ClientId by = actingClient();
     ensure(by, parentPath(path), {});
     const Request request = tree().find(path) ? Request(OpCode::SetData, path, false, data)
                                               : createRequest(path, CreateMode::Persistent, data);
@@ -112,7 +118,7 @@ RequestPlan RequestPlanner::write(const std::string& path, const std::string& da
 }
 
 RequestPlan RequestPlanner::read(const std::string& path, const std::string& dataIfMissing) {
-    const ClientId by = client({}, true);
+    const ClientId by = actingClient();
     ensure(by, path, dataIfMissing);
     return {{m_connects, m_creates}, ClientCall{by, Request(OpCode::GetData, path)}};
 }

@@ -18,6 +18,8 @@ class RequestPlanner {
 public:
     RequestPlanner(const ClusterView& view, ActorId at) : m_view(view), m_at(at) {}
 
+    /// The one that write() and read() choose, which may be a new one. It is neither closing nor cut off.
+    ClientId actingClient();
     /// Creates the znode and its parents if they are missing.
     RequestPlan write(const std::string& path, const std::string& data);
     RequestPlan read(const std::string& path, const std::string& dataIfMissing);
@@ -34,7 +36,7 @@ public:
     static std::optional<Command> release(const ClusterView& view);
     /// The id for one more simulated client.
     static ClientId newClient(const ClusterView& view);
-    /// It is simulated, and neither it nor its session has ended.
+    /// It is simulated, and neither it nor its session has ended or is ending.
     static bool takesCalls(const ClientView& client);
 
 private:

@@ -98,6 +98,7 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
 /// Empty while nothing is wrong with it.
 QString capTroubleWord(const CapClient& cap, const QRectF& card) {
     const ClientView& client = *cap.process;
+    if (!client.alive && client.closes) return ViewText::tr("closed");
     if (!client.alive) return card.width() >= 11 ? ViewText::tr("crashed") : ViewText::tr("down");
     if (client.frozen) return StageText::tr("frozen");
     if (client.cut) return ViewText::tr("cut off");

@@ -20,11 +20,12 @@ QString capPercentWord(const CapBar& bar) {
            u'%';
 }
 
-void drawCapBar(Canvas& canvas, const CapBar& bar, const QRectF& line, double nameWidth) {
+void drawCapBar(Canvas& canvas, const CapBar& bar, const HitTarget& target, const QRectF& line, double nameWidth) {
     const bool isWide = line.width() >= 30;
     const double percentWidth = 3.2, countWidth = isWide ? 10.5 : 0;
     const QString counted = bar.whole > 0 ? bar.counted.arg(bar.part).arg(bar.whole) : ViewText::tr("none yet");
-    canvas.begin(bar.key, {}, line);
+    canvas.begin(bar.key, target, line);
+    canvas.describe(bar.name, counted);
     canvas.text(line, {bar.name}, {isWide ? TextSize::Body : TextSize::Small});
     QRectF track = line.adjusted(nameWidth + 0.7, 0.2, -percentWidth - countWidth - 0.3, -0.2);
     const QRectF percent(track.right() + 0.3, line.top(), percentWidth, line.height());
@@ -62,8 +63,11 @@ void drawCapBars(Canvas& canvas, const ViewInput& in, Registry registry, const Q
     const CapBar staleness{keyOf("staleness", number), ViewText::tr("Staleness"),           Ink::Looking, counts.stale,
                            counts.answered(),          ViewText::tr("%1 of %2 lists stale")};
     const double nameWidth = std::max(canvas.widthOf(availability.name), canvas.widthOf(staleness.name));
-    drawCapBar(canvas, availability, lineOf(area, 0, area.height() / 2), nameWidth);
-    drawCapBar(canvas, staleness, lineOf(area, area.height() / 2, area.height() / 2), nameWidth);
+    const std::string name(registryName(registry));
+    drawCapBar(canvas, availability, {.kind = HitKind::Availability, .path = name}, lineOf(area, 0, area.height() / 2),
+               nameWidth);
+    drawCapBar(canvas, staleness, {.kind = HitKind::Staleness, .path = name},
+               lineOf(area, area.height() / 2, area.height() / 2), nameWidth);
 }
 
 }  // namespace zab

@@ -57,7 +57,10 @@ void drawCondition(Canvas& canvas, const Badge& condition, const QRectF& room, c
     QRectF badge = room;
     badge.setLeft(std::max(room.left(), room.right() - canvas.widthOf(text, type) - 2 * kPadding - 0.2));
     if (!canvas.isBlank(badge)) return;
-    canvas.begin(QStringLiteral("condition"), {}, badge);
+    const std::vector<Clause::Value>& values = condition.clause.values;
+    const auto* actor = values.empty() ? nullptr : std::get_if<ActorId>(&values.front());
+    canvas.begin(QStringLiteral("condition"), {.kind = HitKind::Badge, .client = actor ? actor->client() : ClientId()},
+                 badge);
     canvas.describe(text);
     canvas.box(badge, canvas.plain(), Edge::Thin, badge.height() / 2);
     canvas.userText(badge.adjusted(kPadding, 0, -kPadding, 0), text, type);

@@ -197,6 +197,7 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
         return LockStanding{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
     };
     const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+    if (!client.alive && client.closes) return quiet(ViewText::tr("closed"), {}, canvas.crashed());
     if (!client.alive && column.exists() && column.owner == column.client)
         return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.crashed(), "crash");
     if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.crashed(), "crash");

@@ -124,7 +124,11 @@ void drawIncomingEntry(Canvas& canvas, const ViewInput& in, const PacketView& pa
 
 void drawRemovedEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid zxid, const QRectF& cell) {
     const Tone tone{canvas.color(Ink::Surface), canvas.color(Ink::Down), canvas.color(Ink::DownText)};
-    canvas.begin(keyOf("removed entry", server.value, zxid.value), {}, cell);
+    canvas.begin(keyOf("removed entry", server.value, zxid.value),
+                 {.kind = HitKind::LogCell, .server = server, .zxid = zxid}, cell);
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("%1 in %2's log").arg(zxidWord(zxid), serverWord(server, in.cluster.myIds)),
+                        ViewText::tr("removed"));
     canvas.box(cell, tone, Edge::Dashed, 0.45);
     const QRectF room = drawEntryZxid(canvas, cell, zxid, 1, tone.text, true);
     if (room.height() >= kEntryLine)
@@ -279,7 +283,10 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
         } else if (content != LogContent::Nothing) {
             const bool isNew = content == LogContent::NewSnapshot;
             const bool isInFlight = isNew && row.server->sync == SyncMode::None;
-            canvas.begin(keyOf("snapshot", row.server->id.value, isInFlight ? -1 : snapshots++), {}, box);
+            canvas.begin(keyOf("snapshot", row.server->id.value, isInFlight ? -1 : snapshots++),
+                         {.kind = HitKind::Snapshot, .server = row.server->id, .zxid = last.last}, box);
+            if (canvas.hasWords())
+                canvas.describe(ViewText::tr("%1's snapshot").arg(serverWord(row.server->id, in.cluster.myIds)));
             drawSnapshotBar(canvas, in, row, isNew, box, lane.leaderY);
         }
     }

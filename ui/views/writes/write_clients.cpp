@@ -30,7 +30,7 @@ double writerHeightOf(int lines) {
 }
 
 QString writerStateOf(const ClientView& client) {
-    if (!client.alive) return ViewText::tr("crashed");
+    if (!client.alive) return client.closes ? ViewText::tr("closed") : ViewText::tr("crashed");
     if (client.frozen) return ViewText::tr("frozen");
     if (client.expired) return ViewText::tr("expired");
     if (client.cut) return ViewText::tr("cut off");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/challenges/goal_bar.h"
 
+#include "engine/teaching/explain/deciding_actions.h"
+#include "ui/bridge/sliced_job.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
@@ -123,6 +125,7 @@ void GoalBar::refresh() {
     if (sheet != styleSheet()) setStyleSheet(sheet);
     const Attempt before = std::exchange(m_attempt, m_shell.progress().attempt.value_or(Attempt()));
     const bool isPastWin = m_attempt.win && m_shell.bench.feed.view()->step > m_attempt.win->step;
+    seekDecidingMoves();
     if (std::exchange(m_isPastWin, isPastWin) == isPastWin && m_attempt == before) return;
     const bool isNew = m_attempt.challenge != before.challenge;
     if (isNew) m_note = Note::None, m_hintsShown = 0;
@@ -130,6 +133,20 @@ void GoalBar::refresh() {
     if (m_attempt.challenge && (isNew || (m_attempt.win && !before.win)))
         m_shell.messages.announce(m_goal->text() + u' ' +
                                   QTextDocumentFragment::fromHtml(m_text->text()).toPlainText());
+}
+
+void GoalBar::seekDecidingMoves() {
+    const auto& run = m_shell.bench.feed.copyOfRun();
+    if (m_attempt.win == m_triedWin) return;
+    m_job.cancel();
+    m_triedWin = run ? m_attempt.win : nullptr;
+    if (!m_triedWin) return;
+    m_reasons = m_triedWin->answers;
+    startSlices(m_job, withDecidingMoves(*run, m_attempt.startStep, m_triedWin->step, m_reasons), m_reasons,
+                [this](const std::vector<Answer>& corrected) {
+                    m_reasons = corrected;
+                    showAttempt();
+                });
 }
 
 void GoalBar::showAttempt() {
@@ -199,7 +216,7 @@ QString GoalBar::winText() const {
                             QCoreApplication::translate("Seal", sealInfo(challenge.impossible->rule).broken));
     if (m_isPastWin) text += goalBarLine({}, tr("The run has moved on. This is how things were when you won:"));
     for (const Phrase& detail : win.details) text += goalBarLine(tr("What happened:"), engineSentence(ids.in(detail)));
-    for (const Answer& answer : win.answers) {
+    for (const Answer& answer : m_attempt.win == m_triedWin ? m_reasons : win.answers) {
         QStringList facts;
         for (const Fact& fact : answer.facts) facts << AnswerWords::of(fact, trace);
         text += goalBarLine(AnswerWords::of(answer.question, trace), facts.join(u' '));

@@ -2,6 +2,7 @@
 // The bar above the view during a challenge: the goal, the moves, hints, and in the end why the user has won.
 #pragma once
 
+#include "engine/runtime/host/job.h"
 #include "engine/script/language/attempt.h"
 
 #include <QFrame>
@@ -24,6 +25,7 @@ private:
     void addActions();
     void refresh();
     void showAttempt();
+    void seekDecidingMoves();
     void showNote(Note note);
     /// These three return rich text.
     QString statusText() const;
@@ -34,7 +36,10 @@ private:
     Shell& m_shell;
     QLabel *m_goal, *m_moves, *m_text;
     FrameButton *m_hint = nullptr, *m_impossible = nullptr, *m_disable = nullptr, *m_share = nullptr, *m_next = nullptr;
-    Attempt m_attempt;  ///< as shown; without a challenge while the bar is hidden
+    Attempt m_attempt;                      ///< as shown; without a challenge while the bar is hidden
+    std::shared_ptr<const Win> m_triedWin;  ///< the one that m_job is for
+    std::vector<Answer> m_reasons;          ///< of that win; corrected once the deciding moves are known
+    Job m_job{this};
     bool m_isPastWin = false;
     Note m_note = Note::None;
     std::size_t m_hintsShown = 0;

@@ -23,6 +23,11 @@ QLabel* homeLabel(const char* name, QLabel* label = new QLabel) {
     return label;
 }
 
+/// A question that was asked in the sandbox is a branch with the same title, but one with captions.
+bool isSandbox(const BranchInfo& branch) {
+    return branch.script && branch.script->title == LiveEnsemble::kTitle && !branch.tells;
+}
+
 }  // namespace
 
 HomePage::HomePage(Shell& shell)
@@ -61,7 +66,8 @@ HomePage::HomePage(Shell& shell)
     makeTopics();
     setWidget(content);
 
-    connect(m_picture, &LivePicture::powerClicked, this, [this] { m_isTouched = true; });
+    connect(m_picture, &LivePicture::powerClicked, this, &HomePage::togglePower);
+    connect(&shell.bench.feed, &TraceFeed::batchArrived, this, &HomePage::rememberSandbox);
     connect(m_picture, &LivePicture::changed, this, [this] {
         if (const QString status = m_picture->status(); status != m_status->text()) {
             m_status->setText(status);
@@ -192,9 +198,9 @@ void HomePage::refresh() {
     m_search->setText(tr("Search lessons and questions"));
     const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, width() / 6);
     m_resume->setText(tr("Back to “%1”").arg(title).replace(QLatin1Char('&'), QLatin1String("&&")));
-    m_resume->setVisible(m_shell.bench.feed.trace().size() > 0 || m_shell.progress().branches.size() > 1 ||
-                         m_shell.showsReal());
+    m_resume->setVisible(hasOpenedRun());
     m_sandboxTitle->setText(tr("Sandbox"));
+    m_picture->showSandbox(sandbox() ? m_sandboxView : nullptr);
     m_status->setText(m_picture->status());
     m_tour->setTexts(tr("Take the tour"), tr("An election, a write, and a crash in five minutes"));
     const int won = StudyRecord::challengesWon();
@@ -234,32 +240,36 @@ void HomePage::showLessons() {
                                   }));
 }
 
-// It may look quite different from the five running servers on Home.
-void HomePage::resumeSandbox(const BranchInfo& sandbox) {
-    m_shell.documents.show(sandbox);
-    if (sandbox.deeds.empty()) return;
-    QAction* restart = &m_shell.actions.action("run.restart");
-    m_shell.messages.post({"sandbox",
-                           tr("This is the sandbox as you left it."),
-                           UserMessage::Level::Hint,
-                           UserMessage::Until::NextRequest,
-                           {{restart->text(), [restart] { restart->trigger(); }}}});
+void HomePage::rememberSandbox() {
+    constexpr std::size_t kServersOnHome = 5;
+    const BranchInfo& shown = m_shell.progress().branch;
+    if (!isSandbox(shown) || m_shell.bench.feed.view()->servers.size() != kServersOnHome) return;
+    m_sandboxView = m_shell.bench.feed.view();
+    m_sandboxId = shown.id;
 }
 
-// The ensemble on Home moves into a new sandbox if the user has done something to it, or if there is no sandbox yet.
+// Opening a lesson can give the sandbox another id, and then it is the newest one.
+const BranchInfo* HomePage::sandbox() const {
+    const BranchInfo* found = nullptr;
+    for (const BranchInfo& branch : m_shell.progress().branches)
+        if (m_sandboxView && isSandbox(branch) && (!found || found->id != m_sandboxId)) found = &branch;
+    return found;
+}
+
+void HomePage::togglePower(ServerId server) {
+    const bool runs = isRunning(*serverIn(m_picture->view(), server));
+    openSandbox();
+    m_shell.bench.client.execute(runs ? Command(powerOff(server)) : Command(StartServers{{server}}));
+}
+
 void HomePage::openSandbox() {
-    const std::vector<BranchInfo>& branches = m_shell.progress().branches;
-    // A question that was asked in the sandbox is a branch with the same title, but one with captions.
-    const auto found = std::find_if(branches.rbegin(), branches.rend(), [](const BranchInfo& b) {
-        return b.script->title == LiveEnsemble::kTitle && !b.tells;
-    });
-    const std::optional<BranchInfo> earlier = found == branches.rend() ? std::nullopt : std::optional(*found);
-    if (!std::exchange(m_isTouched, false) && earlier) return resumeSandbox(*earlier);
-    if (branches.empty()) m_shell.documents.openReadyLesson();  // a document always has a lesson
+    if (const BranchInfo* earlier = sandbox()) return m_shell.documents.show(BranchInfo(*earlier));
     Script setUp = m_picture->takeEnsemble();
     const std::vector<Statement> onHome(setUp.statements.begin() + 2, setUp.statements.end());
     setUp.statements.resize(2);
-    m_shell.documents.openBeside(std::move(setUp));
+    // The window starts with the tour ready behind Home. It must not be saved with a sandbox if nobody has opened it.
+    if (!hasOpenedRun()) m_shell.documents.open(std::move(setUp));
+    else m_shell.documents.openBeside(std::move(setUp));
     LabClient& client = m_shell.bench.client;
     client.playScript();
     client.post(MarkStart{});
@@ -267,14 +277,10 @@ void HomePage::openSandbox() {
         client.runAtOnce(statement);
         client.endAction();
     }
-    if (!earlier) return;
-    const UserMessage::Offer back{tr("Back to previous sandbox"),
-                                  [this, branch = *earlier] { m_shell.documents.show(branch); }};
-    m_shell.messages.post({"sandbox",
-                           tr("This is a new sandbox, based on the ensemble from the Home page."),
-                           UserMessage::Level::Hint,
-                           UserMessage::Until::NextRequest,
-                           {back}});
+}
+
+bool HomePage::hasOpenedRun() const {
+    return m_shell.bench.feed.trace().size() > 0 || m_shell.progress().branches.size() > 1 || m_shell.showsReal();
 }
 
 }  // namespace zab

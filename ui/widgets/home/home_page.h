@@ -2,7 +2,11 @@
 // What opens without a file: a running ensemble, the tour, the FAQ, files, and the lessons by topic.
 #pragma once
 
+#include "engine/core/base/types.h"
+
 #include <QScrollArea>
+
+#include <memory>
 
 class QCheckBox;
 class QGridLayout;
@@ -16,18 +20,22 @@ class LessonMenus;
 class LivePicture;
 class Shell;
 struct BranchInfo;
+struct ClusterView;
 
 class HomePage : public QScrollArea {
     Q_OBJECT
 public:
     explicit HomePage(Shell& shell);
 
-    /// Continues Home's ensemble as a run of the document. If that has been done before and nobody has touched the
-    /// ensemble since, the earlier sandbox is shown again.
+    /// Shows the ensemble that Home shows. The first time, that becomes a run of the document.
     void openSandbox();
 
 private:
-    void resumeSandbox(const BranchInfo& sandbox);
+    /// nullptr if the document has none that Home has seen.
+    const BranchInfo* sandbox() const;
+    bool hasOpenedRun() const;
+    void rememberSandbox();
+    void togglePower(ServerId server);
     QLayout* makeHead();
     QWidget* makeSandbox();
     QLayout* makeWays();
@@ -48,7 +56,8 @@ private:
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;
     int m_columns = 0;
-    bool m_isTouched = false;  ///< the ensemble, since the sandbox was last opened
+    std::shared_ptr<const ClusterView> m_sandboxView;  ///< as it was last shown
+    int m_sandboxId = 0;
 };
 
 }  // namespace zab

@@ -3,6 +3,7 @@
 
 #include "ui/drawing/theme/icons.h"
 #include "ui/drawing/theme/server_colors.h"
+#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/words/text/stage_words.h"
 
@@ -35,10 +36,10 @@ LivePicture::LivePicture(const Appearance& appearance) : m_appearance(appearance
         button->setObjectName(QStringLiteral("power%1").arg(server.id.value));
         button->setCursor(Qt::PointingHandCursor);
         connect(button, &QToolButton::clicked, this, [this, id = server.id] {
+            if (m_sandbox) return emit powerClicked(id);
             m_ensemble.togglePower(id);
             wake();
             advance();
-            emit powerClicked();
         });
     }
     m_frame.setInterval(16);
@@ -51,6 +52,13 @@ LivePicture::LivePicture(const Appearance& appearance) : m_appearance(appearance
     connect(&appearance, &Appearance::languageChanged, this, &LivePicture::showButtons);
 }
 
+void LivePicture::showSandbox(std::shared_ptr<const ClusterView> sandbox) {
+    if (sandbox == m_sandbox) return;
+    m_sandbox = std::move(sandbox);
+    showButtons();
+    if (isVisible()) wake();
+}
+
 Script LivePicture::takeEnsemble() {
     Script script = m_ensemble.script();
     m_ensemble.reset();
@@ -59,6 +67,7 @@ Script LivePicture::takeEnsemble() {
 }
 
 QString LivePicture::status() const {
+    if (m_sandbox) return tr("This is the sandbox as you left it.");
     const ClusterView& view = m_ensemble.view();
     const auto running = std::ranges::count(view.servers, ServerLife::Up, &ServerView::life);
     if (std::ranges::none_of(view.servers, &ServerView::reachesQuorum))
@@ -94,6 +103,7 @@ void LivePicture::resizeEvent(QResizeEvent*) { showButtons(); }
 
 void LivePicture::advance() {
     constexpr qint64 kLongestFrameMs = 100;
+    if (m_sandbox) return m_frame.stop();
     const SimTime before = m_ensemble.view().now;
     m_ensemble.advance(std::min(m_sinceFrame.restart(), kLongestFrameMs) * 1000);
     QString states = QString::number(m_ensemble.view().leader.value);
@@ -119,11 +129,11 @@ QRectF LivePicture::cardOf(ServerId server) const {
 
 void LivePicture::showButtons() {
     const Theme& theme = m_appearance.theme();
-    for (const ServerView& server : m_ensemble.view().servers) {
+    for (const ServerView& server : view().servers) {
         QToolButton& button = *m_buttons.at(static_cast<std::size_t>(server.id.value - 1));
         const QRectF card = cardOf(server.id);
         const int side = qRound(card.height() * 0.26) * 2;
-        const bool isUp = server.life == ServerLife::Up;
+        const bool isUp = isRunning(server);
         button.setGeometry(qRound(card.right() - side * 1.2), qRound(card.center().y() - side / 2.0), side, side);
         button.setIcon(themedIcon(QStringLiteral("power"), theme, isUp ? Ink::Text : Ink::Surface));
         button.setIconSize(QSize(side, side) * 0.62);
@@ -141,14 +151,16 @@ void LivePicture::showButtons() {
 
 void LivePicture::paintEvent(QPaintEvent*) {
     const Theme& theme = m_appearance.theme();
-    const ClusterView& view = m_ensemble.view();
+    const ClusterView& view = this->view();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(QPen(theme.color(Ink::Line), 2));
     for (const LinkView& link : view.links)
-        if (link.connected) painter.drawLine(cardOf(link.a).center(), cardOf(link.b).center());
+        if (link.connected && areLinked(view, link.a, link.b))
+            painter.drawLine(cardOf(link.a).center(), cardOf(link.b).center());
     painter.setPen(Qt::NoPen);
     for (const PacketView& packet : view.packets) {
+        if (!packet.from.isServer() || !packet.to.isServer()) continue;
         if (packet.departs > view.now || packet.due <= packet.departs) continue;
         const double way =
             static_cast<double>((view.now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us);

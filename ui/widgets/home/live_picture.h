@@ -20,7 +20,10 @@ class LivePicture : public QWidget {
 public:
     explicit LivePicture(const Appearance& appearance);
 
-    const LiveEnsemble& ensemble() const { return m_ensemble; }
+    /// What it shows: its own ensemble, or else the sandbox.
+    const ClusterView& view() const { return m_sandbox ? *m_sandbox : m_ensemble.view(); }
+    /// Shows this moment of the sandbox instead of its own ensemble. nullptr ends that.
+    void showSandbox(std::shared_ptr<const ClusterView> sandbox);
     /// The script that leads to the ensemble's state. The picture goes on with five running servers.
     Script takeEnsemble();
     /// One or two sentences about its state, and what to try.
@@ -31,7 +34,8 @@ public:
 signals:
     /// A server's state or the leader has changed.
     void changed();
-    void powerClicked();
+    /// Only while it shows the sandbox, which it cannot change itself.
+    void powerClicked(zab::ServerId server);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -49,6 +53,7 @@ private:
 
     const Appearance& m_appearance;
     LiveEnsemble m_ensemble;
+    std::shared_ptr<const ClusterView> m_sandbox;
     std::vector<QToolButton*> m_buttons;
     QTimer m_frame, m_attention;
     AnimationTimer m_sinceFrame;

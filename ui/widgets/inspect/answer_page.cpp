@@ -23,6 +23,7 @@ Subject subjectOf(const Selection& selection, const HitTarget& part) {
         case Selection::Kind::Server:
             if (part.kind == HitKind::HeardLamp) return {Kind::Vote, part.server, part.other};
             if (part.kind == HitKind::Tally) return {Kind::Vote, part.server, part.server};
+            if (part.kind == HitKind::Snapshot) return {Kind::Snapshot, selection.server};
             return {part.kind == HitKind::Eureka ? Kind::Eureka : Kind::Server, selection.server};
         case Selection::Kind::Client:
             if (part.kind == HitKind::Answer)
@@ -41,6 +42,20 @@ Subject subjectOf(const Selection& selection, const HitTarget& part) {
             return {.kind = part.kind == HitKind::RecipeArrow ? Kind::Watch : Kind::Waiter,
                     .actor = selection.client,
                     .path = selection.path};
+        default:
+            if (part.kind != HitKind::Availability && part.kind != HitKind::Staleness) return {};
+            return {.kind = part.kind == HitKind::Staleness ? Kind::Staleness : Kind::Availability, .path = part.path};
+    }
+}
+
+/// `server` stands in where the subject names none.
+Selection selectionOfSubject(const Subject& subject, ServerId server) {
+    switch (subject.kind) {
+        case Subject::Kind::Server: return Selection::ofServer(subject.actor.server());
+        case Subject::Kind::Client: return Selection::ofClient(subject.actor.client());
+        case Subject::Kind::Write: return Selection::ofProposal(server, subject.zxid);
+        case Subject::Kind::Znode: return Selection::ofZnode(server, subject.path);
+        case Subject::Kind::Waiter: return Selection::ofRecipePart(subject.actor.client(), subject.path);
         default: return {};
     }
 }
@@ -61,6 +76,10 @@ const CourseLesson* courseLessonBehind(const Answer* answer) {
 AnswerPage::AnswerPage(Shell& shell, QObject* parent)
     : QObject(parent), m_shell(shell), m_explainer(shell.bench.client, shell.bench.feed, this) {
     connect(&m_explainer, &ExplainerClient::outlookArrived, this, &AnswerPage::changed);
+    connect(&m_explainer, &ExplainerClient::decidingActionsArrived, this, [this] {
+        update(!m_answers.empty());
+        emit changed();
+    });
 }
 
 void AnswerPage::setActive(bool isActive) {
@@ -83,6 +102,8 @@ void AnswerPage::update(bool isWanted) {
     const auto chosen = std::ranges::find_if(m_answers, [this](const Answer& one) { return one.question == m_chosen; });
     m_shown = chosen == m_answers.end() ? 0 : static_cast<std::size_t>(chosen - m_answers.begin());
     m_explainer.lookAhead(m_shell.progress().asksLater ? nullptr : shown());
+    if (!m_answers.empty()) m_answers[m_shown] = m_explainer.withDecidingActions(m_subject, m_answers[m_shown]);
+    m_changes = isWanted && m_subject == Subject() ? m_explainer.whatChanged() : std::vector<ChangeLine>();
     highlight();
 }
 
@@ -97,7 +118,10 @@ QString AnswerPage::reasonText() const {
     const Answer* answer = shown();
     if (!answer) return {};
     const Trace& trace = m_shell.bench.feed.trace();
-    QStringList sentences{AnswerWords::of(answer->question, trace)};
+    QStringList sentences;
+    if (!m_changes.empty()) sentences << AnswerWords::changesHeading();
+    for (const ChangeLine& line : m_changes) sentences << AnswerWords::of(line.clause, trace);
+    sentences << AnswerWords::of(answer->question, trace);
     for (const Fact& fact : answer->facts) sentences << AnswerWords::of(fact, trace);
     return paragraphText(sentences);
 }
@@ -106,7 +130,9 @@ QString AnswerPage::html() const {
     const Answer* answer = shown();
     if (!answer) return {};
     const Trace& trace = m_shell.bench.feed.trace();
-    QString page = returnHtml() + paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)), "question");
+    QString page = returnHtml() + changesHtml() +
+                   paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)),
+                                 m_changes.empty() ? "question" : "heading");
     for (const Fact& fact : answer->facts) {
         const QString target = QStringLiteral("goto:%1").arg(fact.event), text = AnswerWords::of(fact, trace);
         page += paragraphHtml(
@@ -116,6 +142,19 @@ QString AnswerPage::html() const {
                       .arg(target, tr("Go to this step").toHtmlEscaped(), sentenceMarkup(text)));
     }
     return page + outlookHtml() + relatedHtml();
+}
+
+QString AnswerPage::changesHtml() const {
+    if (m_changes.empty()) return {};
+    QString page = paragraphHtml(AnswerWords::changesHeading().toHtmlEscaped(), "question");
+    for (std::size_t i = 0; i < m_changes.size(); ++i) {
+        QString line = sentenceMarkup(AnswerWords::of(m_changes[i].clause, m_shell.bench.feed.trace()));
+        if (m_changes[i].subject != Subject())
+            line = QStringLiteral("<a class='plain' href='change:%1'>%2 <nobr class='mark'>%3</nobr></a>")
+                       .arg(QString::number(i), line, tr("Why?").toHtmlEscaped());
+        page += paragraphHtml(line);
+    }
+    return page;
 }
 
 QString AnswerPage::returnHtml() const {
@@ -184,6 +223,10 @@ void AnswerPage::follow(const QUrl& link) {
         m_chosen = m_answers[index].question;
         update(true);
         emit changed();
+    }
+    if (link.scheme() == QLatin1String("change") && index < m_changes.size()) {
+        const ServerId leader = m_shell.bench.feed.view()->leader;
+        m_shell.bench.lens.select(selectionOfSubject(m_changes[index].subject, leader ? leader : ServerId{1}));
     }
     if (link.scheme() == QLatin1String("button") && outlook() && index < outlook()->repairs.size())
         for (const Command& command : std::vector(outlook()->repairs[index].commands))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The upper part of the details drawer: the reason, the forecast, the repairs and the related questions.
+// The upper part of the details drawer: what has changed, the reason, the forecast, the repairs and the related
+// questions.
 #pragma once
 
 #include "engine/runs/document/branch_info.h"
@@ -23,6 +24,8 @@ public:
     void update(bool isWanted);
     /// The engine has not sent the run yet.
     bool isWaiting() const { return !m_explainer.hasRun(); }
+    /// The reason may still be corrected.
+    bool isTrying() const { return m_explainer.seeksDecidingActions(); }
     /// nullptr if there is none.
     const Answer* shown() const { return m_answers.empty() ? nullptr : &m_answers[m_shown]; }
     const std::optional<Outlook>& outlook() const { return m_explainer.outlook(); }
@@ -44,6 +47,7 @@ signals:
 private:
     Subject subject() const;
     void highlight();
+    QString changesHtml() const;
     QString returnHtml() const;
     QString outlookHtml() const;
     QString relatedHtml() const;
@@ -52,7 +56,8 @@ private:
     ExplainerClient m_explainer;
     Subject m_subject;
     std::vector<Answer> m_answers;
-    std::optional<Clause> m_chosen;  ///< a related question that the user has clicked
+    std::vector<ChangeLine> m_changes;  ///< only while nothing is selected
+    std::optional<Clause> m_chosen;     ///< a related question that the user has clicked
     std::size_t m_shown = 0;
     struct Place {
         int branch = 0;

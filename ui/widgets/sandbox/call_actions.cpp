@@ -309,6 +309,7 @@ void CallActions::openEditor(ActorId actor, const Request& request, const std::s
     m_editor = editor;
     connect(editor, &RequestEditor::accepted, this, [this, editor, actor, znode](const Request& chosen) {
         if (!znode.empty()) stayInTree();
+        if (actor.isClient() && isWrite(chosen.op())) m_requests.waitForRivalsOf(actor.client());
         if (!isCreate(chosen.op())) return call(actor, chosen);
         if (editor->creator()) call(editor->creator(), chosen);
         else m_sender.send(RequestPlanner(*m_bench.feed.view(), actor).callByNewClient(chosen));

@@ -67,13 +67,14 @@ QuickActions::QuickActions(Shell& shell, SecondTry& sender, CallActions& calls)
         Qt::QueuedConnection);
 }
 
-// In a challenge, a request by the wrong client costs a move. The sandbox's strip has no room for the name.
 QString QuickActions::withClient(const QString& verb) const {
+    const ClusterView& view = *m_shell.bench.feed.view();
+    if (view.servers.empty() || m_shell.showsReal()) return verb;
+    const ClientId client = RequestPlanner(view, m_calls.selected()).actingClient();
     const std::optional<Attempt>& attempt = m_shell.progress().attempt;
-    if (!attempt || attempt->win || m_shell.bench.feed.view()->servers.empty()) return verb;
-    const RequestPlan plan = RequestPlanner(*m_shell.bench.feed.view(), m_calls.selected()).call({});
-    if (!plan.preparation.front().empty()) return tr("%1 as a new client").arg(verb);
-    return tr("%1 as %2").arg(verb, actorText(std::get<ClientCall>(plan.request).client));
+    if (attempt && !attempt->win && !clientIn(view, client))
+        return tr("%1 as a new client").arg(verb);  // it costs a move
+    return tr("%1 as %2").arg(verb, actorText(client));
 }
 
 void QuickActions::addLockActions() {

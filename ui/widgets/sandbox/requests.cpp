@@ -3,6 +3,7 @@
 
 #include "engine/simulator/verdicts/clauses.h"
 #include "engine/zookeeper/tree/paths.h"
+#include "ui/features/plans/request_plan.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
@@ -55,12 +56,40 @@ Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
         if (notice.kind == Notice::Kind::Refused && m_action == kNoEvent) dismiss();
     });
     connect(&bench.appearance, &Appearance::languageChanged, this, &Requests::follow);
+    connectControls();
+}
+
+void Requests::connectControls() {
+    // The engine has not answered the click yet, so `playing` means that the button said Pause.
+    connect(&m_shell.actions.action("run.play"), &QAction::triggered, this, [this] {
+        stopWaiting();
+        m_waits = m_shell.progress().playing;
+    });
+    for (const char* id : {"run.next", "run.step", "run.back", "run.restart"})
+        connect(&m_shell.actions.action(id), &QAction::triggered, this, &Requests::stopWaiting);
+    connect(&m_shell.bench.client, &LabClient::runOpened, this, &Requests::stopWaiting);
+    connect(&m_shell.bench.feed, &TraceFeed::eventsUndone, this, &Requests::stopWaiting);
+    connect(&m_shell.bench.feed, &TraceFeed::batchArrived, this, [this] {
+        if (m_shell.progress().playing && !m_shell.bench.feed.waits()) stopWaiting();
+    });
+}
+
+void Requests::waitForRivalsOf(ClientId client) {
+    const auto isRival = [client](const ClientView& other) {
+        return other.id != client && other.connected && RequestPlanner::takesCalls(other);
+    };
+    if (!m_shell.progress().playing && std::ranges::any_of(m_shell.bench.feed.view()->clients, isRival)) m_waits = true;
+}
+
+void Requests::stopWaiting() {
+    m_waits = m_hasWaiting = false;
+    m_shell.messages.withdraw("waiting");
 }
 
 void Requests::prepare(const std::vector<Command>& commands) {
     for (const Command& command : commands) m_shell.bench.client.execute(command);
-    // Running traffic must not jump, and a client keeps its requests in order anyway.
-    if (commands.empty() || m_shell.bench.feed.view()->traffic.isOn) return;
+    // Neither running traffic nor a waiting request may jump, and a client keeps its requests in order anyway.
+    if (commands.empty() || m_hasWaiting || m_shell.bench.feed.view()->traffic.isOn) return;
     RunUntil run;
     run.time = msec(150);  // enough for a session and a few writes, and too short for any timeout
     m_shell.bench.client.runAtOnce({0, {}, run});
@@ -71,7 +100,17 @@ void Requests::send(const std::vector<Command>& commands) {
     dismiss();
     for (const Command& command : commands) m_shell.bench.client.execute(command);
     m_request = commands.back();
-    m_plays = wasPaused && m_shell.actions.action("client.plays").isChecked();
+    const bool autoPlays = wasPaused && m_shell.actions.action("client.plays").isChecked();
+    m_plays = autoPlays && !m_waits;
+    if (!autoPlays || !m_waits) return;
+    const QString text = std::exchange(m_hasWaiting, true)
+                             ? tr("The requests wait, and will leave together.")
+                             : tr("The request waits, so that you can have another client race with it.");
+    QAction* play = &m_shell.actions.action("run.play");
+    m_shell.messages.post(
+        {"waiting", text, UserMessage::Level::Hint, UserMessage::Until::NextRequest, {{tr("Play"), [play] {
+                                                                                           play->trigger();
+                                                                                       }}}});
 }
 
 void Requests::dismiss() {

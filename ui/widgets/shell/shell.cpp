@@ -4,6 +4,7 @@
 #include "engine/core/base/phrases.h"
 #include "ui/features/files/whole_file.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QDir>
 #include <QMenuBar>
@@ -20,6 +21,22 @@ std::string WindowState::*fieldOf(PanelSpec::Area area) {
 /// An ensemble that the user has set up has a caption too, but it is no lesson.
 bool isLesson(const BranchInfo& branch) {
     return branch.tells && (branch.id == BranchInfo::kLesson || branch.parent != BranchInfo::kNone || branch.wasLesson);
+}
+
+/// It offers the repairs that fit, and takes room of its own, because the class is looking at the result.
+UserMessage hintAtRest(const Notice& notice, const Workbench& bench, const Progress& progress) {
+    UserMessage hint{"run", placedSentence(notice.text), UserMessage::Level::Hint, UserMessage::Until::NextRequest};
+    hint.takesRoom = true;
+    if (progress.attempt) {
+        hint.text = Shell::tr("Nothing else will change on its own. Make a move, or start over.");
+        return hint;
+    }
+    if (!notice.repairs.empty()) hint.text = Shell::tr("Nothing else will change on its own.");
+    for (const Repair& repair : notice.repairs)
+        hint.offers.push_back({clauseText(repair.label, progress.myIds), [&client = bench.client, repair] {
+                                   for (const Command& command : repair.commands) client.execute(command);
+                               }});
+    return hint;
 }
 
 }  // namespace
@@ -122,16 +139,12 @@ void Shell::followRun() {
 
 void Shell::onNotice(const Notice& notice) {
     using Kind = Notice::Kind;
-    const auto text = [&] {
-        const bool advisesOtherMoves = progress().attempt && notice.text == Phrase(say::onlyPings);
-        return advisesOtherMoves ? tr("Nothing else will change on its own. Make a move, or start over.")
-                                 : placedSentence(notice.text);
-    };
+    const auto text = [&] { return placedSentence(notice.text); };
     if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
         const bool isEnd = notice.text == Phrase(say::lessonIsOver);
         if (isEnd && messages.find("lesson")) return;  // that message says so already
-        const bool isQuiet =
-            isEnd || notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending);
+        if (notice.text == Phrase(say::onlyPings)) return messages.post(hintAtRest(notice, bench, progress()));
+        const bool isQuiet = isEnd || notice.text == Phrase(say::nothingIsPending);
         messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem,
                        isQuiet ? UserMessage::Until::Timeout : UserMessage::Until::NextRequest});
     }

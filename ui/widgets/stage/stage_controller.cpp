@@ -127,12 +127,16 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::ViewLink:
         case HitKind::Toggle:
         case HitKind::Button:
+        case HitKind::Availability:
+        case HitKind::Staleness:
         case HitKind::Stage: return {};
+        case HitKind::Badge: return t.client ? Selection::ofClient(t.client) : Selection();
         case HitKind::Power: return t.client ? Selection::ofClient(t.client) : Selection::ofServer(t.server);
         case HitKind::Server:
         case HitKind::Tally:
         case HitKind::HeardLamp:
         case HitKind::ClientPile:
+        case HitKind::Snapshot:
         case HitKind::Eureka: return Selection::ofServer(t.server);
         case HitKind::Link:
         case HitKind::Scissors: return Selection::ofLink(t.server, t.other);

@@ -55,6 +55,10 @@ void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
         case HitKind::Tally:
         case HitKind::HeardLamp:
         case HitKind::Eureka:
+        case HitKind::Snapshot:
+        case HitKind::Badge:
+        case HitKind::Availability:
+        case HitKind::Staleness:
         case HitKind::Property:
         case HitKind::Variant: return;   // of everybody
         default: break;

@@ -56,7 +56,7 @@ private slots:
         QTest::keyClicks(field<QLineEdit>("title"), "Who is next?");
         use("answer");
         QVERIFY2(text().contains("S2"), qPrintable(text()));
-        clickRow("crash S3");
+        clickRow("S3 crashed");
         QCOMPARE(view().leader, ServerId{3});
         use("question");
         QCOMPARE(text(), "Who will be the leader?");
@@ -92,7 +92,7 @@ private slots:
         demonstrate();
         use("sentence");
         QVERIFY2(text().contains("S2"), qPrintable(text()));
-        clickRow("crash S3");
+        clickRow("S3 crashed");
         clickRow("Caption");
         m_window->client().ask(SeekToTime{sec(3)});
         restWithDraft();
@@ -277,7 +277,7 @@ private:
     void askAboutTheCrash() {
         demonstrate();
         use("answer");
-        clickRow("crash S3");
+        clickRow("S3 crashed");
         use("question");
     }
 

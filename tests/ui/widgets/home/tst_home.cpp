@@ -69,7 +69,6 @@ private slots:
             QCOMPARE(view().servers[i].state, home.servers[i].state);
             QCOMPARE(view().servers[i].phase, home.servers[i].phase);
         }
-        QCOMPARE(running(live()), 5);
     }
 
     void clicksOnHomeCanBeUndoneInTheSandbox() {
@@ -81,25 +80,30 @@ private slots:
         trigger("lesson.0");
         click("home");
         QCOMPARE(message("voting"), QString());
+        QCOMPARE(running(live()), 4);
         click("sandbox.open");
-        clickText("Start over");
+        trigger("run.restart");
         QCOMPARE(running(view()), 5);
         QCOMPARE(view().leader, ServerId{5});
     }
 
-    void anEarlierSandboxIsOneClickAway() {
+    void homeAndTheSandboxShowTheSameEnsemble() {
         playAtFullSpeed();
         click("sandbox.open");
         click("client.add");
+        clickPower(5);
         click("home");
-        click("sandbox.open");
-        QCOMPARE(view().clients.size(), 1U);
-        click("home");
+        QCOMPARE(running(live()), 4);
         click("power1");
-        click("sandbox.open");
-        QVERIFY(view().clients.empty());
-        clickText("Back to previous sandbox");
+        QVERIFY(stage().isVisible());
+        QCOMPARE(running(view()), 3);
         QCOMPARE(view().clients.size(), 1U);
+    }
+
+    void aSandboxComesWithoutTheTour() {
+        click("sandbox.open");
+        click("client.add");
+        for (const BranchInfo& branch : progress().branches) QVERIFY(!branch.tells);
     }
 
     void aQuestionDoesNotTakeThePlaceOfTheSandbox() {
@@ -159,7 +163,7 @@ private slots:
     }
 
 private:
-    const ClusterView& live() const { return part<LivePicture>().ensemble().view(); }
+    const ClusterView& live() const { return part<LivePicture>().view(); }
     static std::ptrdiff_t running(const ClusterView& of) {
         return std::ranges::count(of.servers, ServerLife::Up, &ServerView::life);
     }

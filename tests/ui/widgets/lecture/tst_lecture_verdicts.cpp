@@ -55,7 +55,7 @@ private slots:
         const SimTime deadline = countdownIn(view(), ClientId{1})->deadline;
         click("run.play");
         const QString verdict =
-            "C1's session expired, so its znode under /lock was deleted. C2 was next in line and got /lock.";
+            "C2 was next in line and holds /lock now. C1's session expired, so its znode under /lock was deleted.";
         QCOMPARE(caption(), verdict);
         QVERIFY(view().now > deadline && view().now < deadline + msec(100));
         click("run.back");
@@ -68,7 +68,7 @@ private slots:
         click("lock");
         chooseFromMenu(lockCard(1), "Freeze");
         click("run.play");
-        expectCaption("C2 was next in line and got /lock\\. C1 still thinks that it holds /lock\\.$");
+        expectCaption("^C2 was next in line and holds /lock now\\. .* C1 still thinks that it holds /lock\\.$");
         chooseFromMenu(lockCard(2), "C2 writes to the resource with its token");
         click("run.play");
         expectCaption("^The resource accepted C2's write");
@@ -76,7 +76,7 @@ private slots:
         expectCaption("C1 is frozen, so its request waits until it thaws.");
         chooseFromMenu(lockCard(1), "Thaw");
         click("run.play");
-        expectCaption("^The resource rejected C1's write: token 1:\\d\\d is older than 1:\\d\\d\\.");
+        expectCaption("^The resource rejected C1's write: token 1\\.\\d is older than 1\\.\\d\\.");
     }
 
     void aWriteInTheMinorityIsStuckThenLostThenDiscarded() {
@@ -87,7 +87,7 @@ private slots:
         click("write");
         QCOMPARE(caption(), "Write 1.4 is stuck: it has 2 ACKs and needs 3.");
         click("run.play");
-        expectCaption("^Write 1\\.4 was lost, because S3 won the election without it\\. S3 took over from S5\\.");
+        expectCaption("^Write 1\\.4 was lost, because S3 won the election without it\\. .*S3 took over from S5\\.");
         click("fault.heal");
         click("run.play");
         expectCaption("^S4 and S5 joined S3 and discarded all uncommitted writes, starting with 1\\.4");
@@ -103,8 +103,9 @@ private slots:
         clickPower(5);
         click("run.play");
         expectCaption(
-            QString("^Write 1\\.3 survived, because S%1 had it and won the election\\. S%1 took over from S5\\. "
-                    "Writes stopped for \\d+ ms, and no committed write was lost\\.$")
+            QString(
+                "^Write 1\\.3 survived, because S%1 had it and won the election\\. /a now has the value “value 2”\\. "
+                "S%1 took over from S5\\.$")
                 .arg(view().leader.value));
     }
 

@@ -33,7 +33,7 @@ private slots:
         const SimTime asked = view().now;
         press(Qt::Key_Right);
         QCOMPARE(view().now, asked);
-        QVERIFY2(caption().contains("We crash S5"), qPrintable(caption()));
+        QVERIFY2(caption().contains("S5 crashed"), qPrintable(caption()));
         press(Qt::Key_PageDown);
         QVERIFY(caption().startsWith("The write survived"));
     }
@@ -87,7 +87,7 @@ private slots:
         rest();
         shell().show("overview");
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
-        QVERIFY2(caption().endsWith("S1 switched to S2."), qPrintable(caption()));
+        QVERIFY2(caption().contains(QRegularExpression("S2 is best.* So S1 switched")), qPrintable(caption()));
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
         rest();
         const auto badge = [this] {

@@ -89,7 +89,7 @@ private slots:
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
         const auto* told = details().findChild<QTextBrowser*>();
         const QRegularExpression story(
-            "\\n1\\n.*1\\.2.*We crash S3.*S2",
+            "\\n1\\n.*1\\.2.*S3 crashed.*S2",
             QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
         QTRY_VERIFY2(told->isVisible() && told->toPlainText().contains(story), qPrintable(told->toPlainText()));
         press(Qt::Key_Escape);

@@ -79,14 +79,14 @@ private slots:
         choose(ClientId{2}, "Request lock");
         QCOMPARE(caption(), "C2 is in line for /lock and watches C1's znode. C1 holds the lock /lock.");
         choose(ClientId{1}, "Release lock");
-        QCOMPARE(caption(), "C1 released the lock /lock. C2 was next in line and got /lock.");
+        QCOMPARE(caption(), "C1 released the lock /lock. C2 was next in line and holds /lock now.");
     }
 
     void aWriteConnectsAClientAndOffersToCreate() {
         buildThree();
         choose(ServerId{3}, "Write through S3");
         confirm("/x/y");
-        QCOMPARE(caption(), "S3 told C3 that /x/y does not exist (NONODE).");
+        QCOMPARE(caption(), "C3 got NONODE, because /x/y did not exist on S3.");
         QCOMPARE(message("request"), "That znode does not exist yet.");
         activate();
         press(Qt::Key_Return, Qt::ControlModifier);
@@ -94,12 +94,14 @@ private slots:
         m_window->client().execute(CutLink{ServerId{1}, {}});
         choose(ClientId{2}, "Write");
         confirm();
+        click("run.play");
         QVERIFY2(caption().startsWith("C2 wrote “value 2” to /x/y through S2."), qPrintable(caption()));
         choose(ServerId{1}, "Read from S1");
         confirm();
         QVERIFY2(caption().startsWith("C1 read /x/y from S1: “value 1”. That is stale"), qPrintable(caption()));
         choose(ClientId{1}, "Write");
         confirm();
+        click("run.play");
         QCOMPARE(caption(), "C1's setData request is stuck: S1 cannot reach its leader, S3.");
         click("run.play");
         QVERIFY2(caption().contains("no leader has proposed its write"), qPrintable(caption()));
@@ -136,7 +138,7 @@ private slots:
         atZnode("/t-1-1", "Add a child");
         confirm();
         atZnode("/t-1-1", "Delete");
-        QVERIFY(caption().contains("has children"));
+        QVERIFY(caption().contains("still had children"));
         atZnode("/t-1-1/a", "Watch");
         atZnode("/t-1-1/a", "Delete");
         QCOMPARE(caption(), "C1 deleted /t-1-1/a through S1. C3's watch fired: NodeDeleted.");

@@ -106,7 +106,7 @@ private slots:
         shell().show("locks");
         rest();
         click("release");
-        expectAnswer("C1 released the lock /lock\\. C2 was next in line and got /lock\\.( S\\d took over .*)?");
+        expectAnswer("C1 released the lock /lock\\. C2 was next in line and holds /lock now\\.( S\\d took over .*)?");
         QCOMPARE(holder(), ClientId{2});
     }
 

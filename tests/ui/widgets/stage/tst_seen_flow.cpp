@@ -37,7 +37,7 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 const QMap<QString, QList<QStringList>> kNeeded{
     {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1 ACK, 3 needed.*/app = hello", "^S4.*1.3"}}},
     {"01-largest-id", {{"^S1.*zxid 0.0.*votes for.S1.*1 for S1, 2 needed"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
-    {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^-.*snapshot up to 2.2"}}},
+    {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^S2.*snapshot up to 2.2"}}},
     {"03-round-and-epoch", {{"^-.*Round 2", "^S2.*zxid 1.2", "^S3.*zxid 1.5"}}},
     {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.1.5"}}},
     {"05-majority-of-disks", {{"^-.*S1.*slow disk: 2 s"}, {"^-.*slow disk: 2 s.*slow disk: 2 s"}}},

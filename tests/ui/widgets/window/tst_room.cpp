@@ -299,7 +299,7 @@ void TestRoom::theNumberOfAZnodeIsSeen() {
 void TestRoom::theCaptionIsNotOld() {
     QVERIFY(openScenario("server-list.lab", 5));
     const QString told = caption();
-    QVERIFY2(told.startsWith(QLatin1String("S2 took over from S3.")), qPrintable(told));
+    QVERIFY2(told.contains(QLatin1String("S2 took over from S3.")), qPrintable(told));
     const EventId end = m_window->feed().trace().size();
     // Asked for all at once, as above, or one by one.
     QVERIFY(openScenario("server-list.lab", 0));
