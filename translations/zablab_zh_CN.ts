@@ -398,7 +398,7 @@
     </message>
     <message>
         <source>%1 reads %2 and sets a watch.</source>
-        <translation>%1 读取 %2 并注册监听。</translation>
+        <translation>%1 读取 %2 并设置监听。</translation>
     </message>
     <message>
         <source>%1 reads %2.</source>
@@ -445,18 +445,6 @@
         <translation>每台服务器</translation>
     </message>
     <message>
-        <source>%1 joins the election for %2.</source>
-        <translation>%1 参加选举 %2。</translation>
-    </message>
-    <message>
-        <source>%1 requests the lock on %2.</source>
-        <translation>%1 申请锁 %2。</translation>
-    </message>
-    <message>
-        <source>%1 releases the lock on %2.</source>
-        <translation>%1 释放锁 %2。</translation>
-    </message>
-    <message>
         <source>%1 tries to use the resource protected by the lock on %2.</source>
         <translation>%1 要使用锁 %2 保护的资源。</translation>
     </message>
@@ -466,7 +454,7 @@
     </message>
     <message>
         <source>%1 checks whether %2 exists and sets a watch.</source>
-        <translation>%1 查询 %2 是否存在，并注册监听。</translation>
+        <translation>%1 查询 %2 是否存在，并设置监听。</translation>
     </message>
     <message>
         <source>%1 checks whether %2 exists.</source>
@@ -483,10 +471,6 @@
     <message>
         <source>%1 reads</source>
         <translation>%1 读取</translation>
-    </message>
-    <message>
-        <source>%1 registers as a provider of %2.</source>
-        <translation>%1 注册为 %2 的提供者。</translation>
     </message>
     <message>
         <source>%1&apos;s disk: %2</source>
@@ -506,11 +490,11 @@
     </message>
     <message>
         <source>%1 sends its credentials.</source>
-        <translation>%1 表明身份。</translation>
+        <translation>%1 发送自己的凭据。</translation>
     </message>
     <message>
         <source>%1 asks to set %2 to “%3” if its version is %4.</source>
-        <translation>%1 请求把 %2 设为“%3”，条件是其版本为 %4。</translation>
+        <translation>%1 请求把 %2 改为“%3”，条件是其版本为 %4。</translation>
     </message>
     <message>
         <source>%1 asks to delete %2 if its version is %4.</source>
@@ -682,7 +666,7 @@
     </message>
     <message>
         <source>An injected fault will make %1 fail with %2.</source>
-        <translation>注入的故障将使%1以 %2 失败。</translation>
+        <translation>注入的故障将使%1失败（%2）。</translation>
     </message>
     <message>
         <source>The leader will crash before it commits %1.</source>
@@ -789,7 +773,7 @@
     </message>
     <message>
         <source>The zoo.cfg on %1 was changed. Voters: %2.</source>
-        <translation>%1 上的 zoo.cfg 被修改了。有投票权的服务器：%2。</translation>
+        <translation>%1 上的 zoo.cfg 被修改了。投票者：%2。</translation>
     </message>
     <message>
         <source>%1 was cut off from everyone.</source>
@@ -876,14 +860,6 @@
         <translation>%1 的数据包不再延迟。</translation>
     </message>
     <message>
-        <source>%1 starts using %2.</source>
-        <translation>%1 开始使用 %2。</translation>
-    </message>
-    <message>
-        <source>%1 stops using %2.</source>
-        <translation>%1 不再使用 %2。</translation>
-    </message>
-    <message>
         <source>%1 was placed next to %2.</source>
         <translation>%1 被放到了 %2 旁边。</translation>
     </message>
@@ -905,11 +881,11 @@
     </message>
     <message>
         <source>As the leader, %1 now takes %2 to check each write.</source>
-        <translation>%1 担任 leader 时，现在检查每次写入需要 %2。</translation>
+        <translation>%1 担任 leader 时，现在每检查一次写入需要 %2。</translation>
     </message>
     <message>
         <source>%1 now takes %2 to apply each write.</source>
-        <translation>%1 现在应用每次写入需要 %2。</translation>
+        <translation>%1 现在每应用一次写入需要 %2。</translation>
     </message>
     <message>
         <source>%1 began to refuse new client connections.</source>
@@ -933,7 +909,31 @@
     </message>
     <message>
         <source>%1 went next, ahead of everything else that was due.</source>
-        <translation>%1 被安排先走一步，排在其他所有到期的事件之前。</translation>
+        <translation>%1 被安排优先执行，排在其他所有到期的事件之前。</translation>
+    </message>
+    <message>
+        <source>%1 started using %2.</source>
+        <translation>%1 开始使用 %2。</translation>
+    </message>
+    <message>
+        <source>%1 stopped using %2.</source>
+        <translation>%1 不再使用 %2。</translation>
+    </message>
+    <message>
+        <source>%1 began to register as a provider of %2.</source>
+        <translation>%1 注册为 %2 的提供者。</translation>
+    </message>
+    <message>
+        <source>%1 joined the election for %2.</source>
+        <translation>%1 参加 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 requested the lock on %2.</source>
+        <translation>%1 申请锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 began to release the lock on %2.</source>
+        <translation>%1 释放锁 %2。</translation>
     </message>
 </context>
 <context>
@@ -2626,7 +2626,7 @@
     </message>
     <message>
         <source>Writes require a client, but the script does not connect one.</source>
-        <translation>写操作需要一个客户端，而脚本没有连接任何客户端。</translation>
+        <translation>写入需要一个客户端，而脚本没有连接任何客户端。</translation>
     </message>
     <message>
         <source>There is nothing to heal: no cuts are allowed, and the script does not cut any links.</source>
@@ -6326,7 +6326,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 went down, and then the leader did too. In between, the leader could log writes but not commit them.</source>
-        <translation>%1 先停机，随后 leader 也停机了。在此期间，leader 能把写操作记入日志，但无法提交。</translation>
+        <translation>%1 先停机，随后 leader 也停机了。在此期间，leader 能把写入记入日志，但无法提交。</translation>
     </message>
     <message>
         <source>The leader, %1, crashed or was stopped.</source>
@@ -6354,7 +6354,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Slow disks on %1: an fsync took %2. A server cannot acknowledge a write before its fsync ends, so the leader lost its quorum.</source>
-        <translation>%1 的磁盘很慢：一次 fsync 用了 %2。fsync 结束之前服务器不能确认写操作，所以 leader 失去了过半服务器的支持。</translation>
+        <translation>%1 的磁盘很慢：一次 fsync 用了 %2。fsync 结束之前服务器不能确认写入，所以 leader 失去了过半服务器的支持。</translation>
     </message>
     <message>
         <source>A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.</source>
@@ -6430,7 +6430,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A slow disk on %1: an fsync took %2. Writes wait only if a quorum needs that disk.</source>
-        <translation>%1 的磁盘很慢：一次 fsync 用了 %2。只有需要这块磁盘才能过半时，写操作才会等它。</translation>
+        <translation>%1 的磁盘很慢：一次 fsync 用了 %2。只有需要这块磁盘才能过半时，写入才会等它。</translation>
     </message>
     <message>
         <source>A network fault, a frozen process, and a slow disk look the same. Check the host of %1.</source>
@@ -6686,7 +6686,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Logs do not list writes. Add the data directories to see the transactions and the tree.</source>
-        <translation>日志不记录写操作。加上数据目录才能看到事务和树。</translation>
+        <translation>日志不记录写入。加上数据目录才能看到事务和树。</translation>
     </message>
     <message>
         <source>about %1</source>
@@ -6730,11 +6730,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes stalled for longer: about %1, from %2, when the disks of a quorum began to hang.</source>
-        <translation>写操作停顿得更久：约 %1，从 %2 起，过半服务器的磁盘就开始卡顿。</translation>
+        <translation>写入停顿得更久：约 %1，从 %2 起，过半服务器的磁盘就开始卡顿。</translation>
     </message>
     <message>
         <source>Committed writes and open sessions were lost: at %1, a leader served an epoch that had been used before.</source>
-        <translation>已提交的写操作和未关闭的会话丢失了：%1，leader 使用了一个以前用过的 epoch。</translation>
+        <translation>已提交的写入和未关闭的会话丢失了：%1，leader 使用了一个以前用过的 epoch。</translation>
     </message>
     <message>
         <source>The ensemble dropped transaction %2, which %1 had logged but which was never committed.</source>
@@ -7070,7 +7070,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes stalled for longer: about %1, from %2, when the leader last heard from a quorum.</source>
-        <translation>写操作停顿得更久：约 %1，从 %2 起，leader 就再没有收到过半服务器的消息。</translation>
+        <translation>写入停顿得更久：约 %1，从 %2 起，leader 就再没有收到过半服务器的消息。</translation>
     </message>
     <message>
         <source>The logs have errors or warnings that ZabLab cannot explain. They are quoted below.</source>
@@ -9415,11 +9415,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-1154 fixed: the uncommitted write is removed</source>
-        <translation>ZOOKEEPER-1154 修复后：未提交的写操作被去掉</translation>
+        <translation>ZOOKEEPER-1154 修复后：未提交的写入被去掉</translation>
     </message>
     <message>
         <source>ZOOKEEPER-1154 in 3.3.3: a returning server keeps an uncommitted write</source>
-        <translation>3.3.3 里的 ZOOKEEPER-1154：回来的服务器保留了未提交的写操作</translation>
+        <translation>3.3.3 里的 ZOOKEEPER-1154：回来的服务器保留了未提交的写入</translation>
     </message>
     <message>
         <source>ZOOKEEPER-1277 fixed: a new epoch starts before the counter overflows</source>
@@ -9475,7 +9475,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-4643 in 3.8.4: a committed write is deleted everywhere</source>
-        <translation>3.8.4 里的 ZOOKEEPER-4643：已提交的写操作在所有服务器上被删除</translation>
+        <translation>3.8.4 里的 ZOOKEEPER-4643：已提交的写入在所有服务器上被删除</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4646 fixed: NEWLEADER is acknowledged after the data is on disk</source>
@@ -9515,11 +9515,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-4785 fixed: the committed write survives</source>
-        <translation>ZOOKEEPER-4785 修复后：已提交的写操作保留下来</translation>
+        <translation>ZOOKEEPER-4785 修复后：已提交的写入保留下来</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4785 in 3.9.1: a committed write is lost after two restarts</source>
-        <translation>3.9.1 里的 ZOOKEEPER-4785：两次重启之后，已提交的写操作丢失</translation>
+        <translation>3.9.1 里的 ZOOKEEPER-4785：两次重启之后，已提交的写入丢失</translation>
     </message>
     <message>
         <source>Why votes from an older round are ignored</source>
@@ -9767,7 +9767,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two different writes now share zxid 2.1, so PrefixConsistency and Agreement are violated, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter runs out, and an election starts a new epoch.</source>
-        <translation>2.1 被第二次用出，分给了另一个写操作：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
+        <translation>2.1 被第二次用出，分给了另一个写入：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, S2 and S3 start, and C1 creates the ephemeral znode /alive (transaction 1.2). Then S1 joins.</source>
@@ -10151,7 +10151,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ack-outlives-trunc fixed: a write is committed only after a quorum has it</source>
-        <translation>ack-outlives-trunc 修复后：过半服务器有了写操作，才提交</translation>
+        <translation>ack-outlives-trunc 修复后：过半服务器有了写入，才提交</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
@@ -10179,7 +10179,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ack-outlives-trunc in 3.8.6: a write that is on only one disk is committed and then lost</source>
-        <translation>3.8.6 里的 ack-outlives-trunc：只在一块磁盘上的写操作被提交，然后丢失</translation>
+        <translation>3.8.6 里的 ack-outlives-trunc：只在一块磁盘上的写入被提交，然后丢失</translation>
     </message>
     <message>
         <source>The risk: a write that is on only one disk can be committed and then lost. Next, all servers start, and C1 opens a session (transaction 1.1).</source>
@@ -10199,7 +10199,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>vote-forgets-log fixed: the committed write survives</source>
-        <translation>vote-forgets-log 修复后：已提交的写操作保留下来</translation>
+        <translation>vote-forgets-log 修复后：已提交的写入保留下来</translation>
     </message>
     <message>
         <source>The transaction and the epoch are now on S1&apos;s disk. Next, S3 is cut off before UPTODATE arrives, and S2 comes back with epoch 2 and zxid 2.1. Which epoch and zxid will S1 put in its vote?</source>
@@ -10215,7 +10215,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>vote-forgets-log in 3.8.6: a committed write is deleted everywhere</source>
-        <translation>3.8.6 里的 vote-forgets-log：已提交的写操作在所有服务器上被删除</translation>
+        <translation>3.8.6 里的 vote-forgets-log：已提交的写入在所有服务器上被删除</translation>
     </message>
     <message>
         <source>The risk: a write can be truncated even after it has reached two of three disks and the client has received a reply. Every server has 1.1, and S1 is down. Next, S2 and S3 start, and C1 opens a session (transaction 2.1).</source>
@@ -10231,7 +10231,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-1549 fixed: the uncommitted write doesn&apos;t come back</source>
-        <translation>ZOOKEEPER-1549 修复后：未提交的写操作不再出现</translation>
+        <translation>ZOOKEEPER-1549 修复后：未提交的写入不再出现</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
@@ -10247,7 +10247,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-1549 in 3.8.6: an uncommitted write comes back on one server</source>
-        <translation>3.8.6 里的 ZOOKEEPER-1549：未提交的写操作在一台服务器上重现</translation>
+        <translation>3.8.6 里的 ZOOKEEPER-1549：未提交的写入在一台服务器上重现</translation>
     </message>
     <message>
         <source>The symptom: an uncommitted write reappeared on one server even after it was truncated. S3 was the leader when the power failed, and 1.2 had reached only its own disk. S1 and S2 have just 1.1. Now S1 and S3 start.</source>
@@ -10259,7 +10259,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-2846 fixed: every server has all the committed writes and no others</source>
-        <translation>ZOOKEEPER-2846 修复后：每台服务器都有已提交的写操作，也只有这些</translation>
+        <translation>ZOOKEEPER-2846 修复后：每台服务器都有已提交的写入，也只有这些</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
@@ -10271,7 +10271,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-2846 in 3.8.6: a server gets an uncommitted write and misses a committed one</source>
-        <translation>3.8.6 里的 ZOOKEEPER-2846：一台服务器得到未提交的写操作，却缺少已提交的</translation>
+        <translation>3.8.6 里的 ZOOKEEPER-2846：一台服务器得到未提交的写入，却缺少已提交的</translation>
     </message>
     <message>
         <source>The symptom: a server received a write that was never committed and missed one that was. S3&apos;s log ends with 1.2, which no other server has. S2&apos;s log ends with 2.1. Now S2 and S3 start.</source>
@@ -10319,7 +10319,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-5094 fixed: the committed write is on every server</source>
-        <translation>ZOOKEEPER-5094 修复后：每台服务器都有这个已提交的写操作</translation>
+        <translation>ZOOKEEPER-5094 修复后：每台服务器都有这个已提交的写入</translation>
     </message>
     <message>
         <source>This is the same scenario without the bug. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
@@ -10339,7 +10339,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZOOKEEPER-5094 in 3.8.6: a committed write is missing on one server</source>
-        <translation>3.8.6 里的 ZOOKEEPER-5094：一台服务器缺少已提交的写操作</translation>
+        <translation>3.8.6 里的 ZOOKEEPER-5094：一台服务器缺少已提交的写入</translation>
     </message>
     <message>
         <source>The symptom: a server claimed to have a write that was only in memory, then lost it on restart. After an earlier failure, S1 has 1.2 but not 1.3, while S2 and S3 have 1.3 but not 1.2. Now S2 and S3 start, followed by S1.</source>
@@ -10419,7 +10419,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No. S3 is already the leader, so S2 had to truncate everything that S3 doesn&apos;t have. A committed write has been lost. With db.autocreate=false, S1&apos;s vote would not have counted.</source>
-        <translation>不会：现在由 S3 领导，S2 只得截掉 S3 没有的内容。一个已提交的写操作没有了。若设 db.autocreate=false，S1 的选票就不算数。</translation>
+        <translation>不会：现在由 S3 领导，S2 只得截掉 S3 没有的内容。一个已提交的写入没有了。若设 db.autocreate=false，S1 的选票就不算数。</translation>
     </message>
     <message>
         <source>From three servers to five in one step</source>
@@ -11519,7 +11519,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>On NEWLEADER, S3 logged the pending proposals and cleared its list of them. Then a COMMIT arrived before UPTODATE, and S3 couldn&apos;t find the proposal, so it had to start over. This keeps happening, which violates treesConverge. When will S3 manage to join?</source>
-        <translation>S3 收到了在途的写操作，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
+        <translation>S3 收到了在途的写入，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
     </message>
     <message>
         <source>Yes. S3 mistook the first ACK for the NEWLEADER ACK and ignored it because its zxid was wrong. A quorum is running, but no leader is established, and C1 can&apos;t connect. This violates leaderElected. How long will it last?</source>
@@ -14894,7 +14894,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 read %2 from %3.</source>
-        <translation>%1 在 %3 读取了 %2。</translation>
+        <translation>%1 从 %3 读取了 %2。</translation>
     </message>
     <message>
         <source>%1 sent %2 a notification: %3. The watch was then removed.</source>
@@ -14922,7 +14922,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had not heard from %2 in time, so it decided to expire the session.</source>
-        <translation>%1 太久没有收到 %2 的消息，要结束这个会话。</translation>
+        <translation>%1 没有及时收到 %2 的消息，于是决定让会话过期。</translation>
     </message>
     <message>
         <source>%1 sent %2 a notification: %3.</source>
@@ -14950,7 +14950,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 could not reach any of the instances that %2 listed.</source>
-        <translation>%1 没有连上 %2 列表中的任何实例。</translation>
+        <translation>%2 列出的实例，%1 一个也连不上。</translation>
     </message>
     <message>
         <source>%2 sent %1 the instances of %3: %4.</source>
@@ -14974,7 +14974,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A watch fired, and %1 sent %2 to %3.</source>
-        <translation>Watch 触发：%1 向 %3 发送 %2。</translation>
+        <translation>监听被触发，%1 向 %3 发送了 %2。</translation>
     </message>
     <message>
         <source>%1 applied the end of %2&apos;s session.</source>
@@ -16450,7 +16450,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Every write takes effect at a single instant between its request and its reply, in zxid order.</source>
-        <translation>每个写操作都在调用与应答之间的某一时刻生效，并按 zxid 的顺序。</translation>
+        <translation>每个写入都在调用与应答之间的某一时刻生效，并按 zxid 的顺序。</translation>
     </message>
     <message>
         <source>A session&apos;s requests are answered in the order they were sent.</source>
@@ -16474,7 +16474,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Once a quorum is healthy again, a write is committed within a bounded time.</source>
-        <translation>过半服务器恢复后，写操作会在限定时间内提交。</translation>
+        <translation>过半服务器恢复后，写入会在限定时间内提交。</translation>
     </message>
     <message>
         <source>No client or server treats a session as ended until the leader has expired it or the client has closed it.</source>
@@ -16737,10 +16737,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 对 %2</translation>
     </message>
     <message>
-        <source>token %1</source>
-        <translation>令牌 %1</translation>
-    </message>
-    <message>
         <source>waiting for %1</source>
         <translation>等待 %1</translation>
     </message>
@@ -16853,10 +16849,6 @@ Screenshots: %1, saved in %2</source>
         <translation>但已有更新的令牌：它不再持有</translation>
     </message>
     <message>
-        <source>number %1</source>
-        <translation>编号 %1</translation>
-    </message>
-    <message>
         <source>nobody %1</source>
         <translation>无人%1</translation>
     </message>
@@ -16923,6 +16915,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>but it has no znode</source>
         <translation>但它没有 znode</translation>
+    </message>
+    <message>
+        <source>sequence number %1</source>
+        <translation>编号 %1</translation>
+    </message>
+    <message>
+        <source>fencing token %1</source>
+        <translation>fencing 令牌 %1</translation>
     </message>
 </context>
 <context>
@@ -18732,10 +18732,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 忽略了一张选票，因为发送方的数据丢失了。</translation>
     </message>
     <message>
-        <source>%A sent %1 its vote for %2. %1 is not a voter, so its own vote did not count.</source>
-        <translation>%A 把自己投给 %2 的选票发给了 %1。%1 没有投票权，它的选票不算数。</translation>
-    </message>
-    <message>
         <source>%A did not count %1&apos;s vote for %2, because one of the two is not a voter.</source>
         <translation>%A 没有计入 %1 投给 %2 的选票，因为两者中有一个没有投票权。</translation>
     </message>
@@ -18761,7 +18757,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A counted a quorum of votes for %1, and began a short wait in case a better vote arrives.</source>
-        <translation>%A 统计到 %1 的得票已经过半，于是稍等片刻，看是否还有更好的选票。</translation>
+        <translation>%A 统计到 %1 的票数已够，于是稍作等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>%A got a better vote, for %1, during its final wait, so the election continued.</source>
@@ -18769,11 +18765,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A got a vote for %1 during its final wait, but it was no better than its own.</source>
-        <translation>%A 在最后的等待中收到一张投给 %1 的选票，但它并不比自己的更好。</translation>
+        <translation>%A 在最后的等待中收到一张投给 %1 的选票，但这张选票并不比自己的好。</translation>
     </message>
     <message>
         <source>%A chose %1, because %1 had a quorum of votes and no better vote arrived.</source>
-        <translation>%A 选定了 %1，因为 %1 的得票已经过半，而且没有更好的选票到来。</translation>
+        <translation>%A 选定了 %1，因为 %1 的票数已够，而且没有更好的选票到达。</translation>
     </message>
     <message>
         <source>%A heard from a quorum that %1 was already the leader, so it needed no election.</source>
@@ -18796,18 +18792,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 统计了认定 %1 是 leader 的服务器：已有 %2 台，需要 %3 台。</translation>
     </message>
     <message>
-        <source>%A heard something in time, so its timeout started over.</source>
-        <translation>%A 及时收到了消息，所以超时重新计时。</translation>
-    </message>
-    <message>
-        <source>%A got no vote for %1, so it sent its own again.</source>
-        <translation>%A 已有 %1 没收到选票，于是重发了自己的选票。</translation>
-    </message>
-    <message>
-        <source>%A got no vote for %1 and could not deliver its own, so it tried to reconnect.</source>
-        <translation>%A 已有 %1 没收到选票，自己的选票也没送出去，于是尝试重新连接。</translation>
-    </message>
-    <message>
         <source>%A, an observer, waited a random time before asking who leads.</source>
         <translation>%A 是 observer，它先随机等待一会儿，再询问谁是 leader。</translation>
     </message>
@@ -18825,11 +18809,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A collected the epochs of its voters: %2 so far, %3 needed.</source>
-        <translation>%A 在收集各服务器的 epoch：已有 %2 个，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>%A picked epoch %1, one more than the highest in its quorum.</source>
-        <translation>%A 选定 epoch %1，比过半服务器中最高的 epoch 大 1。</translation>
+        <translation>%A 统计了各投票者报来的 epoch：已有 %2 个，需要 %3 个。</translation>
     </message>
     <message>
         <source>%A accepted epoch %1, and promised to refuse older leaders.</source>
@@ -18837,15 +18817,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A had already accepted epoch %1, so its reply did not count toward the quorum.</source>
-        <translation>%A 之前已经接受过 epoch %1，所以它的应答不计入过半。</translation>
+        <translation>%A 之前已经接受过 epoch %1，所以判断是否过半时，它的应答不算数。</translation>
     </message>
     <message>
         <source>%A refused a leader with epoch %1, because it had already accepted epoch %2.</source>
         <translation>%A 已经接受过 epoch %2，所以拒绝了 epoch 为 %1 的 leader。</translation>
-    </message>
-    <message>
-        <source>%A did not count %1, which had accepted the epoch before.</source>
-        <translation>%1 之前已经接受过这个 epoch，所以 %A 没有把它计入。</translation>
     </message>
     <message>
         <source>%A dropped %1, because %1 had a newer history than the leader.</source>
@@ -18864,10 +18840,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 当选了，但 %1 内没有过半服务器加入，于是它放弃了。</translation>
     </message>
     <message>
-        <source>%A stopped waiting for a quorum after %2, because its voter %1 was LOOKING again.</source>
-        <translation>%A 等了 %2 后不再等待过半，因为投票给它的 %1 又回到了 LOOKING。</translation>
-    </message>
-    <message>
         <source>%A could not join %1 yet, and tried again.</source>
         <translation>%A 暂时还加入不了 %1，于是再试一次。</translation>
     </message>
@@ -18877,7 +18849,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A and its learner were both at zxid %1, so there was nothing to send.</source>
-        <translation>%A 和它的 learner 都在 zxid %1，所以没有什么要发送的。</translation>
+        <translation>%A 和它的 learner 的 zxid 都是 %1，所以没有需要发送的内容。</translation>
     </message>
     <message>
         <source>%A sent a full snapshot, because forceSnapshotSync is set.</source>
@@ -18890,10 +18862,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A sent its learner the writes after %1, up to %2.</source>
         <translation>%A 把 %1 之后直到 %2 的写入发给了 learner。</translation>
-    </message>
-    <message>
-        <source>%A did not have its learner&apos;s write %1, and TRUNC cannot cross epochs, so it sent a snapshot.</source>
-        <translation>%A 没有 learner 的写入 %1，而 TRUNC 不能跨越 epoch，所以它发送了快照。</translation>
     </message>
     <message>
         <source>%A read the writes after %1 from its disk, because they were no longer in memory.</source>
@@ -18957,7 +18925,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s tree was ahead of its log, so %A reloaded it from disk.</source>
-        <translation>%A 的数据树比日志更新，所以它从磁盘重新加载。</translation>
+        <translation>%A 的数据树超前于日志，所以它从磁盘重新加载了数据树。</translation>
     </message>
     <message>
         <source>%A could not go back to %1, because it had no log.</source>
@@ -19000,10 +18968,6 @@ Screenshots: %1, saved in %2</source>
         <translation>写入 %1 的 ACK 已经够了，但 %A 必须先提交 %2。</translation>
     </message>
     <message>
-        <source>%A got the reply to its UPTODATE, which needs no counting.</source>
-        <translation>%A 收到了对 UPTODATE 的应答，这不需要计数。</translation>
-    </message>
-    <message>
         <source>%A ignored a late ACK from %P, because write %1 was already committed.</source>
         <translation>写入 %1 已经提交，所以 %A 忽略了 %P 迟到的 ACK。</translation>
     </message>
@@ -19020,10 +18984,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 得知写入 %1 已经提交。</translation>
     </message>
     <message>
-        <source>%A got COMMIT %1, although it was waiting for that of %2.</source>
-        <translation>%A 在等 %2 的 COMMIT，收到的却是 %1 的。</translation>
-    </message>
-    <message>
         <source>%A got COMMIT %1 without its proposal, and only logged a warning.</source>
         <translation>%A 收到了 COMMIT %1 却没有对应的提议，只记录了一条警告。</translation>
     </message>
@@ -19038,10 +18998,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A ignored a message about write %1, because observers wait for INFORM.</source>
         <translation>%A 忽略了一条关于写入 %1 的消息，因为 observer 只等 INFORM。</translation>
-    </message>
-    <message>
-        <source>%A held a sync request back until write %1 is committed.</source>
-        <translation>%A 暂缓处理 sync 请求，直到写入 %1 提交。</translation>
     </message>
     <message>
         <source>%A replied to a sync request right after its last COMMIT.</source>
@@ -19129,7 +19085,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s zoo.cfg has observers, but fewer than the two voters that they need.</source>
-        <translation>%A 的 zoo.cfg 里有 observer，但有投票权的服务器不足两台。</translation>
+        <translation>%A 的 zoo.cfg 里有 observer，这就至少需要两个投票者，但投票者不够。</translation>
     </message>
     <message>
         <source>%A could not load its data, because the full disk had left an empty log file (ZOOKEEPER-2332).</source>
@@ -19176,14 +19132,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 用自己的数据树（zxid %1）作了应答。</translation>
     </message>
     <message>
-        <source>%A held %1&apos;s read back until %1&apos;s earlier request is done.</source>
-        <translation>%A 暂缓处理 %1 的读请求，直到 %1 之前的请求完成。</translation>
-    </message>
-    <message>
-        <source>%A held %1&apos;s ping back until %1&apos;s earlier request is done.</source>
-        <translation>%A 暂缓处理 %1 的 ping，直到 %1 之前的请求完成。</translation>
-    </message>
-    <message>
         <source>%A runs standalone, so %1&apos;s request had to wait for the disk.</source>
         <translation>%A 以单机模式运行，所以 %1 的请求要等磁盘。</translation>
     </message>
@@ -19198,10 +19146,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A forwarded the request to the leader, %1.</source>
         <translation>%A 把请求转发给了 leader %1。</translation>
-    </message>
-    <message>
-        <source>%A rejected the %1 request with %2. Even so, it got a zxid and was logged.</source>
-        <translation>%A 以 %2 拒绝了 %1 请求。即便如此，它也得到了 zxid 并记入日志。</translation>
     </message>
     <message>
         <source>%A closed the connection, because the request had %1 bytes and jute.maxbuffer allows %2.</source>
@@ -19261,7 +19205,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A closed a client&apos;s connection that had been silent for %2.</source>
-        <translation>%A 关闭了一个已沉默 %2 的客户端连接。</translation>
+        <translation>一个客户端连接已有 %2 没有消息，所以 %A 关闭了它。</translation>
     </message>
     <message>
         <source>%A keeps %1&apos;s credentials for this connection. Only an ACL will check them.</source>
@@ -19269,7 +19213,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A did not know the scheme of %1&apos;s credentials, and closed the connection.</source>
-        <translation>%A 不认识 %1 凭据所用的方案，于是关闭了连接。</translation>
+        <translation>%A 不认识 %1 的凭据所用的 scheme，于是关闭了连接。</translation>
     </message>
     <message>
         <source>%A replied to %1&apos;s exists request without checking the ACL (ZOOKEEPER-2590).</source>
@@ -19277,7 +19221,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A still had no quorum, so it started serving read-only clients.</source>
-        <translation>%A 仍未凑够过半，于是开始为只读客户端提供服务。</translation>
+        <translation>%A 仍凑不够过半服务器，于是开始为只读客户端提供服务。</translation>
     </message>
     <message>
         <source>%A was in read-only mode, so it rejected the %1 request.</source>
@@ -19312,10 +19256,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 断开期间 znode 发生了变化，所以 %A 立即发送了 %2。</translation>
     </message>
     <message>
-        <source>%A did not notify %1, which may not read the znode.</source>
-        <translation>%1 无权读取这个 znode，所以 %A 没有通知它。</translation>
-    </message>
-    <message>
         <source>%A set a persistent watch for %1.</source>
         <translation>%A 为 %1 设置了持久监听。</translation>
     </message>
@@ -19348,24 +19288,16 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 把自己的监听发给了新的服务器。</translation>
     </message>
     <message>
-        <source>%A removed its watchers, and told them with %2.</source>
-        <translation>%A 移除了自己的 Watcher，并用 %2 通知了它们。</translation>
-    </message>
-    <message>
         <source>%A had no such watcher to remove.</source>
         <translation>%A 没有这种 Watcher 可以移除。</translation>
     </message>
     <message>
         <source>%A queued %2 for its watchers, which are now used up.</source>
-        <translation>%A 把 %2 放入队列，等待交给 Watcher；这些 Watcher 就此用掉了。</translation>
+        <translation>%A 把 %2 放入队列，等待交给 Watcher；这些 Watcher 只触发这一次。</translation>
     </message>
     <message>
         <source>%A queued %2 for its persistent watchers, which stay registered.</source>
         <translation>%A 把 %2 放入队列，等待交给持久 Watcher；它们继续有效。</translation>
-    </message>
-    <message>
-        <source>%A queued the change of its connection for all its watchers.</source>
-        <translation>%A 把连接状态的变化放入队列，等待交给所有 Watcher。</translation>
     </message>
     <message>
         <source>%A had no watcher left for %2.</source>
@@ -19457,7 +19389,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A gave up on %T, because its create request failed with %2.</source>
-        <translation>%A 的 create 请求以 %2 失败，于是它放弃了 %T。</translation>
+        <translation>%A 的 create 请求失败了（%2），于是它放弃了 %T。</translation>
     </message>
     <message>
         <source>%A lost its connection, and does not know whether its %2 request for %T went through.</source>
@@ -19534,10 +19466,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A took %T with a znode of its old session, and will not notice when that is deleted.</source>
         <translation>%A 凭旧会话的 znode 取得了 %T，这个 znode 被删除时它不会察觉。</translation>
-    </message>
-    <message>
-        <source>%A has given up on its session, and with it on %T.</source>
-        <translation>%A 放弃了自己的会话，也就放弃了 %T。</translation>
     </message>
     <message>
         <source>%A acquired the read lock on %T, because no writer was ahead of it.</source>
@@ -19712,10 +19640,6 @@ Screenshots: %1, saved in %2</source>
         <translation>TCP 丢弃了一个已经送达过的重复数据包。</translation>
     </message>
     <message>
-        <source>A packet was dropped. TCP cannot skip one, so the connection broke.</source>
-        <translation>一个数据包被丢弃了。TCP 不能跳过数据包，所以连接断了。</translation>
-    </message>
-    <message>
         <source>A vote was lost. It will be sent again when the two servers next connect.</source>
         <translation>一张选票丢失了。两台服务器下次连接时会重发它。</translation>
     </message>
@@ -19749,11 +19673,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka on %A had an outdated registration, and replied with 404 to get the new one.</source>
-        <translation>%A 上的 Eureka 的注册信息已过时，于是应答 404，以便拿到新的。</translation>
+        <translation>%A 上的 Eureka 发现自己的注册信息已过时，于是应答 404，以便拿到新的。</translation>
     </message>
     <message>
         <source>Eureka on %A had a newer registration than its peer, and sent that back.</source>
-        <translation>%A 上的 Eureka 的注册信息比对等节点的新，于是把它发了回去。</translation>
+        <translation>%A 上的 Eureka 发现自己的注册信息比对等节点的新，于是把这份信息发了回去。</translation>
     </message>
     <message>
         <source>Eureka on %A removed an instance that had signed off.</source>
@@ -19785,7 +19709,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka on %A adopted a newer registration from %1.</source>
-        <translation>%A 上的 Eureka 采用了 %1 那份更新的注册信息。</translation>
+        <translation>%A 上的 Eureka 采用了来自 %1 的较新的注册信息。</translation>
     </message>
     <message>
         <source>Eureka on %A evicted an instance whose lease had expired %1 earlier.</source>
@@ -19921,11 +19845,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A proposed to go from %3 to %2 voters. Until that is committed, both configurations need a quorum.</source>
-        <translation>%A 提议把有投票权的服务器从 %3 台改为 %2 台。提交之前，两份配置都要过半。</translation>
+        <translation>%A 提议把投票者从 %3 个改为 %2 个。提交之前，两份配置都要过半。</translation>
     </message>
     <message>
         <source>%A switched to the new configuration (voters: %2, quorum: %3).</source>
-        <translation>%A 启用了新配置（有投票权的服务器：%2，过半需要：%3）。</translation>
+        <translation>%A 启用了新配置（投票者：%2 个，过半需要 %3 个）。</translation>
     </message>
     <message>
         <source>The new configuration gave %A another leader or role, so %A closed its connection.</source>
@@ -19933,11 +19857,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A learned of a newer configuration from a vote, and restarted its election.</source>
-        <translation>%A 从一张选票得知有更新的配置，于是重新开始选举。</translation>
-    </message>
-    <message>
-        <source>%A is no voter in the new configuration, so it named %1 as its successor.</source>
-        <translation>%A 在新配置中没有投票权，于是指定 %1 为继任者。</translation>
+        <translation>%A 从一张选票得知有较新的配置，于是重新开始选举。</translation>
     </message>
     <message>
         <source>%A had already handed over, so it ignored the ACK for %1.</source>
@@ -19952,76 +19872,68 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的配置比 leader 的还新，所以 %A 断开了与它的连接。</translation>
     </message>
     <message>
-        <source>%A counted the ACKs for %1 twice: %3 of %4 needed in this configuration, and %5 of %6 in the other.</source>
-        <translation>%A 分两份统计 %1 的 ACK：当前配置需要 %4 个，已有 %3 个；另一份配置需要 %6 个，已有 %5 个。</translation>
-    </message>
-    <message>
         <source>%A committed write %1, because it had a quorum in both configurations.</source>
         <translation>写入 %1 在两份配置中都已过半，所以 %A 提交了它。</translation>
     </message>
     <message>
         <source>The new configuration would have no quorum (voters connected and up to date: %1, needed: %2).</source>
-        <translation>新配置将无法过半（已连接且已同步的投票服务器：%1，需要：%2）。</translation>
-    </message>
-    <message>
-        <source>With the rule disabled, %A took %1 of %2 voters for a quorum.</source>
-        <translation>规则已被禁用，%A 把 %2 台中的 %1 台当成了过半。</translation>
+        <translation>新配置将无法过半（已连接且已同步的投票者：%1 个，需要 %2 个）。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A preferred %1 to %2 only for its larger id.</source>
-        <translation>规则已被禁用，%A 仅因为 myid 更大就选 %1 而不选 %2。</translation>
+        <translation>规则已关闭，%A 仅因为 myid 更大就选 %1 而不选 %2。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A counted a vote from round %1 in round %2.</source>
-        <translation>规则已被禁用，%A 在第 %2 轮计入了一张第 %1 轮的选票。</translation>
+        <translation>规则已关闭，%A 在第 %2 轮计入了一张第 %1 轮的选票。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A acknowledged write %1 before it was on disk.</source>
-        <translation>规则已被禁用，写入 %1 还没落盘，%A 就确认了它。</translation>
+        <translation>规则已关闭，写入 %1 还没落盘，%A 就确认了它。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A forgot that it had accepted epoch %1.</source>
-        <translation>规则已被禁用，%A 忘了自己接受过 epoch %1。</translation>
+        <translation>规则已关闭，%A 忘了自己接受过 epoch %1。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A let a learner serve at zxid %1 instead of %2.</source>
-        <translation>规则已被禁用，%A 让 learner 停在 zxid %1 而不是 %2 就开始提供服务。</translation>
+        <translation>规则已关闭，%A 让 learner 停在 zxid %1 而不是 %2 就开始提供服务。</translation>
     </message>
     <message>
         <source>With the rule disabled, a learner kept write %1 instead of going back to %2.</source>
-        <translation>规则已被禁用，learner 保留了写入 %1，而没有退回到 %2。</translation>
+        <translation>规则已关闭，learner 保留了写入 %1，而没有退回到 %2。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A committed write %1 before the earlier write %2.</source>
-        <translation>规则已被禁用，%A 先于更早的写入 %2 提交了写入 %1。</translation>
+        <translation>规则已关闭，更早的写入 %2 还没提交，%A 就先提交了写入 %1。</translation>
     </message>
     <message>
         <source>With the rule disabled, a packet overtook an earlier one on the same connection.</source>
-        <translation>规则已被禁用，一个数据包超过了同一连接上更早的数据包。</translation>
+        <translation>规则已关闭，一个数据包超过了同一连接上更早的数据包。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A did not send write %1 to %2, which was still synchronizing.</source>
-        <translation>规则已被禁用，%A 没有把写入 %1 发给还在同步的 %2。</translation>
+        <translation>规则已关闭，%A 没有把写入 %1 发给还在同步的 %2。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A started serving before a quorum had its history.</source>
-        <translation>规则已被禁用，过半服务器还没拿到 %A 的历史，它就开始提供服务了。</translation>
+        <translation>规则已关闭，拿到 %A 历史的服务器还未过半，%A 就开始提供服务了。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A stayed the leader without a quorum.</source>
-        <translation>规则已被禁用，%A 未过半却仍然当着 leader。</translation>
+        <translation>规则已关闭，%A 没有过半支持，却仍然担任 leader。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A accepted a client that had seen zxid %1, although %A was only at %2.</source>
-        <translation>规则已被禁用，%A 只到 %2，却接受了已经见过 zxid %1 的客户端。</translation>
+        <translation>规则已关闭，%A 只到 %2，却接受了已经见过 zxid %1 的客户端。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A ended %1&apos;s session on its own, without a write.</source>
-        <translation>规则已被禁用，%A 没有经过写入就自行结束了 %1 的会话。</translation>
+        <translation>规则已关闭，%A 没有经过写入就自行结束了 %1 的会话。</translation>
     </message>
     <message>
         <source>With the rule disabled, %A applied write %1 before it was committed.</source>
-        <translation>规则已被禁用，写入 %1 还没提交，%A 就应用了它。</translation>
+        <translation>规则已关闭，写入 %1 还没提交，%A 就应用了它。</translation>
     </message>
     <message>
         <source>%A sent only a DIFF, so its learner kept write %1, which the leader does not have (ZOOKEEPER-1154).</source>
@@ -20037,7 +19949,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A&apos;s log still ends at %1, and the writes up to %2 are only in its snapshot (ZOOKEEPER-2846).</source>
-        <translation>%A 的日志仍然止于 %1，直到 %2 的写入只存在于快照中（ZOOKEEPER-2846）。</translation>
+        <translation>%A 的日志仍然止于 %1，此后截至 %2 的写入只存在于快照中（ZOOKEEPER-2846）。</translation>
     </message>
     <message>
         <source>%A will vote with zxid %1, although its log ends at %2 (ZOOKEEPER-5094).</source>
@@ -20072,20 +19984,12 @@ Screenshots: %1, saved in %2</source>
         <translation>leader 的写入还没落盘，%A 就先保存了 epoch %2（ZOOKEEPER-4643）。</translation>
     </message>
     <message>
-        <source>%A stored the leader&apos;s writes after epoch %2, and then acknowledged NEWLEADER.</source>
-        <translation>%A 先保存 epoch %2，再保存 leader 的写入，然后确认了 NEWLEADER。</translation>
-    </message>
-    <message>
         <source>%A acknowledged write %1 before NEWLEADER, so the leader will mix up the two ACKs (ZOOKEEPER-4685).</source>
-        <translation>%A 先于 NEWLEADER 确认了写入 %1，leader 会把这两个 ACK 弄混（ZOOKEEPER-4685）。</translation>
+        <translation>%A 还没确认 NEWLEADER 就先确认了写入 %1，leader 会把这两个 ACK 弄混（ZOOKEEPER-4685）。</translation>
     </message>
     <message>
         <source>%A started serving with its tree only at %2, before it had applied all committed writes (ZOOKEEPER-3023).</source>
         <translation>%A 的数据树只到 %2，还没应用完已提交的写入就开始提供服务（ZOOKEEPER-3023）。</translation>
-    </message>
-    <message>
-        <source>%A&apos;s zxid ran over from %1 to %2, into an epoch that has no leader (ZOOKEEPER-1277).</source>
-        <translation>%A 的 zxid 从 %1 溢出到 %2，进入了一个没有 leader 的 epoch（ZOOKEEPER-1277）。</translation>
     </message>
     <message>
         <source>%A mistook write %1 for NEWLEADER, so no server will apply it (ZOOKEEPER-1277).</source>
@@ -20109,11 +20013,107 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A left the writes up to %2 out of its committedLog (ZOOKEEPER-4925).</source>
-        <translation>%A 没有把直到 %2 的写入加入 committedLog（ZOOKEEPER-4925）。</translation>
+        <translation>%A 没有把截至 %2 的写入加入 committedLog（ZOOKEEPER-4925）。</translation>
     </message>
     <message>
         <source>%A left write %1 out of its committedLog, because it arrived after TRUNC.</source>
         <translation>写入 %1 是在 TRUNC 之后到达的，%A 没有把它加入 committedLog。</translation>
+    </message>
+    <message>
+        <source>%A did not count the vote of %1, which is not a voter, but replied with its own vote for %2.</source>
+        <translation>%A 把自己投给 %2 的选票发给了 %1。%1 没有投票权，它的选票不算数。</translation>
+    </message>
+    <message>
+        <source>%A received a packet in time, so its timeout started over.</source>
+        <translation>%A 及时收到了消息，所以超时重新计时。</translation>
+    </message>
+    <message>
+        <source>%A got no vote within %1, so it sent its own again.</source>
+        <translation>%A 已有 %1 没收到选票，于是重发了自己的选票。</translation>
+    </message>
+    <message>
+        <source>%A got no vote within %1 and could not deliver its own, so it tried to reconnect.</source>
+        <translation>%A 已有 %1 没收到选票，自己的选票也没送出去，于是尝试重新连接。</translation>
+    </message>
+    <message>
+        <source>%A picked epoch %1, one higher than any epoch its quorum had accepted.</source>
+        <translation>%A 选定 epoch %1，比过半服务器中最高的 epoch 大 1。</translation>
+    </message>
+    <message>
+        <source>%A did not count %1, which had already accepted this epoch.</source>
+        <translation>%1 之前已经接受过这个 epoch，所以 %A 没有把它计入。</translation>
+    </message>
+    <message>
+        <source>%A stopped waiting for a quorum after %2, because %1, which had voted for it, was LOOKING again.</source>
+        <translation>%A 等了 %2 后不再等待过半服务器加入，因为投票给它的 %1 又回到了 LOOKING。</translation>
+    </message>
+    <message>
+        <source>%A lacked its learner&apos;s write %1, and its own next write was in another epoch, so it sent a snapshot.</source>
+        <translation>%A 没有 learner 的写入 %1，而它自己的下一个写入属于另一个 epoch，所以发送了快照。</translation>
+    </message>
+    <message>
+        <source>%A did not count this ACK, which is only the reply to UPTODATE.</source>
+        <translation>%A 收到了对 UPTODATE 的应答，这不需要计数。</translation>
+    </message>
+    <message>
+        <source>%A got COMMIT %1, although it expected COMMIT %2.</source>
+        <translation>%A 在等 %2 的 COMMIT，收到的却是 %1 的。</translation>
+    </message>
+    <message>
+        <source>%A is holding a sync request until write %1 is committed.</source>
+        <translation>%A 暂缓处理 sync 请求，直到写入 %1 提交。</translation>
+    </message>
+    <message>
+        <source>%A is holding %1&apos;s read until %1&apos;s earlier request is done.</source>
+        <translation>%A 暂缓处理 %1 的读请求，直到 %1 之前的请求完成。</translation>
+    </message>
+    <message>
+        <source>%A is holding %1&apos;s ping until %1&apos;s earlier request is done.</source>
+        <translation>%A 暂缓处理 %1 的 ping，直到 %1 之前的请求完成。</translation>
+    </message>
+    <message>
+        <source>%A rejected the %1 request with %2. Even so, the request got a zxid and was logged.</source>
+        <translation>%A 拒绝了 %1 请求（%2）。即便如此，该请求仍得到了一个 zxid 并记入日志。</translation>
+    </message>
+    <message>
+        <source>%A did not notify %1, which has no permission to read the znode.</source>
+        <translation>%1 无权读取这个 znode，所以 %A 没有通知它。</translation>
+    </message>
+    <message>
+        <source>%A removed its watchers, and sent them a %2 event.</source>
+        <translation>%A 移除了自己的 Watcher，并用 %2 通知了它们。</translation>
+    </message>
+    <message>
+        <source>%A queued a connection state event for all its watchers.</source>
+        <translation>%A 把连接状态的变化放入队列，等待交给所有 Watcher。</translation>
+    </message>
+    <message>
+        <source>%A has given up on its session, so it has also given up on %T.</source>
+        <translation>%A 放弃了自己的会话，也就放弃了 %T。</translation>
+    </message>
+    <message>
+        <source>A packet was dropped for good. TCP cannot skip one, so the connection broke.</source>
+        <translation>一个数据包被丢弃了。TCP 不能跳过数据包，所以连接断了。</translation>
+    </message>
+    <message>
+        <source>%A is not a voter in the new configuration, so it named %1 as its successor.</source>
+        <translation>%A 在新配置中没有投票权，于是指定 %1 为继任者。</translation>
+    </message>
+    <message>
+        <source>%A counted the ACKs for %1. This configuration: %3 so far, %4 needed. The other: %5 so far, %6 needed.</source>
+        <translation>%A 分两份统计 %1 的 ACK：当前配置需要 %4 个，已有 %3 个；另一份配置需要 %6 个，已有 %5 个。</translation>
+    </message>
+    <message>
+        <source>With the rule disabled, %A treated %1 of %2 voters as a quorum.</source>
+        <translation>规则已关闭，%A 把 %2 个投票者中的 %1 个当成了过半。</translation>
+    </message>
+    <message>
+        <source>%A stored epoch %2 first, then the leader&apos;s writes, and then acknowledged NEWLEADER.</source>
+        <translation>%A 先保存 epoch %2，再保存 leader 的写入，然后确认了 NEWLEADER。</translation>
+    </message>
+    <message>
+        <source>%A&apos;s zxid overflowed from %1 to %2, into an epoch that has no leader (ZOOKEEPER-1277).</source>
+        <translation>%A 的 zxid 从 %1 溢出到 %2，进入了一个没有 leader 的 epoch（ZOOKEEPER-1277）。</translation>
     </message>
 </context>
 <context>
@@ -21790,10 +21790,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 改投 %2。</translation>
     </message>
     <message>
-        <source>%1 compared logs with %2. Nothing is missing, so it sent an empty DIFF.</source>
-        <translation>%1 与 %2 比较了日志。没有缺失，所以发送了空的 DIFF。</translation>
-    </message>
-    <message>
         <source>%1 sent the missing writes to %2 (DIFF).</source>
         <translation>%1 把缺失的写入发给了 %2（DIFF）。</translation>
     </message>
@@ -21803,7 +21799,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 sent a snapshot of its whole tree to %2 (SNAP).</source>
-        <translation>%1 把整棵树的快照发给了 %2（SNAP）。</translation>
+        <translation>%1 把整棵数据树的快照发给了 %2（SNAP）。</translation>
     </message>
     <message>
         <source>%1 caught up with %2 and started serving clients.</source>
@@ -21823,7 +21819,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 heard of round %2, which is newer, and started counting again.</source>
-        <translation>%1 得知了更新的轮次 %2，于是重新计票。</translation>
+        <translation>%1 得知选举已进入第 %2 轮，于是重新计票。</translation>
     </message>
     <message>
         <source>%1 waited for more votes, but none came. Without a quorum, %2 cannot be elected.</source>
@@ -21831,7 +21827,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.</source>
-        <translation>%1 统计到 %2 的票数已够，于是稍作等待，看是否还有更优的选票。</translation>
+        <translation>%1 统计到 %2 的票数已够，于是稍作等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>%1 heard from a quorum that %2 is already the leader, and stopped voting.</source>
@@ -21839,11 +21835,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No better vote arrived, so %1 chose %2 as the leader.</source>
-        <translation>没有更优的选票到达，所以 %1 选定 %2 为 leader。</translation>
-    </message>
-    <message>
-        <source>%1 picked epoch %2, which is higher than any epoch its quorum has accepted.</source>
-        <translation>%1 选定了 epoch %2，它大于支持它的过半服务器接受过的任何 epoch。</translation>
+        <translation>没有更好的选票到达，所以 %1 选定 %2 为 leader。</translation>
     </message>
     <message>
         <source>%1 loaded the snapshot from %2.</source>
@@ -21855,7 +21847,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 received the missing writes, up to %2.</source>
-        <translation>%1 收到了缺失的写入，直到 %2。</translation>
+        <translation>%1 收到了缺失的写入，补到了 %2。</translation>
     </message>
     <message>
         <source>%1 forwarded the request to the leader, %2.</source>
@@ -21863,7 +21855,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 replied to %2 from its own tree, without asking any other server.</source>
-        <translation>%1 用自己的树应答了 %2，没有询问其他服务器。</translation>
+        <translation>%1 用自己的数据树应答了 %2，没有询问其他服务器。</translation>
     </message>
     <message>
         <source>%1 rejected the request. Even so, the request gets a zxid and is logged.</source>
@@ -21911,7 +21903,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 started waiting on %2.</source>
-        <translation>%1 要在 %2 等待。</translation>
+        <translation>%1 开始在 %2 等待。</translation>
     </message>
     <message>
         <source>%1 got CONNECTIONLOSS instead of a reply.</source>
@@ -21930,16 +21922,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 选定了 %2，但 %2 还没准备好当 leader，于是 %1 重新开始寻找。</translation>
     </message>
     <message>
-        <source>Of the votes that %1 has seen, the one for %2 is best: same history, larger id. So %1 switched.</source>
-        <translation>在 %1 见过的选票中，投给 %2 的最好：历史相同，myid 更大。于是 %1 改投。</translation>
-    </message>
-    <message>
-        <source>Of those with the highest epoch and zxid so far, %2 has the largest id, so %1 switched to %2.</source>
-        <translation>在目前 epoch 和 zxid 都最大的服务器中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
-    </message>
-    <message>
         <source>%2&apos;s zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2.</source>
-        <translation>%2 的 zxid %3 标志着它的 epoch 的开始，目前最大，所以 %1 改投 %2。</translation>
+        <translation>%2 的 zxid %3 是其 epoch 的起点，也是目前最大的 zxid，所以 %1 改投 %2。</translation>
     </message>
     <message>
         <source>%2&apos;s zxid, %3, is the highest so far, so %1 switched to %2.</source>
@@ -21952,6 +21936,22 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1&apos;s session ended, and any ephemeral znodes that it owned were deleted.</source>
         <translation>%1 的会话结束了，它拥有的临时节点都被删除。</translation>
+    </message>
+    <message>
+        <source>%1 switched to %2, the best candidate it has seen: same history, larger id.</source>
+        <translation>在 %1 见过的选票中，投给 %2 的最好：历史相同，myid 更大。于是 %1 改投。</translation>
+    </message>
+    <message>
+        <source>%1 switched to %2, which has the largest id among the servers with the newest history so far.</source>
+        <translation>在目前 epoch 和 zxid 都最大的服务器中，%2 的 myid 最大，所以 %1 改投 %2。</translation>
+    </message>
+    <message>
+        <source>%1 compared logs with %2. Nothing was missing, so it sent an empty DIFF.</source>
+        <translation>%1 与 %2 比较了日志。没有缺失，所以发送了空的 DIFF。</translation>
+    </message>
+    <message>
+        <source>%1 picked epoch %2, one higher than any epoch its quorum had accepted.</source>
+        <translation>%1 选定了 epoch %2，比支持它的过半服务器接受过的任何 epoch 都大。</translation>
     </message>
 </context>
 <context>
@@ -22091,7 +22091,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>the write has taken effect, so the retry gets %1</source>
-        <translation>写操作已经生效，所以重试得到 %1</translation>
+        <translation>写入已经生效，所以重试得到 %1</translation>
     </message>
     <message>
         <source>the znode exists, and the program creates another</source>
@@ -22099,7 +22099,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>the write has taken effect, and the program repeats it</source>
-        <translation>写操作已经生效，程序却又执行了一次</translation>
+        <translation>写入已经生效，程序却又执行了一次</translation>
     </message>
     <message>
         <source>the program does not open a new session</source>
@@ -22187,7 +22187,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>the write has taken effect, although the program gets an error</source>
-        <translation>程序得到了错误，但写操作其实已经生效</translation>
+        <translation>程序得到了错误，但写入其实已经生效</translation>
     </message>
     <message>
         <source>its connection breaks right after %1</source>
@@ -22431,7 +22431,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>That is stale: %1 replied from its own tree, which lacked write %2.</source>
-        <translation>这是旧数据：%1 用自己的数据树应答，而其中还没有写入 %2。</translation>
+        <translation>这是旧数据：%1 用自己的数据树应答，而树中还缺少写入 %2。</translation>
     </message>
     <message>
         <source>%1&apos;s %2 request was rejected (%3).</source>
@@ -22443,7 +22443,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 lost its connection before a reply arrived (%2).</source>
-        <translation>%1 在收到应答之前断开了连接（%2）。</translation>
+        <translation>%1 还没收到应答，连接就断了（%2）。</translation>
     </message>
     <message>
         <source>%1 stopped in the middle of its request.</source>
@@ -22475,7 +22475,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 was committed with ACKs from %2.</source>
-        <translation>写入 %1 凭 %2 的 ACK 提交了。</translation>
+        <translation>写入 %1 得到 %2 的 ACK 后提交了。</translation>
     </message>
     <message>
         <source>Write %1 was committed, but %2 got no reply.</source>
@@ -22483,15 +22483,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 survived, because %2 had it and won the election.</source>
-        <translation>写入 %1 保留了下来，因为 %2 有这个写入并且当选了。</translation>
+        <translation>写入 %1 保留了下来，因为 %2 有这次写入并且当选了。</translation>
     </message>
     <message>
         <source>Write %1 survived: it was already committed, and %2 had it.</source>
-        <translation>写入 %1 保留了下来：它已经提交，而且 %2 有这个写入。</translation>
+        <translation>写入 %1 保留了下来：它已经提交，而且 %2 有这次写入。</translation>
     </message>
     <message>
         <source>Write %1 was lost, because %2 won the election without it.</source>
-        <translation>写入 %1 丢失了，因为当选的 %2 没有这个写入。</translation>
+        <translation>写入 %1 丢失了，因为当选的 %2 没有这次写入。</translation>
     </message>
     <message>
         <source>Write %1 is undecided: it survives only if the next leader has it.</source>
@@ -22519,7 +22519,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s sync is stuck behind write %2, which cannot reach a quorum.</source>
-        <translation>%1 的 sync 卡在写入 %2 之后，而这个写入得不到过半确认。</translation>
+        <translation>%1 的 sync 卡在写入 %2 后面，而这次写入得不到过半确认。</translation>
     </message>
     <message>
         <source>%1&apos;s %4 request is stuck: %2 cannot reach its leader, %3.</source>
@@ -22575,7 +22575,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s session expired, so its znode under %2 was deleted.</source>
-        <translation>%1 的会话过期了，所以它在 %2 下的节点被删除。</translation>
+        <translation>%1 的会话过期了，所以它在 %2 下的 znode 被删除。</translation>
     </message>
     <message>
         <source>%1&apos;s session expired, so its %2 ephemeral znodes were deleted.</source>
@@ -22598,16 +22598,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的会话已经结束了。</translation>
     </message>
     <message>
-        <source>%1 holds the lock %2.</source>
-        <translation>%1 持有锁 %2。</translation>
-    </message>
-    <message>
-        <source>%1 won the election at %2.</source>
-        <translation>%1 在 %2 的选举中当选。</translation>
-    </message>
-    <message>
         <source>%1 is in line for %2 and watches %3&apos;s znode.</source>
-        <translation>%1 在排队等待 %2，并监听 %3 的节点。</translation>
+        <translation>%1 在排队等待 %2，并监听 %3 的 znode。</translation>
     </message>
     <message>
         <source>%1 is waiting for a change at %2.</source>
@@ -22620,10 +22612,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 now takes part in %2.</source>
         <translation>%1 已加入 %2。</translation>
-    </message>
-    <message>
-        <source>%1 released the lock %2.</source>
-        <translation>%1 释放了锁 %2。</translation>
     </message>
     <message>
         <source>%1 is done with %2.</source>
@@ -22639,11 +22627,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The resource accepted %1&apos;s write: it has seen no token newer than %2.</source>
-        <translation>资源接受了 %1 的写入：它没有见过比 %2 更新的令牌。</translation>
-    </message>
-    <message>
-        <source>The resource rejected %1&apos;s write: token %2 is older than %3.</source>
-        <translation>资源拒绝了 %1 的写入：令牌 %2 比 %3 旧。</translation>
+        <translation>资源接受了 %1 的写入：它没有见过比 %2 还新的令牌。</translation>
     </message>
     <message>
         <source>The resource accepted %1&apos;s write without checking its token.</source>
@@ -22663,7 +22647,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is the leader, and the ensemble is serving clients.</source>
-        <translation>%1 是 leader，集群已开始为客户端服务。</translation>
+        <translation>%1 是 leader，集群正在为客户端服务。</translation>
     </message>
     <message>
         <source>%1 took over from %2.</source>
@@ -22679,7 +22663,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes stopped for %1 on this slowed network, and no committed write was lost.</source>
-        <translation>在这个放慢的网络上，写入中断了 %1，已提交的写入都没有丢失。</translation>
+        <translation>由于网络被调慢，写入中断了 %1，已提交的写入都没有丢失。</translation>
     </message>
     <message>
         <source>Writes stopped for %1.</source>
@@ -22691,7 +22675,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 still has a quorum (voters: %2 working, %3 needed).</source>
-        <translation>%1 仍然得到过半成员的支持（投票成员：%2 个正常，需要 %3 个）。</translation>
+        <translation>%1 仍有过半支持（投票者：%2 个正常，需要 %3 个）。</translation>
     </message>
     <message>
         <source>%1 remains the leader, because it never lost its quorum.</source>
@@ -22707,19 +22691,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No leader can be elected: only %1 voters are running, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票成员在运行，而需要 %2 个。</translation>
+        <translation>选不出 leader：只有 %1 个投票者在运行，而选举需要 %2 个。</translation>
     </message>
     <message>
         <source>No leader can be elected: only %1 voter is running, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票成员在运行，而需要 %2 个。</translation>
+        <translation>选不出 leader：只有 %1 个投票者在运行，而选举需要 %2 个。</translation>
     </message>
     <message>
         <source>No leader can be elected: the largest side has %1 voters, and a quorum needs %2.</source>
-        <translation>选不出 leader：最大的一侧只有 %1 个投票成员，而需要 %2 个。</translation>
+        <translation>选不出 leader：最大的一侧只有 %1 个投票者，而选举需要 %2 个。</translation>
     </message>
     <message>
         <source>No leader can be elected: the largest side has %1 voter, and a quorum needs %2.</source>
-        <translation>选不出 leader：最大的一侧只有 %1 个投票成员，而需要 %2 个。</translation>
+        <translation>选不出 leader：最大的一侧只有 %1 个投票者，而选举需要 %2 个。</translation>
     </message>
     <message>
         <source>The election keeps failing: the votes go to %1, but %1 cannot reach a quorum.</source>
@@ -22756,14 +22740,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 cannot serve clients with a full disk.</source>
         <translation>%1 的磁盘已满，无法为客户端服务。</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach %2 and serve no clients.</source>
-        <translation>%1 连不上 %2，不为客户端服务。</translation>
-    </message>
-    <message>
-        <source>%1 cannot reach %2 and serves no clients.</source>
-        <translation>%1 连不上 %2，不为客户端服务。</translation>
     </message>
     <message>
         <source>%1 could not join %2.</source>
@@ -22827,7 +22803,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s data watch on %2 did not fire: it ignores that znode&apos;s children.</source>
-        <translation>%1 对 %2 的数据监听没有触发：它不关心该节点的子节点。</translation>
+        <translation>%1 对 %2 的数据监听没有触发：这种监听不关心子节点。</translation>
     </message>
     <message>
         <source>%1 joined %2 without any write to build on, and got a full snapshot.</source>
@@ -22898,16 +22874,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 与 %1 之间的链路被切断了。</translation>
     </message>
     <message>
-        <source>A packet from %1 to %2 was dropped, which broke their connection.</source>
-        <translation>%1 发往 %2 的一个数据包被丢弃，两者的连接因此断开。</translation>
-    </message>
-    <message>
-        <source>%1 cannot tell a lost leader from a slow one, so it waits %2 more before it gives up.</source>
-        <translation>%1 分不清 leader 是失联还是太慢，所以还要再等 %2 才放弃。</translation>
-    </message>
-    <message>
         <source>%1 keeps its role until syncLimit runs out, in %2.</source>
-        <translation>%1 会保持角色，直到 %2 后 syncLimit 到期。</translation>
+        <translation>%1 会保持当前角色，直到 %2 后 syncLimit 到期。</translation>
     </message>
     <message>
         <source>%1 keeps waiting until initLimit runs out, in %2.</source>
@@ -22926,24 +22894,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 还没有察觉。</translation>
     </message>
     <message>
-        <source>Its log and its epoch are still on disk (last zxid: %2), but nothing restarts %1 automatically.</source>
-        <translation>它的日志和 epoch 仍在磁盘上（最新 zxid：%2），但 %1 不会自动重启。</translation>
-    </message>
-    <message>
         <source>%1 has not been started yet.</source>
         <translation>%1 还没有启动过。</translation>
     </message>
     <message>
         <source>As in a long GC pause, %1 keeps its connections open but handles nothing.</source>
         <translation>就像一次很长的 GC 停顿：%1 的连接还开着，但什么也不处理。</translation>
-    </message>
-    <message>
-        <source>%1 started, and every server begins by looking for a leader.</source>
-        <translation>%1 启动了，而每台服务器启动后都先寻找 leader。</translation>
-    </message>
-    <message>
-        <source>%1 came back after being down, and every server begins by looking for a leader.</source>
-        <translation>%1 停机后重新启动，而每台服务器启动后都先寻找 leader。</translation>
     </message>
     <message>
         <source>%1&apos;s connection to its leader, %2, closed.</source>
@@ -22955,7 +22911,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 stepped down as the leader, because it had lost its quorum (voters: %2 left, %3 needed).</source>
-        <translation>%1 因为不再过半而退位（投票成员：剩 %2 个，需要 %3 个）。</translation>
+        <translation>%1 因为失去过半支持而退位（投票者：剩 %2 个，需要 %3 个）。</translation>
     </message>
     <message>
         <source>%1 is an observer: it does not vote, sends no ACKs, and cannot be elected.</source>
@@ -22975,7 +22931,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 can join only after a quorum has told it that %2 is the leader.</source>
-        <translation>要有过半服务器告诉 %1 leader 是 %2，它才能加入。</translation>
+        <translation>%1 要先从过半服务器得知 %2 是 leader，才能加入。</translation>
     </message>
     <message>
         <source>%1 is counting votes for %2: %3 so far, %4 needed.</source>
@@ -22983,7 +22939,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has counted a quorum of votes for %2, and is waiting briefly in case a better vote arrives.</source>
-        <translation>%1 统计到 %2 的选票已够，正在短暂等待，看是否还有更好的选票。</translation>
+        <translation>%1 统计到 %2 的票数已够，正在短暂等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>%1 won the election, but must first learn the epochs of a quorum: %2 so far, %3 needed.</source>
@@ -23007,11 +22963,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Of the servers that took part in the election, %1 had the highest epoch: %3 against %2&apos;s %4.</source>
-        <translation>在参加选举的服务器中，%1 的 epoch 最大：它是 %3，而 %2 是 %4。</translation>
+        <translation>在参加选举的服务器中，%1 的 epoch 最大：它的是 %3，而 %2 的是 %4。</translation>
     </message>
     <message>
         <source>Of the servers that took part in the election, %1 had the newest history: zxid %3 against %2&apos;s %4.</source>
-        <translation>在参加选举的服务器中，%1 的历史最新：它的 zxid 是 %3，而 %2 是 %4。</translation>
+        <translation>在参加选举的服务器中，%1 的历史最新：它的 zxid 是 %3，而 %2 的是 %4。</translation>
     </message>
     <message>
         <source>In the election, %2 tied for the newest history (zxid %3), and %1 has the largest id among them.</source>
@@ -23023,7 +22979,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In the election, %1 ranked above %2 because its zxid was newer: %3 against %4.</source>
-        <translation>选举时，%1 排在 %2 之前，因为它的 zxid 更新：%3 对 %4。</translation>
+        <translation>选举时，%1 排在 %2 之前，因为它的 zxid 较新：%3 对 %4。</translation>
     </message>
     <message>
         <source>In the election, %1 and %2 had the same epoch and zxid (%3), so the larger id ranked higher.</source>
@@ -23034,12 +22990,8 @@ Screenshots: %1, saved in %2</source>
         <translation>已有过半服务器在跟随 %2，所以 %1 直接加入，没有重新选举。</translation>
     </message>
     <message>
-        <source>No larger id displaces a leader that has a quorum.</source>
-        <translation>只要 leader 仍然过半，myid 更大的服务器也取代不了它。</translation>
-    </message>
-    <message>
         <source>Every voter starts a round by voting for itself, and %1 had seen no better vote.</source>
-        <translation>每个投票成员在一轮开始时都先投给自己，而 %1 当时还没见过更好的选票。</translation>
+        <translation>每个投票者在一轮开始时都先投给自己，而 %1 当时还没见过更好的选票。</translation>
     </message>
     <message>
         <source>%1 was no longer LOOKING, so it only reported the leader that it had chosen, %2.</source>
@@ -23051,7 +23003,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 stopped recording votes once it had a quorum.</source>
-        <translation>选票已够之后，%1 就不再记录选票了。</translation>
+        <translation>票数已够之后，%1 就不再记录选票了。</translation>
     </message>
     <message>
         <source>%1 and %2 were both at zxid %3, so there was nothing to send.</source>
@@ -23059,63 +23011,43 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 already had %2&apos;s last write, %3, so the DIFF was empty.</source>
-        <translation>%1 已经有 %2 的最后一个写操作 %3，所以 DIFF 是空的。</translation>
+        <translation>%1 已经有 %2 的最后一次写入 %3，所以 DIFF 是空的。</translation>
     </message>
     <message>
         <source>%1&apos;s last write was %3, which %2 had too, so only the writes after it were needed, up to %4.</source>
-        <translation>%1 的最后一个写操作是 %3，%2 也有它，所以只需发送其后直到 %4 的写操作。</translation>
+        <translation>%1 的最后一次写入是 %3，%2 也有它，所以只需发送其后直到 %4 的写入。</translation>
     </message>
     <message>
         <source>%1&apos;s last write was %3, which is not in %2&apos;s history, so %1 had to go back to %4.</source>
-        <translation>%1 的最后一个写操作是 %3，它不在 %2 的历史中，所以 %1 必须回退到 %4。</translation>
+        <translation>%1 的最后一次写入是 %3，它不在 %2 的历史中，所以 %1 必须退回到 %4。</translation>
     </message>
     <message>
         <source>%1&apos;s last write, %3, is not in %2&apos;s history, and TRUNC is not used when the leader&apos;s next write (%4) is in another epoch.</source>
-        <translation>%1 的最后一个写操作 %3 不在 %2 的历史中，而 leader 的下一个写操作（%4）属于另一个 epoch，这种情况不使用 TRUNC。</translation>
-    </message>
-    <message>
-        <source>%1 was at zxid %3, but the writes that %2 kept in memory started at %4, and its log on disk could not be used for the gap.</source>
-        <translation>%1 的 zxid 是 %3，但 %2 内存中保留的写操作从 %4 开始，磁盘上的日志也无法用来补上缺口。</translation>
-    </message>
-    <message>
-        <source>%1 was at zxid %3, and %2 had no run of writes that continues from there, so it sent its whole tree.</source>
-        <translation>%1 的 zxid 是 %3，%2 没有能从那里接续的写操作，所以发送了整棵树。</translation>
+        <translation>%1 的最后一次写入 %3 不在 %2 的历史中，而 leader 的下一次写入（%4）属于另一个 epoch，这种情况不使用 TRUNC。</translation>
     </message>
     <message>
         <source>Write %1 is %2&apos;s %3 request for %4.</source>
-        <translation>写操作 %1 是 %2 对 %4 的 %3 请求。</translation>
+        <translation>写入 %1 是 %2 对 %4 的 %3 请求。</translation>
     </message>
     <message>
         <source>Write %1 opens %2&apos;s session.</source>
-        <translation>写操作 %1 建立 %2 的会话。</translation>
+        <translation>写入 %1 建立 %2 的会话。</translation>
     </message>
     <message>
         <source>Write %1 ends %2&apos;s session, and deletes any ephemeral znodes that it owned.</source>
-        <translation>写操作 %1 结束 %2 的会话，并删除该会话拥有的临时节点。</translation>
+        <translation>写入 %1 结束 %2 的会话，并删除该会话拥有的临时节点。</translation>
     </message>
     <message>
         <source>Write %1 records that a request from %2 failed (%3), so it changes nothing.</source>
-        <translation>写操作 %1 记录 %2 的一个请求失败了（%3），所以它不改变任何内容。</translation>
+        <translation>写入 %1 记录 %2 的一个请求失败了（%3），所以它不改变任何内容。</translation>
     </message>
     <message>
         <source>Write %2 was committed once %1 had acknowledged it: %3 of %4 voters are a quorum.</source>
-        <translation>%1 确认之后，写操作 %2 就提交了：%4 个投票成员中有 %3 个就已够。</translation>
-    </message>
-    <message>
-        <source>A new leader commits everything in its log, even if the old leader had not.</source>
-        <translation>新 leader 会提交自己日志中的全部内容，即使旧 leader 还没提交。</translation>
-    </message>
-    <message>
-        <source>Write %2 needs %3 ACKs, and has them only from %1.</source>
-        <translation>写操作 %2 需要 %3 个 ACK，目前只有 %1 的。</translation>
+        <translation>%1 确认之后，写入 %2 就提交了：%4 个投票者中有 %3 个确认，ACK 已够。</translation>
     </message>
     <message>
         <source>Write %1 has no ACK yet, not even the leader&apos;s own (needed: %2).</source>
-        <translation>写操作 %1 还没有任何 ACK，连 leader 自己的也没有（需要 %2 个）。</translation>
-    </message>
-    <message>
-        <source>Write %1 has enough ACKs, but writes commit in order, and %2 is still open.</source>
-        <translation>写操作 %1 的 ACK 已够，但写操作按顺序提交，而 %2 还没完成。</translation>
+        <translation>写入 %1 还没有任何 ACK，连 leader 自己的也没有（需要 %2 个）。</translation>
     </message>
     <message>
         <source>%1 are not following %2.</source>
@@ -23130,10 +23062,6 @@ Screenshots: %1, saved in %2</source>
         <translation>PROPOSAL %2 还没有到达 %1。</translation>
     </message>
     <message>
-        <source>%1 may acknowledge it only after the fsync, which has not finished.</source>
-        <translation>%1 要等 fsync 之后才能确认它，而 fsync 还没完成。</translation>
-    </message>
-    <message>
         <source>The ACKs from %1 are in flight.</source>
         <translation>来自 %1 的 ACK 还在传输中。</translation>
     </message>
@@ -23143,31 +23071,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %1 had a quorum without %2, and a leader never waits for the rest.</source>
-        <translation>写操作 %1 不算 %2 就已够，而 leader 从不等待其余的服务器。</translation>
+        <translation>即使不算 %2，写入 %1 的 ACK 也已够，而 leader 从不等待其余的服务器。</translation>
     </message>
     <message>
         <source>%2 never committed write %1.</source>
-        <translation>%2 从未提交写操作 %1。</translation>
+        <translation>%2 从未提交写入 %1。</translation>
     </message>
     <message>
         <source>%1 have it on disk.</source>
-        <translation>%1 的磁盘上有它。</translation>
+        <translation>%1 的磁盘上有这次写入。</translation>
     </message>
     <message>
         <source>%1 has it on disk.</source>
-        <translation>%1 的磁盘上有它。</translation>
+        <translation>%1 的磁盘上有这次写入。</translation>
     </message>
     <message>
         <source>No server has write %1 on disk.</source>
-        <translation>没有任何服务器的磁盘上有写操作 %1。</translation>
+        <translation>没有任何服务器的磁盘上有写入 %1。</translation>
     </message>
     <message>
         <source>%1 keep it until they next synchronize with a leader.</source>
-        <translation>%1 会保留它，直到下次与 leader 同步。</translation>
+        <translation>%1 会保留这次写入，直到下次与 leader 同步。</translation>
     </message>
     <message>
         <source>%1 keeps it until it next synchronizes with a leader.</source>
-        <translation>%1 会保留它，直到下次与 leader 同步。</translation>
+        <translation>%1 会保留这次写入，直到下次与 leader 同步。</translation>
     </message>
     <message>
         <source>%1 is not serving under a leader, so it gets no new writes.</source>
@@ -23178,28 +23106,24 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 还没有加入新 leader %2。</translation>
     </message>
     <message>
-        <source>The leader&apos;s word that write %2 is committed has not reached %1 yet.</source>
-        <translation>写操作 %2 已提交的消息还没有从 leader 到达 %1。</translation>
-    </message>
-    <message>
         <source>%1 knows that write %2 is committed, but is still working through its queue.</source>
-        <translation>%1 已知道写操作 %2 提交了，但还在处理自己的队列。</translation>
+        <translation>%1 已知道写入 %2 提交了，但还在处理自己的队列。</translation>
     </message>
     <message>
         <source>No write has changed the data of %1, which ZooKeeper creates itself.</source>
-        <translation>%1 由 ZooKeeper 自己创建，没有写操作改变过它的数据。</translation>
+        <translation>%1 由 ZooKeeper 自己创建，它的数据从未被任何写入改变过。</translation>
     </message>
     <message>
         <source>Write %3 is the last change to %2 that %1 has applied.</source>
-        <translation>写操作 %3 是 %1 已应用的对 %2 的最后一次修改。</translation>
+        <translation>在 %1 已应用的写入中，最后修改 %2 的是 %3。</translation>
     </message>
     <message>
         <source>%1 loaded write %2 from its own log, but that write is not committed.</source>
-        <translation>%1 从自己的日志中加载了写操作 %2，但这个写操作没有提交。</translation>
+        <translation>%1 从自己的日志中加载了写入 %2，但这次写入没有提交。</translation>
     </message>
     <message>
         <source>%1 has not applied write %3, which changed %2.</source>
-        <translation>%1 还没有应用修改了 %2 的写操作 %3。</translation>
+        <translation>写入 %3 修改了 %2，但 %1 还没有应用这次写入。</translation>
     </message>
     <message>
         <source>%1 is persistent, so it stays until a client deletes it.</source>
@@ -23207,7 +23131,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is ephemeral, and lasts as long as %2&apos;s session.</source>
-        <translation>%1 是临时节点，与 %2 的会话同时存在。</translation>
+        <translation>%1 是临时节点，会一直保留到 %2 的会话结束。</translation>
     </message>
     <message>
         <source>%1 belongs to an earlier session of %2, and stays until that session expires.</source>
@@ -23215,19 +23139,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %2 deleted %1.</source>
-        <translation>写操作 %2 删除了 %1。</translation>
+        <translation>写入 %2 删除了 %1。</translation>
     </message>
     <message>
         <source>No committed write has created %1.</source>
-        <translation>没有任何已提交的写操作创建过 %1。</translation>
+        <translation>没有任何已提交的写入创建过 %1。</translation>
     </message>
     <message>
         <source>%1&apos;s request to create it ended with %2.</source>
-        <translation>%1 创建它的请求以 %2 告终。</translation>
+        <translation>%1 曾请求创建它，但得到了 %2。</translation>
     </message>
     <message>
         <source>Write %3 fired %1&apos;s watch on %2 (%4).</source>
-        <translation>写操作 %3 触发了 %1 对 %2 的监听（%4）。</translation>
+        <translation>写入 %3 触发了 %1 对 %2 的监听（%4）。</translation>
     </message>
     <message>
         <source>The notification carries no data, and %1 must set the watch again to hear of the next change.</source>
@@ -23235,7 +23159,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 had not set it again when write %3 changed %2.</source>
-        <translation>写操作 %3 修改 %2 时，%1 还没有重新设置监听。</translation>
+        <translation>写入 %3 修改 %2 时，%1 还没有重新设置监听。</translation>
     </message>
     <message>
         <source>%1 has no watch on %2, and ZooKeeper notifies only clients that have one.</source>
@@ -23256,10 +23180,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%2 has sent the notification, but %1 has not received it yet.</source>
         <translation>%2 已发出通知，但 %1 还没有收到。</translation>
-    </message>
-    <message>
-        <source>A watch lives on a connection, so %1 hears nothing until it reconnects and sets the watch again.</source>
-        <translation>监听依附于连接，所以 %1 要等到重新连接并再次设置监听后才会收到通知。</translation>
     </message>
     <message>
         <source>%1 has not tried to connect yet.</source>
@@ -23287,7 +23207,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 could not finish %1&apos;s request, and pings wait behind it, so %1 gave up after %3 of silence.</source>
-        <translation>%2 无法完成 %1 的请求，而 ping 排在它后面，所以 %1 在 %3 没有消息后放弃了。</translation>
+        <translation>%2 无法完成 %1 的请求，而 ping 排在这个请求后面，所以 %1 等了 %3 仍没有消息，就放弃了。</translation>
     </message>
     <message>
         <source>%2 closed %1&apos;s connection, because a server without a working leader serves no clients.</source>
@@ -23311,23 +23231,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Each request or ping from %1 restarts its session timeout of %2.</source>
-        <translation>%1 的每个请求或 ping 都会让它 %2 的会话超时重新计时。</translation>
-    </message>
-    <message>
-        <source>The leader cannot tell a lost client from a slow one, so it waits for %1&apos;s session timeout of %2.</source>
-        <translation>leader 分不清客户端是失联还是太慢，所以要等满 %1 的会话超时 %2。</translation>
+        <translation>%1 的每个请求或 ping 都会让它的会话超时（%2）重新计时。</translation>
     </message>
     <message>
         <source>%1 gave every session a full timeout again when it became the leader.</source>
         <translation>%1 成为 leader 时，让每个会话的超时都重新计时。</translation>
     </message>
     <message>
-        <source>The leader, %2, heard nothing of %1 for its session timeout of %3, so it expired the session.</source>
-        <translation>leader %2 在会话超时 %3 内没有得到 %1 的任何消息，于是让会话过期。</translation>
-    </message>
-    <message>
         <source>%2 has decided to end %1&apos;s session, but that is a write too, and it is not committed yet.</source>
-        <translation>%2 已决定结束 %1 的会话，但这也是一个写操作，而且还没有提交。</translation>
+        <translation>%2 已决定结束 %1 的会话，但这也是一次写入，而且还没有提交。</translation>
     </message>
     <message>
         <source>%1 does not know yet, because no server has been able to tell it.</source>
@@ -23363,23 +23275,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 replied after it had applied write %2 itself.</source>
-        <translation>%1 在自己应用写操作 %2 之后才应答。</translation>
+        <translation>%1 在自己应用写入 %2 之后才应答。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree, at zxid %2, without asking any other server.</source>
-        <translation>%1 根据自己的树（zxid %2）应答，没有询问其他服务器。</translation>
+        <translation>%1 用自己的数据树（zxid %2）应答，没有询问其他服务器。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree, which lacked the committed write %2.</source>
-        <translation>%1 根据自己的树应答，而树中缺少已提交的写操作 %2。</translation>
+        <translation>%1 用自己的数据树应答，而树中缺少已提交的写入 %2。</translation>
     </message>
     <message>
         <source>Write %2 was committed a moment before %1 heard of it, and reads do not wait for that.</source>
-        <translation>写操作 %2 提交后，%1 稍晚才得知，而读请求不会等待。</translation>
+        <translation>写入 %2 提交后，%1 稍晚才得知，而读请求不会等待。</translation>
     </message>
     <message>
         <source>Write %2 has changed %1 since then.</source>
-        <translation>此后，写操作 %2 又修改了 %1。</translation>
+        <translation>此后，写入 %2 又修改了 %1。</translation>
     </message>
     <message>
         <source>%1&apos;s znode has the lowest sequence number under %2, which is %3.</source>
@@ -23395,11 +23307,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No znode is in %1&apos;s way at %2, but %1 has not found that out yet.</source>
-        <translation>在 %2，已没有 znode 挡在 %1 前面，但 %1 还没有发现。</translation>
+        <translation>%2 下已没有 znode 挡在 %1 前面，但 %1 还没有发现。</translation>
     </message>
     <message>
         <source>%1 does not know of a znode of its own under %2 yet.</source>
-        <translation>%1 还不知道自己在 %2 下有 znode。</translation>
+        <translation>%1 还不知道 %2 下有没有自己的 znode。</translation>
     </message>
     <message>
         <source>%1&apos;s znode under %2 has been deleted.</source>
@@ -23419,7 +23331,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 leads %2, so this link carries the writes and the pings between them.</source>
-        <translation>%1 是 %2 的 leader，所以这条链路传输两者之间的写操作和 ping。</translation>
+        <translation>%1 是 %2 的 leader，所以这条链路传输两者之间的写入和 ping。</translation>
     </message>
     <message>
         <source>%1 has chosen %2 as its leader, and expects to hear from it over this link.</source>
@@ -23442,28 +23354,16 @@ Screenshots: %1, saved in %2</source>
         <translation>leader 宣布自己的 epoch，让 learner 从此拒绝更旧的 leader。</translation>
     </message>
     <message>
-        <source>The learner replies to the leader&apos;s epoch with its last zxid, so that the leader can see what it lacks.</source>
-        <translation>learner 用自己的最新 zxid 应答 leader 的 epoch，让 leader 知道它缺少什么。</translation>
-    </message>
-    <message>
         <source>NEWLEADER marks the end of the leader&apos;s history, which the learner must store before it acknowledges.</source>
         <translation>NEWLEADER 标志着 leader 历史的末尾，learner 必须先存下这些历史再确认。</translation>
-    </message>
-    <message>
-        <source>This ACK replies to the leader&apos;s history, not to a single write.</source>
-        <translation>这个 ACK 应答的是 leader 的历史，而不是某一个写操作。</translation>
     </message>
     <message>
         <source>A quorum has the leader&apos;s history, so UPTODATE lets this learner serve clients.</source>
         <translation>过半服务器已有 leader 的历史，所以 UPTODATE 允许这个 learner 为客户端服务。</translation>
     </message>
     <message>
-        <source>Only the leader orders writes and syncs, so other servers forward them.</source>
-        <translation>只有 leader 能给写请求和 sync 排序，所以其他服务器要转发它们。</translation>
-    </message>
-    <message>
         <source>The leader sends each write to every follower, because a quorum must log it before it counts.</source>
-        <translation>leader 把每个写操作发给所有 follower，因为要有过半服务器写入日志它才算数。</translation>
+        <translation>leader 把每次写入都发给所有 follower，因为要有过半服务器把它记入日志，它才算数。</translation>
     </message>
     <message>
         <source>A follower acknowledges a proposal once it is on disk.</source>
@@ -23471,7 +23371,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The write is committed, so the leader tells its learners to apply it.</source>
-        <translation>写操作已提交，所以 leader 通知各 learner 应用它。</translation>
+        <translation>写入已提交，所以 leader 通知各 learner 应用它。</translation>
     </message>
     <message>
         <source>The leader pings each learner twice per tick, and the reply lists the sessions that were active there.</source>
@@ -23542,10 +23442,6 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么 %1 停机了？</translation>
     </message>
     <message>
-        <source>Why does %1 do nothing?</source>
-        <translation>为什么 %1 什么也不做？</translation>
-    </message>
-    <message>
         <source>Why isn&apos;t %1 the leader?</source>
         <translation>为什么 %1 不是 leader？</translation>
     </message>
@@ -23575,23 +23471,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why is write %1 committed?</source>
-        <translation>为什么写操作 %1 已提交？</translation>
+        <translation>为什么写入 %1 已提交？</translation>
     </message>
     <message>
         <source>Why isn&apos;t write %1 committed?</source>
-        <translation>为什么写操作 %1 没有提交？</translation>
+        <translation>为什么写入 %1 没有提交？</translation>
     </message>
     <message>
         <source>Why was write %1 lost?</source>
-        <translation>为什么写操作 %1 丢失了？</translation>
+        <translation>为什么写入 %1 丢失了？</translation>
     </message>
     <message>
         <source>Why was no ACK from %1 counted for write %2?</source>
-        <translation>为什么写操作 %2 没有计入 %1 的 ACK？</translation>
+        <translation>为什么写入 %2 没有计入 %1 的 ACK？</translation>
     </message>
     <message>
         <source>Why hasn&apos;t %1 applied write %2?</source>
-        <translation>为什么 %1 还没有应用写操作 %2？</translation>
+        <translation>为什么 %1 还没有应用写入 %2？</translation>
     </message>
     <message>
         <source>Why does %2 look like this on %1?</source>
@@ -23659,11 +23555,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Why is it %1&apos;s turn at %2?</source>
-        <translation>为什么在 %2 轮到了 %1？</translation>
+        <translation>为什么 %2 的队伍轮到了 %1？</translation>
     </message>
     <message>
         <source>Why isn&apos;t it %1&apos;s turn at %2?</source>
-        <translation>为什么在 %2 还没轮到 %1？</translation>
+        <translation>为什么 %2 的队伍还没轮到 %1？</translation>
     </message>
     <message>
         <source>Why does %1 still think that it holds %2?</source>
@@ -23703,7 +23599,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, %2 has a quorum again.</source>
-        <translation>%1 后，%2 重新过半。</translation>
+        <translation>%1 后，%2 重新得到过半支持。</translation>
     </message>
     <message>
         <source>In %1, %2 steps down.</source>
@@ -23723,19 +23619,19 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, write %2 is committed.</source>
-        <translation>%1 后，写操作 %2 提交。</translation>
+        <translation>%1 后，写入 %2 提交。</translation>
     </message>
     <message>
         <source>In %1, %3 becomes the leader and commits write %2.</source>
-        <translation>%1 后，%3 成为 leader 并提交写操作 %2。</translation>
+        <translation>%1 后，%3 成为 leader 并提交写入 %2。</translation>
     </message>
     <message>
         <source>In %1, %3 becomes the leader, and write %2 is lost.</source>
-        <translation>%1 后，%3 成为 leader，写操作 %2 丢失。</translation>
+        <translation>%1 后，%3 成为 leader，写入 %2 丢失。</translation>
     </message>
     <message>
         <source>In %1, %2 has write %3.</source>
-        <translation>%1 后，%2 有了写操作 %3。</translation>
+        <translation>%1 后，%2 得到写入 %3。</translation>
     </message>
     <message>
         <source>In %1, %2 gets %3.</source>
@@ -23747,7 +23643,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, %2 gets a reply that includes write %3.</source>
-        <translation>%1 后，%2 得到包含写操作 %3 的应答。</translation>
+        <translation>%1 后，%2 得到包含写入 %3 的应答。</translation>
     </message>
     <message>
         <source>In %1, %2 loses its connection to %3.</source>
@@ -23767,7 +23663,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>In %1, it is %2&apos;s turn at %3.</source>
-        <translation>%1 后，在 %3 轮到 %2。</translation>
+        <translation>%1 后，%3 的队伍轮到 %2。</translation>
     </message>
     <message>
         <source>In %1, %2 is deleted.</source>
@@ -23795,11 +23691,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write %2 is not committed in the next %1.</source>
-        <translation>接下来 %1 内，写操作 %2 不会提交。</translation>
+        <translation>接下来 %1 内，写入 %2 不会提交。</translation>
     </message>
     <message>
         <source>%2 does not get write %3 in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会得到写操作 %3。</translation>
+        <translation>接下来 %1 内，%2 不会得到写入 %3。</translation>
     </message>
     <message>
         <source>%2 gets no reply in the next %1.</source>
@@ -23811,11 +23707,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 does not find out in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会得知。</translation>
+        <translation>接下来 %1 内，%2 不会察觉。</translation>
     </message>
     <message>
         <source>It is not %2&apos;s turn at %3 in the next %1.</source>
-        <translation>接下来 %1 内，在 %3 不会轮到 %2。</translation>
+        <translation>接下来 %1 内，%3 的队伍不会轮到 %2。</translation>
     </message>
     <message>
         <source>%2 is not deleted in the next %1.</source>
@@ -23828,10 +23724,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>It does not reach %2 in the next %1.</source>
         <translation>接下来 %1 内，它不会到达 %2。</translation>
-    </message>
-    <message>
-        <source>That depends on a real client, which ZabLab cannot play ahead.</source>
-        <translation>这取决于真实客户端，ZabLab 无法预演它的行为。</translation>
     </message>
     <message>
         <source>Heal now</source>
@@ -23870,14 +23762,6 @@ Screenshots: %1, saved in %2</source>
         <translation>先 sync 再读取</translation>
     </message>
     <message>
-        <source>%1&apos;s session can be closed only when a leader has a quorum to commit that.</source>
-        <translation>要等到有 leader 过半并完成提交，%1 的会话才能关闭。</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is not cut, but TCP resends their delayed packets only in %3.</source>
-        <translation>%1 与 %2 之间的链路没有切断，但 TCP 要在 %3 后才重发被耽搁的数据包。</translation>
-    </message>
-    <message>
         <source>The link is also cut, so %1 has not seen its connection to %2 close.</source>
         <translation>链路也被切断了，所以 %1 没有发现与 %2 的连接已关闭。</translation>
     </message>
@@ -23895,7 +23779,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 lost the data on its disk.</source>
-        <translation>%1 磁盘上的数据被清除了。</translation>
+        <translation>%1 磁盘上的数据丢失了。</translation>
     </message>
     <message>
         <source>%1 has had to start over at least %2 times without getting to serve clients.</source>
@@ -23911,15 +23795,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 has no leader, so it serves %1 read-only: reads may be out of date, and writes fail.</source>
-        <translation>%2 没有 leader，所以只为 %1 提供只读服务：读到的可能是旧值，写操作会失败。</translation>
-    </message>
-    <message>
-        <source>That decision has not been committed, so %1&apos;s session is still in the tree.</source>
-        <translation>这个决定没有提交，所以 %1 的会话还在树中。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s sequence number is %2, so %3 znodes are ahead of it, and the first is %4&apos;s.</source>
-        <translation>%1 的编号是 %2，前面还有 %3 个 znode，排在最前的属于 %4。</translation>
+        <translation>%2 没有 leader，所以只为 %1 提供只读服务：读到的可能是旧值，写入会失败。</translation>
     </message>
     <message>
         <source>%1 watches only the znode that it has to wait for, number %2, so that a release does not wake every waiter.</source>
@@ -23931,7 +23807,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Eureka has no leader and needs no quorum: each server replies from its own list, and copies changes to its peers.</source>
-        <translation>Eureka 没有 leader，也不需要过半：每台服务器都根据自己的列表应答，并把变化复制给其他服务器。</translation>
+        <translation>Eureka 没有 leader，也不需要过半：每台服务器都根据自己的列表应答，并把变更复制给对等节点。</translation>
     </message>
     <message>
         <source>Each instance stays on %1&apos;s list as long as its lease is renewed (leases now: %2).</source>
@@ -23944,10 +23820,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Why is %1 connected read-only?</source>
         <translation>为什么 %1 的连接是只读的？</translation>
-    </message>
-    <message>
-        <source>Where does the list of Eureka on %1 come from?</source>
-        <translation>%1 上 Eureka 的列表从何而来？</translation>
     </message>
     <message>
         <source>Why does %1 watch this znode?</source>
@@ -23971,7 +23843,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Even after %1, %2 has not resumed this session under a working leader.</source>
-        <translation>即使过了 %1，%2 也没能在正常工作的 leader 之下恢复这个会话。</translation>
+        <translation>即使过了 %1，%2 也没能在有正常 leader 的服务器上恢复这个会话。</translation>
     </message>
     <message>
         <source>Speed up disks</source>
@@ -23991,7 +23863,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has a quorum of votes, and is waiting briefly in case a better vote arrives.</source>
-        <translation>%1 的选票已够，正在短暂等待，看是否还有更好的选票。</translation>
+        <translation>%1 的票数已够，正在短暂等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>In %1, the working leader ends %2&apos;s session too.</source>
@@ -24003,7 +23875,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 lacks a quorum (voters: %2 working, %3 needed), so it can commit no new write for now.</source>
-        <translation>%1 目前未过半（投票成员：%2 个正常，需要 %3 个），所以暂时无法提交新的写操作。</translation>
+        <translation>%1 目前没有过半支持（投票者：%2 个正常，需要 %3 个），所以暂时无法提交新的写入。</translation>
     </message>
     <message>
         <source>%1 is a container, which ZooKeeper deletes some time after its last child is gone (children now: %2).</source>
@@ -24012,10 +23884,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1&apos;s session expires only after %2 without any contact.</source>
         <translation>要连续 %2 没有任何联系，%1 的会话才会过期。</translation>
-    </message>
-    <message>
-        <source>%1 gave up at %2 without ever learning of a place in line there.</source>
-        <translation>%1 在 %2 已经放弃，始终没有得知自己在那里排上了队。</translation>
     </message>
     <message>
         <source>This is %1&apos;s %2 request for %3.</source>
@@ -24043,7 +23911,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A server applied a write that no leader proposed.</source>
-        <translation>一台服务器上出现了谁也没发起过的写入。</translation>
+        <translation>一台服务器应用了没有 leader 提议过的写入。</translation>
     </message>
     <message>
         <source>Two servers each applied a write that the other lacked.</source>
@@ -24051,7 +23919,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two servers disagreed about what came before a write.</source>
-        <translation>同一次写入之前的历史，两台服务器不一致。</translation>
+        <translation>两台服务器在同一次写入之前的历史不一致。</translation>
     </message>
     <message>
         <source>A server skipped a write or applied two out of order.</source>
@@ -24063,7 +23931,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A leader began serving while missing earlier writes.</source>
-        <translation>一个 leader 还缺旧的写入，就开始工作了。</translation>
+        <translation>一个 leader 还缺少之前的写入，就开始提供服务了。</translation>
     </message>
     <message>
         <source>A follower&apos;s history differed from its leader&apos;s.</source>
@@ -24075,11 +23943,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A leader was missing a committed write.</source>
-        <translation>一个 leader 缺了一次已经完成的写入。</translation>
+        <translation>一个 leader 缺少一次已提交的写入。</translation>
     </message>
     <message>
         <source>A server had to discard a committed write.</source>
-        <translation>一台服务器被迫丢弃了已经完成的写入。</translation>
+        <translation>一台服务器被迫丢弃了已提交的写入。</translation>
     </message>
     <message>
         <source>Two clients held the same lock at once.</source>
@@ -24095,7 +23963,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A write took effect before its request or after its reply.</source>
-        <translation>一次写入没有在调用与应答之间生效。</translation>
+        <translation>一次写入的生效时间早于请求，或晚于应答。</translation>
     </message>
     <message>
         <source>A client got its replies in the wrong order.</source>
@@ -24111,7 +23979,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A one-shot watch fired twice.</source>
-        <translation>一次性监听通知了两次。</translation>
+        <translation>一次性监听触发了两次。</translation>
     </message>
     <message>
         <source>A session ended without the leader closing it.</source>
@@ -24127,11 +23995,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A quorum was healthy, but a write was not committed.</source>
-        <translation>过半服务器正常，写入却没有完成。</translation>
+        <translation>过半服务器正常，写入却没有提交。</translation>
     </message>
     <message>
         <source>A quorum was healthy, but its data never converged.</source>
-        <translation>过半服务器正常，数据却仍不相同。</translation>
+        <translation>过半服务器正常，数据却始终没有达成一致。</translation>
     </message>
     <message>
         <source>%1 is the leader, but %2 of %3 is not a majority.</source>
@@ -24155,7 +24023,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is serving clients without synchronizing first.</source>
-        <translation>%1 还没同步数据，就开始应答了。</translation>
+        <translation>%1 还没同步数据，就开始提供服务了。</translation>
     </message>
     <message>
         <source>%1 kept a write that its leader does not have.</source>
@@ -24163,7 +24031,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A write was committed before an earlier one.</source>
-        <translation>后面的写入完成了，前面的还在等。</translation>
+        <translation>后面的写入比前面的先提交了。</translation>
     </message>
     <message>
         <source>A later packet overtook an earlier one.</source>
@@ -24175,7 +24043,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is serving clients before a quorum has synchronized.</source>
-        <translation>还没有过半服务器确认同步，%1 就开始应答了。</translation>
+        <translation>完成同步的服务器还未过半，%1 就开始提供服务了。</translation>
     </message>
     <message>
         <source>%1 has lost its quorum but is not stepping down.</source>
@@ -24191,7 +24059,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is exposing a write that is not committed yet.</source>
-        <translation>在 %1 上能读到一次还没完成的写入。</translation>
+        <translation>在 %1 上能读到一次还没提交的写入。</translation>
     </message>
     <message>
         <source>%1 and %2 disagree about which servers are voters.</source>
@@ -24219,7 +24087,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 thinks it is the leader but cannot commit its write.</source>
-        <translation>%1 以为自己是 leader，但这次写入没有过半确认。</translation>
+        <translation>%1 以为自己是 leader，却提交不了写入。</translation>
     </message>
     <message>
         <source>%1 thinks it is the leader, but it has no quorum.</source>
@@ -24303,7 +24171,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No votes are in flight. The servers are waiting to retry.</source>
-        <translation>目前没有选票在途中，服务器稍后会重发。</translation>
+        <translation>没有选票在传输中，服务器稍后会重发。</translation>
     </message>
     <message>
         <source>%1 are looking for a leader.</source>
@@ -24395,11 +24263,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is still serving clients, but its data is stale.</source>
-        <translation>%1 还在应答客户端，但它的数据是旧的。</translation>
+        <translation>%1 还在为客户端服务，但它的数据是旧的。</translation>
     </message>
     <message>
         <source>%1 cannot start: one of its log entries is corrupt.</source>
-        <translation>%1 无法启动：磁盘上有一条记录损坏。</translation>
+        <translation>%1 无法启动：有一条日志记录损坏。</translation>
     </message>
     <message>
         <source>%1 cannot start: some of its data is missing.</source>
@@ -24419,7 +24287,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is receiving a full snapshot from %2.</source>
-        <translation>%1 正在从 %2 全量同步数据。</translation>
+        <translation>%1 正在接收 %2 的完整快照。</translation>
     </message>
     <message>
         <source>%1 has to discard a write that %2 does not have.</source>
@@ -24435,7 +24303,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot join: it cannot reach enough servers.</source>
-        <translation>%1 没有加入：它能连上的服务器太少。</translation>
+        <translation>%1 无法加入：它能连上的服务器太少。</translation>
     </message>
     <message>
         <source>%1 are cut off from %2 and have not noticed.</source>
@@ -24475,11 +24343,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 are not serving yet. %2 is the leader.</source>
-        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
+        <translation>%2 是 leader，%1 还没有开始提供服务。</translation>
     </message>
     <message>
         <source>%1 is not serving clients yet. %2 is the leader.</source>
-        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
+        <translation>%2 是 leader，%1 还没有开始提供服务。</translation>
     </message>
     <message>
         <source>%1 does not know yet that its session has ended.</source>
@@ -24499,7 +24367,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is cut off, but its session is still alive.</source>
-        <translation>%1 的网络断了，但它的会话还在。</translation>
+        <translation>%1 被隔开了，但它的会话还在。</translation>
     </message>
     <message>
         <source>%1 is cut off from its server, %2, and has not noticed.</source>
@@ -24507,7 +24375,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Every packet to or from %1 is delayed by %2 ms.</source>
-        <translation>%1 收发的每个数据包都被延迟 %2 毫秒。</translation>
+        <translation>%1 收发的每个数据包都被延迟 %2 ms。</translation>
     </message>
     <message>
         <source>%1 is busy in a callback. %2 more events are waiting.</source>
@@ -24519,7 +24387,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The write is committed but is not on %1&apos;s disk yet.</source>
-        <translation>%1 还在写盘，但这次写入已经完成。</translation>
+        <translation>这次写入已提交，但在 %1 上还没落盘。</translation>
     </message>
     <message>
         <source>%1&apos;s disk confirmed a write that it did not store.</source>
@@ -24527,11 +24395,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 of %2 are up. One more failure means no quorum.</source>
-        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
+        <translation>%2中有 %1 台在工作，再少一台就无法过半。</translation>
     </message>
     <message>
         <source>%1 of %2 is up. One more failure means no quorum.</source>
-        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
+        <translation>%2中有 %1 台在工作，再少一台就无法过半。</translation>
     </message>
     <message>
         <source>%1 are down. The rest keep running.</source>
@@ -24583,11 +24451,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 is the only server, so it is a single point of failure.</source>
-        <translation>只有 %1 一台服务器，它一停机，客户端就得不到应答。</translation>
+        <translation>只有 %1 一台服务器，存在单点故障。</translation>
     </message>
     <message>
         <source>%1 ranked above %2 only by its larger id, because the rule that compares histories is disabled.</source>
-        <translation>比较历史的规则已被禁用，所以 %1 仅凭更大的 myid 就排在了 %2 前面。</translation>
+        <translation>比较历史的规则已关闭，所以 %1 仅凭更大的 myid 就排在了 %2 前面。</translation>
     </message>
     <message>
         <source>%1 got %4, because the parent of %2 did not exist.</source>
@@ -24616,10 +24484,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 is stuck, because it cannot reach %2.</source>
         <translation>%1 卡住了，因为它连不上 %2。</translation>
-    </message>
-    <message>
-        <source>%1 was next in line and holds %2 now.</source>
-        <translation>%1 排在下一位，现在由它持有 %2。</translation>
     </message>
     <message>
         <source>%1 is still there.</source>
@@ -24682,10 +24546,6 @@ Screenshots: %1, saved in %2</source>
         <translation>现在提交一次写入要多花 %1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
     </message>
     <message>
-        <source>Writes take no longer to commit, because the leader waits only for the fastest quorum.</source>
-        <translation>写入的提交没有变慢，因为 leader 只等最快的过半服务器。</translation>
-    </message>
-    <message>
         <source>Writes now commit %1 sooner.</source>
         <translation>现在提交一次写入快了 %1。</translation>
     </message>
@@ -24719,7 +24579,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Writes stopped for %1, mostly for lack of a quorum.</source>
-        <translation>写入中断了 %1，主要是因为未过半。</translation>
+        <translation>写入中断了 %1，主要是因为凑不够过半服务器。</translation>
     </message>
     <message>
         <source>%2</source>
@@ -24731,11 +24591,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 can reach only %1. That makes %3 votes, and a leader needs %4.</source>
-        <translation>%2 只连得上 %1，一共 %3 票，而 leader 需要 %4 票。</translation>
+        <translation>%2 只连得上 %1，一共 %3 票，而当选 leader 需要 %4 票。</translation>
     </message>
     <message>
         <source>%1 can reach no other voter, and a leader needs %2 votes.</source>
-        <translation>%1 连不上其他任何有投票权的服务器，而 leader 需要 %2 票。</translation>
+        <translation>%1 连不上其他任何投票者，而当选 leader 需要 %2 票。</translation>
     </message>
     <message>
         <source>Even after %1, %2 does not serve clients.</source>
@@ -24751,15 +24611,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A write must wait for a quorum, and even the fastest one takes about %1.</source>
-        <translation>写入必须等待过半成员确认，而最快的一组也需要约 %1。</translation>
+        <translation>写入必须等待过半服务器确认，而最快的一组也需要约 %1。</translation>
     </message>
     <message>
         <source>Writes are no slower, because the leader waits only for the fastest quorum.</source>
-        <translation>写入并没有变慢，因为 leader 只等最快的过半成员。</translation>
-    </message>
-    <message>
-        <source>Zxid %1 is not a write. It marks the start of epoch %2, and a server takes it on by leading that epoch or by getting a snapshot in it.</source>
-        <translation>zxid %1 不是一次写入，它标记的是 epoch %2 的起点。服务器在这个 epoch 中担任 leader 或收到快照后，就会带上这个 zxid。</translation>
+        <translation>写入并没有变慢，因为 leader 只等最快的过半服务器。</translation>
     </message>
     <message>
         <source>%1 became the leader and began epoch %2.</source>
@@ -24767,7 +24623,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1&apos;s snapshot holds its tree up to zxid %2, so a restart replays only the log after that.</source>
-        <translation>%1 的快照保存了截至 zxid %2 的整棵树，所以重启时只需重放此后的日志。</translation>
+        <translation>%1 的快照保存了截至 zxid %2 的整棵数据树，所以重启时只需重放此后的日志。</translation>
     </message>
     <message>
         <source>%1 wrote the snapshot itself, as every server does from time to time.</source>
@@ -24790,10 +24646,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 读取 %2 时得到 %3，所以监听没有设置成功。</translation>
     </message>
     <message>
-        <source>Only exists can set a watch on a znode that is missing.</source>
-        <translation>只有 exists 能对不存在的 znode 设置监听。</translation>
-    </message>
-    <message>
         <source>The notification has arrived, but it waits in %1&apos;s EventThread, which runs one callback at a time.</source>
         <translation>通知已经到达，但还在 %1 的 EventThread 中排队，这个线程一次只运行一个回调。</translation>
     </message>
@@ -24807,7 +24659,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%2 became the leader without the write that had opened %1&apos;s session.</source>
-        <translation>%2 成为 leader 时，并没有创建 %1 会话的那次写入。</translation>
+        <translation>%2 成为 leader 时，缺少建立 %1 会话的那次写入。</translation>
     </message>
     <message>
         <source>%1 asked for a session timeout of %2, but the server raised it to minSessionTimeout, %3.</source>
@@ -24898,10 +24750,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 属于 ZooKeeper 自身，不能删除。</translation>
     </message>
     <message>
-        <source>The new configuration must keep enough voters, name only known servers, and change no ports.</source>
-        <translation>新配置必须保留足够的投票成员，只能包含已知的服务器，并且不能改动端口。</translation>
-    </message>
-    <message>
         <source>TTL znodes need extendedTypesEnabled, which is off.</source>
         <translation>TTL 节点需要开启 extendedTypesEnabled，而它是关闭的。</translation>
     </message>
@@ -24923,7 +24771,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A new voter counts only once it is running and has synchronized with the leader.</source>
-        <translation>新的投票成员只有在启动并与 leader 同步之后才算数。</translation>
+        <translation>新的投票者只有在启动并与 leader 同步之后才算数。</translation>
     </message>
     <message>
         <source>The server could not parse the request.</source>
@@ -24939,7 +24787,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Lookups that got a list from %1: %2 of %3.</source>
-        <translation>在 %3 次查询中，有 %2 次从 %1 得到了列表。</translation>
+        <translation>在 %3 次查找中，有 %2 次从 %1 得到了列表。</translation>
     </message>
     <message>
         <source>Lists from %1 that were out of date: %2 of %3.</source>
@@ -24978,16 +24826,184 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么 %1 的会话超时是 %2？</translation>
     </message>
     <message>
-        <source>Where does the availability of %1 come from?</source>
+        <source>%1 is back, although it had been deleted.</source>
+        <translation>%1 本已删除，现在又出现了。</translation>
+    </message>
+    <message>
+        <source>Ending %1&apos;s session is a write, so it needs a leader with a quorum.</source>
+        <translation>关闭 %1 的会话也需要提交，所以要等到 leader 得到过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock on %2.</source>
+        <translation>%1 持有锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 won the election for %2.</source>
+        <translation>%1 在 %2 的选举中当选。</translation>
+    </message>
+    <message>
+        <source>%1 released the lock on %2.</source>
+        <translation>%1 释放了锁 %2。</translation>
+    </message>
+    <message>
+        <source>The resource rejected %1&apos;s write, because token %2 is older than %3.</source>
+        <translation>资源拒绝了 %1 的写入：令牌 %2 比 %3 旧。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2, so they serve no clients.</source>
+        <translation>%1 连不上 %2，不为客户端服务。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2, so it serves no clients.</source>
+        <translation>%1 连不上 %2，不为客户端服务。</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is not cut, but TCP will not resend the delayed packets for another %3.</source>
+        <translation>%1 与 %2 之间的链路没有切断，但 TCP 要在 %3 后才重发被耽搁的数据包。</translation>
+    </message>
+    <message>
+        <source>A packet from %1 to %2 was dropped for good, which broke their connection.</source>
+        <translation>%1 发往 %2 的一个数据包被丢弃，两者的连接因此断开。</translation>
+    </message>
+    <message>
+        <source>%1 cannot tell a crashed leader from a slow one, so it waits another %2 before it gives up.</source>
+        <translation>%1 分不清 leader 是失联还是太慢，所以还要再等 %2 才放弃。</translation>
+    </message>
+    <message>
+        <source>%1 still has its log and epoch on disk (last zxid: %2), but nothing restarts it automatically.</source>
+        <translation>%1 的日志和 epoch 仍在磁盘上（最后的 zxid：%2），但它不会自动重启。</translation>
+    </message>
+    <message>
+        <source>%1 started. A server that starts always looks for a leader first.</source>
+        <translation>%1 启动了，而每台服务器启动后都先寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 restarted. A server that starts always looks for a leader first.</source>
+        <translation>%1 停机后重新启动，而每台服务器启动后都先寻找 leader。</translation>
+    </message>
+    <message>
+        <source>A leader with a quorum stays, even if a larger id joins.</source>
+        <translation>只要 leader 仍有过半支持，myid 更大的服务器也取代不了它。</translation>
+    </message>
+    <message>
+        <source>Zxid %1 is not a write. It marks the start of epoch %2. A server gets it by leading that epoch or from a snapshot.</source>
+        <translation>zxid %1 不是一次写入，它标记的是 epoch %2 的起点。服务器在这个 epoch 中担任 leader 或收到快照后，就会带上这个 zxid。</translation>
+    </message>
+    <message>
+        <source>%1 was at zxid %3, but %2 had writes in memory only from %4 on, and could not fill the gap from its log.</source>
+        <translation>%1 的 zxid 是 %3，但 %2 内存中保留的写入从 %4 开始，磁盘上的日志也无法用来补上缺口。</translation>
+    </message>
+    <message>
+        <source>%1 was at zxid %3, and %2 could not continue from there with a DIFF, so it sent a snapshot.</source>
+        <translation>%1 的 zxid 是 %3，%2 没有能从那里接续的写入，所以发送了整棵数据树。</translation>
+    </message>
+    <message>
+        <source>A new leader commits everything in its log, even writes the old one never committed.</source>
+        <translation>新 leader 会提交自己日志中的全部内容，即使旧 leader 还没提交。</translation>
+    </message>
+    <message>
+        <source>Write %2 needs %3 ACKs, but has been acknowledged only by %1.</source>
+        <translation>写入 %2 需要 %3 个 ACK，目前只有 %1 的。</translation>
+    </message>
+    <message>
+        <source>Write %1 has enough ACKs, but writes commit in order, and %2 is not committed yet.</source>
+        <translation>写入 %1 的 ACK 已够，但写入要按顺序提交，而 %2 还没提交。</translation>
+    </message>
+    <message>
+        <source>%1 must finish an fsync before acknowledging it.</source>
+        <translation>%1 要等 fsync 之后才能确认这次写入，而 fsync 还没完成。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard yet that write %2 is committed.</source>
+        <translation>写入 %2 已提交，但 %1 还没有收到 leader 的这条消息。</translation>
+    </message>
+    <message>
+        <source>To watch a znode that does not exist, use exists or addWatch.</source>
+        <translation>要监听不存在的 znode，需要使用 exists 或 addWatch。</translation>
+    </message>
+    <message>
+        <source>A watch lives on a connection, so %1 hears nothing until it reconnects and its library restores the watch.</source>
+        <translation>监听依附于连接，所以在 %1 重新连接、客户端库恢复监听之前，它收不到任何通知。</translation>
+    </message>
+    <message>
+        <source>The leader cannot tell a crashed client from a slow one, so it waits for %1&apos;s session timeout of %2.</source>
+        <translation>leader 分不清客户端是失联还是太慢，所以要等满 %1 的会话超时 %2。</translation>
+    </message>
+    <message>
+        <source>The leader, %2, heard nothing from %1 for the session timeout of %3, so it expired the session.</source>
+        <translation>leader %2 在会话超时 %3 内没有得到 %1 的任何消息，于是让会话过期。</translation>
+    </message>
+    <message>
+        <source>That decision has not been committed, so %1&apos;s session and any ephemeral znodes remain.</source>
+        <translation>这个决定还没有提交，所以 %1 的会话和它的临时节点都还在。</translation>
+    </message>
+    <message>
+        <source>The new configuration must keep enough voters. ZabLab also rejects unknown servers and port changes.</source>
+        <translation>新配置必须保留足够的投票者。另外，ZabLab 不接受未知的服务器，也不允许改动端口。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sequence number is %2. There are %3 znodes ahead of it, and the first is %4&apos;s.</source>
+        <translation>%1 的编号是 %2。它前面有 %3 个 znode，排在最前的属于 %4。</translation>
+    </message>
+    <message>
+        <source>%1 gave up on %2 before it knew whether it had a place in line.</source>
+        <translation>%1 放弃了 %2，直到最后也不知道自己有没有排上队。</translation>
+    </message>
+    <message>
+        <source>The learner accepts the epoch and reports its last zxid, so that the leader can see what is missing.</source>
+        <translation>learner 用自己最后的 zxid 应答 leader 的 epoch，让 leader 知道它缺少什么。</translation>
+    </message>
+    <message>
+        <source>This ACK confirms the leader&apos;s history, not a single write.</source>
+        <translation>这个 ACK 应答的是 leader 的历史，而不是某一次写入。</translation>
+    </message>
+    <message>
+        <source>Writes and sync requests must go through the leader, so other servers forward them.</source>
+        <translation>只有 leader 能给写请求和 sync 排序，所以其他服务器要转发它们。</translation>
+    </message>
+    <message>
+        <source>Why isn&apos;t %1 doing anything?</source>
+        <translation>为什么 %1 什么也不做？</translation>
+    </message>
+    <message>
+        <source>How is the availability of %1 measured?</source>
         <translation>%1 的可用性是怎么算出来的？</translation>
     </message>
     <message>
-        <source>Where does the staleness of %1 come from?</source>
+        <source>How is the staleness of %1 measured?</source>
         <translation>%1 的过时率是怎么算出来的？</translation>
     </message>
     <message>
-        <source>%1 is back, although it had been deleted.</source>
-        <translation>%1 本已删除，现在又出现了。</translation>
+        <source>Where does the Eureka list on %1 come from?</source>
+        <translation>%1 上 Eureka 的列表从何而来？</translation>
+    </message>
+    <message>
+        <source>That depends on a real client, which ZabLab cannot predict.</source>
+        <translation>这取决于真实客户端，ZabLab 无法预演它的行为。</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 now.</source>
+        <translation>%2 现在由 %1 持有。</translation>
+    </message>
+    <message>
+        <source>%1 has given up %2, because it was disconnected for its whole session timeout.</source>
+        <translation>%1 断开连接的时间达到了整个会话超时，所以放弃了 %2。</translation>
+    </message>
+    <message>
+        <source>Nobody can get %1 until there is a leader again.</source>
+        <translation>在重新选出 leader 之前，谁也拿不到 %1。</translation>
+    </message>
+    <message>
+        <source>%1 had to wait %2 for the reply.</source>
+        <translation>%1 等了 %2 才收到应答。</translation>
+    </message>
+    <message>
+        <source>The two requests raced, and %1&apos;s reached the leader before %2&apos;s.</source>
+        <translation>两个请求同时在途，%1 的比 %2 的先到达 leader。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s znode under %2 belonged to its previous session.</source>
+        <translation>%1 在 %2 下的 znode 属于它的上一个会话。</translation>
     </message>
 </context>
 <context>
@@ -25006,7 +25022,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>session expires in %1 s</source>
-        <translation>会话 %1 s 后过期</translation>
+        <translation>%1 s 后会话过期</translation>
     </message>
     <message>
         <source>%1 servers</source>
@@ -28754,7 +28770,7 @@ and no more faults or elections are possible (default: on)</source>
     </message>
     <message>
         <source>Maximum number of writes</source>
-        <translation>写操作次数的上限</translation>
+        <translation>写入次数的上限</translation>
     </message>
     <message>
         <source>Maximum number of reads</source>
@@ -29458,7 +29474,7 @@ step839 或 4.2s</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is not a server, client, link, write or znode of this run at this point.</source>
-        <translation>在运行的这个位置，“%1”不是服务器、客户端、链路、写操作或 znode。</translation>
+        <translation>在运行的这个位置，“%1”不是服务器、客户端、链路、写入或 znode。</translation>
     </message>
     <message>
         <source>on %1</source>

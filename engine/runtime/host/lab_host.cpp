@@ -9,6 +9,7 @@
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"
+#include "engine/teaching/explain/what_changed.h"
 
 #include <algorithm>
 #include <exception>
@@ -73,7 +74,7 @@ void noteWhatLiesAhead(const ScriptPlayer& player, const Lab& lab, Progress& p) 
 
 LabHost::LabHost(BatchSlot& slot)
     : m_slot(slot), m_timer(new QTimer(this)),
-      m_playback(m_branches, [this] { return m_clock.nsecsElapsed() / 1000; }, [this](Notice said) { m_notices.push_back(std::move(said)); }),
+      m_playback(m_branches, [this] { return m_clock.nsecsElapsed() / 1000; }, [this](Notice said) { hear(std::move(said)); }),
       m_journal(*this, [this] { return m_branches.empty() || m_loads ? std::nullopt : std::optional(formatDocument(m_branches.document())); },
                 [this](const std::string& what) { if (!hasSimulatorFailed()) broken(what); }) {
     m_timer->setTimerType(Qt::PreciseTimer);
@@ -285,6 +286,25 @@ void LabHost::serveClients() {
 
 void LabHost::notice(Notice::Kind kind, Phrase text) { m_notices.push_back({kind, std::move(text)}); }
 
+void LabHost::hear(Notice said) {
+    if (said.text == Phrase(say::onlyPings) && !m_observed) m_rest = {m_branches.shownId(), lab().trace().digest()};
+    m_notices.push_back(std::move(said));
+}
+
+// Routine steps may have come after the last verdict, and the class must not be left with one of them.
+void LabHost::addResult(int branch, Progress& p) {
+    const PlayedRun& run = m_branches.run(branch);
+    const bool isAtRest = m_rest == std::pair(branch, run.lab.trace().digest());
+    if (!isAtRest || run.player.narrates() || m_branches.both() || run.lab.subject().verdict != kNoEvent) return;
+    const std::optional<ExperimentResult> result = resultOf(run.lab);
+    if (!result) return;
+    p.result = result->clauses;
+    if (p.choosesView) return;
+    if (result->subject.kind == Subject::Kind::Waiter) p.view = ViewKind::Locks;
+    else if (result->subject.kind == Subject::Kind::Znode && p.view != ViewKind::Locks) p.view = ViewKind::Tree;
+    else if (p.view == ViewKind::Election) p.view = ViewKind::Overview;
+}
+
 void LabHost::broken(const std::string& what) {
     m_isSuspended = m_seeksAnswers = false;
     m_playback.fail();
@@ -323,6 +343,7 @@ Progress LabHost::progressOf(int branch) {
     p.choosesView = chosen.has_value();
     const StepSubject& step = m_branches.run(branch).lab.subject();
     p.view = chosen.value_or(its.narrates() ? step.view : step.shownView());
+    addResult(branch, p);
     if (its.hasGoal()) p.goal = m_playback.goal();
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
     if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();

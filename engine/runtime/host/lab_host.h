@@ -98,6 +98,8 @@ private:
     /// Asked in the middle of a request that takes long: shows how far it is; true if it shall end here.
     bool interrupted();
     void notice(Notice::Kind kind, Phrase text);
+    void hear(Notice said);
+    void addResult(int branch, Progress& p);
     void broken(const std::string& what);
     void handOver();
     Progress progressOf(int branch);
@@ -129,6 +131,7 @@ private:
     std::uint64_t m_run = 0;
     std::uint64_t m_action = 0;       ///< see Execute
     std::vector<Notice> m_notices;
+    std::optional<std::pair<int, std::uint64_t>> m_rest;   ///< the branch and its digest when nothing more would happen
     std::vector<PlotSample> m_samples;
     bool m_sendsCopies = false;
     std::vector<std::function<void()>> m_answers;

@@ -63,6 +63,17 @@ private:
                leader().canExpire(before.session);
     }
 
+    /// Those that got the lock during the experiment, with a znode that is gone.
+    void addFalseHolders(ClientId first, ClientId holder) {
+        for (const auto& host : m_reach.world.clients()) {
+            const Client& client = host->client;
+            const RecipePart* part = client.recipes().find(path());
+            if (client.id() == first || !part || part->state != RecipeState::Holding || !client.isAlive()) continue;
+            const ClauseId id = part->kind == RecipeKind::Election ? JobTwoHolders : LockTwoHolders;
+            if (!leader().tree().find(part->znode)) add(Surprise::Loss, Topic::Lock, clauseOf(id, client.id(), holder));
+        }
+    }
+
     void compareLock(const Standing& before, const Standing& now) {
         const bool hasLeader = static_cast<bool>(m_reach.workingLeader);
         const RecipePart* part = before.owner ? m_reach.client(before.owner).recipes().find(path()) : nullptr;
@@ -71,6 +82,11 @@ private:
             add(Surprise::Handover, Topic::Lock, clauseOf(PassedOn, now.owner, path()));
         if (hasLeader && before.owner && !now.owner && !keepsPlace)
             add(Surprise::Handover, Topic::Lock, clauseOf(NobodyHolds, path()));
+        if (now.owner) addFalseHolders(before.owner, now.owner);
+        if (!hasLeader && part && part->state == RecipeState::Lost) {
+            add(Surprise::Handover, Topic::Lock, clauseOf(GaveUpTurn, before.owner, path()));
+            add(Surprise::Trouble, Topic::Lock, clauseOf(LineIsStuck, path()));
+        }
         if (!part || !m_reach.client(before.owner).isAlive()) return;
         const Client& client = m_reach.client(before.owner);
         const ClauseId unsure = part->kind == RecipeKind::Election ? JobUnsureHolder : LockUnsureHolder;
@@ -149,10 +165,10 @@ private:
         const bool hasLeader = static_cast<bool>(m_reach.workingLeader);
         if (hasLeader && !leader().tree().sessionTimeout(before.session))
             return addEndOfSession(client, before.session);
+        if (!hasLeader) return;
         if (const std::optional<Clause> obstacle = obstacleOf(m_reach, client.id());
             obstacle && obstacle->id == NoServer)
-            return add(hasLeader ? Surprise::Trouble : Surprise::Detail, Topic::Ensemble, *obstacle);
-        if (!hasLeader) return;
+            return add(Surprise::Trouble, Topic::Ensemble, *obstacle);
         if (client.state() == Client::State::Dead)
             return add(Surprise::Detail, Topic::Ensemble, clauseOf(DeadClientSession, client.id()));
         if (!wasInDanger(before, now) || !isSafe(before)) return;

@@ -36,7 +36,7 @@ enum class Surprise : std::uint8_t {
     Trouble,     ///< it is slower, or in doubt
     Ending,      ///< a session or a watch is over
     Handover,    ///< a lock has another holder
-    Loss,        ///< of something that was committed
+    Loss,        ///< of something that was committed, or of a lock's only holder
 };
 
 struct Change {

@@ -21,6 +21,7 @@ ServerId serverListed(const Command& fault, ClauseId id) {
         return crash->server;
     if (const auto* freeze = std::get_if<FreezeServer>(&fault); freeze && (id == WereFrozen || id == Frozen))
         return freeze->server;
+    if (const auto* fill = std::get_if<FillDisk>(&fault); fill && id == DisksAreFull) return fill->server;
     const auto* disk = std::get_if<SetFsync>(&fault);
     return disk && id == Fsync ? disk->server : ServerId();
 }
@@ -110,24 +111,40 @@ void dropIdleFaults(Answer& answer, FaultSet idle, const Faults& faults, const T
     if (!kept.empty()) answer.facts = std::move(kept);
 }
 
+/// Crashes are told together unless a write was committed between them, which may be the whole point.
+std::vector<Fact> withCrashesMerged(const std::vector<Fact>& faults, const Trace& trace) {
+    std::vector<Fact> merged;
+    for (const Fact& one : faults) {
+        const bool followsCrash = !merged.empty() && merged.back().clause.id == Crashed && one.clause.id == Crashed &&
+                                  !trace.newest({{K::Committed}, {}, one.event, merged.back().event});
+        if (!followsCrash) {
+            merged.push_back(one);
+            continue;
+        }
+        auto& servers = std::get<ServerSet>(merged.back().clause.values.front());
+        servers = servers + std::get<ServerSet>(one.clause.values.front());
+        merged.back().event = one.event;
+    }
+    return merged;
+}
+
+/// They go among the faults with which the reason begins, in the order in which they happened.
 void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, const Trace& trace) {
-    constexpr std::size_t kMostAdded = 3;
+    constexpr std::ptrdiff_t kMostFaultsTold = 4;
     if (missed.none()) return;
     if (answer.isGeneric()) answer.facts.clear();
-    Facts added;
+    const auto rest =
+        std::ranges::find_if(answer.facts, [&](const Fact& one) { return actionOf(one, trace) == kNoEvent; });
+    std::vector<Fact> told(answer.facts.begin(), rest);
     for (std::size_t i = 0; i < faults.size(); ++i) {
-        if (!missed[i]) continue;
-        const Event* action = trace.find(faults[i].event);
-        if (const ServerId s = serverListed(faults[i].command, Crashed)) added.group(fact(action, Crashed, only(s)));
-        else added += fact(action, Acted);
+        const ServerId crashed = serverListed(faults[i].command, Crashed);
+        if (missed[i]) told.push_back({crashed ? clauseOf(Crashed, only(crashed)) : clauseOf(Acted), faults[i].event});
     }
-    // The reason's own crashes join the added ones.
-    if (added.has(Crashed) && !answer.facts.empty() && answer.facts.front().clause.id == Crashed) {
-        added.group(Facts(trace.find(answer.facts.front().event), answer.facts.front().clause));
-        answer.facts.erase(answer.facts.begin());
-    }
-    added = added.last(kMostAdded);
-    answer.facts.insert(answer.facts.begin(), added.all().begin(), added.all().end());
+    std::ranges::stable_sort(told, {}, &Fact::event);
+    told = withCrashesMerged(told, trace);
+    told.erase(told.begin(), told.end() - std::min(std::ssize(told), kMostFaultsTold));
+    told.insert(told.end(), rest, answer.facts.end());
+    answer.facts = std::move(told);
 }
 
 Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int64_t lastStep, Replays::Outcome outcome,

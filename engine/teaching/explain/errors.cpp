@@ -140,7 +140,15 @@ private:
             return part && isCreate(part->op());
         });
         const ClientId creator = txn ? q.ownerOf(txn->session) : ClientId();
-        return creator ? fact(Write(q, txn->zxid).proposed, CreatedEarlier, creator, path, txn->zxid) : Facts();
+        if (!creator) return {};
+        const Event* proposed = Write(q, txn->zxid).proposed;
+        return fact(proposed, CreatedEarlier, creator, path, txn->zxid) + raceWith(creator, proposed);
+    }
+
+    /// Nothing if the rival's write was proposed before this request was made.
+    Facts raceWith(ClientId rival, const Event* proposed) const {
+        const bool hasRaced = proposed && m_since > 0 && proposed->id > m_since && rival != m_client;
+        return hasRaced ? fact(proposed, Overtook, rival, m_client) : Facts();
     }
 
     Facts creationOfChild() const {
@@ -179,7 +187,8 @@ private:
         if (const auto* acl = part.as<ops::SetAclTxn>()) version = acl->version;
         const ClientId writer = q.ownerOf(last->session);
         if (!writer || version == 0) return fact(write.proposed, VersionWas, m_client, *expected, version);
-        return fact(write.proposed, VersionOvertaken, m_client, *expected, writer, last->zxid, version);
+        return fact(write.proposed, VersionOvertaken, m_client, *expected, writer, last->zxid, version) +
+               raceWith(writer, write.proposed);
     }
 
     Facts whyNoAuth() const {

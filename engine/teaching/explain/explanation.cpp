@@ -36,7 +36,8 @@ Answers aboutMissingWatch(const Inquiry& q, ClientId c, const Answers& ofReply) 
     const Client& client = q.client(c);
     if (ofReply.empty() || ofReply.front().goal.kind != Goal::Kind::ReadNew || client.isReal()) return {};
     const Goal& goal = ofReply.front().goal;
-    if (!client.watches().empty() || client.outstanding() > 0) return {};
+    const Event* latest = q.trace.newest({{K::ClientReply, K::ClientWatchEvent}, c});
+    if (!client.watches().empty() || client.outstanding() > 0 || latest->kind == K::ClientWatchEvent) return {};
     return q.answer(clauseOf(WhyNotNotified, c, goal.path), fact(NoWatch, c, goal.path), goal);
 }
 

@@ -66,7 +66,8 @@ Answers aboutPlaceInLine(const Inquiry& q, ClientId c, const RecipePart& part, c
     const Clause notItsTurn = clauseOf(WhyNotItsTurn, c, part.path);
     if (!tree.find(part.znode)) {
         const Facts ended = isSessionAlive(q, part.session) ? Facts() : whySessionEnded(q, c, part.session).first(2);
-        const Facts gone = ended.empty() ? fact(ZnodeIsGone, c, part.path) : ended;
+        Facts gone = ended.empty() ? fact(ZnodeIsGone, c, part.path) : ended;
+        if (q.client(c).lastSession() != part.session) gone = fact(UsedOldSession, c, part.path) + gone.last(1);
         const bool isUntold = !ended.empty() && q.client(c).isAlive() && !q.client(c).isClosing() &&
                               q.client(c).session() == part.session;
         if (isHolding)

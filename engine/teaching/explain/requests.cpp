@@ -46,6 +46,16 @@ Facts whereRequestIs(const Inquiry& q, ClientId c, const Event* request, const W
     return fact(received, StillWorking, s);
 }
 
+/// Nothing unless a fault has held the write up.
+Facts whyLate(const Inquiry& q, const Event* request, const Event& reply, const Write& write) {
+    if (!request || !write.proposed || reply.time - request->time < sec(1)) return {};
+    const ServerId s = reply.peer.server(), leader = write.proposed->actor.server();
+    Facts cause =
+        q.faultsBefore(reply, reply.actor, only(s), request) + q.faultsBefore(reply, s, only(leader), request);
+    if (cause.empty()) cause = faultsOfQuorum(q, leader, reply);
+    return cause.empty() ? cause : cause.first() + fact(&reply, WaitedLong, reply.actor, reply.time - request->time);
+}
+
 Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
     const ClientId c = reply.actor.client();
     const ServerId s = sent.actor.server();
@@ -172,8 +182,8 @@ Answers aboutReply(const Inquiry& q, const Event* reply) {
     if (call.error() != ErrorCode::Ok) return q.answer(failed, whyFailed(q, *reply, request));
     if (!sent) return q.answer(succeeded, {});
     if (write)
-        return q.answer(succeeded,
-                        write.origin(q) + write.fate(q).first() + fact(sent, RepliedAfterApply, s, write.zxid));
+        return q.answer(succeeded, whyLate(q, request, *reply, write) + write.origin(q) + write.fate(q).first() +
+                                       fact(sent, RepliedAfterApply, s, write.zxid));
     if (call.op() != OpCode::Sync) return q.answer(succeeded, fact(sent, ReadLocally, s, call.zxid()));
     const Event* forwarded = request ? q.trace.newest({{K::RequestForwarded}, s, sent->id, request->id},
                                                       [&](const Event& e) {

@@ -59,9 +59,12 @@ Answers aboutWorkingConnection(const Inquiry& q, ClientId c) {
 /// The newest refusal of a server that is still behind what the client has seen.
 Facts refusalAsAhead(const Inquiry& q, ClientId c) {
     const Event* connected = q.last(K::ClientConnected, c);
-    const Event* refusal =
-        q.trace.newest({{K::Decided}, {}, q.trace.size(), connected ? connected->id : 0},
-                       [c](const Event& e) { return e.rule == RuleId::ClientAheadRefused && e.peer == c; });
+    const Event* refusal = nullptr;
+    int attemptsLeft = 2 * q.all.count();
+    q.trace.newest({{K::ClientRefused}, c, q.trace.size(), connected ? connected->id : 0}, [&](const Event& e) {
+        refusal = q.among(e, [c](const Event& one) { return one.rule == RuleId::ClientAheadRefused && one.peer == c; });
+        return refusal || --attemptsLeft == 0;
+    });
     if (!refusal) return {};
     const fields::Ahead ahead{*refusal};
     const ServerId s = refusal->actor.server();

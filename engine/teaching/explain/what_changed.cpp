@@ -3,6 +3,7 @@
 
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/verdicts/experiment.h"
+#include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
 
@@ -31,23 +32,32 @@ Subject subjectOfChange(const Change& change) {
     return {.kind = Subject::Kind::Waiter, .actor = named.actor, .path = path};
 }
 
-/// These tell of something that happened on the way, which no comparison of before and after can show.
-bool isHistory(ClauseId id) {
+/// How a request or a write went wrong, or almost did. No comparison of before and after can show that.
+bool isTrouble(ClauseId id) {
     using enum ClauseId;
-    constexpr std::array kIds{CommittedUntold, Survived,       SurvivedCommitted, Lost,         LostCommitted,
-                              Discarded,       RejoinedByDiff, RejoinedBySnap,    RejoinedEmpty};
+    constexpr std::array kIds{CommittedUntold, Survived,    SurvivedCommitted, Lost,         LostCommitted, Undecided,
+                              FailedUntold,    NotProposed, NeverSent,         NoReply,      NoParent,      NoZnode,
+                              ZnodeExists,     HasChildren, EphemeralParent,   OtherVersion, Rejected,      Stale,
+                              CreatedFirst,    WonRace,     WroteLast,         TokenRejected};
+    return std::ranges::count(kIds, id) > 0;
+}
+
+bool isRoutine(ClauseId id) {
+    using enum ClauseId;
+    constexpr std::array kIds{Created,   CreatedEmpty,   Wrote,          Deleted,
+                              Discarded, RejoinedByDiff, RejoinedBySnap, RejoinedEmpty};
     return std::ranges::count(kIds, id) > 0;
 }
 
 /// In the order in which they were told.
-std::vector<ChangeLine> historySince(const Trace& trace, EventId action) {
-    constexpr std::size_t kMost = 6;
+std::vector<ChangeLine> historySince(const Trace& trace, EventId action, bool (*isWanted)(ClauseId)) {
+    constexpr std::size_t kMost = 4;
     std::vector<ChangeLine> lines;
     for (const Verdict* verdict = trace.lastVerdict(trace.size());
          verdict && verdict->event >= action && lines.size() < kMost; verdict = trace.lastVerdict(verdict->event)) {
         auto place = lines.begin();
         for (const Clause& clause : verdict->clauses)
-            if (isHistory(clause.id) && std::ranges::count(lines, clause, &ChangeLine::clause) == 0)
+            if (isWanted(clause.id) && std::ranges::count(lines, clause, &ChangeLine::clause) == 0)
                 place = lines.insert(place, {clause, subjectOfClause(clause)}) + 1;
     }
     return lines;
@@ -58,16 +68,31 @@ std::vector<ChangeLine> historySince(const Trace& trace, EventId action) {
 std::vector<ChangeLine> whatChanged(const Lab& lab) {
     const Experiment* experiment = lab.experiment();
     if (!experiment || experiment->firstAction() == kNoEvent) return {};
-    std::vector<ChangeLine> lines;
-    for (const Change& change : experiment->changes(Reach(lab.world())))
-        lines.push_back({change.clause, subjectOfChange(change)});
-    std::ranges::move(historySince(lab.trace(), experiment->firstAction()), std::back_inserter(lines));
+    const why::Inquiry q(lab);
+    std::vector<ChangeLine> lines = historySince(lab.trace(), experiment->firstAction(), isTrouble);
+    std::erase_if(lines, [&q](const ChangeLine& line) {
+        return line.clause.id == ClauseId::Undecided && why::Write(q, line.subject.zxid).successor;
+    });
+    for (ChangeLine& line : lines)
+        if (line.subject.kind == Subject::Kind::Client) line.subject.kind = Subject::Kind::Reply;
+    for (const Change& change : experiment->changes(q)) {
+        const auto place = change.surprise == Surprise::Loss ? lines.begin() : lines.end();
+        lines.insert(place, {change.clause, subjectOfChange(change)});
+    }
+    std::ranges::move(historySince(lab.trace(), experiment->firstAction(), isRoutine), std::back_inserter(lines));
     const OutageTotal outages = lab.commits().outagesSince(experiment->start(), lab.world().now());
     if (outages.count > 0 && !outages.present) lines.push_back({clauseOf(ClauseId::Stopped, outages.length), {}});
-    // What became of a write is more surprising than who leads.
-    std::stable_partition(lines.begin(), lines.end(),
-                          [](const ChangeLine& line) { return line.subject.kind == Subject::Kind::Write; });
     return lines;
+}
+
+std::optional<ExperimentResult> resultOf(const Lab& lab) {
+    constexpr std::size_t kMostClauses = 3;
+    const std::vector<ChangeLine> lines = whatChanged(lab);
+    if (lines.empty()) return {};
+    ExperimentResult result{.subject = lines.front().subject};
+    for (const ChangeLine& line : std::span(lines).first(std::min(lines.size(), kMostClauses)))
+        result.clauses.push_back(line.clause);
+    return result;
 }
 
 }  // namespace zab

@@ -4,6 +4,8 @@
 
 #include "engine/teaching/explain/explanation.h"
 
+#include <optional>
+
 namespace zab {
 
 struct ChangeLine {
@@ -14,5 +16,13 @@ struct ChangeLine {
 
 /// The most surprising first. Empty until a fault has hit an ensemble that had a leader.
 std::vector<ChangeLine> whatChanged(const Lab& lab);
+
+struct ExperimentResult {
+    std::vector<Clause> clauses = {};  ///< as many as a caption has room for
+    Subject subject = {};              ///< of the first one
+};
+
+/// The start of whatChanged(), for a run that has come to rest some steps after its last verdict.
+std::optional<ExperimentResult> resultOf(const Lab& lab);
 
 }  // namespace zab

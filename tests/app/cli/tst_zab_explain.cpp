@@ -42,7 +42,7 @@ private slots:
             {"Why is S5 LOOKING?\n  S5 can reach only S4. That makes 2 votes, and a leader needs 3.\n  S1, S2, and S3 have crashed.",
              "[Start S1]"});
         row("a stuck write", kStuckWrite, "C2",
-            {"Why is C2 still waiting?\n  Write 1.4 needs 3 ACKs, and has them only from S4 and S5.\n  The partition separates S5 from S1, S2, and S3.",
+            {"Why is C2 still waiting?\n  Write 1.4 needs 3 ACKs, but has been acknowledged only by S4 and S5.\n  The partition separates S5 from S1, S2, and S3.",
              "C2 gets CONNECTIONLOSS.", "S3 becomes the leader, and write 1.4 is lost.", "[Heal now]",
              "write 1.4 is committed."});
         row("a discarded write", kStuckWrite + QString("\nrun 30s\nheal all\nrun 60s"), "1.4",

@@ -75,9 +75,9 @@ private slots:
         QVERIFY(told("C1 create /a\nrun 1s\n").contains("committed write 1.2: create /a."));
         const QByteArray turns = told(
             "C2 connect S1\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nC2 release /l\nrun 1s\nC1 release /l\nrun 1s\n");
-        QVERIFY2(
-            turns.contains("C2 stopped waiting for the lock on /l.") && turns.contains("C1 releases the lock on /l."),
-            turns);
+        QVERIFY2(turns.contains("C2 stopped waiting for the lock on /l.") &&
+                     turns.contains("C1 began to release the lock on /l."),
+                 turns);
         QVERIFY(told("C1 create /c\nC1 configure /c\nrun 1s\ncrash S1\nrun 1s\n")
                     .contains("is using its last known copy of /c, which may be stale."));
         QVERIFY(told("C1 create /c\nC1 configure /c\nrun 1s\nC1 set /c \"a\"\nC1 set /c \"b\"\nrun 1s\n")
@@ -133,9 +133,9 @@ private slots:
         QVERIFY2(told.contains("C2 used its cached Eureka list for /s") && !told.contains("Eureka sent") &&
                      !told.contains("Eureka told"),
                  told);
-        QVERIFY2(
-            told.contains("had been out of date") && told.count("not reach any of the instances that ZooKeeper listed") == 1,
-            told);
+        QVERIFY2(told.contains("had been out of date") &&
+                     told.count("not reach any of the instances that ZooKeeper listed") == 1,
+                 told);
     }
 
     void everyBranchOfAFileIsTold() {
@@ -256,7 +256,7 @@ private slots:
         };
         QVERIFY(
             told("C1-C30 crash\nrun 20s\ncrash S3\nrun 5s\nC31-C60 crash\nrun 30s\n").contains("leader of epoch 2"));
-        QVERIFY(told("C1-C50 lock /l hold 10ms\nrun 5s\n").contains("requests the lock on /l"));
+        QVERIFY(told("C1-C50 lock /l hold 10ms\nrun 5s\n").contains("requested the lock on /l"));
         QVERIFY(told("fill S3\nforce timeout S3\nrun 5s\n" + QByteArray("C1 get /x\nrun 50ms\n").repeated(45))
                     .contains("so it shut down"));
     }

@@ -54,7 +54,7 @@ enum class HitKind {
     ClientPile,   ///< clients for which there is no room: "+15"
     Eureka, ///< the Eureka server beside a ZooKeeper server
     Snapshot,   ///< in a server's log
-    Badge,   ///< the standing condition; `client`: whom it is about, if it is about one
+    Badge,   ///< the standing condition; `client`: whom it is about, if it is about one; `sequence` 1: about its last reply
     Availability, Staleness,   ///< a bar of the registry that `path` names
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/alerts.h"
 
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/words/text/property_words.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
@@ -59,8 +60,12 @@ void drawCondition(Canvas& canvas, const Badge& condition, const QRectF& room, c
     if (!canvas.isBlank(badge)) return;
     const std::vector<Clause::Value>& values = condition.clause.values;
     const auto* actor = values.empty() ? nullptr : std::get_if<ActorId>(&values.front());
-    canvas.begin(QStringLiteral("condition"), {.kind = HitKind::Badge, .client = actor ? actor->client() : ClientId()},
-                 badge);
+    const bool isOfReply =
+        condition.clause.id == ClauseId::NoAnswer || condition.clause.id == ClauseId::DoneWithoutAnswer;
+    canvas.begin(
+        QStringLiteral("condition"),
+        {.kind = HitKind::Badge, .sequence = isOfReply ? 1U : 0U, .client = actor ? actor->client() : ClientId()},
+        badge);
     canvas.describe(text);
     canvas.box(badge, canvas.plain(), Edge::Thin, badge.height() / 2);
     canvas.userText(badge.adjusted(kPadding, 0, -kPadding, 0), text, type);

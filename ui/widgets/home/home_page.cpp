@@ -198,7 +198,7 @@ void HomePage::refresh() {
     m_search->setText(tr("Search lessons and questions"));
     const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, width() / 6);
     m_resume->setText(tr("Back to “%1”").arg(title).replace(QLatin1Char('&'), QLatin1String("&&")));
-    m_resume->setVisible(hasOpenedRun());
+    m_resume->setVisible(!m_shell.documents.isUnused());
     m_sandboxTitle->setText(tr("Sandbox"));
     m_picture->showSandbox(sandbox() ? m_sandboxView : nullptr);
     m_status->setText(m_picture->status());
@@ -267,8 +267,7 @@ void HomePage::openSandbox() {
     Script setUp = m_picture->takeEnsemble();
     const std::vector<Statement> onHome(setUp.statements.begin() + 2, setUp.statements.end());
     setUp.statements.resize(2);
-    // The window starts with the tour ready behind Home. It must not be saved with a sandbox if nobody has opened it.
-    if (!hasOpenedRun()) m_shell.documents.open(std::move(setUp));
+    if (m_shell.documents.isUnused()) m_shell.documents.open(std::move(setUp));
     else m_shell.documents.openBeside(std::move(setUp));
     LabClient& client = m_shell.bench.client;
     client.playScript();
@@ -277,10 +276,6 @@ void HomePage::openSandbox() {
         client.runAtOnce(statement);
         client.endAction();
     }
-}
-
-bool HomePage::hasOpenedRun() const {
-    return m_shell.bench.feed.trace().size() > 0 || m_shell.progress().branches.size() > 1 || m_shell.showsReal();
 }
 
 }  // namespace zab

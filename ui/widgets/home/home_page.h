@@ -33,7 +33,6 @@ public:
 private:
     /// nullptr if the document has none that Home has seen.
     const BranchInfo* sandbox() const;
-    bool hasOpenedRun() const;
     void rememberSandbox();
     void togglePower(ServerId server);
     QLayout* makeHead();

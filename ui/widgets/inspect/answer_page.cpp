@@ -26,7 +26,7 @@ Subject subjectOf(const Selection& selection, const HitTarget& part) {
             if (part.kind == HitKind::Snapshot) return {Kind::Snapshot, selection.server};
             return {part.kind == HitKind::Eureka ? Kind::Eureka : Kind::Server, selection.server};
         case Selection::Kind::Client:
-            if (part.kind == HitKind::Answer)
+            if (part.kind == HitKind::Answer || (part.kind == HitKind::Badge && part.sequence != 0))
                 return {.kind = Kind::Reply, .actor = selection.client, .path = part.path};
             return {Kind::Client, selection.client};
         case Selection::Kind::Link: return {Kind::Link, selection.server, selection.other};

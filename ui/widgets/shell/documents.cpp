@@ -215,6 +215,10 @@ void Documents::openBeside(Script script, bool replaces) {
     emit opened(m_name);
 }
 
+bool Documents::isUnused() const {
+    return m_bench.feed.trace().size() == 0 && m_bench.feed.progress().branches.size() <= 1 && !m_bench.feed.view()->isReal();
+}
+
 void Documents::show(const BranchInfo& branch, bool dropShown) {
     m_name = QString::fromStdString(branch.script->file);
     addOwnTranslations(*branch.script);

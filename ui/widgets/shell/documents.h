@@ -73,6 +73,8 @@ public:
     void recover(Document document, const QString& path, const QDateTime& knownAt);
     /// An ensemble of one's own; the lesson stays where it is. `replaces`: in the place of the one that is shown.
     void openBeside(Script script, bool replaces = false);
+    /// Nothing has been played. The window starts so, with the tour ready behind Home, and no sandbox must be saved with that.
+    bool isUnused() const;
     /// One of Progress::branches, as it was left.
     void show(const BranchInfo& branch, bool dropShown = false);
     /// Writes the document when the engine has handed it over; that file is its file from then on. `then` is called if that has worked.

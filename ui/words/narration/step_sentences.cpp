@@ -97,13 +97,12 @@ QString StepText::ofComparison() const {
     };
     // One server may switch on a single vote, while the picture shows better candidates that it has not heard of.
     if (isOfOne() && hasDecided(RuleId::VoteHigherIdWins))
-        return say(
-            tr("Of the votes that %1 has seen, the one for %2 is best: same history, larger id. So %1 switched."),
-            m_who, m_candidate);
+        return say(tr("%1 switched to %2, the best candidate it has seen: same history, larger id."), m_who,
+                   m_candidate);
     if (hasDecided(RuleId::WithoutVoteOrder))
         return say(tr("%2 has the largest id, and only ids count here, so %1 switched to %2."), m_who, m_candidate);
     if (hasDecided(RuleId::VoteHigherIdWins))
-        return say(tr("Of those with the highest epoch and zxid so far, %2 has the largest id, so %1 switched to %2."),
+        return say(tr("%1 switched to %2, which has the largest id among the servers with the newest history so far."),
                    m_who, m_candidate);
     if (hasDecided(RuleId::VoteNewerZxidWins) && vote.zxid().counter() == 0 && vote.zxid().epoch() > 0)
         return say(tr("%2's zxid, %3, marks the start of its epoch and is the highest so far, so %1 switched to %2."),
@@ -119,7 +118,7 @@ QString StepText::ofComparison() const {
 
 QString StepText::ofSynchronization() const {
     if (!lacksWrites(m_event))
-        return say(tr("%1 compared logs with %2. Nothing is missing, so it sent an empty DIFF."), m_candidate, m_who);
+        return say(tr("%1 compared logs with %2. Nothing was missing, so it sent an empty DIFF."), m_candidate, m_who);
     std::array<std::vector<ActorId>, 4> byMode;
     for (const ActorId learner : m_step.actors) {
         const Event* plan =
@@ -168,7 +167,7 @@ QString StepText::ofElection() const {
         case StepTopic::Wait:
             return say(tr("No better vote arrived, so %1 chose %2 as the leader."), m_who, m_candidate);
         case StepTopic::NewEpoch:
-            return say(tr("%1 picked epoch %2, which is higher than any epoch its quorum has accepted."), m_who)
+            return say(tr("%1 picked epoch %2, one higher than any epoch its quorum had accepted."), m_who)
                 .arg(fields::Established{m_event}.epoch());
         case StepTopic::Synchronize: return ofSynchronization();
         case StepTopic::CatchUp:

@@ -254,16 +254,17 @@ struct Sentence {
     QString operator()(const StartRecipe& c) const {
         const QStringList words{clientRangeText(c.client, c.last), QString::fromStdString(c.options.path)};
         if (c.options.role == RecipeRole::Provide)
-            return filled(CommandText::tr("%1 registers as a provider of %2."), words);
+            return filled(CommandText::tr("%1 began to register as a provider of %2."), words);
         if (c.options.kind == RecipeKind::Election)
-            return filled(CommandText::tr("%1 joins the election for %2."), words);
+            return filled(CommandText::tr("%1 joined the election for %2."), words);
         const bool isLock = isChain(c.options.kind);
-        return filled(isLock ? CommandText::tr("%1 requests the lock on %2.") : CommandText::tr("%1 starts using %2."),
-                      words);
+        return filled(
+            isLock ? CommandText::tr("%1 requested the lock on %2.") : CommandText::tr("%1 started using %2."), words);
     }
     QString operator()(const LeaveRecipe& c) const {
         const bool releases = c.end == RecipeEnd::Release;
-        return (releases ? CommandText::tr("%1 releases the lock on %2.") : CommandText::tr("%1 stops using %2."))
+        return (releases ? CommandText::tr("%1 began to release the lock on %2.")
+                         : CommandText::tr("%1 stopped using %2."))
             .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path));
     }
     QString operator()(const StandAt& c) const {

@@ -70,8 +70,8 @@ QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part)
                   : part.token.value != 0    ? RecipeText::tr("but its znode is not first")
                                              : RecipeText::tr("but it has no znode"));
     if (!part.role.empty()) words << recipeRoleWord(part.role);
-    if (part.number >= 0) words << RecipeText::tr("number %1").arg(part.number);
-    if (part.token.value) words << RecipeText::tr("token %1").arg(zxidWord(part.token));
+    if (part.number >= 0) words << RecipeText::tr("sequence number %1").arg(part.number);
+    if (part.token.value) words << RecipeText::tr("fencing token %1").arg(zxidWord(part.token));
     if (!part.detail.empty()) words << QString::fromStdString(part.detail);
     return words.join(RecipeText::tr(", "));
 }

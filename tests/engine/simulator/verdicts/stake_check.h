@@ -170,6 +170,11 @@ protected:
             case KeptTurn: return part() && holds(*part());
             case NobodyHolds:
                 return !recipeIn(m_view, text(1)) || std::ranges::none_of(recipeIn(m_view, text(1))->parts, holds);
+            case GaveUpTurn: return part()->state == RecipeState::Lost;
+            case LineIsStuck: return count([this](const ServerView& s) { return leads(s); }) == 0;
+            case LockTwoHolders:
+            case JobTwoHolders:
+                return find(K::RecipeAcquired, actor(1), {}, 0) && find(K::RecipeAcquired, actor(2), {}, 0);
             case LockUnsureHolder:
             case JobUnsureHolder: return find(K::RecipeUnsure, actor(1), {}, 0);
             case ServeAgain: return each([](const ServerView& s) { return s.serving; });

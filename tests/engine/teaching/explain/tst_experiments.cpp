@@ -31,13 +31,13 @@ private slots:
             "/a is still there. C1's session survived", "S5 was elected again.");
         add("frozen holder",
             "C1 connect S1; C2 connect S2; run 1s; C1 lock /l; run 1s; C2 lock /l; run 1s; freeze C1; run 20s",
-            "C2 was next in line and holds /l now. C1's session expired", "C1 still thinks that it holds /l.");
+            "C2 holds /l now. C1's session expired", "C1 still thinks that it holds /l.");
         add("slow quorum",
             "C1 connect S1; C2 connect S2; run 1s; fsync S1 505ms; fsync S2 505ms; fsync S3 505ms; run 1s",
             "Writes now take 500 ms longer to commit, because every quorum includes a slow disk.",
             "Writes now take 500 ms longer");
-        add("slow minority", "C1 connect S1; C2 connect S2; run 1s; fsync S1 500ms; run 1s",
-            "Writes take no longer to commit", "Writes take no longer");
+        add("slow minority", "C1 connect S1; C2 connect S2; run 1s; fsync S1 500ms; run 1s", "Writes are no slower",
+            "Writes are no slower");
         add("watch in a failover",
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; C1 get /a watch; run 1s; crash S5; run 9s",
             "C1's watch on /a is still set.", "Writes stopped for");

@@ -170,8 +170,7 @@ private slots:
         QVERIFY2(caption().contains(QRegularExpression("11.*12")), qPrintable(caption()));
         open("next-master");
         perform("power C2, power C1, play");
-        QVERIFY2(caption().contains(QRegularExpression("^C3 was next in line and holds /master now. C1.*C2")),
-                 qPrintable(caption()));
+        QVERIFY2(caption().contains(QRegularExpression("^C3 holds /master now. C1.*C2")), qPrintable(caption()));
     }
 
     void theBestWinCanBeHandedInLater() {

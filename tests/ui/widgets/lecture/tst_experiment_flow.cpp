@@ -79,6 +79,14 @@ private slots:
         QVERIFY(view().leader);
     }
 
+    void aRunThatEndsOnRoutineStepsEndsWithItsResult() {
+        click("lock");
+        for (int server = 1; server <= 3; ++server) clickPower(server);
+        for (int i = 0; i < 60 && message("run").isEmpty(); ++i) click("run.next");
+        QVERIFY2(caption().startsWith("C1 has given up /lock"), qPrintable(caption()));
+        QVERIFY(shell().isShown("locks"));
+    }
+
     void aChangeLeadsToItsReason() {
         click("lock");
         type("freeze C1");
@@ -86,7 +94,7 @@ private slots:
         shell().bench.lens.select({});
         shell().show("details");
         rest();
-        QVERIFY2(reason().startsWith("What changed? C2 was next in line and holds /lock now."), qPrintable(reason()));
+        QVERIFY2(reason().startsWith("What changed? C2 holds /lock now."), qPrintable(reason()));
         details().follow(QUrl("change:0"));
         rest();
         QVERIFY2(reason().startsWith("Why is it C2's turn at /lock? C1 was frozen."), qPrintable(reason()));
@@ -127,7 +135,7 @@ private slots:
         shell().show("cap");
         rest();
         clickFirst(HitKind::Staleness, [](const ShapeGroup& one) { return one.target.path == "eureka"; });
-        QVERIFY2(reason().startsWith("Where does the staleness of Eureka come from? Lists from Eureka"),
+        QVERIFY2(reason().startsWith("How is the staleness of Eureka measured? Lists from Eureka"),
                  qPrintable(reason()));
     }
 };

@@ -54,8 +54,7 @@ private slots:
         QVERIFY(countdownIn(view(), ClientId{1}));
         const SimTime deadline = countdownIn(view(), ClientId{1})->deadline;
         click("run.play");
-        const QString verdict =
-            "C2 was next in line and holds /lock now. C1's session expired, so its znode under /lock was deleted.";
+        const QString verdict = "C2 holds /lock now. C1's session expired, so its znode under /lock was deleted.";
         QCOMPARE(caption(), verdict);
         QVERIFY(view().now > deadline && view().now < deadline + msec(100));
         click("run.back");
@@ -68,7 +67,7 @@ private slots:
         click("lock");
         chooseFromMenu(lockCard(1), "Freeze");
         click("run.play");
-        expectCaption("^C2 was next in line and holds /lock now\\. .* C1 still thinks that it holds /lock\\.$");
+        expectCaption("^C2 holds /lock now\\. .* C1 still thinks that it holds /lock\\.$");
         chooseFromMenu(lockCard(2), "C2 writes to the resource with its token");
         click("run.play");
         expectCaption("^The resource accepted C2's write");

@@ -77,9 +77,9 @@ private slots:
         buildThree();
         choose(ClientId{1}, "Request lock");
         choose(ClientId{2}, "Request lock");
-        QCOMPARE(caption(), "C2 is in line for /lock and watches C1's znode. C1 holds the lock /lock.");
+        QCOMPARE(caption(), "C2 is in line for /lock and watches C1's znode. C1 holds the lock on /lock.");
         choose(ClientId{1}, "Release lock");
-        QCOMPARE(caption(), "C1 released the lock /lock. C2 was next in line and holds /lock now.");
+        QCOMPARE(caption(), "C1 released the lock on /lock. C2 holds /lock now.");
     }
 
     void aWriteConnectsAClientAndOffersToCreate() {

@@ -92,7 +92,7 @@ private slots:
     void lockHasAHolderAndALine() {
         crashLeaderIfAsked();
         click("lock");
-        expectAnswer("C3 is in line for /lock and watches C2's znode\\. C1 holds the lock /lock\\.");
+        expectAnswer("C3 is in line for /lock and watches C2's znode\\. C1 holds the lock on /lock\\.");
         QVERIFY(shell().isShown("locks"));
         QCOMPARE(holder(), ClientId{1});
         QCOMPARE(inLock(RecipeState::Waiting), 2);
@@ -106,7 +106,7 @@ private slots:
         shell().show("locks");
         rest();
         click("release");
-        expectAnswer("C1 released the lock /lock\\. C2 was next in line and holds /lock now\\.( S\\d took over .*)?");
+        expectAnswer("C1 released the lock on /lock\\. C2 holds /lock now\\.( S\\d took over .*)?");
         QCOMPARE(holder(), ClientId{2});
     }
 

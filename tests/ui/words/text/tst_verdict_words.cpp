@@ -44,7 +44,7 @@ private slots:
         row("C1 children / watch;C1 get /a watch;run 1s;C1 delete /a",
             "* C1's watches fired: NodeDeleted and NodeChildrenChanged.");
         row("crash S2;wipe S2;start S2", "S2 joined S3 without any write to build on, and got a full snapshot. *");
-        row("fsync S2 1s", "Writes take no longer to commit, *. An fsync on S2 now takes 1 s.");
+        row("fsync S2 1s", "Writes are no slower, *. An fsync on S2 now takes 1 s.");
         row("fill S2;C1 delete /a;run 13s", "S2 cannot serve clients with a full disk. S3 still has a quorum *");
         row("C1 provide /s \"a:80\";C2 connect S2;run 1s;C2 lookup /s",
             "C2 found a working instance through ZooKeeper.");
