@@ -14637,6 +14637,10 @@ Screenshots: %1, saved in %2</source>
         <source>The OK comes only after a quorum has the write on disk. Every election includes one of those servers, and the newest history wins. Releases before 3.8.5 had recovery bugs that broke this promise.</source>
         <translation>只有过半服务器把写入落盘后才会有 OK。每次选举都有其中一台参加，而历史最新的获胜。3.8.5 之前的版本有恢复缺陷，会打破这一保证。</translation>
     </message>
+    <message>
+        <source>Empty run</source>
+        <translation>空白运行</translation>
+    </message>
 </context>
 <context>
     <name>Live</name>
@@ -15015,6 +15019,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 is waiting for its turn at %2.</source>
         <translation>%1 正在 %2 排队等候。</translation>
+    </message>
+    <message>
+        <source>The property %1 is violated.</source>
+        <translation>性质 %1 被违反了。</translation>
     </message>
 </context>
 <context>
@@ -25005,6 +25013,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1&apos;s znode under %2 belonged to its previous session.</source>
         <translation>%1 在 %2 下的 znode 属于它的上一个会话。</translation>
     </message>
+    <message>
+        <source>%1 is connected again, with a new session.</source>
+        <translation>%1 重新连上了，用的是一个新会话。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>
@@ -29683,6 +29695,14 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
     <message>
         <source>What changed?</source>
         <translation>有什么变化？</translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation>写入 %1</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
     </message>
 </context>
 <context>

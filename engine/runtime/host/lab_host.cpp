@@ -302,6 +302,7 @@ void LabHost::addResult(int branch, Progress& p) {
     if (p.choosesView) return;
     if (result->subject.kind == Subject::Kind::Waiter) p.view = ViewKind::Locks;
     else if (result->subject.kind == Subject::Kind::Znode && p.view != ViewKind::Locks) p.view = ViewKind::Tree;
+    else if (result->subject.kind == Subject::Kind::Write) p.view = ViewKind::Logs;
     else if (p.view == ViewKind::Election) p.view = ViewKind::Overview;
 }
 

@@ -157,6 +157,8 @@ private:
         const bool isUntold =
             client.isAlive() && !client.isReal() && client.session() == session && !client.isClosing();
         if (isUntold) add(Surprise::Unaffected, Topic::Ensemble, clauseOf(SessionOverUntold, client.id()));
+        if (client.state() == Client::State::Connected && client.session() != session)
+            add(Surprise::Unaffected, Topic::Ensemble, clauseOf(HasNewSession, client.id()));
     }
 
     void compareSession(const Standing& before, const Standing& now) {

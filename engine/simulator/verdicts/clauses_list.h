@@ -153,6 +153,7 @@ ZAB_CLAUSE(ZnodeLost, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 is gone, although
 ZAB_CLAUSE(ZnodeIsBack, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 is back, although it had been deleted."))
 ZAB_CLAUSE(SessionSurvived, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's session survived: the new leader restarted its timeout, and %1 reconnected."))
 ZAB_CLAUSE(SessionLost, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's session was lost with the servers' data."))
+ZAB_CLAUSE(HasNewSession, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is connected again, with a new session."))
 ZAB_CLAUSE(WatchSurvived, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's watch on %2 is still set."))
 ZAB_CLAUSE(WatchLost, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's watch on %2 ended with its session."))
 ZAB_CLAUSE(KeptTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 still holds %2."))

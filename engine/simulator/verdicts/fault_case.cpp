@@ -139,7 +139,8 @@ bool FaultCase::awaitsClients(const Hearing& h) const {
     const ServerSet open = h.inService();
     return std::ranges::any_of(h.world.clients(), [&](const auto& host) {
         const Client& c = host->client;
-        if (!c.isAlive() || !c.session() || c.isReal() || host->frozen || h.world.traffic().has(c.id())) return false;
+        if (!c.isAlive() || !c.lastSession() || c.isReal() || host->frozen || h.world.traffic().has(c.id()))
+            return false;
         const ServerSet near = h.linkedWith(c.id(), open);
         const bool restoresWatches = !c.pending().empty() && c.pending().front().body->xid < 0 && !c.watches().empty();
         return any(near) && (c.state() != Client::State::Connected || !near.has(c.server()) || restoresWatches);

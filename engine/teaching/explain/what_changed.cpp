@@ -90,8 +90,8 @@ std::optional<ExperimentResult> resultOf(const Lab& lab) {
     const std::vector<ChangeLine> lines = whatChanged(lab);
     if (lines.empty()) return {};
     ExperimentResult result{.subject = lines.front().subject};
-    for (const ChangeLine& line : std::span(lines).first(std::min(lines.size(), kMostClauses)))
-        result.clauses.push_back(line.clause);
+    for (auto line = lines.begin(); line != lines.end() && result.clauses.size() < kMostClauses; ++line)
+        if (line == lines.begin() || line->subject != std::prev(line)->subject) result.clauses.push_back(line->clause);
     return result;
 }
 

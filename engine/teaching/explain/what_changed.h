@@ -18,7 +18,7 @@ struct ChangeLine {
 std::vector<ChangeLine> whatChanged(const Lab& lab);
 
 struct ExperimentResult {
-    std::vector<Clause> clauses = {};  ///< as many as a caption has room for
+    std::vector<Clause> clauses = {};  ///< one for each subject, as far as a caption has room
     Subject subject = {};              ///< of the first one
 };
 

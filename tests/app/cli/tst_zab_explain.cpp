@@ -72,21 +72,21 @@ private slots:
         row("a loop", "fill S2\nC1 set /a \"v2\"\nrun 5s", "S2",
             {"S2's disk is full.", "has had to start over at least", "[Free S2's disk]"});
         row("a healed link", "partition S1 S2 | S3 S4\ncrash S5\nrun 30s\nheal all\nrun 300ms", {},
-            {"TCP resends their delayed packets only in"});
+            {"TCP will not resend the delayed packets for another"});
         row("a session that will expire", "cut C1\nrun 1s", "C1", {"C1's session expires."});
         row("followers that TCP holds up", "cut S5\nrun 9s\nheal all\nrun 100ms", "S5",
-            {"Why is S5 still LEADING?", "S5 lacks a quorum", "TCP resends"});
+            {"Why is S5 still LEADING?", "S5 lacks a quorum", "TCP will not resend"});
         row("a holder that only changes its server", "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\ncrash S1", "C2",
             {"C1 has not given up its place at /l."});
-        row("no place in line", "cut C1\nC1 lock /l\nrun 60s", "C1",
-            {"C1 gave up at /l without ever learning of a place"});
+        row("no place in line", "cut C1\nC1 lock /l\nrun 60s", "C1", {"C1 gave up on /l before it knew"});
         row("a crash behind a partition", "partition S1 S5 | S2 S3 S4\nrun 1s\nfreeze S2\ncrash S3", "S5",
             {"LEADING?\n  S5 keeps its role until",
              "for now.\n  The partition separates S5 from S2, S3, and S4.\n  If"});
         row("a refused attempt", "crash S3 S4 S5\nrun 200ms\nC1 create /b\nrun 3s", "C1",
             {"S1 closed C1's connection, because"});
         row("a watch whose write is open", "C2 get /a watch\nrun 1s\nfsync all 2s\nC1 set /a \"v2\"\nrun 1s", "C2",
-            {"Why wasn't C2 notified about /a?\n  Write 1.4 is", "C2 is notified about /a."});
+            {"Why wasn't C2 notified about /a?\n  An fsync on every server now takes 2 s.\n  Write 1.4 is",
+             "C2 is notified about /a."});
         row("a real client", "C201 opens S1 from \"127.0.0.1:5000\" timeout 20000\nrun 1s\ncrash S5\nrun 100ms", "C201",
             {"S1 closed C201's connection", "That depends on a real client"});
         row("a harmless cut", "cut S1-S2", "s1-s2", {"Neither S1 nor S2 follows the other"});

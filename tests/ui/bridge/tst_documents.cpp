@@ -86,7 +86,9 @@ QString stageIn(const Batch& still) {
 
 /// The history, the sentence and the stage; of a branch beside it the stage.
 QString seenIn(const Batch& still) {
-    const QString sentence = headlineOf(narrationOf(still.trace), still.trace, *still.view, still.progress);
+    Progress progress = still.progress;
+    progress.result.clear();  // it answers a click on Next, like the hint beside it, and is not saved
+    const QString sentence = headlineOf(narrationOf(still.trace), still.trace, *still.view, progress);
     const QString seen = QStringLiteral("step %1 at %2 us, trace %3, stage %4: %5")
                              .arg(still.view->step)
                              .arg(still.view->now.us)

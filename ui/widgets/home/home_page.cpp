@@ -267,8 +267,8 @@ void HomePage::openSandbox() {
     Script setUp = m_picture->takeEnsemble();
     const std::vector<Statement> onHome(setUp.statements.begin() + 2, setUp.statements.end());
     setUp.statements.resize(2);
-    if (m_shell.documents.isUnused()) m_shell.documents.open(std::move(setUp));
-    else m_shell.documents.openBeside(std::move(setUp));
+    m_shell.documents.dropUnusedTour();
+    m_shell.documents.openBeside(std::move(setUp));
     LabClient& client = m_shell.bench.client;
     client.playScript();
     client.post(MarkStart{});

@@ -131,8 +131,7 @@ QString AnswerPage::html() const {
     if (!answer) return {};
     const Trace& trace = m_shell.bench.feed.trace();
     QString page = returnHtml() + changesHtml() +
-                   paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)),
-                                 m_changes.empty() ? "question" : "heading");
+                   paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)), "question");
     for (const Fact& fact : answer->facts) {
         const QString target = QStringLiteral("goto:%1").arg(fact.event), text = AnswerWords::of(fact, trace);
         page += paragraphHtml(
@@ -144,17 +143,27 @@ QString AnswerPage::html() const {
     return page + outlookHtml() + relatedHtml();
 }
 
+// The lines about one thing stand together under its name.
 QString AnswerPage::changesHtml() const {
     if (m_changes.empty()) return {};
-    QString page = paragraphHtml(AnswerWords::changesHeading().toHtmlEscaped(), "question");
+    const Trace& trace = m_shell.bench.feed.trace();
+    QStringList names, groups;
     for (std::size_t i = 0; i < m_changes.size(); ++i) {
-        QString line = sentenceMarkup(AnswerWords::of(m_changes[i].clause, m_shell.bench.feed.trace()));
-        if (m_changes[i].subject != Subject())
-            line = QStringLiteral("<a class='plain' href='change:%1'>%2 <nobr class='mark'>%3</nobr></a>")
-                       .arg(QString::number(i), line, tr("Why?").toHtmlEscaped());
-        page += paragraphHtml(line);
+        const QString name = AnswerWords::nameOf(m_changes[i].subject, trace),
+                      target = QStringLiteral("change:%1").arg(i);
+        const bool isLink = m_changes[i].subject != Subject();
+        if (!names.contains(name)) {
+            names << name;
+            groups << paragraphHtml(isLink ? linkHtml(target, name) : name.toHtmlEscaped(), "heading");
+        }
+        QString line = sentenceMarkup(AnswerWords::of(m_changes[i].clause, trace));
+        if (isLink)
+            line = QStringLiteral("<a class='plain' href='%1' title='%2'>%3</a>")
+                       .arg(target, tr("Why?").toHtmlEscaped(), line);
+        groups[names.indexOf(name)] += paragraphHtml(line);
     }
-    return page;
+    return paragraphHtml(AnswerWords::changesHeading().toHtmlEscaped(), "question") + groups.join(QString()) +
+           QStringLiteral("<hr>");
 }
 
 QString AnswerPage::returnHtml() const {

@@ -115,12 +115,7 @@ void EnsemblePanel::build() {
     const QScopedValueRollback building(m_building, true);
     QWidget* focus = isAncestorOf(m_window.focusWidget()) ? m_window.focusWidget() : this;
     if (!m_built) m_before = m_bench.feed.progress().branch;
-    if (!m_built && m_shell.documents.isUnused()) {
-        Script blank = m_plan.script();
-        blank.statements.clear();
-        m_before.script = std::make_shared<const Script>(blank);
-        m_shell.documents.open(std::move(blank));
-    }
+    if (auto empty = m_built ? nullptr : m_shell.documents.dropUnusedTour()) m_before.script = std::move(empty);
     m_shell.documents.openBeside(m_plan.script(), m_built.has_value());
     m_bench.client.nextBeat();
     m_bench.client.post(MarkStart{});

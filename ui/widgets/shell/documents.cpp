@@ -219,6 +219,14 @@ bool Documents::isUnused() const {
     return m_bench.feed.trace().size() == 0 && m_bench.feed.progress().branches.size() <= 1 && !m_bench.feed.view()->isReal();
 }
 
+std::shared_ptr<const Script> Documents::dropUnusedTour() {
+    if (!isUnused()) return nullptr;
+    const std::string title = QT_TRANSLATE_NOOP("Lesson", "Empty run");
+    const Script empty = std::get<Script>(parseScript("title \"" + title + "\"\nservers 5\n", "sandbox.lab"));
+    open(empty);
+    return std::make_shared<const Script>(empty);
+}
+
 void Documents::show(const BranchInfo& branch, bool dropShown) {
     m_name = QString::fromStdString(branch.script->file);
     addOwnTranslations(*branch.script);

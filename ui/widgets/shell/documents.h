@@ -73,8 +73,10 @@ public:
     void recover(Document document, const QString& path, const QDateTime& knownAt);
     /// An ensemble of one's own; the lesson stays where it is. `replaces`: in the place of the one that is shown.
     void openBeside(Script script, bool replaces = false);
-    /// Nothing has been played. The window starts so, with the tour ready behind Home, and no sandbox must be saved with that.
+    /// Nothing has been played. The window starts so, with the tour ready behind Home.
     bool isUnused() const;
+    /// If isUnused(), an empty run takes the tour's place, so that the tour is not saved with a sandbox. Returns that run, or nullptr.
+    std::shared_ptr<const Script> dropUnusedTour();
     /// One of Progress::branches, as it was left.
     void show(const BranchInfo& branch, bool dropShown = false);
     /// Writes the document when the engine has handed it over; that file is its file from then on. `then` is called if that has worked.

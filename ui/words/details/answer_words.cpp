@@ -22,6 +22,12 @@ QString AnswerWords::of(const Fact& fact, const Trace& trace) {
     return clauseText(fact.clause, trace.myIds(), quoted);
 }
 
+QString AnswerWords::nameOf(const Subject& subject, const Trace& trace) {
+    if (subject.kind == Subject::Kind::Write) return tr("Write %1").arg(QString::fromStdString(toString(subject.zxid)));
+    if (!subject.path.empty()) return spokenPath(subject.path);
+    return subject.actor.isClient() ? actorText(subject.actor, trace) : tr("Servers");
+}
+
 bool hasOpenQuestion(const Progress& progress) {
     return progress.asks || (progress.asking && progress.asking->stage != Asking::Stage::Revealed);
 }

@@ -15,6 +15,9 @@ struct AnswerWords {
     static QString of(const Clause& clause, const Trace& trace);
     static QString of(const Fact& fact, const Trace& trace);
 
+    /// "Write 1.4", "C2", "/a" or "Servers".
+    static QString nameOf(const Subject& subject, const Trace& trace);
+
     static QString changesHeading() { return tr("What changed?"); }
     static QString forecastHeading() { return tr("If you do nothing"); }
     static QString repairsHeading() { return tr("What would change that"); }

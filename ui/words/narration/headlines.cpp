@@ -9,6 +9,7 @@
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/fault_words.h"
+#include "ui/words/text/property_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
@@ -157,7 +158,8 @@ QString Narrator::ownSentence(const Event& event, const Naming& naming) const {
     if (event.kind == EventKind::Command) return commandSentence(m_trace.command(event), m_trace.myIds());
     if (const auto property =
             event.kind == EventKind::Violation ? propertyByName(m_trace.text(event.text)) : std::nullopt)
-        return clauseText(clauseOf(violationOf(*property)), m_trace.myIds());
+        return paragraphText({MilestoneText::tr("The property %1 is violated.").arg(propertyName(*property)),
+                              clauseText(clauseOf(violationOf(*property)), m_trace.myIds())});
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     const QString path = pathOfEvent(event, m_trace, naming);
     if (event.rule == RuleId::LockUnsafe && wasHolder(event, m_trace))

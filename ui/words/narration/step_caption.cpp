@@ -92,13 +92,13 @@ QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progres
 
 QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress) {
     if (trace.observedSince()) return observedCaption(trace, StepSize::Milestone);
-    if (!progress.result.empty()) return verdictText({.clauses = progress.result}, trace.myIds());
     const Narrator narrator(trace);
     const bool inLesson = progress.branch.tells;
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
     const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < view.now;
     if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
         return narrator.sentence(*n.text, Voice::Log);
+    if (!progress.result.empty()) return verdictText({.clauses = progress.result}, trace.myIds());
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     const Event* said = trace.lastMoment(EventKind::Say, trace.size());
     if (n.question) said = n.question;

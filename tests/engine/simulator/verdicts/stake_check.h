@@ -155,6 +155,11 @@ protected:
             case ZnodeDeleted:
             case ZnodeLost: return !znode();
             case SessionSurvived: return isLive() && client().connected;
+            case HasNewSession:
+                return client().connected &&
+                       find(
+                           K::ClientConnected, actor(1),
+                           [this](const Event& e) { return fields::Session{e}.session() != client().session; }, 0);
             case SessionLost: return !isLive();
             case SessionOverUntold: return !isLive() && client().alive && !client().expired;
             case WatchSurvived:

@@ -41,6 +41,8 @@ private slots:
         add("watch in a failover",
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; C1 get /a watch; run 1s; crash S5; run 9s",
             "C1's watch on /a is still set.", "Writes stopped for");
+        add("healed holder", "C1 connect S1; run 1s; C1 lock /l; run 1s; cut C1; run 20s; heal all; run 20s",
+            "C1 is connected again, with a new session.", "Nobody holds /l now.");
         add("repair continues",
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; run 1s; crash S5; run 9s; start S5; run 9s",
             "S5, the old leader, now follows S4.", "S4 took over from S5.");

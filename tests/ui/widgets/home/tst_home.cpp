@@ -101,8 +101,12 @@ private slots:
     }
 
     void aSandboxComesWithoutTheTour() {
+        m_window->documents().openReadyLesson();
+        trigger("home");
         click("sandbox.open");
+        const int sandbox = progress().branch.id;
         click("client.add");
+        QCOMPARE(progress().branch.id, sandbox);
         for (const BranchInfo& branch : progress().branches) QVERIFY(!branch.tells);
     }
 

@@ -75,7 +75,7 @@ private slots:
         expectCaption("C1 is frozen, so its request waits until it thaws.");
         chooseFromMenu(lockCard(1), "Thaw");
         click("run.play");
-        expectCaption("^The resource rejected C1's write: token 1\\.\\d is older than 1\\.\\d\\.");
+        expectCaption("^The resource rejected C1's write, because token 1\\.\\d is older than 1\\.\\d\\.");
     }
 
     void aWriteInTheMinorityIsStuckThenLostThenDiscarded() {

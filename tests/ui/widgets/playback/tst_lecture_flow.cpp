@@ -87,7 +87,7 @@ private slots:
         rest();
         shell().show("overview");
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
-        QVERIFY2(caption().contains(QRegularExpression("S2 is best.* So S1 switched")), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("S1 switched to S2"), qPrintable(caption()));
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
         rest();
         const auto badge = [this] {
