@@ -776,10 +776,6 @@
         <translation>%1 上的 zoo.cfg 被修改了。投票者：%2。</translation>
     </message>
     <message>
-        <source>%1 was cut off from everyone.</source>
-        <translation>%1 的所有链路都被切断了。</translation>
-    </message>
-    <message>
         <source>The link from %1 to %2 was cut, in that direction only.</source>
         <translation>从 %1 到 %2 的链路被单向切断了。</translation>
     </message>
@@ -934,6 +930,14 @@
     <message>
         <source>%1 began to release the lock on %2.</source>
         <translation>%1 释放锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was cut off from the other servers.</source>
+        <translation>%1 与其他服务器的链路被切断了。</translation>
+    </message>
+    <message>
+        <source>%1 was cut off from all servers.</source>
+        <translation>%1 与所有服务器的链路被切断了。</translation>
     </message>
 </context>
 <context>
@@ -22698,14 +22702,6 @@ Screenshots: %1, saved in %2</source>
         <translation>没有服务器在运行，客户端收不到应答。</translation>
     </message>
     <message>
-        <source>No leader can be elected: only %1 voters are running, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票者在运行，而选举需要 %2 个。</translation>
-    </message>
-    <message>
-        <source>No leader can be elected: only %1 voter is running, and a quorum needs %2.</source>
-        <translation>选不出 leader：只有 %1 个投票者在运行，而选举需要 %2 个。</translation>
-    </message>
-    <message>
         <source>No leader can be elected: the largest side has %1 voters, and a quorum needs %2.</source>
         <translation>选不出 leader：最大的一侧只有 %1 个投票者，而选举需要 %2 个。</translation>
     </message>
@@ -25016,6 +25012,34 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 is connected again, with a new session.</source>
         <translation>%1 重新连上了，用的是一个新会话。</translation>
+    </message>
+    <message>
+        <source>%1 read an old value of %2, “%3”, because %4 lacked the latest write.</source>
+        <translation>%1 读到了 %2 的旧值“%3”，因为 %4 还没有最新的写入。</translation>
+    </message>
+    <message>
+        <source>%1 was not notified, because its watch had ended with its session.</source>
+        <translation>%1 没有收到通知，因为它的监听已经随会话一起结束了。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: only %1 voters are working, and a quorum needs %2.</source>
+        <translation>选不出 leader：只有 %1 个投票者在工作，而选举需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>No leader can be elected: only %1 voter is working, and a quorum needs %2.</source>
+        <translation>选不出 leader：只有 %1 个投票者在工作，而选举需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 has reconnected, but it does not get %2 back.</source>
+        <translation>%1 重新连上了，但拿不回 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was ephemeral, but %2&apos;s session had not expired yet.</source>
+        <translation>%1 是临时节点，但 %2 的会话当时还没有过期。</translation>
+    </message>
+    <message>
+        <source>Why does %1 have a new session?</source>
+        <translation>为什么 %1 换了一个新会话？</translation>
     </message>
 </context>
 <context>

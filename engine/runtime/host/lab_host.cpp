@@ -291,11 +291,15 @@ void LabHost::hear(Notice said) {
     m_notices.push_back(std::move(said));
 }
 
-// Routine steps may have come after the last verdict, and the class must not be left with one of them.
+// The class must not be left with a routine step, or with a late verdict on an earlier action than the last.
 void LabHost::addResult(int branch, Progress& p) {
     const PlayedRun& run = m_branches.run(branch);
     const bool isAtRest = m_rest == std::pair(branch, run.lab.trace().digest());
-    if (!isAtRest || run.player.narrates() || m_branches.both() || run.lab.subject().verdict != kNoEvent) return;
+    if (!isAtRest || run.player.narrates() || m_branches.both()) return;
+    const Trace& trace = run.lab.trace();
+    const Verdict* shown = run.lab.subject().verdict == kNoEvent ? nullptr : trace.verdictAt(run.lab.subject().verdict);
+    const Event* lastAction = trace.lastMoment(EventKind::Command, trace.size());
+    if (shown && (!lastAction || std::ranges::count(shown->actions, lastAction->id) > 0)) return;
     const std::optional<ExperimentResult> result = resultOf(run.lab);
     if (!result) return;
     p.result = result->clauses;

@@ -3,6 +3,7 @@
 
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "engine/simulator/verdicts/countdown.h"
 #include "engine/simulator/world/world.h"
 
@@ -212,6 +213,9 @@ void StepTracker::takeVerdict(const Verdict& verdict, const Input& in) {
     m_ofLoad.end = 0;
     m_wasRoutine = false;
     m_isSettled = verdict.isLast && !verdict.isStuck;
+    m_isCircling = m_isSettled && std::ranges::any_of(verdict.clauses, [](const Clause& one) {
+                       return one.id == ClauseId::StillNoLeader || one.id == ClauseId::WinnerCutOff;
+                   });
     if (m_isSettled) tellOpenGroups();
     // An action may be a click in the view, which must not move under the pointer.
     if (m_isSettled && !in.command && !viewOfWholeRun(in.world)) m_subject.viewOfVerdict = viewOf(verdict);

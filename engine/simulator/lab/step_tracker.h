@@ -93,6 +93,7 @@ private:
     ViewKind m_callView = ViewKind::Writes;
     std::array<int, kMaxServers + 1> m_attempts{};  ///< by server: how often it has gone LOOKING since it last served
     bool m_isSettled = false;                       ///< the last action has had its verdict
+    bool m_isCircling = false;                      ///< that verdict said that the elections keep failing
     bool m_isStartUp = true;                        ///< no ensemble has served yet
 };
 

@@ -23,7 +23,7 @@ bool isAboutToJoin(ActorId server, const World& world) {
 
 void StepTracker::beginAction(const Event& e, const Input& in) {
     m_told.clear();
-    m_isSettled = false;
+    m_isSettled = m_isCircling = false;
     m_heldVerdict = kNoEvent;
     m_countdownLook = e.time + sec(1);
     const auto follow = [this](ClientId client, const Request& request) {
@@ -157,7 +157,8 @@ StepTracker::Worth StepTracker::worthOf(StepPart& part, const Event& e, const In
     const auto stepIf = [](bool isNew) { return isNew ? Worth::Step : Worth::Routine; };
     if (electionStageOf(part.topic)) {
         // A server that cannot succeed keeps trying, which must not push the verdict off the screen.
-        const bool isHopeless = m_isSettled && !Reach(in.world).able().has(part.actor.server());
+        m_isCircling = m_isCircling && e.kind != EventKind::LeaderEstablished;
+        const bool isHopeless = m_isCircling || (m_isSettled && !Reach(in.world).able().has(part.actor.server()));
         return stepIf(isNewInElection(part, e, in) && !isHopeless);
     }
     switch (part.topic) {

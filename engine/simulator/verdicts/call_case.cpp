@@ -104,7 +104,7 @@ void CallCase::seeReply(const Event& e, const Hearing& h) {
         return w.client == m_client && w.path == m_request.path() && w.isOfChildren == isOfChildren;
     });
     if (watches.size() == kMostWatches) watches.erase(watches.begin());
-    watches.push_back({m_client, m_request.path(), isOfChildren});
+    watches.push_back({m_client, m_request.path(), isOfChildren, h.client(m_client).session()});
 }
 
 Clause CallCase::success(const Reply& reply, const Hearing& h) const {
@@ -133,18 +133,34 @@ Clause CallCase::success(const Reply& reply, const Hearing& h) const {
     }
 }
 
+bool Record::Watch::isFiredBy(const Request& write) const {
+    if (!isOfChildren) return path == write.path();
+    return write.op() != OpCode::SetData && path == parentPath(write.path());
+}
+
+void CallCase::addEndedWatch(Ruling& ruling, const Hearing& h) const {
+    if (!h.workingLeader) return;
+    const DataTree& tree = h.world.host(h.workingLeader).server.tree();
+    const auto ended = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
+        return w.isFiredBy(m_request) && w.firedAt.value == 0 && !tree.sessionTimeout(w.session);
+    });
+    if (ended == h.record.watches.end()) return;
+    ruling.topic = Topic::Znode;
+    ruling.clauses.insert(ruling.clauses.begin(), clauseOf(ClauseId::WatchEnded, ended->client));
+    h.record.watches.erase(ended);
+}
+
 // Only the first write that a spent watch misses says so.
 void CallCase::addSpentWatch(Ruling& ruling, const Hearing& h) const {
     const bool changesParent = isCreate(m_request.op()) || m_request.op() == OpCode::Delete;
     if (m_error != ErrorCode::Ok || (!changesParent && m_request.op() != OpCode::SetData)) return;
     const auto spent = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
-        const bool matches =
-            w.isOfChildren ? changesParent && w.path == parentPath(m_request.path()) : w.path == m_request.path();
         const ClientWatches& left = h.client(w.client).watches();
-        return matches && w.firedAt.value != 0 && w.firedAt < m_zxid && !m_fired.clients.contains(w.client) &&
-               h.client(w.client).isAlive() && !(w.isOfChildren ? left.child() : left.data()).contains(w.path);
+        return w.isFiredBy(m_request) && w.firedAt.value != 0 && w.firedAt < m_zxid &&
+               !m_fired.clients.contains(w.client) && h.client(w.client).isAlive() &&
+               !(w.isOfChildren ? left.child() : left.data()).contains(w.path);
     });
-    if (spent == h.record.watches.end()) return;
+    if (spent == h.record.watches.end()) return addEndedWatch(ruling, h);
     ruling.topic = Topic::Znode;
     ruling.clauses.push_back(clauseOf(ClauseId::WatchSpent, spent->client, spent->firedAt));
     h.record.watches.erase(spent);

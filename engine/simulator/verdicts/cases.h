@@ -20,7 +20,10 @@ struct Record {
         ClientId client{};
         std::string path{};
         bool isOfChildren = false;
+        SessionId session{};
         Zxid firedAt{};  ///< 0 until it fires
+
+        bool isFiredBy(const Request& write) const;
     };
     /// The newest write that a call has had proposed. Calls that overlap it have raced with it.
     struct Proposed {
@@ -103,6 +106,7 @@ private:
     void seeProposal(const Event& e, const Hearing& h);
     void noteStakes(const Hearing& h) const;
     Clause success(const Reply& reply, const Hearing& h) const;
+    void addEndedWatch(Ruling& ruling, const Hearing& h) const;
     void addSpentWatch(Ruling& ruling, const Hearing& h) const;
     void addUnmovedWatch(Ruling& ruling, const Hearing& h) const;
     Ruling judgeUnanswered(const Hearing& h) const;

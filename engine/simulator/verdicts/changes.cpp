@@ -92,9 +92,13 @@ private:
         const ClauseId unsure = part->kind == RecipeKind::Election ? JobUnsureHolder : LockUnsureHolder;
         if (part->state == RecipeState::Unsure && keepsPlace)
             add(Surprise::Trouble, Topic::Lock, clauseOf(unsure, client.id()));
+        if (part->state == RecipeState::Lost && client.state() == Client::State::Connected && hasLeader)
+            add(Surprise::Handover, Topic::Lock, clauseOf(BackWithoutTurn, client.id(), path()));
         if (part->state != RecipeState::Holding || !hasLeader) return;
         if (!leader().tree().find(part->znode))
             addConsequence(Topic::Lock, clauseOf(StillBelieves, client.id(), path()));
+        else if (now.inLine < before.inLine)  // a waiter has gone, so somebody may expect the lock to move
+            add(Surprise::Ending, Topic::Lock, clauseOf(KeptTurn, client.id(), path()));
         else if (wasInDanger(before, now) && isSafe(before))
             add(Surprise::Unaffected, Topic::Lock, clauseOf(KeptTurn, client.id(), path()));
     }
@@ -161,6 +165,11 @@ private:
             add(Surprise::Unaffected, Topic::Ensemble, clauseOf(HasNewSession, client.id()));
     }
 
+    static bool isOnlyWaiting(const Client& client) {
+        const Recipes& recipes = client.recipes();
+        return recipes.size() == 1 && recipes.part(0).state == RecipeState::Waiting;
+    }
+
     void compareSession(const Standing& before, const Standing& now) {
         if (!before.exists) return;
         const Client& client = m_reach.client(before.owner);
@@ -175,7 +184,7 @@ private:
             return add(Surprise::Detail, Topic::Ensemble, clauseOf(DeadClientSession, client.id()));
         if (!wasInDanger(before, now) || !isSafe(before)) return;
         const bool ownsZnodes = !leader().tree().ephemeralsOf(before.session).empty();
-        add(ownsZnodes ? Surprise::Unaffected : Surprise::Survival, Topic::Ensemble,
+        add(ownsZnodes && !isOnlyWaiting(client) ? Surprise::Unaffected : Surprise::Survival, Topic::Ensemble,
             before.epoch != now.epoch ? clauseOf(SessionSurvived, client.id())
                                       : clauseOf(KeptSession, client.id(), client.server()));
     }

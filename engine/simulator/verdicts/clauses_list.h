@@ -16,6 +16,7 @@ ZAB_CLAUSE(Synced, (Actor, Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1's syn
 ZAB_CLAUSE(SyncedAtLeader, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1's sync returned. %2 is LEADING, so it asked no other server."))
 ZAB_CLAUSE(Succeeded, (Actor, Text), QT_TRANSLATE_NOOP("Verdict", "%1's %2 request succeeded."))
 ZAB_CLAUSE(Stale, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "That is stale: %1 replied from its own tree, which lacked write %2."))
+ZAB_CLAUSE(ReadOldValue, (Actor, Path, Text, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 read an old value of %2, “%3”, because %4 lacked the latest write."))
 ZAB_CLAUSE(NoParent, (Actor, Path, Actor, Error), QT_TRANSLATE_NOOP("Verdict", "%1 got %4, because the parent of %2 did not exist."))
 ZAB_CLAUSE(NoZnode, (Actor, Path, Actor, Error), QT_TRANSLATE_NOOP("Verdict", "%1 got %4, because %2 did not exist on %3."))
 ZAB_CLAUSE(ZnodeExists, (Actor, Path, Actor, Error), QT_TRANSLATE_NOOP("Verdict", "%1 got %4, because %2 already existed."))
@@ -35,6 +36,7 @@ ZAB_CLAUSE(Notified, (Actor, Text, Text), QT_TRANSLATE_NOOP("Verdict", "%1's wat
 ZAB_CLAUSE(NotifiedTwice, (Actor, Text, Text), QT_TRANSLATE_NOOP("Verdict", "%1's watches fired: %2 and %3."))
 ZAB_CLAUSE(ManyNotified, (Number), QT_TRANSLATE_NOOP("Verdict", "The watches of %1 clients fired."))
 ZAB_CLAUSE(WatchSpent, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 was not notified: its watch fired at write %2, and a watch fires only once."))
+ZAB_CLAUSE(WatchEnded, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 was not notified, because its watch had ended with its session."))
 ZAB_CLAUSE(ChildWatchStays, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's child watch on %2 did not fire: no child was created or deleted."))
 ZAB_CLAUSE(DataWatchStays, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's data watch on %2 did not fire: it ignores that znode's children."))
 
@@ -108,8 +110,8 @@ ZAB_CLAUSE(KeepsQuorum, (Actor, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%
 ZAB_CLAUSE(NoElection, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 remains the leader, because it never lost its quorum."))
 ZAB_CLAUSE(BackInTime, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 was back with its quorum before a timeout ran out, so it remains the leader."))
 ZAB_CLAUSE(NothingRuns, (), QT_TRANSLATE_NOOP("Verdict", "No server is running, so clients get no replies."))
-ZAB_CLAUSE(TooFewRun, (Number, Number), QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: only %1 voters are running, and a quorum needs %2."),
-           QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: only %1 voter is running, and a quorum needs %2."))
+ZAB_CLAUSE(TooFewRun, (Number, Number), QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: only %1 voters are working, and a quorum needs %2."),
+           QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: only %1 voter is working, and a quorum needs %2."))
 ZAB_CLAUSE(TooFewLinked, (Number, Number), QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: the largest side has %1 voters, and a quorum needs %2."),
            QT_TRANSLATE_NOOP("Verdict", "No leader can be elected: the largest side has %1 voter, and a quorum needs %2."))
 ZAB_CLAUSE(WinnerCutOff, (Actor), QT_TRANSLATE_NOOP("Verdict", "The election keeps failing: the votes go to %1, but %1 cannot reach a quorum."))
@@ -159,6 +161,7 @@ ZAB_CLAUSE(WatchLost, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's watch on
 ZAB_CLAUSE(KeptTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 still holds %2."))
 ZAB_CLAUSE(NobodyHolds, (Path), QT_TRANSLATE_NOOP("Verdict", "Nobody holds %1 now."))
 ZAB_CLAUSE(GaveUpTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has given up %2, because it was disconnected for its whole session timeout."))
+ZAB_CLAUSE(BackWithoutTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has reconnected, but it does not get %2 back."))
 ZAB_CLAUSE(LineIsStuck, (Path), QT_TRANSLATE_NOOP("Verdict", "Nobody can get %1 until there is a leader again."))
 ZAB_CLAUSE(SlowerByDisk, (Time), QT_TRANSLATE_NOOP("Verdict", "Writes now take %1 longer to commit, because every quorum includes a slow disk."))
 ZAB_CLAUSE(SlowerByLink, (Time), QT_TRANSLATE_NOOP("Verdict", "Writes now take %1 longer to commit, because every quorum needs a slow link."))

@@ -54,6 +54,7 @@ Standing standingOf(const Stake& stake, const Reach& reach) {
         case Stake::Kind::Lock:
             now.owner = tree ? holderOf(stake.path, *tree, reach) : ClientId();
             now.exists = static_cast<bool>(now.owner);
+            if (now.exists) now.inLine = tree->find(stake.path)->numChildren;
             break;
     }
     if (now.owner) {

@@ -25,6 +25,7 @@ struct Standing {
     ClientId owner = {};  ///< whose session it depends on, if anyone's
     SessionId session = {};
     ConnectionId connection = {};
+    int inLine = 0;   ///< the znodes under a lock
     Epoch epoch = 0;  ///< the leader's
 };
 

@@ -218,6 +218,7 @@ ZAB_CLAUSE(VersionWas, (Actor, Number, Number), QT_TRANSLATE_NOOP("Verdict", "%1
 ZAB_CLAUSE(OtherConfiguration, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 expected configuration version %2, but another one was in force."))
 ZAB_CLAUSE(CreatedEarlier, (Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 had created %2 earlier, with write %3."))
 ZAB_CLAUSE(Overtook, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "The two requests raced, and %1's reached the leader before %2's."))
+ZAB_CLAUSE(OutlivedOwner, (Path, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 was ephemeral, but %2's session had not expired yet."))
 ZAB_CLAUSE(NotCreatedByThen, (Path), QT_TRANSLATE_NOOP("Verdict", "No write had created %1 by then."))
 ZAB_CLAUSE(MakesNoParents, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not create missing parents."))
 ZAB_CLAUSE(KeepsChildren, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper deletes one znode at a time, so the children must go first."))

@@ -28,8 +28,8 @@ ServerId serverListed(const Command& fault, ClauseId id) {
 
 /// The command of which the fact tells the direct effect; kNoEvent if it tells of something else.
 EventId actionOf(const Fact& fact, const Trace& trace) {
-    constexpr std::array kEffects{K::Command, K::ServerCrashed, K::ServerFrozen, K::ClientFrozen,
-                                  K::LinkCut, K::ClientCut,     K::DiskFull,     K::PacketLost};
+    constexpr std::array kEffects{K::Command,   K::ServerCrashed, K::ServerFrozen, K::ClientFrozen, K::LinkCut,
+                                  K::ClientCut, K::DiskFull,      K::PacketLost,   K::Decided};
     const Event* e = trace.find(fact.event);
     while (e && e->kind != K::Command && std::ranges::count(kEffects, e->kind) > 0) e = trace.find(e->cause);
     return e && e->kind == K::Command ? e->id : kNoEvent;
@@ -200,12 +200,12 @@ bool isSameQuestion(Clause a, const Clause& b) {
 }
 
 /// These are asked about the faults that are in force, or about something that any run has.
-bool needsNoTrial(ClauseId question) {
+bool needsNoTrial(const Answer& answer) {
     constexpr std::array kQuestions{WhatIsUnusual,   WhyNoSlowWrites, WhyStillServing, WhyDown,      WhyFrozen,
                                     WhyLink,         WhyCut,          WhyConnected,    WhyValue,     WhyZxid,
                                     WhyTimeout,      WhyNumbered,     WhyRead,         WhySucceeded, WhyHappened,
                                     WhyAvailability, WhyStaleness};
-    return std::ranges::count(kQuestions, question) > 0;
+    return std::ranges::count(kQuestions, answer.question.id) > 0 || answer.facts.front().clause.id == NoWatch;
 }
 
 }  // namespace
@@ -217,7 +217,7 @@ Slices<Answer> withDecidingActions(const Lab& lab, const Subject& subject, const
     using namespace why;
     const bool isOfCall = subject.kind == Subject::Kind::Write || subject.kind == Subject::Kind::Event;
     const std::optional<CallName> call = isOfCall ? callBehind(Inquiry(lab), subject) : std::nullopt;
-    if ((isOfCall && !call) || needsNoTrial(answer.question.id)) return [answer] { return answer; };
+    if ((isOfCall && !call) || needsNoTrial(answer)) return [answer] { return answer; };
     Subject fixed = subject;
     if (subject.kind == Subject::Kind::Znode && subject.actor == ActorId()) fixed.actor = Inquiry(lab).reference();
     const auto raisesQuestion = [fixed, call, question = answer.question](const Lab& replay) {

@@ -106,7 +106,7 @@ private:
             case ErrorCode::NoAuth: return whyNoAuth();
             case ErrorCode::BadVersion: return whyBadVersion();
             case ErrorCode::NoChildrenForEphemerals: return creationOf(parent()) + fact(EphemeralIsLeaf);
-            case ErrorCode::NodeExists: return creationOf(m_path);
+            case ErrorCode::NodeExists: return whyNodeExists();
             case ErrorCode::NotEmpty: return creationOfChild() + fact(KeepsChildren);
             case ErrorCode::SessionExpired: return whySessionEnded(q, m_client, fields::Call{m_reply}.session());
             case ErrorCode::InvalidAcl: return aclAskedFor() + fact(AclIsInvalid);
@@ -149,6 +149,18 @@ private:
     Facts raceWith(ClientId rival, const Event* proposed) const {
         const bool hasRaced = proposed && m_since > 0 && proposed->id > m_since && rival != m_client;
         return hasRaced ? fact(proposed, Overtook, rival, m_client) : Facts();
+    }
+
+    Facts whyNodeExists() const {
+        const Facts creation = creationOf(m_path);
+        if (creation.empty()) return {};
+        const std::vector<Clause::Value>& values = creation.all().front().clause.values;
+        const ClientId owner = std::get<ActorId>(values.front()).client();
+        const Write write(q, std::get<Zxid>(values.back()));
+        const auto* create = write.txn ? bodyOf(*write.txn).as<ops::CreateTxn>() : nullptr;
+        const Event* crash = create && create->ephemeral ? q.crashOf(owner, &m_reply) : nullptr;
+        if (!crash || !write.proposed || crash->id < write.proposed->id) return creation;
+        return fact(crash, ClientCrashed, owner) + fact(OutlivedOwner, m_path, owner);
     }
 
     Facts creationOfChild() const {

@@ -60,6 +60,8 @@ Answers aboutClient(const Inquiry& q, ClientId c) {
     if (client.state() == Client::State::AuthFailed) answers = connection + answers;
     else if (!client.isAlive() || q.isFrozen(c) || hasEnded)
         answers = client.isAlive() ? answers + session : session + answers;
+    const Answers renewal = aboutNewSession(q, c);
+    if (hasEnded || !renewal.empty()) answers += aboutEndedWatch(q, c, {});
     answers += aboutQueuedEvent(q, c) + open;
     if (client.state() == Client::State::Connected && isOwnWork) answers += aboutWatchNeverSet(q, c, q.textOf(*reply));
     if (!connection.empty() && connection.front().question.id == WhyReadOnly && !hasFailed) answers += connection;
@@ -71,7 +73,7 @@ Answers aboutClient(const Inquiry& q, ClientId c) {
         answers += connection;
     if (reply && (hasFailed || !connected || connected->id < reply->id))
         answers += isOwnWork ? ofReply : aboutRecipes(q, c, true);
-    return answers + aboutSessionTimeout(q, c) + connection + spent + watches + ofReply +
+    return answers + renewal + aboutSessionTimeout(q, c) + connection + spent + watches + ofReply +
            aboutMissingWatch(q, c, ofReply) + session + ofNotification;
 }
 

@@ -88,6 +88,8 @@ bool isSessionAlive(const Inquiry& q, SessionId session);
 /// Why the client has not heard of the end of its session.
 Facts whyUnaware(const Inquiry& q, ClientId c);
 Answers aboutSession(const Inquiry& q, ClientId c);
+/// Nothing unless the client's previous session has ended.
+Answers aboutNewSession(const Inquiry& q, ClientId c);
 Answers aboutConnection(const Inquiry& q, ClientId c);
 
 // errors.cpp
@@ -116,6 +118,8 @@ Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isO
 Facts whyDeleted(const Inquiry& q, const Txn& deletion, const std::string& path);
 /// The client's last read of the znode asked for a watch, and failed.
 Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path);
+/// The client's last watch on the znode, or on any if `path` is empty, ended with its session before it fired.
+Answers aboutEndedWatch(const Inquiry& q, ClientId c, const std::string& path);
 Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path);
 Answers aboutNotification(const Inquiry& q, const Event& received);
 Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path);

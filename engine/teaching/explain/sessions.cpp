@@ -248,6 +248,15 @@ Answers aboutSession(const Inquiry& q, ClientId c) {
     return q.answer(clauseOf(WhySessionEnded, c), facts, client.isReal() ? Goal() : Goal{Goal::Kind::Connected, c});
 }
 
+Answers aboutNewSession(const Inquiry& q, ClientId c) {
+    const SessionId present = q.client(c).session();
+    const Event* earlier = !present ? nullptr : q.last(K::ClientConnected, c, nullptr, [present](const Event& e) {
+        return fields::Session{e}.session() != present;
+    });
+    const Facts facts = earlier ? whySessionEnded(q, c, fields::Session{*earlier}.session()) : Facts();
+    return facts.empty() ? Answers() : q.answer(clauseOf(WhyNewSession, c), facts);
+}
+
 Answers aboutConnection(const Inquiry& q, ClientId c) {
     const Client& client = q.client(c);
     const Goal goal{Goal::Kind::Connected, c};

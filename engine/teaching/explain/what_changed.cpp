@@ -35,10 +35,11 @@ Subject subjectOfChange(const Change& change) {
 /// How a request or a write went wrong, or almost did. No comparison of before and after can show that.
 bool isTrouble(ClauseId id) {
     using enum ClauseId;
-    constexpr std::array kIds{CommittedUntold, Survived,    SurvivedCommitted, Lost,         LostCommitted, Undecided,
-                              FailedUntold,    NotProposed, NeverSent,         NoReply,      NoParent,      NoZnode,
-                              ZnodeExists,     HasChildren, EphemeralParent,   OtherVersion, Rejected,      Stale,
-                              CreatedFirst,    WonRace,     WroteLast,         TokenRejected};
+    constexpr std::array kIds{CommittedUntold, Survived,     SurvivedCommitted, Lost,         LostCommitted,
+                              Undecided,       FailedUntold, NotProposed,       NeverSent,    NoReply,
+                              NoParent,        NoZnode,      ZnodeExists,       HasChildren,  EphemeralParent,
+                              OtherVersion,    WatchSpent,   WatchEnded,        Rejected,     Stale,
+                              CreatedFirst,    WonRace,      WroteLast,         TokenRejected};
     return std::ranges::count(kIds, id) > 0;
 }
 
@@ -49,6 +50,15 @@ bool isRoutine(ClauseId id) {
     return std::ranges::count(kIds, id) > 0;
 }
 
+/// "That is stale" follows its read in a verdict, but a line has to stand alone.
+std::optional<Clause> standingAlone(const Clause& clause, const Verdict& verdict) {
+    if (clause.id != ClauseId::Stale) return clause;
+    const auto read = std::ranges::find(verdict.clauses, ClauseId::Read, &Clause::id);
+    if (read == verdict.clauses.end()) return {};
+    return Clause{ClauseId::ReadOldValue,
+                  {read->values.at(0), read->values.at(1), read->values.at(3), read->values.at(2)}};
+}
+
 /// In the order in which they were told.
 std::vector<ChangeLine> historySince(const Trace& trace, EventId action, bool (*isWanted)(ClauseId)) {
     constexpr std::size_t kMost = 4;
@@ -56,9 +66,11 @@ std::vector<ChangeLine> historySince(const Trace& trace, EventId action, bool (*
     for (const Verdict* verdict = trace.lastVerdict(trace.size());
          verdict && verdict->event >= action && lines.size() < kMost; verdict = trace.lastVerdict(verdict->event)) {
         auto place = lines.begin();
-        for (const Clause& clause : verdict->clauses)
-            if (isWanted(clause.id) && std::ranges::count(lines, clause, &ChangeLine::clause) == 0)
-                place = lines.insert(place, {clause, subjectOfClause(clause)}) + 1;
+        for (const Clause& told : verdict->clauses) {
+            const std::optional<Clause> clause = isWanted(told.id) ? standingAlone(told, *verdict) : std::nullopt;
+            if (clause && std::ranges::count(lines, *clause, &ChangeLine::clause) == 0)
+                place = lines.insert(place, {*clause, subjectOfClause(*clause)}) + 1;
+        }
     }
     return lines;
 }
@@ -74,7 +86,9 @@ std::vector<ChangeLine> whatChanged(const Lab& lab) {
         return line.clause.id == ClauseId::Undecided && why::Write(q, line.subject.zxid).successor;
     });
     for (ChangeLine& line : lines)
-        if (line.subject.kind == Subject::Kind::Client) line.subject.kind = Subject::Kind::Reply;
+        if (line.subject.kind == Subject::Kind::Client && line.clause.id != ClauseId::WatchSpent &&
+            line.clause.id != ClauseId::WatchEnded)
+            line.subject.kind = Subject::Kind::Reply;
     for (const Change& change : experiment->changes(q)) {
         const auto place = change.surprise == Surprise::Loss ? lines.begin() : lines.end();
         lines.insert(place, {change.clause, subjectOfChange(change)});

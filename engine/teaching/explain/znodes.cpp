@@ -152,6 +152,17 @@ Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path
                         (error == ErrorCode::NoNode ? fact(OnlyExistsWatches) : Facts(aboutReply(q, reply))));
 }
 
+Answers aboutEndedWatch(const Inquiry& q, ClientId c, const std::string& path) {
+    const Event* last =
+        q.trace.newest({{K::WatchSet, K::WatchFired}, {}, q.trace.size(), q.trace.size() - kRecentEvents},
+                       [&](const Event& e) { return e.peer == c && (path.empty() || q.textOf(e) == path); });
+    if (!last || last->kind != K::WatchSet || isOfRecipe(q.client(c), q.textOf(*last))) return {};
+    const SessionId session = fields::Session{*last}.session();
+    if (isSessionAlive(q, session)) return {};
+    return q.answer(clauseOf(WhyNotNotified, c, q.textOf(*last)),
+                    whySessionEnded(q, c, session).first(2) + fact(WatchLost, c, q.textOf(*last)));
+}
+
 Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isOfChildren) {
     const TxnRef missed = lastCommitted(q, q.server(s).applied(), Zxid{INT64_MAX},
                                         [&](const Txn& txn) { return changes(txn, path, isOfChildren); });
@@ -184,8 +195,9 @@ Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path) {
     int watchers = 0;
     for (const auto& host : q.world.clients()) {
         const Client& client = host->client;
-        if (watchers == kMostWatchers || !client.isAlive() || isOfRecipe(client, path)) continue;
-        const Answers watch = aboutWatch(q, client.id(), path);
+        if (watchers == kMostWatchers || isOfRecipe(client, path)) continue;
+        Answers watch = isSessionAlive(q, client.session()) ? Answers() : aboutEndedWatch(q, client.id(), path);
+        if (client.isAlive()) watch += aboutWatch(q, client.id(), path);
         watchers += watch.empty() ? 0 : 1;
         answers += watch;
     }

@@ -8,6 +8,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/text/command_words.h"
+#include "ui/words/text/doer.h"
 
 #include <algorithm>
 #include <array>

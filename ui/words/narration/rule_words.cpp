@@ -19,13 +19,14 @@ QString spokenOperand(std::int64_t value, OperandType type, const Trace& trace, 
 const char* ruleWordsOf(RuleId rule) {
     static const auto sentences = [] {
         using enum RuleId;
-        std::array<const char*, static_cast<std::size_t>(Count_)> all{};
-        const auto give = [&all](const char* sentence, std::initializer_list<RuleId> rules) {
-            for (const RuleId one : rules) all.at(static_cast<std::size_t>(one)) = sentence;
-        };
-#define ZAB_RULE_WORDS(sentence, ...) give(sentence, {__VA_ARGS__});
+        const std::vector<std::pair<const char*, std::vector<RuleId>>> rows{
+#define ZAB_RULE_WORDS(sentence, ...) {sentence, std::vector<RuleId>{__VA_ARGS__}},
 #include "ui/words/narration/rule_words_list.h"
 #undef ZAB_RULE_WORDS
+        };
+        std::array<const char*, static_cast<std::size_t>(Count_)> all{};
+        for (const auto& [sentence, rules] : rows)
+            for (const RuleId one : rules) all.at(static_cast<std::size_t>(one)) = sentence;
         return all;
     }();
     return sentences.at(static_cast<std::size_t>(rule));

@@ -174,7 +174,10 @@ struct Sentence {
     }
     // Links
     QString operator()(const CutLink& c) const {
-        if (c.b == ActorId()) return CommandText::tr("%1 was cut off from everyone.").arg(actorText(c.a, ids));
+        if (c.b == ActorId())
+            return (c.a.isServer() ? CommandText::tr("%1 was cut off from the other servers.")
+                                   : CommandText::tr("%1 was cut off from all servers."))
+                .arg(actorText(c.a, ids));
         return (c.oneWay ? CommandText::tr("The link from %1 to %2 was cut, in that direction only.")
                          : CommandText::tr("The link between %1 and %2 was cut."))
             .arg(actorText(c.a, ids), actorText(c.b, ids));
@@ -441,18 +444,6 @@ struct UserAction {
     }
 };
 
-struct DoerOf {
-    Doer operator()(const ClientCall&) const { return Doer::Caller; }
-    template <class C>
-    Doer operator()(const C&) const {
-        const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> ||
-                            std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt> ||
-                            std::is_same_v<C, DelayClient> || std::is_same_v<C, RequestFault>;
-        return requires(C c) { c.client; }
-        &&!isFate ? Doer::Client : Doer::Lecturer;
-    }
-};
-
 }  // namespace
 
 QString crashSentence(const std::vector<ServerId>& servers, const MyIds& ids) {
@@ -472,8 +463,6 @@ QString partitionWords(const Partition& partition, const MyIds& ids) {
     }
     return sides.join(QStringLiteral(" | "));
 }
-
-Doer doerOf(const Command* command) { return command ? std::visit(DoerOf{}, *command) : Doer::Lecturer; }
 
 QString commandSentence(const Command* command, const MyIds& ids) {
     return command ? std::visit(Sentence{ids}, *command) : QString();

@@ -14,14 +14,6 @@
 
 namespace zab {
 
-enum class Doer : std::uint8_t {
-    Lecturer,  ///< a fault, its repair, the end of a client
-    Caller,    ///< a client makes one call
-    Client,    ///< a client connects, plays a recipe or a load
-};
-/// The lecturer, if the trace does not know the command.
-Doer doerOf(const Command* command);
-
 /// Empty if there is no command, or if its .lab line says it best.
 QString commandSentence(const Command* command, const MyIds& ids);
 /// For several servers that crash at the same instant.

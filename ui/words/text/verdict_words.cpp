@@ -141,7 +141,7 @@ QString verdictText(const Verdict& verdict, const MyIds& ids) {
 }
 
 QString badgeText(const Badge& badge, const MyIds& ids) {
-    const QString text = filledClause(badge.clause, ids, {}, kMostNamedInBadge);
+    QString text = filledClause(badge.clause, ids, {}, kMostNamedInBadge);
     if (badge.ruleOff.empty()) return text;
     return VerdictText::tr("%1 Rule disabled: %2").arg(text, QString::fromStdString(badge.ruleOff));
 }

@@ -86,6 +86,13 @@ private:
                            return find(K::WatchFired, {}, [&](const Event& e) { return e.peer == ActorId(c.id); }) !=
                                   nullptr;
                        }) >= get<int>(1);
+            case WatchEnded:
+                return find(
+                    K::WatchSet, {},
+                    [&](const Event& e) {
+                        return isForClient(e) && !leader().tree.sessionTimeout(fields::Session{e}.session());
+                    },
+                    0);
             case WatchSpent:
                 return find(
                     K::WatchFired, {},

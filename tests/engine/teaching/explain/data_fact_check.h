@@ -253,6 +253,8 @@ private:
             case TimeoutCut: return get<SimTime>(2) > get<SimTime>(3) && get<SimTime>(3) == config.maxSession();
             case RefusedAhead: return isRule(RuleId::ClientAheadRefused, actor(2)) && zxid(3) > zxid(4);
             case LeaderLacksSession: return is(K::LeaderEstablished, actor(2));
+            case OutlivedOwner:
+            case WatchLost: return find(K::ClientConnected, actor(m_clause.id == WatchLost ? 1 : 2));
             case Overtook: return is(K::ProposalMade) && hasHad(actor(1), fields::Proposal{{*m_event}}.session());
             case WaitedLong: return is(K::ClientReply, actor(1)) && get<SimTime>(2) >= sec(1);
             case UsedOldSession:

@@ -42,7 +42,16 @@ private slots:
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; C1 get /a watch; run 1s; crash S5; run 9s",
             "C1's watch on /a is still set.", "Writes stopped for");
         add("healed holder", "C1 connect S1; run 1s; C1 lock /l; run 1s; cut C1; run 20s; heal all; run 20s",
-            "C1 is connected again, with a new session.", "Nobody holds /l now.");
+            "C1 has reconnected, but it does not get /l back.", "C1 is connected again, with a new session.");
+        add("crashed waiter",
+            "C1-C3 connect; run 1s; C1 lock /l; run 1s; C2 lock /l; run 1s; C3 lock /l; run 1s; C2 crash; run 20s",
+            "C1 still holds /l. C2's session expired", "C1 still holds /l.");
+        add("expired watcher",
+            "C1-C2 connect; C1 create /a; run 1s; C2 get /a watch; run 1s; expire C2; run 9s; C1 set /a \"x\"; run 1s",
+            "C2 was not notified, because its watch had ended", "C2's watch on /a ended with its session.");
+        add("stale read",
+            "C1 connect S5; C2 connect S1; C1 create /a \"old\"; run 1s; cut S1; C1 set /a \"new\"; run 1s; C2 get /a; run 1s",
+            "C2 read /a from S1", "C2 read an old value of /a, “old”, because S1");
         add("repair continues",
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; run 1s; crash S5; run 9s; start S5; run 9s",
             "S5, the old leader, now follows S4.", "S4 took over from S5.");

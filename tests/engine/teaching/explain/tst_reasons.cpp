@@ -166,6 +166,8 @@ private slots:
             "S5 were frozen. C1 had to wait 30");
         add("lost race", "C1 connect S1; C2 connect S5; run 1s; C1 create /a; C2 create /a; run 1s", "C1",
             "C2's reached the leader before C1's.");
+        add("dead owner", "C1-C2 connect; C1 create /m ephemeral; run 1s; C1 crash; C2 create /m; run 1s", "C2",
+            "C1 crashed. /m was ephemeral, but C1's session had not expired yet.");
         add("watch never set", "C1 connect S1; C2 connect S2; run 1s; C1 get /w watch; run 1s; C2 create /w; run 1s",
             "C1", "C1's read of /w returned NONODE, so no watch was set.");
         add("queued notification",

@@ -47,7 +47,7 @@ private slots:
         expect("Why is S5 the leader?");
         expect("No server changes its role");
         for (const int id : {1, 2, 3}) clickPower(id);
-        expect("only 2 voters are running, and a quorum needs 3.");
+        expect("only 2 voters are working, and a quorum needs 3.");
     }
 
     void aRepairIsOneActionThatDoesWhatItSaid() {

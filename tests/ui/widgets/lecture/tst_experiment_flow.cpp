@@ -87,6 +87,13 @@ private slots:
         QVERIFY(shell().isShown("locks"));
     }
 
+    void electionsThatKeepFailingComeToAnEnd() {
+        click("client.add");
+        for (const char* line : {"fill S1", "fill S2", "fill S3", "C1 create /a"}) type(line);
+        for (int i = 0; i < 90 && message("run").isEmpty(); ++i) click("run.next");
+        QVERIFY2(caption().contains("full disk") && !message("run").isEmpty(), qPrintable(caption()));
+    }
+
     void aChangeLeadsToItsReason() {
         click("lock");
         type("freeze C1");

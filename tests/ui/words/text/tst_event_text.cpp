@@ -250,7 +250,7 @@ void TestEventText::whatTheLecturerDoesIsASentence_data() {
     row("freeze S3", "S3 froze.");
     row("thaw S3", "S3 thawed.");
     row("cut S1-S2", "The link between S1 and S2 was cut.");
-    row("cut S4", "S4 was cut off from everyone.");
+    row("cut S4", "S4 was cut off from the other servers.");
     row("heal S1-S2", "The link between S1 and S2 was healed.");
     row("heal all", "All links were healed.");
     row("partition S1 S2 | S3 S4 S5", "A partition cut S1 and S2 off from the rest.");

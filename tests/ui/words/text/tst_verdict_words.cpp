@@ -23,7 +23,7 @@ private slots:
             "S3 was back with its quorum before a timeout ran out, so it remains the leader.");
         row("crash S3;run 5s;start S3",
             "S3, the old leader, now follows S2. S2 remains the leader, because it never lost its quorum.");
-        row("crash S1;crash S2", "No leader can be elected: only 1 voter is running, and a quorum needs 2.");
+        row("crash S1;crash S2", "No leader can be elected: only 1 voter is working, and a quorum needs 2.");
         row("C1 delete /a;run 5ms;crash S3 drop-queued",
             "Write 1.3 was lost, because S2 won the election without it. *");
         row("C1 create /a;run 5ms;crash S3", "C1 got no reply. Its write had failed anyway (NODEEXISTS). *");
