@@ -21965,6 +21965,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 picked epoch %2, one higher than any epoch its quorum had accepted.</source>
         <translation>%1 选定了 epoch %2，比支持它的过半服务器接受过的任何 epoch 都大。</translation>
     </message>
+    <message>
+        <source>%1 tried to connect to %2, which does not answer.</source>
+        <translation>%1 尝试连接 %2，但它没有回应。</translation>
+    </message>
 </context>
 <context>
     <name>Summary</name>
@@ -24998,10 +25002,6 @@ Screenshots: %1, saved in %2</source>
         <translation>在重新选出 leader 之前，谁也拿不到 %1。</translation>
     </message>
     <message>
-        <source>%1 had to wait %2 for the reply.</source>
-        <translation>%1 等了 %2 才收到应答。</translation>
-    </message>
-    <message>
         <source>The two requests raced, and %1&apos;s reached the leader before %2&apos;s.</source>
         <translation>两个请求同时在途，%1 的比 %2 的先到达 leader。</translation>
     </message>
@@ -25030,16 +25030,28 @@ Screenshots: %1, saved in %2</source>
         <translation>选不出 leader：只有 %1 个投票者在工作，而选举需要 %2 个。</translation>
     </message>
     <message>
-        <source>%1 has reconnected, but it does not get %2 back.</source>
-        <translation>%1 重新连上了，但拿不回 %2。</translation>
-    </message>
-    <message>
         <source>%1 was ephemeral, but %2&apos;s session had not expired yet.</source>
         <translation>%1 是临时节点，但 %2 的会话当时还没有过期。</translation>
     </message>
     <message>
         <source>Why does %1 have a new session?</source>
         <translation>为什么 %1 换了一个新会话？</translation>
+    </message>
+    <message>
+        <source>%1 is back, but it has lost %2.</source>
+        <translation>%1 回来了，但已经失去了 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s write took %2, because every quorum includes a slow disk.</source>
+        <translation>%1 的写入用了 %2，因为任何一组过半成员里都有慢磁盘。</translation>
+    </message>
+    <message>
+        <source>Only a leader can expire a session, and there was none for %1.</source>
+        <translation>只有 leader 才能让会话过期，而集群有 %1 没有 leader。</translation>
+    </message>
+    <message>
+        <source>Why did %1&apos;s %2 request take %3?</source>
+        <translation>为什么 %1 的 %2 请求用了 %3？</translation>
     </message>
 </context>
 <context>

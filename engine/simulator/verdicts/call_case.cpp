@@ -150,6 +150,15 @@ void CallCase::addEndedWatch(Ruling& ruling, const Hearing& h) const {
     h.record.watches.erase(ended);
 }
 
+void CallCase::addSlowness(Ruling& ruling, const Hearing& h) const {
+    const Event* made = h.trace.find(m_made);
+    if (!made || !h.workingLeader || m_error != ErrorCode::Ok || !isWrite(m_request.op())) return;
+    const SimTime disks = h.commitDelay().ofDisks, took = m_ended - made->time;
+    const bool isByDisks =
+        disks >= kSlowDisk && disks > h.world.scenario().disk.fsync && took >= disks && took < disks * 2;
+    if (isByDisks) ruling.clauses.insert(ruling.clauses.begin(), clauseOf(ClauseId::WriteWasSlow, m_client, took));
+}
+
 // Only the first write that a spent watch misses says so.
 void CallCase::addSpentWatch(Ruling& ruling, const Hearing& h) const {
     const bool changesParent = isCreate(m_request.op()) || m_request.op() == OpCode::Delete;
@@ -206,6 +215,7 @@ Ruling CallCase::judge(const Hearing& h) {
         ruling.hasWonRace = true;
         ruling.clauses = {clauseOf(ClauseId::WroteLast, m_client, m_request.path(), startOfData(m_request.data()))};
     }
+    if (!ruling.hasWonRace) addSlowness(ruling, h);
     if (m_stale) ruling.clauses.push_back(*m_stale);
     m_fired.addTo(ruling);
     addSpentWatch(ruling, h);

@@ -106,6 +106,7 @@ private:
     void seeProposal(const Event& e, const Hearing& h);
     void noteStakes(const Hearing& h) const;
     Clause success(const Reply& reply, const Hearing& h) const;
+    void addSlowness(Ruling& ruling, const Hearing& h) const;
     void addEndedWatch(Ruling& ruling, const Hearing& h) const;
     void addSpentWatch(Ruling& ruling, const Hearing& h) const;
     void addUnmovedWatch(Ruling& ruling, const Hearing& h) const;

@@ -92,9 +92,10 @@ private:
         const ClauseId unsure = part->kind == RecipeKind::Election ? JobUnsureHolder : LockUnsureHolder;
         if (part->state == RecipeState::Unsure && keepsPlace)
             add(Surprise::Trouble, Topic::Lock, clauseOf(unsure, client.id()));
-        if (part->state == RecipeState::Lost && client.state() == Client::State::Connected && hasLeader)
+        const bool isBack = hasLeader && !m_reach.isFrozen(client.id()) && !m_reach.isStranded(client.id());
+        if (isBack && !keepsPlace && client.session() != before.session)
             add(Surprise::Handover, Topic::Lock, clauseOf(BackWithoutTurn, client.id(), path()));
-        if (part->state != RecipeState::Holding || !hasLeader) return;
+        if (part->state != RecipeState::Holding || !hasLeader || client.session() != before.session) return;
         if (!leader().tree().find(part->znode))
             addConsequence(Topic::Lock, clauseOf(StillBelieves, client.id(), path()));
         else if (now.inLine < before.inLine)  // a waiter has gone, so somebody may expect the lock to move

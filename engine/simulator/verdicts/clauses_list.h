@@ -161,11 +161,12 @@ ZAB_CLAUSE(WatchLost, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's watch on
 ZAB_CLAUSE(KeptTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 still holds %2."))
 ZAB_CLAUSE(NobodyHolds, (Path), QT_TRANSLATE_NOOP("Verdict", "Nobody holds %1 now."))
 ZAB_CLAUSE(GaveUpTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has given up %2, because it was disconnected for its whole session timeout."))
-ZAB_CLAUSE(BackWithoutTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has reconnected, but it does not get %2 back."))
+ZAB_CLAUSE(BackWithoutTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 is back, but it has lost %2."))
 ZAB_CLAUSE(LineIsStuck, (Path), QT_TRANSLATE_NOOP("Verdict", "Nobody can get %1 until there is a leader again."))
 ZAB_CLAUSE(SlowerByDisk, (Time), QT_TRANSLATE_NOOP("Verdict", "Writes now take %1 longer to commit, because every quorum includes a slow disk."))
 ZAB_CLAUSE(SlowerByLink, (Time), QT_TRANSLATE_NOOP("Verdict", "Writes now take %1 longer to commit, because every quorum needs a slow link."))
 ZAB_CLAUSE(NoSlower, (), QT_TRANSLATE_NOOP("Verdict", "Writes are no slower, because the leader waits only for the fastest quorum."))
+ZAB_CLAUSE(WriteWasSlow, (Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%1's write took %2, because every quorum includes a slow disk."))
 ZAB_CLAUSE(Faster, (Time), QT_TRANSLATE_NOOP("Verdict", "Writes now commit %1 sooner."))
 ZAB_CLAUSE(ServeAgain, (Servers), QT_TRANSLATE_NOOP("Verdict", "%1 serve clients again."),
            QT_TRANSLATE_NOOP("Verdict", "%1 serves clients again."))

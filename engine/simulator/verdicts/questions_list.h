@@ -47,6 +47,7 @@ ZAB_CLAUSE(WhyTimeout, (Actor, Setting), QT_TRANSLATE_NOOP("Verdict", "Why is %1
 ZAB_CLAUSE(WhyWaiting, (Actor), QT_TRANSLATE_NOOP("Verdict", "Why is %1 still waiting?"))
 ZAB_CLAUSE(WhyError, (Actor, Error), QT_TRANSLATE_NOOP("Verdict", "Why did %1 get %2?"))
 ZAB_CLAUSE(WhySucceeded, (Actor, Text), QT_TRANSLATE_NOOP("Verdict", "Why did %1's %2 request succeed?"))
+ZAB_CLAUSE(WhyLate, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "Why did %1's %2 request take %3?"))
 ZAB_CLAUSE(WhyRead, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why did %1 get this reply about %2?"))
 ZAB_CLAUSE(WhyOldRead, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why did %1 read an old value of %2?"))
 ZAB_CLAUSE(WhyHolds, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why is it %1's turn at %2?"))

@@ -91,6 +91,8 @@ Ruling SessionCase::judgeEnded(const Hearing& h) const {
     if (!m_close) {  // it ended before the action, so what is left to see is whether the client finds out
         const bool cannotAsk = !client.isAlive() || client.isReal() || h.isFrozen(m_client) || h.isStranded(m_client);
         if (!m_clientKnows && !cannotAsk && client.session() == m_session && h.overdue.us == 0) return {};
+        const bool opensNewSession = m_clientKnows && !cannotAsk && client.state() != Client::State::Connected;
+        if (opensNewSession && h.overdue.us == 0) return {};  // a recipe's library does that by itself
         return Ruling::closed(client.recipes().empty() ? Topic::Ensemble : Topic::Lock,
                               clauseOf(m_clientKnows ? ClauseId::LearnedOfExpiry : ClauseId::SessionGone, m_client));
     }

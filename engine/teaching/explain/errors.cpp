@@ -152,7 +152,7 @@ private:
     }
 
     Facts whyNodeExists() const {
-        const Facts creation = creationOf(m_path);
+        Facts creation = creationOf(m_path);
         if (creation.empty()) return {};
         const std::vector<Clause::Value>& values = creation.all().front().clause.values;
         const ClientId owner = std::get<ActorId>(values.front()).client();

@@ -3,6 +3,7 @@
 #include "engine/teaching/explain/explanation.h"
 
 #include "engine/core/base/event_traits.h"
+#include "engine/simulator/verdicts/experiment.h"
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
@@ -16,6 +17,12 @@ Answers aboutRecipes(const Inquiry& q, ClientId c, bool areOver) {
     for (std::size_t i = recipes.size(); i-- > 0;)
         if ((recipes.part(i).state == RecipeState::Done) == areOver) answers += aboutWaiter(q, c, recipes.part(i).path);
     return answers;
+}
+
+/// Whoever asks about the znode of a lock or an election wants to know who has it.
+Answers aboutHolder(const Inquiry& q, const std::string& path) {
+    const ClientId holder = standingOf({.kind = Stake::Kind::Lock, .path = path}, q).owner;
+    return holder ? aboutWaiter(q, holder, path) : Answers();
 }
 
 Answers aboutWatches(const Inquiry& q, ClientId c) {
@@ -163,7 +170,7 @@ Answers answersAbout(const Inquiry& q, const Subject& subject) {
         case Kind::Link: return s && subject.other && s != subject.other ? aboutLink(q, s, subject.other) : Answers();
         case Kind::Vote: return s && subject.other ? aboutBallot(q, s, subject.other) + aboutServer(q, s) : Answers();
         case Kind::Write: return aboutWrite(q, subject.zxid, s, subject.other) + aboutStartOfEpoch(q, subject.zxid);
-        case Kind::Znode: return aboutZnode(q, s, subject.path);
+        case Kind::Znode: return aboutHolder(q, subject.path) + aboutZnode(q, s, subject.path);
         case Kind::Waiter: return c ? aboutWaiter(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Watch:
             return c ? aboutRecipeWatch(q, c, subject.path) + aboutWatch(q, c, subject.path) +

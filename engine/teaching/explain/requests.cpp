@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where a request is held up, and why its reply was what it was.
+#include "engine/simulator/verdicts/cases.h"
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
@@ -47,13 +48,19 @@ Facts whereRequestIs(const Inquiry& q, ClientId c, const Event* request, const W
 }
 
 /// Nothing unless a fault has held the write up.
-Facts whyLate(const Inquiry& q, const Event* request, const Event& reply, const Write& write) {
+Answers aboutDelay(const Inquiry& q, const Event* request, const Event& reply, const Write& write) {
     if (!request || !write.proposed || reply.time - request->time < sec(1)) return {};
     const ServerId s = reply.peer.server(), leader = write.proposed->actor.server();
     Facts cause =
         q.faultsBefore(reply, reply.actor, only(s), request) + q.faultsBefore(reply, s, only(leader), request);
     if (cause.empty()) cause = faultsOfQuorum(q, leader, reply);
-    return cause.empty() ? cause : cause.first() + fact(&reply, WaitedLong, reply.actor, reply.time - request->time);
+    if (cause.empty()) return {};
+    const Event* repair = q.trace.newest({{K::Command}, {}, reply.id, request->id}, [&q](const Event& e) {
+        return q.trace.command(e) && verdicts::isRepair(*q.trace.command(e));
+    });
+    const std::string op(opName(fields::Call{reply}.op()));
+    return q.answer(clauseOf(WhyLate, reply.actor, op, reply.time - request->time),
+                    cause.first() + (repair ? fact(repair, Acted) : Facts()) + write.fate(q).first());
 }
 
 Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
@@ -182,8 +189,9 @@ Answers aboutReply(const Inquiry& q, const Event* reply) {
     if (call.error() != ErrorCode::Ok) return q.answer(failed, whyFailed(q, *reply, request));
     if (!sent) return q.answer(succeeded, {});
     if (write)
-        return q.answer(succeeded, whyLate(q, request, *reply, write) + write.origin(q) + write.fate(q).first() +
-                                       fact(sent, RepliedAfterApply, s, write.zxid));
+        return aboutDelay(q, request, *reply, write) +
+               q.answer(succeeded,
+                        write.origin(q) + write.fate(q).first() + fact(sent, RepliedAfterApply, s, write.zxid));
     if (call.op() != OpCode::Sync) return q.answer(succeeded, fact(sent, ReadLocally, s, call.zxid()));
     const Event* forwarded = request ? q.trace.newest({{K::RequestForwarded}, s, sent->id, request->id},
                                                       [&](const Event& e) {

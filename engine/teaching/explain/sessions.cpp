@@ -84,6 +84,17 @@ Facts whySessionIsMissing(const Inquiry& q, ClientId c, SessionId session) {
     return fact(term, LeaderLacksSession, c, leader) + fact(SessionLost, c);
 }
 
+/// Nothing unless the session has lived through an outage that was longer than its timeout.
+Facts whyItOutlastedOutage(const Inquiry& q, ClientId c) {
+    const std::vector<Outage>& outages = q.lab.commits().outages;
+    const Event* term = q.last(K::LeaderEstablished, q.workingLeader);
+    if (outages.empty() || !outages.back().isOver() || !term || term->time < outages.back().from) return {};
+    const SimTime length = outages.back().length(q.world.now());
+    const Event* before = length < q.client(c).negotiated() ? nullptr : q.last(K::ClientConnected, c, term);
+    if (!before || fields::Session{*before}.session() != q.client(c).session()) return {};
+    return fact(NobodyCouldExpire, length) + fact(term, TimeoutRestarted, q.workingLeader);
+}
+
 Facts whatKeepsItOut(const Inquiry& q, ClientId c) {
     const Client& client = q.client(c);
     if (const std::optional<Clause> obstacle = obstacleOf(q, c);
@@ -190,7 +201,8 @@ Facts whySessionLasts(const Inquiry& q, ClientId c) {
     const Facts trouble = troubleOf(q, c).first();
     const SessionId session = q.client(c).lastSession();
     const SimTime timeout = q.client(c).negotiated();
-    if (trouble.empty() && q.workingLeader && q.client(c).isAlive()) return fact(KeepsPinging, c, timeout);
+    if (trouble.empty() && q.workingLeader && q.client(c).isAlive())
+        return whyItOutlastedOutage(q, c) + fact(KeepsPinging, c, timeout);
     if (!q.workingLeader)
         return (isSessionDoomed(q, c) ? trouble : Facts()) + fact(NeedsFullTimeout, c, timeout) +
                fact(CannotExpire, c) + whyNoLeader(q).first();

@@ -101,7 +101,10 @@ Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path
         const Facts cause = crash && created && crash->id > created->id ? fact(crash, ClientCrashed, owner) : Facts();
         return q.answer(clauseOf(WhyStillThere, path), kind + cause, deleted) + value;
     }
-    if (!isSessionDoomed(q, owner)) return value + aboutSession(q, owner);
+    if (!isSessionDoomed(q, owner)) {
+        const Answers session = aboutSession(q, owner);
+        return Facts(session).has(NobodyCouldExpire) ? session + value : value + session;
+    }
     const Facts left = q.sessionTimeoutOf(owner), lasts = whySessionLasts(q, owner);
     const Facts facts =
         lasts.has(TimeoutRestarted) && !left.empty() ? lasts : kind + (left.empty() ? lasts : lasts.first() + left);

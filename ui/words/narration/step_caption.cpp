@@ -4,6 +4,7 @@
 #include "engine/real_ensemble/observed/observed_events.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/simulator/lab/step_topics.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
@@ -24,6 +25,10 @@ QString countdownCaption(const ClusterView& view) {
     if (!running)
         return sentenceWith(QCoreApplication::translate("StepText", "A timeout started running for %1."), {who});
     const QString peer = actorText(running->peer, view.myIds);
+    if (const ClientView* client = clientIn(view, running->owner);
+        client && !client->connected && running->kind == Countdown::Kind::GivesUpOnServer)
+        return sentenceWith(
+            QCoreApplication::translate("StepText", "%1 tried to connect to %2, which does not answer."), {who, peer});
     switch (running->kind) {
         case Countdown::Kind::StepsDown:
         case Countdown::Kind::StopsWaiting:
@@ -51,7 +56,9 @@ QString subjectCaption(const Trace& trace, const ClusterView& view) {
         return step.topic == StepTopic::Countdown ? countdownCaption(view) : Narrator(trace).stepSentence(step);
     QString outcome = verdictText(*verdict, trace.myIds());
     // An action that is decided at once has had no caption of its own.
-    const bool isAtOnce = step.topic == StepTopic::Action && !step.isOver;
+    const ClauseId first = verdict->clauses.front().id;
+    const bool restatesAction = first == ClauseId::Frozen || first == ClauseId::FullUnnoticed;
+    const bool isAtOnce = step.topic == StepTopic::Action && !step.isOver && !restatesAction;
     const QString action = isAtOnce ? Narrator(trace).stepSentence(step) : QString();
     return outcome.contains(action) ? std::move(outcome) : paragraphText({action, outcome});
 }

@@ -175,7 +175,9 @@ protected:
             case KeptTurn: return part() && holds(*part());
             case NobodyHolds:
                 return !recipeIn(m_view, text(1)) || std::ranges::none_of(recipeIn(m_view, text(1))->parts, holds);
-            case BackWithoutTurn: return part()->state == RecipeState::Lost && client().connected;
+            case BackWithoutTurn: return !client().frozen && !leader().tree.find(part()->znode);
+            case WriteWasSlow:
+                return replied(ErrorCode::Ok) && count([](const ServerView& s) { return s.fsyncLatency >= kSlow; }) > 0;
             case GaveUpTurn: return part()->state == RecipeState::Lost;
             case LineIsStuck: return count([this](const ServerView& s) { return leads(s); }) == 0;
             case LockTwoHolders:

@@ -256,7 +256,9 @@ private:
             case OutlivedOwner:
             case WatchLost: return find(K::ClientConnected, actor(m_clause.id == WatchLost ? 1 : 2));
             case Overtook: return is(K::ProposalMade) && hasHad(actor(1), fields::Proposal{{*m_event}}.session());
-            case WaitedLong: return is(K::ClientReply, actor(1)) && get<SimTime>(2) >= sec(1);
+            case NobodyCouldExpire:
+                return find(K::LeaderEstablished, {},
+                            [this](const Event& e) { return e.time + sec(1) >= get<SimTime>(1); });
             case UsedOldSession:
                 return find(K::RecipeCreated, actor(1),
                             [this](const Event& e) { return fields::Session{e}.session() != client().lastSession; });

@@ -29,6 +29,9 @@ private:
         const Scenario& usual = m_lab.scenario();
         return count([&](const ServerView& leader) {
                    const auto isQuick = [&](const ServerView& s) {
+                       const auto* role = std::get_if<Leading>(&m_lab.world().host(leader.id).server.replica().role());
+                       if (s.id != leader.id && std::ranges::count(role->learners, s.id, &Learner::id) == 0)
+                           return false;
                        const bool isNear =
                            s.id == leader.id || m_lab.world().line(leader.id, s.id).latency <= usual.network.latency;
                        return isUp(s) && s.leader == leader.id && s.phase >= Phase::Synchronization &&

@@ -91,8 +91,9 @@ private:
             case WontServe: return !isInService(server(2));
             case WontConnect: return !isServed(client(2));
             case WontKeepSession:
-                return !isServed(client(2)) || comes(K::ClientConnecting, actor(2),
-                                                     [](const Event& e) { return !fields::Session{e}.session(); });
+                return !isServed(client(2)) || comes(K::ClientConnecting, actor(2), [](const Event& e) {
+                    return !fields::Session{e}.session();
+                }) || !fields::Session{*find(K::ClientConnecting, actor(2))}.session();
             case WontCommit:
                 return !comes(K::Committed, {}, about(zxid(2))) &&
                        !comes(K::LeaderEstablished, {},

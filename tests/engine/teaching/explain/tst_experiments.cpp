@@ -42,7 +42,12 @@ private slots:
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a \"x\"; C1 get /a watch; run 1s; crash S5; run 9s",
             "C1's watch on /a is still set.", "Writes stopped for");
         add("healed holder", "C1 connect S1; run 1s; C1 lock /l; run 1s; cut C1; run 20s; heal all; run 20s",
-            "C1 has reconnected, but it does not get /l back.", "C1 is connected again, with a new session.");
+            "C1 is back, but it has lost /l.", "C1 is connected again, with a new session.");
+        add("thawed holder",
+            "C1-C2 connect; run 1s; C1 lock /l; run 1s; C2 lock /l; freeze C1; run 20s; thaw C1; run 9s",
+            "C1 is back, but it has lost /l.", "C2 holds /l now.");
+        add("slow write", "C1 connect S5; run 1s; fsync S1 S2 S3 3s; C1 create /a; run 5s", "C1's write took 30",
+            "Writes now take");
         add("crashed waiter",
             "C1-C3 connect; run 1s; C1 lock /l; run 1s; C2 lock /l; run 1s; C3 lock /l; run 1s; C2 crash; run 20s",
             "C1 still holds /l. C2's session expired", "C1 still holds /l.");

@@ -163,11 +163,13 @@ private slots:
             "C1 connect S1; C2 connect S2; run 1s; C1 create /a; C1 multi create /b | check /a version 7; run 1s", "C1",
             "Operation 2 of 2 failed (check on /a), so the multi changed nothing. C1 expected version 7, but the version was 0.");
         add("late write", "C1 connect S1; run 1s; freeze S5; C1 create /a; run 3s; thaw S5; run 1s", "C1",
-            "S5 were frozen. C1 had to wait 30");
+            "S5 were frozen. [thaw S5]");
         add("lost race", "C1 connect S1; C2 connect S5; run 1s; C1 create /a; C2 create /a; run 1s", "C1",
             "C2's reached the leader before C1's.");
         add("dead owner", "C1-C2 connect; C1 create /m ephemeral; run 1s; C1 crash; C2 create /m; run 1s", "C2",
             "C1 crashed. /m was ephemeral, but C1's session had not expired yet.");
+        add("long outage", "C1 connect S1; C1 create /a ephemeral; run 1s; crash all; run 40s; start all; run 5s", "/a",
+            "Only a leader can expire a session, and there was none for 40");
         add("watch never set", "C1 connect S1; C2 connect S2; run 1s; C1 get /w watch; run 1s; C2 create /w; run 1s",
             "C1", "C1's read of /w returned NONODE, so no watch was set.");
         add("queued notification",
