@@ -272,7 +272,7 @@ void TestModels::inspectsAServerAndALink() {
     link.cutBA = true;
     view.links.push_back(link);
     const QString text = toText(inspect(Selection::ofServer(ServerId{1}), trace, view));
-    QVERIFY2(text.startsWith(QStringLiteral("S1: FOLLOWING, BROADCAST")), qPrintable(text));
+    QVERIFY2(text.startsWith(QStringLiteral("S1: FOLLOWING\n")), qPrintable(text));
     QVERIFY(text.contains(QStringLiteral("Leader: S3")));
     QVERIFY(text.contains(QStringLiteral("acceptedEpoch: 2")));
     QVERIFY(text.contains(QStringLiteral("2.6 is on disk, so this server sends its ACK.")));

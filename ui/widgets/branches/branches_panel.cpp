@@ -22,11 +22,12 @@ namespace {
 constexpr int kBranchId = Qt::UserRole, kBranchDetail = Qt::UserRole + 1, kBranchOnStage = Qt::UserRole + 2,
               kBranchDepth = Qt::UserRole + 3;
 
+/// Also the empty run that takes its place.
 bool isUnopenedTour(const std::vector<BranchInfo>& branches) {
     const BranchInfo& lesson = branches.front();
     return lesson.end == SimTime() && !lesson.hasWork() &&
            std::ranges::count(branches, lesson.id, &BranchInfo::parent) == 0 &&
-           lesson.script->title == shippedScripts().front().script->title;
+           (lesson.script->statements.empty() || lesson.script->title == shippedScripts().front().script->title);
 }
 
 /// A small card with the name, and below it where the future begins; a line leads to it from its parent.

@@ -172,6 +172,7 @@ Inspection inspectServer(ServerId id, const Trace& trace, const ClusterView& clu
     i.badge = actorText(id, trace);
     const bool up = s->life == ServerLife::Up || s->life == ServerLife::Frozen;
     i.title = up ? tr("%1, %2").arg(QString::fromUtf8(stateName(s->state)), QString::fromUtf8(phaseName(s->phase))) : lifeText(s->life);
+    if (up && s->phase == Phase::Broadcast) i.title = QString::fromUtf8(stateName(s->state));   // The usual phase needs no name.
     addEvent(i, s->lastDecision, trace);
     if (s->refusal != RuleId::None) setRule(i, s->refusal);
     if (s->life == ServerLife::Frozen) i.facts.emplace_back(tr("Process"), lifeText(s->life));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Challenges in the window: each one is won with the clicks that its last hint describes.
+#include "engine/simulator/verdicts/clauses.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/features/course/study_record.h"
@@ -162,6 +163,20 @@ private slots:
         open("stop-writes");
         perform("S1: Cut S1 off, S2: Cut S2 off");
         QVERIFY2(shown("goalText").contains("S2's link to S3"), qPrintable(shown("goalText")));
+    }
+
+    // Only replaying shows that the first crash mattered: without it, S2 has the write too, and wins.
+    void aWinNamesAnEarlierMoveThatDecidedIt() {
+        open("smallest-id");
+        perform("power S2, write, power S3, power S2, play");
+        QVERIFY(hasWon());
+        const auto namesS2 = [](const Fact& fact) {
+            return fact.clause.id == ClauseId::Crashed &&
+                   std::get<ServerSet>(fact.clause.values.front()).has(ServerId{2});
+        };
+        QVERIFY(std::ranges::none_of(progress().attempt->win->answers.front().facts, namesS2));
+        QTRY_VERIFY2_WITH_TIMEOUT(shown("goalText").contains("S2 crashed. S3 crashed."), qPrintable(shown("goalText")),
+                                  5000);
     }
 
     void outcomesOfOneKindAreToldInOrder() {

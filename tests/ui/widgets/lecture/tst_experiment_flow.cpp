@@ -3,6 +3,8 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/inspect/details_panel.h"
 
+#include <QScopedValueRollback>
+
 using namespace zab;
 
 class TestExperimentFlow : public WindowFixture {
@@ -107,7 +109,14 @@ private slots:
         QVERIFY2(reason().startsWith("Why is it C2's turn at /lock? C1 was frozen."), qPrintable(reason()));
     }
 
+    void theDrawerAddsAFaultThatDecided_data() {
+        QTest::addColumn<bool>("hasThreads");
+        QTest::newRow("in a thread") << true;
+        QTest::newRow("in slices, as in a browser") << false;
+    }
     void theDrawerAddsAFaultThatDecided() {
+        QFETCH(bool, hasThreads);
+        const QScopedValueRollback threads(Job::usesThreads, hasThreads);
         for (const char* line :
              {"C1 connect S1", "run 1s", "cut S4", "C1 create /a", "run 15s", "crash S5", "heal all", "run 30s"})
             type(line);
