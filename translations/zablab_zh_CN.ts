@@ -25544,10 +25544,6 @@ Screenshots: %1, saved in %2</source>
         <translation>关闭会话</translation>
     </message>
     <message>
-        <source>failed write</source>
-        <translation>失败的写入</translation>
-    </message>
-    <message>
         <source>Server %1</source>
         <translation>服务器 %1</translation>
     </message>
@@ -27307,6 +27303,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1&apos;s snapshot</source>
         <translation>%1 的快照</translation>
+    </message>
+    <message>
+        <source>error record</source>
+        <translation>错误记录</translation>
     </message>
 </context>
 <context>
