@@ -99,7 +99,14 @@ private slots:
 private:
     int below(qsizetype count) { return static_cast<int>(m_random() % count); }
     const Trace& trace() const { return m_window->feed().trace(); }
-    QString seen() const { return momentOfRun(view(), trace()) + ": " + caption(); }
+    QString seen() const { return momentOfRun(view(), trace()) + ": " + captionOfStep(); }
+    /// The result answers a click on Next, like the hint beside it, so neither a replay nor Undo brings it back.
+    QString captionOfStep() const {
+        if (progress().result.empty()) return caption();
+        Progress without = progress();
+        without.result.clear();
+        return stepCaptionOf(trace(), view(), without, run().engineSize().value_or(StepSize::Milestone));
+    }
 
     /// Traffic plays without end, also if the click's own request is still to be sent.
     void pause() {
@@ -195,7 +202,7 @@ private:
         QVERIFY(view().subject == there.view->subject);
         QVERIFY(*progress().actions == *there.progress.actions);
         if (!stage().partitionMode())
-            QCOMPARE(caption(), stepCaptionOf(there.trace, *there.view, there.progress, size));
+            QCOMPARE(captionOfStep(), stepCaptionOf(there.trace, *there.view, there.progress, size));
         StageOptions options = stage().options();
         options.badge = badgeOf(there.progress, there.progress.asks);
         QStringList labels = labelsOfScene(stage().scene());
