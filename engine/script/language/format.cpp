@@ -51,7 +51,7 @@ std::string packetText(const char* verb, std::uint64_t sequence) { return std::s
 
 struct Formatter {
     std::string operator()(const StartServers& c) const { return "start " + list(c.servers); }
-    std::string operator()(const CrashServer& c) const { return "crash " + name(c.server) + (c.keepUnsynced ? " keep" : "") + (c.keep > 0 ? " keep " + std::to_string(c.keep) : "") + (c.torn ? " torn" : "") + (c.dropsQueued ? " drop-queued" : ""); }
+    std::string operator()(const CrashServer& c) const { return "crash " + name(c.server) + (c.keepUnsynced ? " keep" : "") + (c.keep > 0 ? " keep " + std::to_string(c.keep) : "") + (c.torn ? " torn" : "") + (c.dropsQueued ? " drop-queued" : "") + (c.dropsAcks ? " drop-acks" : ""); }
     std::string operator()(const SetLying& c) const { return "fsync " + (c.server ? name(c.server) : std::string("all")) + (c.lies ? " lies" : " honest"); }
     std::string operator()(const WipeDisk& c) const { return "wipe " + partText(c.server, c.part); }
     std::string operator()(const FillDisk& c) const { return (c.full ? "fill " : "free ") + partText(c.server, c.part); }

@@ -122,11 +122,12 @@ Command parseCrash(LineReader& line) {
     CrashServer c;
     c.server = line.server();
     if (line.acceptWord("keep")) {
-        c.keepUnsynced = line.atEnd() || line.isWord("drop-queued");
+        c.keepUnsynced = line.atEnd() || line.isWord("drop-queued") || line.isWord("drop-acks");
         if (!c.keepUnsynced) c.keep = line.number(say::howManyRecords, 1, 1000000000);
     }
     c.torn = !c.keepUnsynced && line.acceptWord("torn");
     c.dropsQueued = line.acceptWord("drop-queued");
+    c.dropsAcks = line.acceptWord("drop-acks");
     return c;
 }
 

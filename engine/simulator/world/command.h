@@ -23,7 +23,8 @@ namespace zab {
 struct StartServers { std::vector<ServerId> servers; bool operator==(const StartServers&) const = default; };  ///< all at once
 /// Of what was not fsynced nothing is lost (keepUnsynced), or all but its first `keep` records; torn: half of the next one stays.
 /// dropsQueued: a leader also loses its FIFO queues, which is all that it has sent to its learners and that has not arrived.
-struct CrashServer { ServerId server; bool keepUnsynced = false; std::int64_t keep = 0; bool torn = false, dropsQueued = false; bool operator==(const CrashServer&) const = default; };
+/// dropsAcks: a learner also loses its ACKs, with all else that it has sent to its leader and that has not arrived.
+struct CrashServer { ServerId server; bool keepUnsynced = false; std::int64_t keep = 0; bool torn = false, dropsQueued = false, dropsAcks = false; bool operator==(const CrashServer&) const = default; };
 /// What a server's power button does.
 inline CrashServer powerOff(ServerId server) { return {.server = server, .dropsQueued = true}; }
 struct FreezeServer { ServerId server; bool frozen = true; bool operator==(const FreezeServer&) const = default; };

@@ -432,7 +432,7 @@ void World::crash(const CrashServer& c, EventId cause, Trace& trace) {
     const EventId event = log(trace, e, cause);
     const bool vanishes = !c.keepUnsynced;   // the machine, not only the process
     endEureka(c.server, vanishes, trace, event);
-    if (c.dropsQueued) dropQueued(c.server, trace, event);
+    if (c.dropsQueued || c.dropsAcks) dropQueued(c, trace, event);
     processEnds(c.server, vanishes, trace, event);
     h.server.crash(lost, c.torn, power);
     h.life = Life::Down;

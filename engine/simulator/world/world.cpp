@@ -412,14 +412,15 @@ void World::dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, 
 }
 
 // The views draw a leader's packet in its FIFO queue until it arrives. The end of a connection is the kernel's, and stays.
-void World::dropQueued(ServerId server, Trace& trace, EventId cause) {
+void World::dropQueued(const CrashServer& crash, Trace& trace, EventId cause) {
+    const ServerId server = crash.server;
     const ServerState state = host(server).server.replica().state();
     const bool isLearner = state == ServerState::Following || state == ServerState::Observing;   // one that is LOOKING may have just led
     const auto isQueued = [&](const PendingInput& in) {
         if (in.kind != InputKind::Packet || in.from != ActorId(server) || !in.to.isServer() || isHttp(in)) return false;
-        if (in.connection != 0) return !isLearner && !std::holds_alternative<Disconnect>(in.message);
+        if (in.connection != 0) return (isLearner ? crash.dropsAcks : crash.dropsQueued) && !std::holds_alternative<Disconnect>(in.message);
         const Life receiver = host(in.to.server()).life;
-        return receiver != Life::Up && receiver != Life::Frozen;   // without a connection, a vote has not left
+        return crash.dropsQueued && receiver != Life::Up && receiver != Life::Frozen;   // without a connection, a vote has not left
     };
     m_pending.take(isQueued, [&](PendingInput&& in) { loseWithSender(in, trace, cause); });
 }

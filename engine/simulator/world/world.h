@@ -254,7 +254,7 @@ private:
     void finishFiles(ActorId actor, Trace& trace);
     void loseWithSender(const PendingInput& in, Trace& trace, EventId cause);
     void dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, EventId cause);
-    void dropQueued(ServerId server, Trace& trace, EventId cause);
+    void dropQueued(const CrashServer& crash, Trace& trace, EventId cause);
     void crash(const CrashServer& c, EventId cause, Trace& trace);
     bool intercepts(PendingInput& in, Trace& trace);
     void processEnds(ServerId server, bool vanishes, Trace& trace, EventId cause);

@@ -24,9 +24,9 @@ class TestSides : public QObject {
 private slots:
     void linesAreWrittenAsTheyAreRead() {
         const Scenario scenario = after("").scenario;
-        for (const char* line :
-             {"crash S3 drop-queued", "crash S3 keep drop-queued", "crash S3 keep 2 torn drop-queued",
-              "partition S1 C2 | S2 S3 C1 C3", "partition S1 S2 S3 | C1", "C1 connect S2 same-side"})
+        for (const char* line : {"crash S3 drop-queued", "crash S3 keep drop-acks", "crash S3 drop-queued drop-acks",
+                                 "crash S3 keep drop-queued", "crash S3 keep 2 torn drop-queued",
+                                 "partition S1 C2 | S2 S3 C1 C3", "partition S1 S2 S3 | C1", "C1 connect S2 same-side"})
             QCOMPARE(formatCommand(parseCommand(line, scenario).value_or(HealAll{})), line);
         for (const char* line :
              {"partition S1 C1 | S2 C1", "partition S1 C1", "partition C1 |", "C1 connect same-side"})
@@ -49,6 +49,15 @@ private slots:
     void anAckInFlightStillCounts() {
         const std::string acked = "cut S2\nlink S3 latency 100ms\nC1 create /a\nrun 150ms\n";
         QCOMPARE(endOf(acked).committed.value + 1, endOf(acked + "crash S1 drop-queued\nrun 80ms").committed.value);
+    }
+
+    void dropAcksLosesAFollowersAckButNotALeadersQueue() {
+        const std::string acked = "cut S2\nlink S3 latency 100ms\nC1 create /a\nrun 150ms\n";
+        const ClusterView lost = endOf(acked + "crash S1 drop-acks\nrun 80ms");
+        QCOMPARE(lost.committed.value, endOf(acked).committed.value);
+        QVERIFY(lost.servers[0].diskLast > lost.committed);
+        const std::string proposed = "link S3 latency 100ms\nC1 create /a\nrun 50ms\n";
+        QVERIFY(endOf(proposed + "crash S3 drop-acks\nrun 3s").servers[0].tree.find("/a"));
     }
 
     void onlyAListedClientStaysOnItsSide() {
