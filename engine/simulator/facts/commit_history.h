@@ -39,9 +39,13 @@ struct CommitBucket {
 
 struct CommitHistory {
     static constexpr SimTime kLength = sec(35);
+    static constexpr std::int64_t kMostOfWholeRun = 240;
 
     std::vector<CommitBucket> buckets;  ///< those with commits, oldest first, for at least kLength
-    std::vector<Outage> outages;        ///< all of them, oldest first
+    /// The same for the whole run. Neighbors merge as it grows, so there are never more than kMostOfWholeRun.
+    std::vector<CommitBucket> wholeRun;
+    SimTime wholeRunBucket = sec(1);
+    std::vector<Outage> outages;  ///< all of them, oldest first
 
     /// Of the outages that had not ended before `since`. O(outages).
     OutageTotal outagesSince(SimTime since, SimTime now) const;

@@ -13,6 +13,22 @@ bool hasRunningTraffic(const World& world) {
            });
 }
 
+void addToBuckets(std::vector<CommitBucket>& buckets, const CommitBucket& part, SimTime length) {
+    if (buckets.empty() || part.from >= buckets.back().from + length)
+        buckets.push_back({.from = part.from - usec(part.from.us % length.us)});
+    buckets.back().commits += part.commits;
+    buckets.back().latencies += part.latencies;
+}
+
+void addToWholeRun(CommitHistory& history, const CommitBucket& commit) {
+    while (commit.from >= history.wholeRunBucket * CommitHistory::kMostOfWholeRun) {
+        history.wholeRunBucket = history.wholeRunBucket * 2;
+        for (const CommitBucket& part : std::exchange(history.wholeRun, {}))
+            addToBuckets(history.wholeRun, part, history.wholeRunBucket);
+    }
+    addToBuckets(history.wholeRun, commit, history.wholeRunBucket);
+}
+
 }  // namespace
 
 OutageTotal CommitHistory::outagesSince(SimTime since, SimTime now) const {
@@ -34,14 +50,14 @@ void CommitObserver::proposed(const Event& e) {
 
 void CommitObserver::committed(const Event& e, const World& world) {
     std::vector<CommitBucket>& buckets = m_history.buckets;
-    if (buckets.empty() || e.time >= buckets.back().from + CommitBucket::kLength) {
+    if (!buckets.empty() && e.time >= buckets.back().from + CommitBucket::kLength)
         std::erase_if(buckets, [&e](const CommitBucket& old) { return old.from + CommitHistory::kLength < e.time; });
-        buckets.push_back({.from = e.time - usec(e.time.us % CommitBucket::kLength.us)});
-    }
-    ++buckets.back().commits;
+    CommitBucket commit{.from = e.time, .commits = 1};
     const Zxid zxid = fields::Write{e}.zxid();
     for (; !m_open.empty() && m_open.front().zxid <= zxid; m_open.pop_front())
-        if (m_open.front().zxid == zxid) buckets.back().latencies += e.time - m_open.front().time;
+        if (m_open.front().zxid == zxid) commit.latencies += e.time - m_open.front().time;
+    addToBuckets(buckets, commit, CommitBucket::kLength);
+    addToWholeRun(m_history, commit);
     if (!isOut()) return;
     checkQuorum(e, world);
     if (isOut()) m_history.outages.back().from = e.time;  // its last ACK was in flight when the quorum was lost

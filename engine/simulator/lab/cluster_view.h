@@ -281,6 +281,7 @@ struct ClusterView {
     EventId events = 0;                 ///< number of events in the trace
     SimTime now;
     SimTime lastAction;                 ///< when a user or a script last did something
+    EventId experiment = kNoEvent;      ///< the fault that began the newest experiment
     std::vector<Countdown> countdowns;  ///< the earliest first
     bool playing = false;
     ServerId leader;                    ///< established, and not replaced; it may be frozen or cut off; 0 = none

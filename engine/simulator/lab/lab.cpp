@@ -5,6 +5,7 @@
 #include "engine/simulator/lab/mark.h"
 #include "engine/simulator/lab/step_ends.h"
 #include "engine/simulator/lab/step_tracker.h"
+#include "engine/simulator/verdicts/experiment.h"
 
 #include <algorithm>
 #include <limits>
@@ -330,6 +331,7 @@ ClusterView Lab::view() const {
     v.recipes = buildRecipes(m_world, m_recipes, m_trace);
     v.cap = buildCap(m_world, m_services);
     v.lastAction = m_referee.lastAction();
+    if (const Experiment* newest = experiment()) v.experiment = newest->firstAction();
     v.traffic = m_world.traffic();
     v.commits = commits();
     v.run = m_run;
