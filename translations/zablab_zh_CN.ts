@@ -260,101 +260,6 @@
     </message>
 </context>
 <context>
-    <name>Cap</name>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>anywhere</source>
-        <translation>不限位置</translation>
-    </message>
-    <message>
-        <source>self-preservation</source>
-        <translation>自我保护</translation>
-    </message>
-    <message>
-        <source>on, %1</source>
-        <translation>开，%1</translation>
-    </message>
-    <message>
-        <source>off, %1</source>
-        <translation>关，%1</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>未运行</translation>
-    </message>
-    <message>
-        <source>Renewals in the last minute, and the threshold they must exceed</source>
-        <translation>上一分钟的续约次数，以及需要多于多少次</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <translation>已过期</translation>
-    </message>
-    <message>
-        <source>ZooKeeper: %1. Eureka: %2.</source>
-        <translation>ZooKeeper：%1。Eureka：%2。</translation>
-    </message>
-    <message>
-        <source>znode exists</source>
-        <translation>有它的 znode</translation>
-    </message>
-    <message>
-        <source>no znode</source>
-        <translation>没有 znode</translation>
-    </message>
-    <message>
-        <source>has a lease (time left: %1)</source>
-        <translation>有租约，剩余：%1</translation>
-    </message>
-    <message>
-        <source>no lease</source>
-        <translation>没有租约</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Location</source>
-        <translation>位于</translation>
-    </message>
-    <message>
-        <source>Provides</source>
-        <translation>提供</translation>
-    </message>
-    <message>
-        <source>Lookup interval</source>
-        <translation>查找间隔</translation>
-    </message>
-    <message>
-        <source>Cached</source>
-        <translation>缓存中</translation>
-    </message>
-    <message>
-        <source>Cache age</source>
-        <translation>缓存年龄</translation>
-    </message>
-    <message>
-        <source>Eureka server</source>
-        <translation>询问的 Eureka</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>租约 %1</translation>
-    </message>
-    <message>
-        <source>%1 (needs &gt;%2)</source>
-        <translation>%1，需 &gt;%2</translation>
-    </message>
-    <message>
-        <source>Whether the instance has a znode on this server, and how long its Eureka lease will last without a renewal</source>
-        <translation>这台服务器上有什么：它的 ZooKeeper 树里是否有该实例的 znode，以及它的 Eureka 在没有续约时租约还能保留多久</translation>
-    </message>
-</context>
-<context>
     <name>ChartText</name>
     <message>
         <source>%1 exited</source>
@@ -16725,28 +16630,8 @@ Screenshots: %1, saved in %2</source>
 <context>
     <name>Recipe</name>
     <message>
-        <source>nothing to compare</source>
-        <translation>没有可比较的</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>Notifications per release</source>
-        <translation>每次释放的通知</translation>
-    </message>
-    <message>
-        <source>Reads per release</source>
-        <translation>每次释放的读</translation>
-    </message>
-    <message>
-        <source>Packets per release</source>
-        <translation>每次释放的数据包</translation>
-    </message>
-    <message>
-        <source>%1 vs. %2</source>
-        <translation>%1 对 %2</translation>
     </message>
     <message>
         <source>waiting for %1</source>
@@ -16869,10 +16754,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>%1, contenders: %2, turns: %3</source>
-        <translation>%1，竞争者：%2，轮次：%3</translation>
-    </message>
-    <message>
         <source>is watching</source>
         <translation>正在跟踪</translation>
     </message>
@@ -16935,6 +16816,58 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>fencing token %1</source>
         <translation>fencing 令牌 %1</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Turns</source>
+        <translation>轮次</translation>
+    </message>
+    <message>
+        <source>Per release</source>
+        <translation>每次释放</translation>
+    </message>
+    <message>
+        <source>Per release of %1</source>
+        <translation>%1 的每次释放</translation>
+    </message>
+    <message>
+        <source>Turn %1</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>%1 waited %2, held it for %3, and woke %4</source>
+        <translation>%1 等待了 %2，持有了 %3，唤醒了 %4 个客户端</translation>
+    </message>
+    <message>
+        <source>Instances with a znode</source>
+        <translation>有节点的实例</translation>
+    </message>
+    <message>
+        <source>Provides</source>
+        <translation>提供</translation>
+    </message>
+    <message>
+        <source>Looks up every</source>
+        <translation>查询间隔</translation>
+    </message>
+    <message>
+        <source>Eureka server</source>
+        <translation>询问的 Eureka</translation>
+    </message>
+    <message>
+        <source>Eureka&apos;s list</source>
+        <translation>Eureka 的列表</translation>
+    </message>
+    <message>
+        <source>Age of that list</source>
+        <translation>该列表的时长</translation>
+    </message>
+    <message>
+        <source>notifications: %1, reads: %2, packets: %3</source>
+        <translation>通知：%1，读取：%2，数据包：%3</translation>
     </message>
 </context>
 <context>
@@ -21094,14 +21027,6 @@ Screenshots: %1, saved in %2</source>
         <translation>一轮选举</translation>
     </message>
     <message>
-        <source>Recipes</source>
-        <translation>典型应用</translation>
-    </message>
-    <message>
-        <source>Registries</source>
-        <translation>注册中心</translation>
-    </message>
-    <message>
         <source>Reduce motion</source>
         <translation>减少动画</translation>
     </message>
@@ -21308,6 +21233,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Saves an image of the view or the timeline</source>
         <translation>保存视图或时间线的图片</translation>
+    </message>
+    <message>
+        <source>All servers</source>
+        <translation>所有服务器</translation>
+    </message>
+    <message>
+        <source>Turn all servers off</source>
+        <translation>关闭所有服务器</translation>
+    </message>
+    <message>
+        <source>Turn all servers on</source>
+        <translation>启动所有服务器</translation>
+    </message>
+    <message>
+        <source>Rolling restart</source>
+        <translation>滚动重启</translation>
+    </message>
+    <message>
+        <source>Restarts the servers one at a time, the leader last</source>
+        <translation>逐台重启服务器，最后重启 leader</translation>
     </message>
 </context>
 <context>
@@ -25356,10 +25301,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 份中 %1 份过时</translation>
     </message>
     <message>
-        <source>This run has no Eureka servers. Open lesson 18, or use the Registries panel.</source>
-        <translation>本次运行没有 Eureka：请打开第 18 课，或在“注册中心”面板中新建。</translation>
-    </message>
-    <message>
         <source>clients ask a server every time</source>
         <translation>客户端每次都询问服务器</translation>
     </message>
@@ -25392,10 +25333,6 @@ Screenshots: %1, saved in %2</source>
         <translation>未显示：%1</translation>
     </message>
     <message>
-        <source>Add providers and consumers in the Registries panel.</source>
-        <translation>请在“注册中心”面板中添加提供者和消费者。</translation>
-    </message>
-    <message>
         <source>%1&apos;s vote in %2&apos;s ballot box</source>
         <translation>%2 的票箱中来自 %1 的选票</translation>
     </message>
@@ -25406,10 +25343,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>not received</source>
         <translation>尚未收到</translation>
-    </message>
-    <message>
-        <source>decided in round %1</source>
-        <translation>第 %1 轮的结果</translation>
     </message>
     <message>
         <source>%1&apos;s tally</source>
@@ -25424,32 +25357,16 @@ Screenshots: %1, saved in %2</source>
         <translation>票箱</translation>
     </message>
     <message>
-        <source>from</source>
-        <translation>来自</translation>
-    </message>
-    <message>
         <source>from %1</source>
         <translation>来自 %1</translation>
-    </message>
-    <message>
-        <source>Round %1</source>
-        <translation>第 %1 轮</translation>
     </message>
     <message>
         <source>a leader needs %1 of %2 votes</source>
         <translation>当选需要 %2 票中的 %1 票</translation>
     </message>
     <message>
-        <source>all servers are down</source>
-        <translation>所有服务器都未运行</translation>
-    </message>
-    <message>
         <source>decides</source>
         <translation>决定胜负</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>无需比较</translation>
     </message>
     <message>
         <source>equal</source>
@@ -25458,38 +25375,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>ignored</source>
         <translation>被忽略</translation>
-    </message>
-    <message>
-        <source>%1 is the better candidate</source>
-        <translation>%1 是更好的候选者</translation>
-    </message>
-    <message>
-        <source>%1 has already won</source>
-        <translation>%1 已经是 leader</translation>
-    </message>
-    <message>
-        <source>A server that is not LOOKING does not vote again. It tells the new server which leader to follow.</source>
-        <translation>不在 LOOKING 状态的服务器不会重新投票，只告诉新来的服务器谁是 leader，新来的服务器随即跟随。</translation>
-    </message>
-    <message>
-        <source>%1 is not LOOKING</source>
-        <translation>%1 不在 LOOKING 状态</translation>
-    </message>
-    <message>
-        <source>It just replies that %1 was elected; no votes are compared.</source>
-        <translation>它不比较选票，只应答 %1 已经当选。</translation>
-    </message>
-    <message>
-        <source>A vote from round %1</source>
-        <translation>来自第 %1 轮的选票</translation>
-    </message>
-    <message>
-        <source>%1 is in round %2, so it neither compares nor counts this vote.</source>
-        <translation>%1 已在第 %2 轮，所以这张选票既不比较，也不计入。</translation>
-    </message>
-    <message>
-        <source>When a server receives a vote that differs from its own, this shows which wins and why.</source>
-        <translation>服务器收到不同的选票时，这里会显示哪一张胜出，以及原因。</translation>
     </message>
     <message>
         <source>zxid %1</source>
@@ -25508,24 +25393,12 @@ Screenshots: %1, saved in %2</source>
         <translation>跟随 %1</translation>
     </message>
     <message>
-        <source>has no vote</source>
-        <translation>没有投票权</translation>
-    </message>
-    <message>
-        <source>votes for %1</source>
-        <translation>投给 %1</translation>
-    </message>
-    <message>
         <source>%1 leads</source>
         <translation>%1 是 leader</translation>
     </message>
     <message>
         <source>from %1 to %2</source>
         <translation>从 %1 到 %2</translation>
-    </message>
-    <message>
-        <source>in different states</source>
-        <translation>状态各不相同</translation>
     </message>
     <message>
         <source>This decided the answer.</source>
@@ -25986,26 +25859,8 @@ Screenshots: %1, saved in %2</source>
         <translation>日志</translation>
     </message>
     <message>
-        <source>same zxid, same column; one color per epoch</source>
-        <translation>同一 zxid 在同一列；每个 epoch 一种颜色</translation>
-    </message>
-    <message>
-        <source>disk full</source>
-        <translation>磁盘已满</translation>
-    </message>
-    <message>
-        <source>cut off from %1</source>
-        <translation>与 %1 不通</translation>
-    </message>
-    <message>
         <source>slow disk</source>
         <translation>慢磁盘</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more servers are not shown</source>
-        <translation>
-            <numerusform>另有 %n 台服务器未显示</numerusform>
-        </translation>
     </message>
     <message>
         <source>The logs are empty. Click Write to add an entry.</source>
@@ -26468,12 +26323,6 @@ Screenshots: %1, saved in %2</source>
         <comment>ACKs of ACKs needed, in the old and the new server list</comment>
         <translation>旧 %1/%2，新 %3/%4</translation>
     </message>
-    <message numerus="yes">
-        <source>%n ACKs</source>
-        <translation>
-            <numerusform>%n 个 ACK</numerusform>
-        </translation>
-    </message>
     <message>
         <source>ACK for %1 from %2</source>
         <translation>%2 对 %1 的 ACK</translation>
@@ -26489,10 +26338,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Proposal %1</source>
         <translation>提议 %1</translation>
-    </message>
-    <message>
-        <source>%1, %2 needed</source>
-        <translation>%1，需要 %2 个</translation>
     </message>
     <message>
         <source>Click Write to watch the ACKs come in.</source>
@@ -26513,24 +26358,12 @@ Screenshots: %1, saved in %2</source>
         </translation>
     </message>
     <message>
-        <source>a commit needs %1 of %2</source>
-        <translation>提交需要 %2 个中的 %1 个</translation>
-    </message>
-    <message>
         <source>link cut</source>
         <translation>链路被切断</translation>
     </message>
     <message>
         <source>takes %1</source>
         <translation>需要 %1</translation>
-    </message>
-    <message>
-        <source>FIFO queue for %1</source>
-        <translation>%1 的 FIFO 队列</translation>
-    </message>
-    <message>
-        <source>first out</source>
-        <translation>先出</translation>
     </message>
     <message>
         <source>no connection</source>
@@ -26555,16 +26388,8 @@ Screenshots: %1, saved in %2</source>
         <translation>本地读取</translation>
     </message>
     <message>
-        <source>connecting</source>
-        <translation>连接中</translation>
-    </message>
-    <message>
         <source>Nothing can be written until a leader is elected.</source>
         <translation>选出 leader 之前无法写入。</translation>
-    </message>
-    <message>
-        <source>Logs show only %1</source>
-        <translation>每份日志只显示 %1</translation>
     </message>
     <message>
         <source>data: %1</source>
@@ -26869,14 +26694,6 @@ Screenshots: %1, saved in %2</source>
         <translation>显示提交数</translation>
     </message>
     <message>
-        <source>Votes</source>
-        <translation>选票</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
         <source>FIFO queues</source>
         <translation>FIFO 队列</translation>
     </message>
@@ -26915,10 +26732,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Opens the full view</source>
         <translation>打开完整视图</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>启动中</translation>
     </message>
     <message>
         <source>Lock waiters</source>
@@ -27017,128 +26830,16 @@ Screenshots: %1, saved in %2</source>
         <translation>步长</translation>
     </message>
     <message>
-        <source>yes</source>
-        <translation>是</translation>
-    </message>
-    <message>
-        <source>%1 so far, %2 needed</source>
-        <translation>已有 %1 个，需要 %2 个</translation>
-    </message>
-    <message>
-        <source>%1 waits for its followers</source>
-        <translation>%1 等待 follower</translation>
-    </message>
-    <message>
-        <source>reported</source>
-        <translation>已报告</translation>
-    </message>
-    <message>
-        <source>%1 picks epoch %2</source>
-        <translation>%1 选定 epoch %2</translation>
-    </message>
-    <message>
-        <source>the highest in its quorum, plus 1</source>
-        <translation>过半服务器中的最大值加 1</translation>
-    </message>
-    <message>
-        <source>Followers copy %1&apos;s history</source>
-        <translation>follower 复制 %1 的历史</translation>
-    </message>
-    <message>
-        <source>last zxid</source>
-        <translation>最新 zxid</translation>
-    </message>
-    <message>
-        <source>gets</source>
-        <translation>同步方式</translation>
-    </message>
-    <message>
         <source>in sync</source>
         <translation>已同步</translation>
-    </message>
-    <message>
-        <source>its leader</source>
-        <translation>其 leader</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>否</translation>
-    </message>
-    <message>
-        <source>looking for a leader</source>
-        <translation>正在寻找 leader</translation>
-    </message>
-    <message>
-        <source>tied at the top</source>
-        <translation>前两名相同</translation>
-    </message>
-    <message>
-        <source>candidate %1 is unreachable</source>
-        <translation>连不上候选者 %1</translation>
-    </message>
-    <message>
-        <source>%1 has a quorum</source>
-        <translation>%1 的票数已够</translation>
-    </message>
-    <message>
-        <source>each starts with its own vote</source>
-        <translation>各自先投给自己</translation>
-    </message>
-    <message>
-        <source>who is the best candidate?</source>
-        <translation>谁是最好的候选者？</translation>
-    </message>
-    <message>
-        <source>how %1 decides</source>
-        <translation>%1 如何决定</translation>
-    </message>
-    <message>
-        <source>how %1 decided</source>
-        <translation>%1 是如何决定的</translation>
-    </message>
-    <message>
-        <source>its vote</source>
-        <translation>自己的票</translation>
-    </message>
-    <message>
-        <source>received</source>
-        <translation>收到的票</translation>
-    </message>
-    <message>
-        <source>voters in reach: %1 of %2</source>
-        <translation>连得上的投票者：%2 个中的 %1 个</translation>
-    </message>
-    <message>
-        <source>follows</source>
-        <translation>跟随</translation>
     </message>
     <message>
         <source>waits %1 ms</source>
         <translation>等待 %1 ms</translation>
     </message>
     <message>
-        <source>was elected</source>
-        <translation>曾当选</translation>
-    </message>
-    <message>
         <source>arrived after the commit</source>
         <translation>提交后才到达</translation>
-    </message>
-    <message>
-        <source>%1 for %2</source>
-        <translation>%2 得 %1 票</translation>
-    </message>
-    <message>
-        <source>%1 for %2: decided</source>
-        <translation>%2 得 %1 票：已决定</translation>
-    </message>
-    <message>
-        <source>%1 for %2: a quorum</source>
-        <translation>%2 得 %1 票：已够</translation>
-    </message>
-    <message>
-        <source>%1 for %2, %3 needed</source>
-        <translation>%2 得 %1 票，需要 %3 票</translation>
     </message>
     <message>
         <source>the old leader, %1, is frozen</source>
@@ -27201,10 +26902,6 @@ Screenshots: %1, saved in %2</source>
         <translation>全部</translation>
     </message>
     <message>
-        <source>%1 needed</source>
-        <translation>需要 %1 个</translation>
-    </message>
-    <message>
         <source>ACK after the commit</source>
         <translation>提交后才到的 ACK</translation>
     </message>
@@ -27233,14 +26930,6 @@ Screenshots: %1, saved in %2</source>
         <translation>另一个 leader</translation>
     </message>
     <message>
-        <source>offline</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>%1 fills the queues and counts the ACKs</source>
-        <translation>%1 向各队列发送消息并统计 ACK</translation>
-    </message>
-    <message>
         <source>%1 is frozen</source>
         <translation>%1 已冻结</translation>
     </message>
@@ -27255,18 +26944,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>in %1&apos;s tree</source>
         <translation>%1 上</translation>
-    </message>
-    <message>
-        <source>old epoch</source>
-        <translation>epoch 旧</translation>
-    </message>
-    <message>
-        <source>old zxid</source>
-        <translation>zxid 旧</translation>
-    </message>
-    <message>
-        <source>why %1 won against %2</source>
-        <translation>%1 为什么胜过 %2</translation>
     </message>
     <message>
         <source>already out</source>
@@ -27307,6 +26984,448 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>error record</source>
         <translation>错误记录</translation>
+    </message>
+    <message>
+        <source>Click to go to this point in the run.</source>
+        <translation>单击可跳到运行中的这个时刻。</translation>
+    </message>
+    <message>
+        <source>Click to see why.</source>
+        <translation>单击可查看原因。</translation>
+    </message>
+    <message>
+        <source>Last 20 s</source>
+        <translation>最近 20 秒</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>整次运行</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Click Clients to add providers and consumers.</source>
+        <translation>单击“客户端”可添加提供者和消费者。</translation>
+    </message>
+    <message>
+        <source>best tied</source>
+        <translation>最优者并列</translation>
+    </message>
+    <message>
+        <source>%1 is not LOOKING, so it just replies that %2 was elected.</source>
+        <translation>%1 不处于 LOOKING 状态，所以只告知 %2 已当选。</translation>
+    </message>
+    <message>
+        <source>%1 is in round %2, so it ignores a vote from round %3.</source>
+        <translation>%1 已在第 %2 轮，所以忽略第 %3 轮的选票。</translation>
+    </message>
+    <message>
+        <source>Why %1 won against %2</source>
+        <translation>%1 为什么胜过 %2</translation>
+    </message>
+    <message>
+        <source>%1 compared its vote for %2 with a vote for %3: %4 is better.</source>
+        <translation>%1 比较了自己投给 %2 的票和一张投给 %3 的票：%4 更优。</translation>
+    </message>
+    <message>
+        <source>%1 reaches only %2 of %3 voters, which is no quorum.</source>
+        <translation>%3 个投票者中，%1 只连得上 %2 个，未过半。</translation>
+    </message>
+    <message>
+        <source>The candidate, %1, is unreachable.</source>
+        <translation>连不上候选者 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has already won. The others just tell %2 whom they follow.</source>
+        <translation>%1 已经当选。其他服务器只是告诉 %2 自己跟随谁。</translation>
+    </message>
+    <message>
+        <source>Ballot box: votes received from</source>
+        <translation>票箱：收到的选票来自</translation>
+    </message>
+    <message>
+        <source>Ballot box</source>
+        <translation>票箱</translation>
+    </message>
+    <message>
+        <source>Now votes for</source>
+        <translation>现在投给</translation>
+    </message>
+    <message>
+        <source>Votes for</source>
+        <translation>投给</translation>
+    </message>
+    <message>
+        <source>already leads</source>
+        <translation>已是 leader</translation>
+    </message>
+    <message>
+        <source>has %1, needs %2</source>
+        <translation>已有 %1，需要 %2</translation>
+    </message>
+    <message>
+        <source>picks %1</source>
+        <translation>选定 %1</translation>
+    </message>
+    <message>
+        <source>gets %1</source>
+        <translation>接收 %1</translation>
+    </message>
+    <message>
+        <source>Its leader</source>
+        <translation>它的 leader</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>leader</translation>
+    </message>
+    <message>
+        <source>Sync</source>
+        <translation>sync</translation>
+    </message>
+    <message>
+        <source>itself</source>
+        <translation>自己</translation>
+    </message>
+    <message>
+        <source>out</source>
+        <translation>淘汰</translation>
+    </message>
+    <message>
+        <source>has %1</source>
+        <translation>已有 %1</translation>
+    </message>
+    <message>
+        <source>has %1: a quorum</source>
+        <translation>已有 %1：过半</translation>
+    </message>
+    <message>
+        <source>quorum</source>
+        <translation>过半</translation>
+    </message>
+    <message>
+        <source>+ watch</source>
+        <translation>+ 监听</translation>
+    </message>
+    <message>
+        <source>Recipes</source>
+        <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>sent to %1</source>
+        <translation>已发给 %1</translation>
+    </message>
+    <message>
+        <source>local read: %1 answered from its own tree</source>
+        <translation>本地读取：%1 用自己的数据树应答</translation>
+    </message>
+    <message>
+        <source>sent to %1 and forwarded to %2</source>
+        <translation>已发给 %1，并转发给 %2</translation>
+    </message>
+    <message>
+        <source>sent to %1, forwarded to %2, and numbered %3</source>
+        <translation>已发给 %1，转发给 %2，编号为 %3</translation>
+    </message>
+    <message>
+        <source>sent to %1 and numbered %2</source>
+        <translation>已发给 %1，编号为 %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%2 台中 %1 台在运行</translation>
+    </message>
+    <message>
+        <source>%1: no quorum</source>
+        <translation>%1：未过半</translation>
+    </message>
+    <message>
+        <source>Turn all servers off</source>
+        <translation>关闭所有服务器</translation>
+    </message>
+    <message>
+        <source>Turn all servers on</source>
+        <translation>启动所有服务器</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more servers</source>
+        <translation>
+            <numerusform>另有 %n 台服务器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>%1后过期</translation>
+    </message>
+    <message>
+        <source>no link to %1</source>
+        <translation>连不上 %1</translation>
+    </message>
+    <message>
+        <source>reaches only %1</source>
+        <translation>只连得上 %1</translation>
+    </message>
+    <message>
+        <source>links cut: %1</source>
+        <translation>%1 条链路被切断</translation>
+    </message>
+    <message>
+        <source>zxid %1 on disk</source>
+        <translation>磁盘上的 zxid %1</translation>
+    </message>
+    <message>
+        <source>%1 committed</source>
+        <translation>%1 已提交</translation>
+    </message>
+    <message>
+        <source>forward</source>
+        <translation>转发</translation>
+    </message>
+    <message>
+        <source>, commits %1</source>
+        <translation>，提交 %1</translation>
+    </message>
+    <message>
+        <source>, without %1</source>
+        <translation>，不含 %1</translation>
+    </message>
+    <message>
+        <source>%1&apos;s session expires</source>
+        <translation>%1 的会话过期</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>reconnected</source>
+        <translation>已重连</translation>
+    </message>
+    <message>
+        <source>passes %1</source>
+        <translation>通过 %1</translation>
+    </message>
+    <message>
+        <source>unsure of %1</source>
+        <translation>不确定是否持有 %1</translation>
+    </message>
+    <message>
+        <source>leaves %1</source>
+        <translation>退出 %1</translation>
+    </message>
+    <message>
+        <source>loses %1</source>
+        <translation>失去 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rounds</source>
+        <translation>
+            <numerusform>又进行了 %n 轮</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more times</source>
+        <translation>
+            <numerusform>又重复了 %n 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 later</source>
+        <translation>%1 之后</translation>
+    </message>
+    <message>
+        <source>%1: lost</source>
+        <translation>%1：丢失</translation>
+    </message>
+    <message>
+        <source>%1: %2 lost</source>
+        <translation>%1：%2 个丢失</translation>
+    </message>
+    <message>
+        <source>%1: held</source>
+        <translation>%1：滞留</translation>
+    </message>
+    <message>
+        <source>%1: %2 held</source>
+        <translation>%1：%2 个滞留</translation>
+    </message>
+    <message>
+        <source>%1, late</source>
+        <translation>%1，迟到</translation>
+    </message>
+    <message>
+        <source>partition: %1</source>
+        <translation>网络分区：%1</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>thawed</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>refuses to start</source>
+        <translation>拒绝启动</translation>
+    </message>
+    <message>
+        <source>exits</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>timeout</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>no quorum: steps down</source>
+        <translation>未过半：退位</translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <translation>票数不足</translation>
+    </message>
+    <message>
+        <source>TRUNC to %1</source>
+        <translation>TRUNC 到 %1</translation>
+    </message>
+    <message>
+        <source>DIFF up to %1</source>
+        <translation>DIFF 到 %1</translation>
+    </message>
+    <message>
+        <source>empty DIFF</source>
+        <translation>空的 DIFF</translation>
+    </message>
+    <message>
+        <source>leads epoch %1</source>
+        <translation>领导 epoch %1</translation>
+    </message>
+    <message>
+        <source>%1: not sent yet</source>
+        <translation>%1：尚未发出</translation>
+    </message>
+    <message>
+        <source>%1 on disk</source>
+        <translation>%1 已写入磁盘</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Synchronization</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>Show later steps</source>
+        <translation>显示后面的步骤</translation>
+    </message>
+    <message>
+        <source>Show earlier steps</source>
+        <translation>显示前面的步骤</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n earlier steps are not shown.</source>
+        <translation>
+            <numerusform>前面还有 %n 步未显示。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Ordinary PROPOSALs, ACKs and COMMITs are left out.</source>
+        <translation>已省略普通的 PROPOSAL、ACK 和 COMMIT。</translation>
+    </message>
+    <message>
+        <source>The traffic&apos;s own writes are left out.</source>
+        <translation>已省略流量自身的写入。</translation>
+    </message>
+    <message>
+        <source>Sequence</source>
+        <translation>时序图</translation>
+    </message>
+    <message>
+        <source>A real server does not report its messages. The timeline shows what is known.</source>
+        <translation>真实的服务器不会报告自己的消息。时间线会显示已知的内容。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ACKs</source>
+        <translation>ACK：%1/%2</translation>
+    </message>
+    <message>
+        <source>session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Old leader %1</source>
+        <translation>旧 leader %1</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>FIFO queue from %1</source>
+        <translation>来自 %1 的 FIFO 队列</translation>
+    </message>
+    <message>
+        <source>%1, first out on the left</source>
+        <translation>%1，队首在左</translation>
+    </message>
+    <message>
+        <source>unused</source>
+        <translation>未用到</translation>
+    </message>
+    <message>
+        <source>Vote sent</source>
+        <translation>发出的选票</translation>
+    </message>
+    <message>
+        <source>%1 is the best candidate, but it has no links to a quorum.</source>
+        <translation>%1 是最优的候选者，但它连不上过半的服务器。</translation>
+    </message>
+    <message>
+        <source>still thinks it leads</source>
+        <translation>仍以为自己是 leader</translation>
+    </message>
+    <message>
+        <source>the rest: no quorum</source>
+        <translation>其余：未过半</translation>
+    </message>
+    <message>
+        <source>no data</source>
+        <translation>无数据</translation>
+    </message>
+    <message>
+        <source>%1: %2 deleted</source>
+        <translation>%1：%2 被删除</translation>
+    </message>
+    <message numerus="yes">
+        <source>needs %n ACKs</source>
+        <translation>
+            <numerusform>需要 %n 个 ACK</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>its ACK was lost in the crash</source>
+        <translation>它的 ACK 随崩溃丢失</translation>
+    </message>
+    <message>
+        <source>Ordinary messages are left out.</source>
+        <translation>已省略常规消息。</translation>
+    </message>
+    <message>
+        <source>no winner</source>
+        <translation>无人胜出</translation>
     </message>
 </context>
 <context>
@@ -29705,6 +29824,10 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
         <source>Why?</source>
         <translation>为什么？</translation>
     </message>
+    <message>
+        <source>Show the sequence</source>
+        <translation>显示时序图</translation>
+    </message>
 </context>
 <context>
     <name>zab::AnswerWords</name>
@@ -30119,95 +30242,36 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
         <source>Edit</source>
         <translation>编辑</translation>
     </message>
+    <message>
+        <source>Other requests</source>
+        <translation>其他请求</translation>
+    </message>
 </context>
 <context>
-    <name>zab::CapControls</name>
+    <name>zab::CapMenu</name>
     <message>
-        <source>%1 to %2</source>
-        <translation>%1 到 %2</translation>
+        <source>Add a provider</source>
+        <translation>添加提供者</translation>
     </message>
     <message>
-        <source>nobody</source>
-        <translation>无</translation>
+        <source>Remove a provider</source>
+        <translation>移除提供者</translation>
     </message>
     <message>
-        <source>Servers cut off from the others: %1</source>
-        <translation>与其他服务器切断的服务器：%1</translation>
+        <source>Add a consumer</source>
+        <translation>添加消费者</translation>
     </message>
     <message>
-        <source>Cut off</source>
-        <translation>被切断方</translation>
-    </message>
-    <message>
-        <source>Cut</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>Heal</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Select the servers to cut off from the others</source>
-        <translation>勾选要与其他服务器切断的服务器</translation>
-    </message>
-    <message>
-        <source>Providers</source>
-        <translation>提供者</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>消费者</translation>
+        <source>Remove a consumer</source>
+        <translation>移除消费者</translation>
     </message>
     <message>
         <source>Look up every</source>
         <translation>查找间隔</translation>
     </message>
     <message>
-        <source> s</source>
-        <translation> 秒</translation>
-    </message>
-    <message>
-        <source>How often each consumer queries all registries</source>
-        <translation>每个消费者多久向所有注册中心查询一次</translation>
-    </message>
-    <message>
         <source>New run with %1 servers</source>
         <translation>新建 %1 台服务器的运行</translation>
-    </message>
-    <message>
-        <source>%1 servers</source>
-        <translation>%1 台服务器</translation>
-    </message>
-    <message>
-        <source>Starts a new ZooKeeper vs. Eureka run with a different ensemble size</source>
-        <translation>以另一种集群规模新建一次 ZooKeeper 与 Eureka 对比</translation>
-    </message>
-    <message>
-        <source>Number of clients that provide the service. New clients are added alternately on the left and right, and the newest are removed first.</source>
-        <translation>提供该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
-    </message>
-    <message>
-        <source>Number of clients that look up the service. New clients are added alternately on the left and right, and the newest are removed first.</source>
-        <translation>查找该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
-    </message>
-</context>
-<context>
-    <name>zab::CapPanel</name>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>This run does not include Eureka. Start a new run that registers the same service in both ZooKeeper and Eureka.</source>
-        <translation>本次运行没有 Eureka。可以新建一次运行，把同一个服务同时注册到 ZooKeeper 和 Eureka。</translation>
-    </message>
-    <message>
-        <source>New run with Eureka</source>
-        <translation>新建带 Eureka 的运行</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
     </message>
 </context>
 <context>
@@ -30359,13 +30423,6 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
     <message>
         <source>&apos;%1&apos; has the same title as another challenge, so their share codes cannot be told apart.</source>
         <translation>“%1”与另一个挑战标题相同，无法区分它们的分享码。</translation>
-    </message>
-</context>
-<context>
-    <name>zab::ComparedModel</name>
-    <message>
-        <source>differs in the other branch</source>
-        <translation>与另一分支有差异</translation>
     </message>
 </context>
 <context>
@@ -32774,20 +32831,21 @@ S%1 多一次写入</translation>
         <source>Thaw %1</source>
         <translation>解冻 %1</translation>
     </message>
-</context>
-<context>
-    <name>zab::RecipeComparison</name>
     <message>
-        <source>First recipe</source>
-        <translation>第一个典型应用</translation>
+        <source>The selected item is not part of a lock or any other recipe.</source>
+        <translation>它不属于锁或其他典型应用。</translation>
     </message>
     <message>
-        <source>Second recipe</source>
-        <translation>第二个典型应用</translation>
+        <source>Show turns and costs</source>
+        <translation>显示每次持有及其开销</translation>
     </message>
     <message>
-        <source>Cost per release</source>
-        <translation>一次释放的代价</translation>
+        <source>Compare handovers with a herd</source>
+        <translation>与惊群方式比较锁的交接</translation>
+    </message>
+    <message>
+        <source>Its clients</source>
+        <translation>它的客户端</translation>
     </message>
 </context>
 <context>
@@ -32963,188 +33021,6 @@ S%1 多一次写入</translation>
     <message>
         <source>First client creates the znode</source>
         <translation>由第一个客户端创建 znode</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RecipeFutures</name>
-    <message>
-        <source>recipe not in this branch</source>
-        <translation>此分支中没有这个典型应用</translation>
-    </message>
-    <message>
-        <source>The recipe in A and B</source>
-        <translation>A 与 B 中的典型应用</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RecipeListModel</name>
-    <message>
-        <source>%1 / %2 / %3</source>
-        <translation>%1 / %2 / %3</translation>
-    </message>
-    <message>
-        <source>Recipe</source>
-        <translation>典型应用</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>当前</translation>
-    </message>
-    <message>
-        <source>Turns</source>
-        <translation>轮次</translation>
-    </message>
-    <message>
-        <source>Average number of notifications, reads, and packets per lock release</source>
-        <translation>每次释放平均的通知、读和数据包</translation>
-    </message>
-    <message>
-        <source>Per release</source>
-        <translation>每次释放</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RecipePanel</name>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>Turns</source>
-        <translation>轮次</translation>
-    </message>
-    <message>
-        <source>Side by side</source>
-        <translation>并排比较</translation>
-    </message>
-    <message>
-        <source>Recipes in this run</source>
-        <translation>本次运行的典型应用</translation>
-    </message>
-    <message>
-        <source>Recipe participants</source>
-        <translation>典型应用的参与者</translation>
-    </message>
-    <message>
-        <source>Recipe display mode</source>
-        <translation>典型应用的显示方式</translation>
-    </message>
-    <message>
-        <source>Has clients run a recipe, such as a lock, election, barrier, or queue</source>
-        <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>更多</translation>
-    </message>
-    <message>
-        <source>Start a recipe…</source>
-        <translation>启动典型应用…</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>The selected item is not part of a lock or any other recipe.</source>
-        <translation>它不属于锁或其他典型应用。</translation>
-    </message>
-    <message>
-        <source>All available actions</source>
-        <translation>所有可用的操作</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RecipePartModel</name>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Role</source>
-        <translation>角色</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Waiting for</source>
-        <translation>等待</translation>
-    </message>
-    <message>
-        <source>Number</source>
-        <translation>编号</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>Znode</source>
-        <translation>znode</translation>
-    </message>
-    <message>
-        <source>Session</source>
-        <translation>会话</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>自</translation>
-    </message>
-    <message>
-        <source>Known state</source>
-        <translation>已知状态</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RecipePlots</name>
-    <message>
-        <source>time to acquire (ms), by turn</source>
-        <translation>获取用时（毫秒），按轮</translation>
-    </message>
-    <message>
-        <source>notifications per release, by turn</source>
-        <translation>每次释放的通知，按轮</translation>
-    </message>
-    <message>
-        <source>Completed turns</source>
-        <translation>已结束的轮次</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RecipeTurnModel</name>
-    <message>
-        <source>Turn</source>
-        <translation>轮</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Wait time</source>
-        <translation>获取用时</translation>
-    </message>
-    <message>
-        <source>Hold time</source>
-        <translation>持有时间</translation>
-    </message>
-    <message>
-        <source>Notifications</source>
-        <translation>通知</translation>
-    </message>
-    <message>
-        <source>Reads</source>
-        <translation>读</translation>
-    </message>
-    <message>
-        <source>Packets</source>
-        <translation>数据包</translation>
     </message>
 </context>
 <context>
@@ -33831,6 +33707,14 @@ S%1 多一次写入</translation>
     <message>
         <source>None</source>
         <translation>无</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
     </message>
 </context>
 <context>

@@ -56,31 +56,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n votes for %1</source>
-        <translation>
-            <numerusform>%n vote for %1</numerusform>
-            <numerusform>%n votes for %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes</source>
-        <translation>
-            <numerusform>%n vote</numerusform>
-            <numerusform>%n votes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more entries</source>
         <translation>
             <numerusform>%n more entry</numerusform>
             <numerusform>%n more entries</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more servers are not shown</source>
-        <translation>
-            <numerusform>%n more server is not shown</numerusform>
-            <numerusform>%n more servers are not shown</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -140,13 +119,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n ACKs</source>
-        <translation>
-            <numerusform>%n ACK</numerusform>
-            <numerusform>%n ACKs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more writes</source>
         <translation>
             <numerusform>%n more write</numerusform>
@@ -161,10 +133,38 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>and %n more clients</source>
+        <source>%n more servers</source>
         <translation>
-            <numerusform>and %n more client</numerusform>
-            <numerusform>and %n more clients</numerusform>
+            <numerusform>%n more server</numerusform>
+            <numerusform>%n more servers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more rounds</source>
+        <translation>
+            <numerusform>%n more round</numerusform>
+            <numerusform>%n more rounds</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more times</source>
+        <translation>
+            <numerusform>%n more time</numerusform>
+            <numerusform>%n more times</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n earlier steps are not shown.</source>
+        <translation>
+            <numerusform>%n earlier step is not shown.</numerusform>
+            <numerusform>%n earlier steps are not shown.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>needs %n ACKs</source>
+        <translation>
+            <numerusform>needs %n ACK</numerusform>
+            <numerusform>needs %n ACKs</numerusform>
         </translation>
     </message>
 </context>

@@ -12,6 +12,8 @@
 #include "ui/views/locks/locks_view.h"
 #include "ui/views/logs/logs_view.h"
 #include "ui/views/overview/overview_view.h"
+#include "ui/views/roster/roster_cards.h"
+#include "ui/views/sequence/sequence_view.h"
 #include "ui/views/tree/tree_view.h"
 #include "ui/views/writes/writes_view.h"
 #include "ui/words/narration/step_caption.h"
@@ -20,36 +22,52 @@
 namespace zab {
 namespace {
 
-// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the optional columns come last
+/// What a view leaves to buildView().
+enum class Staging : std::uint8_t {
+    Nothing,  ///< it has its own picture of the servers
+    Servers,  ///< the roster, and the badge
+    ServersAndClients,
+    WithoutBadge,  ///< the same, but the view places the badge, or needs none
+};
+
 struct ViewSpec {
     ViewKind kind;
+    Staging staging;
     const char* title;
     const char* keys;
-    void (*draw)(Canvas&, const ViewInput&, const QRectF&);
+    void (*drawAlone)(Canvas&, const ViewInput&, const QRectF&);
+    void (*drawBesideRoster)(Canvas&, const ViewInput&, const Roster&) = nullptr;
     bool (*canShow)(ViewSource) = nullptr;  ///< by default, the view shows every source
     const char* whyNot = nullptr;           ///< drawn instead of a source that it cannot show
-    bool placesBadge = false;
 };
 
 bool isSimulatedSource(ViewSource source) { return source == ViewSource::Simulator; }
 
+constexpr const char* kWhyNoQueues = QT_TRANSLATE_NOOP(
+    "ViewText", "A real server does not report its queues and ACKs. The Logs view shows how far each one is.");
+
+// The second key of each view is an older one.
 constexpr ViewSpec kViewSpecs[] = {
-    {ViewKind::Overview, QT_TRANSLATE_NOOP("ViewText", "Overview"), "Alt+0", drawOverview},
-    {ViewKind::Election, QT_TRANSLATE_NOOP("ViewText", "Election"), "Alt+Shift+E", drawElection},
-    {ViewKind::Writes, QT_TRANSLATE_NOOP("ViewText", "Writes"), "Alt+Shift+W", drawWrites, isSimulatedSource,
-     QT_TRANSLATE_NOOP("ViewText",
-                       "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")},
-    {ViewKind::Logs, QT_TRANSLATE_NOOP("ViewText", "Logs"), "Alt+Shift+L", drawLogs},
-    {ViewKind::Tree, QT_TRANSLATE_NOOP("ViewText", "Tree"), "Alt+T", drawTree},
-    {ViewKind::Locks, QT_TRANSLATE_NOOP("ViewText", "Locks"), "Alt+I", drawLocks,
-     [](ViewSource source) { return source != ViewSource::Logs; },
+    {ViewKind::Overview, Staging::Nothing, QT_TRANSLATE_NOOP("ViewText", "Overview"), "Alt+Shift+1; Alt+0",
+     drawOverview},
+    {ViewKind::Election, Staging::WithoutBadge, QT_TRANSLATE_NOOP("ViewText", "Election"), "Alt+Shift+2; Alt+Shift+E",
+     nullptr, drawElection},
+    {ViewKind::Writes, Staging::ServersAndClients, QT_TRANSLATE_NOOP("ViewText", "Writes"), "Alt+Shift+3; Alt+Shift+W",
+     nullptr, drawWrites, isSimulatedSource, kWhyNoQueues},
+    {ViewKind::Logs, Staging::ServersAndClients, QT_TRANSLATE_NOOP("ViewText", "Logs"), "Alt+Shift+4; Alt+Shift+L",
+     nullptr, drawLogs},
+    {ViewKind::Tree, Staging::Servers, QT_TRANSLATE_NOOP("ViewText", "Tree"), "Alt+Shift+5; Alt+T", nullptr, drawTree},
+    {ViewKind::Locks, Staging::Servers, QT_TRANSLATE_NOOP("ViewText", "Locks"), "Alt+Shift+6; Alt+I", nullptr,
+     drawLocks, [](ViewSource source) { return source != ViewSource::Logs; },
      QT_TRANSLATE_NOOP("ViewText", "Logs do not show locks.")},
-    {ViewKind::Cap, QT_TRANSLATE_NOOP("ViewText", "CAP"), "Alt+B", drawCap, isSimulatedSource,
+    {ViewKind::Cap, Staging::Nothing, QT_TRANSLATE_NOOP("ViewText", "CAP"), "Alt+Shift+7; Alt+B", drawCap, nullptr,
+     isSimulatedSource,
      QT_TRANSLATE_NOOP("ViewText", "This view compares simulated registries, so it cannot show a real ensemble.")},
-    {ViewKind::All, QT_TRANSLATE_NOOP("ViewText", "All"), "Alt+Shift+V", drawAll, isSimulatedSource,
-     QT_TRANSLATE_NOOP("ViewText",
-                       "A real server does not report its queues and ACKs. The Logs view shows how far each one is."),
-     true},
+    {ViewKind::All, Staging::WithoutBadge, QT_TRANSLATE_NOOP("ViewText", "All"), "Alt+Shift+9; Alt+Shift+V", nullptr,
+     drawAll, isSimulatedSource, kWhyNoQueues},
+    {ViewKind::Sequence, Staging::WithoutBadge, QT_TRANSLATE_NOOP("ViewText", "Sequence"), "Alt+Shift+8", nullptr,
+     drawSequence, isSimulatedSource,
+     QT_TRANSLATE_NOOP("ViewText", "A real server does not report its messages. The timeline shows what is known.")},
 };
 static_assert(hasRowForEachKind(kViewSpecs));
 
@@ -59,6 +77,35 @@ void drawOnlySimulated(Canvas& canvas, ViewKind kind, const QRectF& area) {
     drawHeading(canvas, lineOf(area, 0, kHeadingHeight), viewTitle(kind));
     canvas.paragraph(lineOf(area, area.height() / 2 - 1.5, 4.2, 1), ViewText::tr(specOf(kind).whyNot),
                      softType(canvas, TextSize::Body, Qt::AlignHCenter));
+}
+
+/// A low view has no line to spare for the badge, which then appears only if its corner is blank.
+void drawAloneWithBadge(Canvas& canvas, const ViewSpec& spec, const ViewInput& in, const QRectF& area) {
+    constexpr double kLeastHeightForBadge = 29;
+    const QRectF line = lineOf(area, area.height() + 0.4 - kBadgeLineHeight, kBadgeLineHeight);
+    const bool hasLine = in.options.badge.hasRow && area.height() >= kLeastHeightForBadge;
+    const bool hasRoster = spec.kind == ViewKind::Cap && !hasRegistries(in.cluster);
+    spec.drawAlone(canvas, in, hasLine && !hasRoster ? area.adjusted(0, 0, 0, -kBadgeLineHeight - 0.1) : area);
+    if (!hasRoster) drawBadge(canvas, in, line);
+}
+
+/// The roster comes last, so that a message that arrives slides under its card.
+void drawWithRoster(Canvas& canvas, const ViewSpec& spec, const ViewInput& in, const QRectF& area) {
+    Roster roster = rosterOf(canvas, in, area, spec.staging != Staging::Servers);
+    if (spec.staging != Staging::WithoutBadge) roster.footer.adjust(drawBadge(canvas, in, roster.footer), 0, 0, 0);
+    spec.drawBesideRoster(canvas, in, roster);
+    drawRoster(canvas, in, roster);
+}
+
+StageScene sceneOfView(ViewKind kind, const ViewInput& in, const Theme& theme, QSizeF size, double zoom) {
+    Canvas canvas(theme, size, in.options.words, in.options.lostWidth, zoom);
+    const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
+    const ViewSpec& spec = specOf(kind);
+    if (!canShow(kind, in.cluster.source)) drawOnlySimulated(canvas, kind, area);
+    else if (!in.cluster.servers.empty())
+        (spec.drawAlone ? drawAloneWithBadge : drawWithRoster)(canvas, spec, in, drawAlerts(canvas, in, area));
+    markLostMessages(canvas, in);
+    return canvas.finish();
 }
 
 ShapeGroup paneDividers(std::size_t panes, QSizeF size, const QColor& color) {
@@ -81,9 +128,15 @@ QString viewTitle(ViewKind kind) { return ViewText::tr(specOf(kind).title); }
 
 const char* viewKeys(ViewKind kind) { return specOf(kind).keys; }
 
+std::vector<ViewKind> viewsInOrder() {
+    std::vector<ViewKind> kinds(kAllViews.begin(), kAllViews.end());
+    std::ranges::sort(kinds, {}, [](ViewKind kind) { return std::string_view(viewKeys(kind)); });
+    return kinds;
+}
+
 QString viewChoices() {
     QStringList names;
-    for (const ViewKind kind : kAllViews) names << QString::fromUtf8(viewName(kind));
+    for (const ViewKind kind : viewsInOrder()) names << QString::fromUtf8(viewName(kind));
     const QString last = names.takeLast();
     return ViewText::tr("%1, or %2").arg(listText(names), last);
 }
@@ -91,14 +144,10 @@ QString viewChoices() {
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {
     const ViewInput in{cluster, trace, options, focusOf(cluster, trace, kind)};
-    Canvas canvas(theme, size, options.words);
-    const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
-    if (!canShow(kind, cluster.source)) drawOnlySimulated(canvas, kind, area);
-    else if (!cluster.servers.empty())
-        specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area, !specOf(kind).placesBadge));
-    if (!specOf(kind).placesBadge) drawBadgeWithoutRow(canvas, in, area);
-    markLostMessages(canvas, in);
-    StageScene scene = canvas.finish();
+    StageScene scene = sceneOfView(kind, in, theme, size, 1);
+    // A file cannot be scrolled, so there a long sequence is drawn smaller.
+    for (const double zoom : {0.85, 0.72, 0.6})
+        if (options.isFile && isSequenceCutOff(scene)) scene = sceneOfView(kind, in, theme, size, zoom);
     if (options.attempt)  // scissors also show that a link is cut
         std::erase_if(scene.things, [&options](const ShapeGroup& thing) {
             return thing.command && thing.target.kind != HitKind::Scissors && !options.attempt->allows(*thing.command);
@@ -121,8 +170,8 @@ StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& clu
     all.things.push_back(paneDividers(kinds.size(), size, theme.color(Ink::Line)));
     StageOptions ofPane = options;
     for (std::size_t i = 0; i < kinds.size(); ++i) {
-        ofPane.badge.condition = i == 1 ? options.badge.condition : std::nullopt;  // once, at the top right
-        ofPane.badge.hasRow = options.badge.hasRow && i < 2;
+        ofPane.badge.condition = i == 0 ? options.badge.condition : std::nullopt;
+        ofPane.lostWidth = options.lostWidth / 2;
         const QRectF pane = splitPane(i, kinds.size(), size);
         for (ShapeGroup& thing : buildView(kinds[i], cluster, trace, ofPane, theme, pane.size()).things) {
             thing.translate(pane.topLeft());

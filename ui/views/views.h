@@ -11,6 +11,8 @@ namespace zab {
 
 QString viewTitle(ViewKind kind);
 const char* viewKeys(ViewKind kind);
+/// As their tabs and their keys have them.
+std::vector<ViewKind> viewsInOrder();
 /// The names that --view takes, for help texts: "overview, election, ..., or cap".
 QString viewChoices();
 /// A real server reports no queues and ACKs, and its logs do not show locks.

@@ -22,6 +22,7 @@ constexpr ViewRow kViewRows[] = {
     {"locks", ViewKind::Locks, StepSize::OfLocks},
     {"cap", ViewKind::Cap},
     {"all", ViewKind::All},
+    {"sequence", ViewKind::Sequence},
 };
 static_assert(hasRowForEachKind(kViewRows));
 

@@ -18,6 +18,7 @@ enum class ViewKind : std::uint8_t {
     Locks,
     Cap,
     All,
+    Sequence,
     Count_,
 };
 

@@ -4,7 +4,7 @@
 
 #include "tests/ui/drawing/theme/color_vision.h"
 #include "ui/drawing/scene/shapes.h"
-#include "ui/views/kit/ring.h"
+#include "ui/views/overview/ring.h"
 
 #include <QSet>
 

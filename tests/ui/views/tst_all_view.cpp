@@ -44,12 +44,10 @@ private slots:
         }
     }
 
-    void moreServersFoldButTheLeaderHasARow() {
-        const StageScene scene =
-            sceneOf(ViewKind::All, tests::momentAfter("servers 15\nstart S1 S2 S3 S4 S5 S6 S7 S8\nrun 1s\n"));
-        QVERIFY(thingsOf(scene, HitKind::Server).size() < 8);
-        QVERIFY(scene.find({HitKind::Server, ServerId{8}}));
-        QVERIFY(textOf(scene).contains(u"S1–S7"));
+    void fifteenServersLeaveRoomForTheChart() {
+        const StageScene scene = sceneOf(ViewKind::All, tests::momentAfter(busy(15)));
+        QCOMPARE(thingsOf(scene, HitKind::Server).size(), 15U);
+        QCOMPARE(thingsOf(scene, HitKind::Chart).size(), 1U);
     }
 
     void queuesAndBallotsAreInTheirServersRows() {
@@ -101,10 +99,10 @@ private slots:
         const StageScene scene = sceneOf(ViewKind::All, moment);
         const QString text = textOf(scene);
         const std::string config = "/config \"" + moment.cluster.servers[4].tree.find("/config")->data + '"';
-        for (const char* words : {config.c_str(), "/workers watched by C1", "w1 ephemeral · C2", "about 200 ms"})
+        for (const char* words : {config.c_str(), "/workers watched by C1", "w1 ephemeral · C2", "200 ms"})
             QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));
         QCOMPARE(thingsOf(scene, HitKind::Client).size(), 3U);
-        QVERIFY(thingsOf(scene, HitKind::Client)[0]->target.client == moment.cluster.recipes[0].znodes[0].owner);
+        QVERIFY(thingsOf(scene, HitKind::RecipePart).at(0)->target.client == moment.cluster.recipes[0].znodes[0].owner);
     }
 
     void aCrashedClientKeepsItsPowerButton() {
@@ -125,6 +123,20 @@ private slots:
         const RunChart latency = runChartOf(end.cluster, end.trace, ChartMeasure::Latency);
         QCOMPARE(latency.lines.size(), 2U);
         for (const QPointF& point : latency.lines[0]) QVERIFY(point.y() > 300 && point.y() < 550);
+    }
+
+    void theWholeRunKeepsAnOldOutageAndItsFault() {
+        const tests::Moment late = tests::momentAfter(busy(3) + "crash S3\nrun 300s\n");
+        QVERIFY(runChartOf(late.cluster, late.trace, ChartMeasure::Commits).marks.outages.empty());
+        const RunChart whole = runChartOf(late.cluster, late.trace, ChartMeasure::Commits, true);
+        QVERIFY(whole.marks.outages.size() == 1 && whole.marks.faults.size() == 1);
+        QVERIFY(std::ssize(late.cluster.commits.wholeRun) <= CommitHistory::kMostOfWholeRun);
+        const ChartMarks::Gap& outage = whole.marks.outages[0];
+        QVERIFY(whole.lines.at(0).size() > 100);
+        for (const QPointF& point : whole.lines.at(0)) {
+            if (point.x() >= outage.from && point.x() <= outage.to) QCOMPARE(point.y(), 0);
+            if (point.x() > 20) QVERIFY(point.y() > 2 && point.y() < 10);
+        }
     }
 
     void axesHaveRoundNumbers() {

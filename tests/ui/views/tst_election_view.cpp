@@ -3,6 +3,7 @@
 #include "engine/simulator/lab/step_ends.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/drawing/theme/server_colors.h"
+#include "ui/views/kit/parts.h"
 #include "ui/words/text/stage_words.h"
 
 using namespace zab;
@@ -67,13 +68,13 @@ private slots:
              stepsAfter(m_failover + "run until quiet\ncrash S4\nstart S5\n", StepSize::Vote)) {
             const StageScene scene = sceneOf(ViewKind::Election, step);
             const ShapeGroup* tally = scene.find({HitKind::Tally, ServerId{5}});
-            const auto said = QRegularExpression("^(\\d) for (S\\d)").match(tally ? textOf(*tally) : QString());
+            const auto said = QRegularExpression("^(S\\d) has (\\d)").match(tally ? textOf(*tally) : QString());
             if (!said.hasMatch()) continue;
             const auto ballots =
                 std::ranges::count_if(thingsOf(scene, HitKind::HeardLamp), [&](const ShapeGroup* ballot) {
-                    return ballot->target.server == ServerId{5} && textOf(*ballot) == said.captured(2);
+                    return ballot->target.server == ServerId{5} && textOf(*ballot) == said.captured(1);
                 });
-            QVERIFY2(said.captured(1).toInt() <= ballots, whereIs(step));
+            QVERIFY2(said.captured(2).toInt() <= ballots, whereIs(step));
             ++tallies;
         }
         QVERIFY(tallies > 5);
@@ -83,111 +84,118 @@ private slots:
         const std::string script =
             std::string(kSettled) + "crash S4\nC1 connect S1\nrun until quiet\ncrash S5\nstart S4\n";
         const QString myIds = partOf(sceneAt(stepsAfter(script), ElectionStage::Compare), "field 2");
-        QVERIFY2(myIds.contains("3 2 1 already out decides"), qPrintable(myIds));
+        QVERIFY2(myIds.startsWith("3. myid decides 1 2 3 ") && myIds.endsWith(" out"), qPrintable(myIds));
     }
 
-    void eachStageOfAFailoverHasItsHeading() {
+    void theStripLightsWhatIsHappeningAndTheRowsFollow() {
         using enum ElectionStage;
         const tests::Moments steps = stepsAfter(m_failover);
-        for (const auto& [stage, heading] :
-             {std::pair(Compare, "Round 2: who is the best candidate?"), std::pair(Quorum, "Round 2: S4 has a quorum"),
-              std::pair(Wait, "Round 2: S4 is elected"), std::pair(NewEpoch, "S4 picks epoch 2"),
-              std::pair(Synchronize, "Followers copy S4's history"), std::pair(Serve, "S4 leads")}) {
-            const StageScene scene = sceneAt(steps, stage);
-            QCOMPARE(partOf(scene, "election heading").left(qstrlen(heading)), heading);
-            QCOMPARE(thingsOf(scene, HitKind::ElectionStage).at(static_cast<int>(stage))->state,
+        for (const auto& [step, lit] :
+             {std::pair(Compare, Compare), std::pair(Quorum, Wait), std::pair(NewEpoch, NewEpoch),
+              std::pair(Synchronize, Synchronize), std::pair(Serve, Serve)}) {
+            const StageScene scene = sceneAt(steps, step);
+            QCOMPARE(thingsOf(scene, HitKind::ElectionStage).at(static_cast<int>(lit))->state,
                      "The election is at this step.");
+            QCOMPARE(thingsOf(scene, HitKind::HeardLamp).empty(), step > Wait);
         }
-        QCOMPARE(partOf(sceneAt(steps, Synchronize), "field 1"), "gets – DIFF DIFF DIFF");
-        QCOMPARE(partOf(sceneAt(steps, Serve), "field 2"), "serving yes yes yes yes");
+        QVERIFY(textOf(sceneAt(steps, Quorum)).contains("waits 200 ms"));
+        QCOMPARE(partOf(sceneAt(steps, NewEpoch), "join steps 4"), "S4 itself picks 2");
+        QCOMPARE(partOf(sceneAt(steps, Synchronize), "join steps 1"), "S4 epoch 2 gets DIFF");
+        QCOMPARE(partOf(sceneAt(steps, Serve), "join steps").count("serving"), 4);
     }
 
-    void theRankingOrdersAllCandidatesAndLabelsTheWinningVote() {
+    void theDecidingFieldIsMarkedAndTheWinningVoteLabeled() {
         const std::string script =
             "servers 3\ndisk S1 S3 accepted 1 current 1 log 1.1-1.6\n"
             "disk S2 accepted 1 current 1 log 1.1-1.7\nstart all\n";
         const StageScene scene = sceneAt(stepsAfter(script), ElectionStage::Compare);
-        QCOMPARE(partOf(scene, "ranking"), "S2 S3 S1");
-        QCOMPARE(partOf(scene, "field"), "1. epoch 1 1 1 equal 2. zxid 1.7 1.6 1.6 decides 3. myid 2 3 1 not needed");
+        QCOMPARE(partOf(scene, "field"), "1. epoch equal 1 1 1 2. zxid decides 1.6 1.7 1.6 3. myid unused 1 2 3");
         QVERIFY(partOf(scene, "handled").startsWith("S2 · 1.7"));
         const StageScene byId = sceneAt(stepsAfter("without vote-order\n" + script), ElectionStage::Wait);
-        QCOMPARE(partOf(byId, "field"), "1. epoch 1 1 1 equal 2. zxid 1.6 1.7 1.6 ignored 3. myid 3 2 1 decides");
+        QCOMPARE(partOf(byId, "field"), "1. epoch equal 1 1 1 2. zxid ignored 1.6 1.7 1.6 3. myid decides 1 2 3");
     }
 
-    void aSideRanksOnlyItsOwnServers() {
+    void aSideComparesOnlyItsOwnServers() {
         const tests::Moment moment =
-            tests::momentAfter("servers 5\npartition S1 S2 | S3 S4 S5\nstart S5\nrun 5s\nstart S1 S2\nrun 100ms\n");
-        QCOMPARE(partOf(moment, "ranking"), "S2 S1");
-        QCOMPARE(partOf(moment, "election heading"), "Round 1: no quorum voters in reach: 2 of 5");
+            tests::momentAfter("servers 5\npartition S1 S2 | S3 S4 S5\nstart S1 S2\nrun 100ms\n");
+        QCOMPARE(partOf(moment, "field 2"), "3. myid no winner 1 2");
+        QVERIFY(partOf(moment, "election remark").endsWith("reaches only 2 of 5 voters, which is no quorum."));
+    }
+
+    void theBestCandidateCannotWinWithoutLinksToAQuorum() {
+        const tests::Moment moment = tests::momentAfter("servers 5\ncut S1-S3\nstart S1 S2 S3\nrun 100ms\n");
+        QCOMPARE(partOf(moment, "election remark"), "S3 is the best candidate, but it has no links to a quorum.");
+    }
+
+    void eachSideHasItsOwnBestCandidate() {
+        const tests::Moment moment =
+            tests::momentAfter("servers 5\npartition S1 S2 | S3 S4 S5\nstart all\nrun 100ms\n");
+        const StageScene scene = sceneOf(ViewKind::Election, moment);
+        QList<QColor> best;
+        for (const Shape& shape : thingWithKey(scene, keyOf("field", 2))->shapes)
+            if (shape.kind == ShapeKind::Rect) best << shape.fill;
+        QCOMPARE(best, QList({candidateColor(ServerId{2}, false), candidateColor(ServerId{5}, false)}));
+        QCOMPARE(partOf(scene, "tally").count("a quorum"), 3);
     }
 
     void aCrashedCandidateKeepsItsVotesUntilTheNextRound() {
         const std::string script = m_failover + "run 100ms\ncrash S4\n";
-        QCOMPARE(partOf(tests::momentAfter(script), "ranking"), "S4 DOWN S3 S2 S1");
-        QCOMPARE(partOf(tests::momentAfter(script), "election heading"), "Round 2: candidate S4 is unreachable");
+        QCOMPARE(partOf(tests::momentAfter(script), "field 2"), "3. myid no winner 1 2 3 4");
+        QCOMPARE(partOf(tests::momentAfter(script), "election remark"), "The candidate, S4, is unreachable.");
         const StageScene again = sceneAt(stepsAfter(script), ElectionStage::Compare);
-        QCOMPARE(partOf(again, "ranking"), "S3 S2 S1");
-        QVERIFY(textOf(again).contains("Round 3") && textOf(again).contains("Vote again"));
+        QCOMPARE(partOf(again, "field 2"), "3. myid decides 1 2 3");
+        QVERIFY(textOf(again).contains("round 3") && textOf(again).contains("Vote again"));
     }
 
-    void aFrozenLeaderIsNeverNamedAsTheLeader() {
-        const tests::Moments steps = stepsAfter(std::string(kSettled) + "freeze S5\n");
-        for (const tests::Moment& step : steps) QVERIFY(!partOf(step, "election heading").contains("S5 leads"));
-        QCOMPARE(partOf(steps.back(), "election heading"), "S4 leads the old leader, S5, is frozen");
+    void aFrozenLeaderIsNeverShownToServe() {
+        for (const tests::Moment& step : stepsAfter(std::string(kSettled) + "freeze S5\n"))
+            QCOMPARE(partOf(step, "join steps 5"), "");
     }
 
     void aSingleVoteIsComparedByTheServerOfTheStep() {
         int comparisons = 0;
         for (const tests::Moment& step : stepsAfter(m_failover, StepSize::Vote)) {
-            const QString heading = partOf(step, "election heading");
-            if (!heading.contains("how S")) continue;
+            const QString remark = partOf(step, "election remark");
+            if (!remark.contains("compared")) continue;
             const ServerId server = step.trace.at(step.cluster.subject.event).actor.server();
-            QVERIFY2(heading.contains(QStringLiteral("how S%1 decides").arg(server.value)), qPrintable(heading));
+            QVERIFY2(remark.startsWith(QStringLiteral("S%1 compared").arg(server.value)), qPrintable(remark));
             ++comparisons;
         }
         QVERIFY(comparisons >= 3);
     }
 
-    void anObserverIsNeverFeatured() {
+    void anObserverIsNoCandidate() {
         for (const StepSize size : {StepSize::Milestone, StepSize::Vote})
             for (const tests::Moment& step : stepsAfter("servers 4\nobservers S4\nstart all\n", size))
-                QVERIFY2(!(partOf(step, "election heading") + partOf(step, "ranking")).contains("S4"), whereIs(step));
+                QVERIFY2(!partOf(step, "field 2").contains('4'), whereIs(step));
     }
 
-    void anOpenQuestionHidesTheRanking() {
+    void anOpenQuestionHidesWhatDecides() {
         tests::Moments moments;
         tests::addTextsOfFile(moments, QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/03-round-and-epoch.lab"));
         QVERIFY(partOf(moments.at(0), "field").contains("decides"));
-        QCOMPARE(partOf(moments.at(2), "election heading") + partOf(moments.at(2), "field"), "Round 2");
+        QVERIFY(!partOf(moments.at(2), "field").contains("decides") &&
+                !partOf(moments.at(2), "field").contains("1. epoch"));
+    }
+
+    void aBallotThatANewerVoteWillReplaceIsFaded() {
+        const StageScene scene = sceneAt(stepsAfter(m_failover), ElectionStage::Compare);
+        const auto fillOf = [&scene](int from) {
+            return scene.find({HitKind::HeardLamp, ServerId{1}, ServerId{from}})->shapes.front().fill;
+        };
+        QCOMPARE(fillOf(4), candidateColor(ServerId{4}, false));
+        QVERIFY(fillOf(3).lightness() > 220);
     }
 
     void aDecidedBoxKeepsItsOwnVoteAfterAJumpToANewerRound() {
         for (int seed = 1; seed <= 8; ++seed) {
             const std::string script =
                 "servers 5\nseed " + std::to_string(seed) +
-                "\nstart all\nrun 1s\ncrash S5\ncrash S4\ncrash S3\ncrash S2\nrun 1s\nstart S2 S3 S4 S5\nrun 1s\n";
-            const StageScene scene = sceneOf(ViewKind::Election, tests::momentAfter(script));
+                "\nstart all\nrun 1s\ncrash S5\ncrash S4\ncrash S3\ncrash S2\nrun 1s\nstart S2 S3 S4 S5\n";
+            const StageScene scene = sceneAt(stepsAfter(script), ElectionStage::Wait);
             for (int id = 1; id <= 5; ++id)
                 QVERIFY2(!textOf(*scene.find({HitKind::HeardLamp, ServerId{id}, ServerId{id}})).isEmpty(),
                          script.c_str());
-        }
-    }
-
-    void aServerThatHasJoinedOutdatesNoBox() {
-        QVERIFY(!textAfter(m_failover + "run 1s\nstart S5\nrun 1s\n").contains("decided in round"));
-    }
-
-    void rowsNameServersWithLongIds() {
-        QCOMPARE(partOf(tests::momentAfter("servers S10 S20 S1001\nstart all\nrun 50ms\n"), "row"), "S10 S20 S1001");
-    }
-
-    void theRingKeepsTheOrderOfTheOverviewBesideTheDrawer() {
-        const tests::Moment moment = tests::momentAfter(m_failover + "run 50ms\n");
-        for (const ViewKind kind : {ViewKind::Overview, ViewKind::Election}) {
-            const StageScene scene = sceneOf(kind, moment, {1215, 760}, Theme::light(true).onScreen(1080));
-            const auto at = [&scene](int id) { return scene.find({HitKind::Server, ServerId{id}})->bounds.center(); };
-            QVERIFY(at(5).x() < at(1).x() && at(1).x() < at(2).x() && at(4).x() < at(3).x());
-            QVERIFY(at(1).y() < at(2).y() && at(2).y() < at(3).y());
         }
     }
 
@@ -206,19 +214,16 @@ private slots:
         expectLegible(ViewKind::Election, moments);
     }
 
-    void ballotsOfAnEarlierElectionNameTheirRound() {
-        const std::string script = std::string(kSettled) + "cut S4-S5\ncrash S5\nrun 5ms\n";
-        const StageScene scene = sceneOf(ViewKind::Election, tests::momentAfter(script));
-        QVERIFY(textOf(scene).contains("Round 2"));
-        QVERIFY(textOf(*scene.find({HitKind::Tally, ServerId{4}})).contains("decided in round 1"));
-        QVERIFY(!textAfter(kSettled).contains("decided in round"));
+    void aServerThatHasNotNoticedShowsNoOldBallots() {
+        const tests::Moment moment = tests::momentAfter(std::string(kSettled) + "cut S4-S5\ncrash S5\nrun 5ms\n");
+        QCOMPARE(partOf(moment, "standing 4") + partOf(moment, "tally 4"), "follows S5");
     }
 
     void aNewcomerIsNeverShownToBeatTheLeader() {
         for (int events = 1; events < 30; ++events) {
             const QString text = textAfter(std::string(kSettled) + "crash S5\nrun until quiet\nstart S5\nrun " +
                                            std::to_string(events) + " events\n");
-            QVERIFY2(text.contains("S4 has already won") && !text.contains("better candidate"), qPrintable(text));
+            QVERIFY2(text.contains("S4 has already won") && !text.contains("decides"), qPrintable(text));
         }
     }
 
@@ -226,7 +231,7 @@ private slots:
         const QString text = textAfter(
             "servers 3\nseed 4\ndisk S1 accepted 2 current 2 log 1.1-1.3\ndisk S2 S3 accepted 1 current 1 log 1.1-1.5\n"
             "start all\nrun until rule VoteSameCandidate at S1\n");
-        QVERIFY2(text.contains("1. epoch 2 1 1 decides"), qPrintable(text));
+        QVERIFY2(text.contains("1. epoch decides 2 1 1"), qPrintable(text));
     }
 
     void theOrderOfTheFieldsIsHiddenUntilTwoVotesMeet() {
@@ -274,7 +279,7 @@ private slots:
             for (const ShapeGroup* tally : thingsOf(scene, HitKind::Tally)) {
                 const ServerView& server = moment.cluster.servers.at(tally->target.server.value - 1);
                 if (server.state != ServerState::Looking || !server.settled.empty()) continue;
-                QVERIFY2(tally->state.startsWith(QStringLiteral("%1 for").arg(server.tally)), whereIs(moment));
+                QVERIFY2(tally->state.contains(QStringLiteral("has %1").arg(server.tally)), whereIs(moment));
             }
         }
         QVERIFY(ballots > 0);

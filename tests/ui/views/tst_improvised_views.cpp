@@ -48,7 +48,7 @@ private slots:
 
     void anUncommittedValueSaysSo() {
         for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree}) {
-            QVERIFY(textOf(sceneOf(kind, after(m_uncommitted))).contains("not committed, not served"));
+            QVERIFY(textOf(sceneOf(kind, after(m_uncommitted))).contains("not committed"));
             QVERIFY(textOf(sceneOf(kind, after(m_uncommitted), kBesideDrawer)).contains("not committed"));
             QVERIFY(!textOf(sceneOf(kind, after(m_uncommitted + "start S2\nrun 10s\n"))).contains("not committed"));
             QVERIFY(!textOf(sceneOf(kind, after("crash S2 S3 S4\nrun 12s\n"))).contains("not committed"));
@@ -59,20 +59,13 @@ private slots:
     void heldMessagesAndErrorsKeepTheirWholeNames() {
         for (const QSize size : {kUsualSize, kBesideDrawer, kQuarter}) {
             const StageScene scene = writes("cut S4-S5\nC1 create /p\nC1 create /q\nC1 create /r\nrun 100ms\n", size);
-            QVERIFY(textOf(scene).contains("link cut: 6 held"));
+            QVERIFY(textOf(scene).contains(size == kQuarter ? "link cut" : "link cut: 6 held"));
             QVERIFY(!thingsOf(scene, HitKind::Packet).empty());
             for (const ShapeGroup* cell : thingsOf(scene, HitKind::Packet))
-                QVERIFY(textOf(*cell).contains(QRegularExpression("^(PROPOSAL|COMMIT) 1")));
-            QVERIFY(textAt(writes(m_uncommitted, size), keyOf("client", 1)).contains("CONNECTIONLOSS"));
+                QVERIFY2(textOf(*cell).contains(QRegularExpression("^(PROPOSAL|COMMIT)( 1|$)")),
+                         qPrintable(textOf(*cell)));
+            QVERIFY(textAt(writes(m_uncommitted, size), keyOf("answer", 1)).contains("CONNECTIONLOSS"));
         }
-    }
-
-    void anIdleClientIsSmallAndBesideItsServerEvenIfThatLeads() {
-        const StageScene scene = writes("");
-        const QRectF idle = boundsOf(scene, keyOf("client", 3)), leader = boundsOf(scene, keyOf("server", 5));
-        QVERIFY(idle.left() > leader.right() && idle.top() >= leader.top() && idle.bottom() <= leader.bottom());
-        QVERIFY(idle.height() < boundsOf(scene, keyOf("client", 1)).height() / 2);
-        QVERIFY(textAt(writes("C3 crash\n"), keyOf("client", 3)).contains("crashed"));
     }
 
     void aFrozenFollowerHasUnreadProposals() {
@@ -114,7 +107,9 @@ private slots:
     }
 
     void aNarrowCardTellsWhereItsLogEndsAndWhatTrafficWrites() {
-        const StageScene scene = writes("traffic on\nrun 5s\ncut S3-S5\nrun 3s\n", {920, 420});
+        tests::Moment moment = after("traffic on\nrun 5s\ncut S3-S5\nrun 3s\n");
+        moment.options.paths.clear();
+        const StageScene scene = sceneOf(ViewKind::Writes, moment, {920, 420});
         QVERIFY(textAt(scene, keyOf("hidden entries", 3)).contains("1."));
         QVERIFY(textOf(scene).contains("/config = "));
     }
@@ -143,10 +138,7 @@ private slots:
         QCOMPARE(serverIn(end, end.leader)->tree.find("/a")->data, "1");
     }
 
-    void aPartitionAndTwoLeadersAreVisible() {
-        const StageScene split = writes("partition S1 S2 S3 | S4 S5\n");
-        QVERIFY(thingWithKey(split, keyOf("partition above", 4)) && !thingWithKey(split, keyOf("partition above", 5)));
-        QVERIFY(!thingWithKey(writes("cut S3-S4\n"), keyOf("partition above", 4)));
+    void twoLeadersHaveAPanelEach() {
         const tests::Moment two = after("freeze S5\nrun 13s\n");
         const QString text = textOf(sceneOf(ViewKind::Writes, two));
         QVERIFY2(text.contains("Leader S4") && text.contains("S5 is frozen"), qPrintable(text));
@@ -168,14 +160,25 @@ private slots:
         }
     }
 
+    void thePowerButtonLosesAFollowersAck() {
+        tests::OwnPlayer player(
+            tests::scriptOf(m_start + "link S5 latency 20ms\nC1 set /a \"2\"\nrun until S2 fsynced 1.5\n"));
+        QVERIFY(player.play());
+        const auto look = [&player] { return sceneOf(ViewKind::Writes, tests::momentOf(player.own, "power")); };
+        const StageScene before = look();
+        QVERIFY(player.own.execute(*before.find({HitKind::Power, ServerId{2}})->command).empty());
+        QCOMPARE(textOf(look()).count("ACK 1.5"), textOf(before).count("ACK 1.5") - 1);
+        QCOMPARE(textAt(look(), keyOf("queue labels", 2)), "its ACK was lost in the crash");
+    }
+
     void aSmallTreeIsLargeAndItsButtonsCoverNoWatch() {
         const StageScene scene = tree(
             "C1 create /a/config \"2\"\nC1 create /a/workers \"3\"\nC1 create /a/workers/w1 \"4\"\n"
             "C1 create /a/workers/w2 \"5\"\nC1 create /a/workers/w3 \"6\"\nrun until quiet\n"
             "C2 get /a/workers watch\nC3 children /a/workers watch\nrun until quiet\n");
-        QCOMPARE(thingsOf(scene, HitKind::Value).size(), 7U);
-        for (const ShapeGroup* znode : thingsOf(scene, HitKind::Value)) QVERIFY(znode->shapes.at(1).fontPixels >= 20);
-        QVERIFY(boundsOf(scene, "tree extent").width() > 0.55 * kUsualSize.width());
+        QCOMPARE(znodesOf(scene).size(), 7U);
+        for (const ShapeGroup* znode : znodesOf(scene)) QVERIFY(znode->shapes.at(1).fontPixels >= 20);
+        QVERIFY(boundsOf(scene, "tree extent").width() > 0.45 * kUsualSize.width());
         QVERIFY(textOf(scene).contains("data watch: C2") && textOf(scene).contains("child watch: C3"));
         QVERIFY(!boundsOf(scene, keyOf("fold", "/a/workers"))
                      .intersects(thingWithKey(scene, keyOf("watches", "/a/workers"))->extent()));
@@ -183,11 +186,11 @@ private slots:
 
     void quarterPanesHaveTheRootAndWholeWords() {
         const std::string steps = m_locked + "C3 lock /locks/a\nrun until quiet\n";
-        QCOMPARE(thingsOf(tree(steps, kQuarter), HitKind::Value).size(), 7U);
+        QCOMPARE(znodesOf(tree(steps, kQuarter)).at(0)->target.path, "/");
         for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree, ViewKind::Locks})
             for (const ShapeGroup& thing : sceneOf(kind, after(steps), kQuarter).things)
                 QVERIFY2(std::ranges::none_of(thing.shapes, &Shape::elided), qPrintable(textOf(thing)));
-        QCOMPARE(textAt(writes(steps, kQuarter), keyOf("client", 1)), "C1 OK");
+        QVERIFY(textOf(writes(steps, kQuarter)).contains("waits for /locks/a"));
     }
 
     void threadsUnfoldOnlyForANotificationOrOnRequest() {

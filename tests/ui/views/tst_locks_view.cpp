@@ -3,6 +3,7 @@
 #include "engine/simulator/lab/lock_cost.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/views/kit/parts.h"
+#include "ui/views/locks/locks_view.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/words/text/recipe_words.h"
 #include "ui/words/text/stage_words.h"
@@ -150,11 +151,13 @@ private slots:
         QVERIFY(countedHandover(false, 0) == countedHandover(false, 1));
         for (int clients = 3; clients <= 1 + kMostWaitingCounted; ++clients)
             for (const bool isNaive : {false, true}) {
-                const tests::Moment moment = tests::momentAfter(lineOfClients(clients, isNaive ? " naive" : "") +
-                                                                "C1 release /l\nrun until quiet\n");
+                tests::Moment moment = tests::momentAfter(lineOfClients(clients, isNaive ? " naive" : "") +
+                                                          "C1 release /l\nrun until quiet\n");
                 const RecipeView& recipe = moment.cluster.recipes.front();
                 QCOMPARE(recipe.handover.woken, recipe.turns.back().notifications);
                 QVERIFY(recipe.handover == countedHandover(isNaive, clients - 1));
+                QCOMPARE(textOf(locksOf(moment)).contains("woken"), isNaive);
+                moment.options.toggled = {kHerdToggle};
                 const QString text = textOf(locksOf(moment));
                 QVERIFY2(text.contains(QStringLiteral("the one ahead 1 of %1 woken").arg(clients - 1)),
                          qPrintable(text));

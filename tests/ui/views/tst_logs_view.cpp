@@ -198,18 +198,16 @@ private slots:
         tests::Moment moment = lesson.front();
         QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.5 = newest zxid 1 epoch · 32 bits 5 counter"));
         moment.options.selected = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 2)};
-        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment, {670, 270})).contains("1.2 = epoch 1 counter 2"));
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.2 = zxid 1 epoch · 32 bits 2 counter"));
         moment.options.hovered = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 3)};
         QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.3 = zxid 1 epoch · 32 bits 3 counter"));
     }
 
-    void aCutLinkToTheLeaderHasScissors() {
+    void aCutLinkShowsInItsRow() {
         tests::Moments lesson;
         tests::addTextsOfFile(lesson, ZAB_SOURCE_DIR "/resources/lessons/08-committed-survives.lab");
-        const StageScene scene = sceneOf(ViewKind::Logs, lesson.front());
-        QCOMPARE(thingsOf(scene, HitKind::Scissors).size(), 1U);
-        QVERIFY(scene.find({HitKind::Scissors, ServerId{2}, ServerId{3}}));
-        QCOMPARE(thingsOf(scene, HitKind::Power).size(), 3U);
+        QVERIFY(textOf(*sceneOf(ViewKind::Logs, lesson.front()).find({HitKind::Server, ServerId{2}}))
+                    .contains("no link to S3"));
     }
 };
 

@@ -231,10 +231,14 @@ private slots:
         QCOMPARE(pulses, QSet<QString>{"ping 2 3"});
     }
 
-    void theHeadingNamesTheSuccessorOfAFrozenLeader() {
-        QVERIFY(textOf(overviewOf(runningThen("servers 3", "freeze S3"))).startsWith("Leader S3 is frozen"));
+    void theHeadingNamesAFrozenLeaderThatWasReplaced() {
         QVERIFY(textOf(overviewOf(runningThen("servers 3", "freeze S3\nrun 20s")))
-                    .startsWith("S2 leads the old leader, S3, is frozen"));
+                    .startsWith("Overview the old leader, S3, is frozen"));
+    }
+
+    void aServerThatLooksShowsItsVote() {
+        const StageScene scene = overviewOf(runningThen("servers 3", "crash S3\nrun 50ms"));
+        QVERIFY(textOf(*scene.find({HitKind::Server, ServerId{1}})).contains("S2 votes for"));
     }
 
     void aLockHolderSaysSoAndAnIdleClientIsSmall() {

@@ -116,7 +116,7 @@ private slots:
         int values = 0, dissents = 0;
         for (const tests::Moment& moment : m_moments) {
             const StageScene scene = treeOf(moment);
-            for (const ShapeGroup* thing : thingsOf(scene, HitKind::Value)) {
+            for (const ShapeGroup* thing : znodesOf(scene)) {
                 const ServerView& shown = moment.cluster.servers.at(thing->target.server.value - 1);
                 const Znode* node = shown.tree.find(thing->target.path);
                 QVERIFY2(shown.life == ServerLife::Up || shown.life == ServerLife::Frozen, whereIs(moment));
@@ -146,7 +146,8 @@ private slots:
         const StageScene flying = treeOf(after(fired)), called = treeOf(after(fired + "run 1s\n"));
         QCOMPARE(textOfKey(flying, "watches 0 0/a"), QString());
         const ShapeGroup* notification = thingsOf(flying, HitKind::Packet).at(0);
-        QCOMPARE(textOf(*notification), QStringLiteral("NodeDataChanged /a"));
+        QVERIFY(textOf(*notification).startsWith("NodeDataChanged") &&
+                notification->state.startsWith("NodeDataChanged /a"));
         QVERIFY(thingsOf(called, HitKind::Packet).empty());
         QCOMPARE(thingsOf(called, HitKind::ClientCallback).at(0)->key, notification->key);
     }
@@ -238,7 +239,7 @@ private slots:
 
     void lockZnodesShowNumberAndOwnerInOrder() {
         const StageScene scene = treeOf(lockOf(6));
-        std::vector<const ShapeGroup*> znodes = thingsOf(scene, HitKind::Value);
+        std::vector<const ShapeGroup*> znodes = znodesOf(scene);
         std::erase_if(znodes, [](const ShapeGroup* thing) { return !thing->target.path.starts_with("/lock/"); });
         std::ranges::sort(znodes, {}, [](const ShapeGroup* thing) { return thing->bounds.top(); });
         QCOMPARE(znodes.size(), std::size_t(6));
@@ -265,7 +266,7 @@ private slots:
         moment.options.selected = {.kind = HitKind::Value, .server = ServerId{1}, .path = "/big/n77777"};
         const StageScene scene = treeOf(moment);
         QVERIFY(znode(scene, "/big/n77777"));
-        const auto children = std::ssize(thingsOf(scene, HitKind::Value)) - 2;
+        const auto children = std::ssize(znodesOf(scene)) - 2;
         QCOMPARE(textOfKey(scene, "rest 0 0/big"), QStringLiteral("%1 more").arg(100000 - children));
         const auto cost = [](const tests::Moment& of) {
             qint64 least = std::numeric_limits<qint64>::max();

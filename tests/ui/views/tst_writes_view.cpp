@@ -17,7 +17,7 @@ class TestWritesView : public ViewFixture {
             const auto packet = std::ranges::find(cluster.packets, cell->target.sequence, &PacketView::sequence);
             return packet->from != from || packet->to != to;
         });
-        const double receiver = to == ActorId(cluster.leader) ? 0 : scene.size.width();
+        const double receiver = to == ActorId(cluster.leader) ? scene.size.width() : 0;
         std::ranges::sort(cells, {},
                           [receiver](const ShapeGroup* cell) { return std::abs(cell->middle().x() - receiver); });
         std::vector<std::uint64_t> sequences;
@@ -86,20 +86,7 @@ private slots:
         const StageScene scene = sceneAfter(script + "run until commit\nrun 1 events\n");
         QVERIFY(shows(scene, HitKind::Proposal, Zxid::make(1, 2)));
         QVERIFY(shows(scene, HitKind::LogCell, Zxid::make(1, 2)));
-        QVERIFY2(textOf(scene).contains("Logs show only 1.2–1.4") && textOf(scene).contains("+5"),
-                 qPrintable(textOf(scene)));
-    }
-
-    void theBadgeTakesNoRoomFromALowView() {
-        tests::Moment moment = tests::momentAfter(settled(5));
-        const auto cardIn = [&moment](QSize size) {
-            return sceneOf(ViewKind::Writes, moment, size).find({HitKind::Server, ServerId{1}})->bounds;
-        };
-        const QSize low(1350, 420), high(1350, 600);
-        const QRectF inLow = cardIn(low), inHigh = cardIn(high);
-        moment.options.badge.hasRow = true;
-        QCOMPARE(cardIn(low), inLow);
-        QVERIFY(cardIn(high).top() > inHigh.top());
+        QVERIFY2(textOf(scene).contains("+4"), qPrintable(textOf(scene)));
     }
 
     void aNarrowViewShowsTheWriteInProgress() {
@@ -122,12 +109,7 @@ private slots:
         QVERIFY(shows(scene, HitKind::Proposal, Zxid::make(1, 2)));
     }
 
-    void manyFollowersAreFoldedByStateAndNamed() {
-        const QString text = textOf(sceneAfter(settled(15) + "crash S8 S9\nrun 1s\n"));
-        QVERIFY2(text.contains("S7, S10–S14 FOLLOWING") && text.contains("S8–S9 DOWN"), qPrintable(text));
-    }
-
-    void foldedServersHavePowerButtons() {
+    void fifteenServersHaveTheirPowerButtons() {
         const StageScene scene = sceneAfter(settled(15) + "crash S8 S9\nrun 1s\n");
         for (int id = 1; id <= 15; ++id) {
             const ShapeGroup* power = scene.find({HitKind::Power, ServerId{id}});
@@ -138,7 +120,7 @@ private slots:
         }
     }
 
-    void aReadTurnsAroundAtItsServer() {
+    void aReadIsAnsweredByItsOwnServer() {
         const std::string script = settled(3) + "C1 create /a\nrun until quiet\n";
         QVERIFY(!textOf(sceneAfter(script)).contains("local read"));
         const StageScene scene = sceneAfter(script + "C1 get /a\nrun until rule ReadLocal\n");
@@ -200,7 +182,7 @@ private slots:
                 const QString counter = textOf(*std::ranges::find_if(scene.things, [lamp](const ShapeGroup& thing) {
                     return thing.target.kind == HitKind::Proposal && thing.target.zxid == lamp->target.zxid;
                 }));
-                QVERIFY2(counter.contains(isOpen ? "waiting" : "committed"), whereIs(moment));
+                QVERIFY2(counter.contains(isOpen ? "ACKs" : "committed"), whereIs(moment));
                 if (!isOpen) continue;
                 QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0),
                          whereIs(moment));

@@ -20,8 +20,10 @@ protected:
     static constexpr QSize kUsualSize{1342, 520};
 
     static StageScene sceneOf(ViewKind kind, const tests::Moment& moment, QSize size = kUsualSize,
-                              const Theme& theme = Theme::light()) {
-        return buildView(kind, moment.cluster, moment.trace, moment.options, theme, size);
+                              const Theme& theme = Theme::light(), double lostWidth = 0) {
+        StageOptions options = moment.options;
+        options.lostWidth = lostWidth;
+        return buildView(kind, moment.cluster, moment.trace, options, theme, size);
     }
     static std::vector<const ShapeGroup*> thingsOf(const StageScene& scene, HitKind kind) {
         std::vector<const ShapeGroup*> things;
@@ -29,6 +31,13 @@ protected:
             if (thing.target.kind == kind) things.push_back(&thing);
         return things;
     }
+    /// Of the Tree view, without the values on the servers' cards.
+    static std::vector<const ShapeGroup*> znodesOf(const StageScene& scene) {
+        std::vector<const ShapeGroup*> znodes = thingsOf(scene, HitKind::Value);
+        std::erase_if(znodes, [](const ShapeGroup* thing) { return !thing->key.startsWith("znode"); });
+        return znodes;
+    }
+
     /// nullptr if there is none.
     static const ShapeGroup* thingWithKey(const StageScene& scene, const QString& key) {
         return findBy(scene.things, key, &ShapeGroup::key);
@@ -58,8 +67,10 @@ protected:
             const char* name;
             QSize size;
             int presentedHeight = 0;
+            double lostWidth = 0;
         };
         constexpr std::array kPlaces{Place{"1366x768", kUsualSize},
+                                     Place{"beside-the-drawer", {990, 520}, 0, 352},
                                      Place{"1024x768", {1000, 520}},
                                      Place{"1920x1080", {1896, 790}},
                                      Place{"presenting-1024x768", {1000, 590}, 768},
@@ -77,7 +88,7 @@ protected:
                     (isChinese ? Theme::dark(presents) : Theme::light(presents)).onScreen(place.presentedHeight);
                 for (const tests::Moment& moment : moments)
                     noteFaults(
-                        faults, sceneOf(kind, moment, place.size, theme), theme, moment,
+                        faults, sceneOf(kind, moment, place.size, theme, place.lostWidth), theme, moment,
                         QString::fromLatin1(viewName(kind).data()) + '-' + place.name + (isChinese ? "-zh" : "-en"));
             }
         }

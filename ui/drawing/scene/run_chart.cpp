@@ -11,20 +11,6 @@
 namespace zab {
 namespace {
 
-bool isChartedFault(const Command& command) {
-    return isOneOf<CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, RestoreDisk, FillDisk,
-                   SetClock, SetProcessorTime, CutLink, Partition, SetLink, DropPacket, DropInput, DelayPacket,
-                   CrashClient, FreezeClient, ExpireSession, DisconnectSession, RefuseConnections, DelayClient>(
-        command);
-}
-
-bool isChartedRepair(const Command& command) {
-    if (const auto* server = std::get_if<FreezeServer>(&command)) return !server->frozen;
-    if (const auto* client = std::get_if<FreezeClient>(&command)) return !client->frozen;
-    if (const auto* disk = std::get_if<FillDisk>(&command)) return !disk->full;
-    return isOneOf<StartServers, HealLink, HealAll>(command);
-}
-
 std::optional<ChartMarks::Fault> chartedFaultOf(const Event& e, const Trace& trace) {
     const double time = chartSeconds(e.time);
     if (e.kind == EventKind::ServerExited) return {{time, ChartText::tr("%1 exited").arg(actorText(e.actor, trace))}};
@@ -54,7 +40,13 @@ CommitBucket commitsInSecondBefore(const CommitHistory& history, SimTime time) {
     return sum;
 }
 
-std::vector<SimTime> chartedTimes(const ClusterView& cluster, SimTime from) {
+struct ChartSample {
+    SimTime time;
+    CommitBucket sum;
+    double seconds = 1;  ///< that `sum` covers
+};
+
+std::vector<ChartSample> samplesSince(const ClusterView& cluster, SimTime from) {
     constexpr SimTime kEvery = msec(200);
     std::vector<SimTime> times{cluster.now};
     for (SimTime time = from - usec(from.us % kEvery.us); time < cluster.now; time += kEvery) times.push_back(time);
@@ -62,10 +54,50 @@ std::vector<SimTime> chartedTimes(const ClusterView& cluster, SimTime from) {
         times.insert(times.end(), {outage.from, outage.from + usec(1), outage.to});
     std::erase_if(times, [&](SimTime time) { return time < from || time > cluster.now; });
     std::ranges::sort(times);
-    return times;
+    std::vector<ChartSample> samples;
+    samples.reserve(times.size());
+    for (const SimTime time : times) samples.push_back({time, commitsInSecondBefore(cluster.commits, time)});
+    return samples;
+}
+
+/// A level stretch for each bucket that is complete, and zero between them and during outages.
+std::vector<ChartSample> samplesOfWholeRun(const ClusterView& cluster) {
+    const CommitHistory& history = cluster.commits;
+    const SimTime length = history.wholeRunBucket;
+    std::vector<ChartSample> samples{{}};
+    SimTime end;
+    for (const CommitBucket& bucket : history.wholeRun) {
+        if (bucket.from + length > cluster.now) break;
+        if (bucket.from > end) samples.insert(samples.end(), {{end, {}}, {bucket.from, {}}});
+        samples.push_back({bucket.from + usec(length.us / 2), bucket, chartSeconds(length)});
+        end = bucket.from + length;
+    }
+    if (end + length <= cluster.now) samples.insert(samples.end(), {{end, {}}, {cluster.now, {}}});
+    for (const Outage& outage : history.outages) {
+        const SimTime until = std::min(outage.to, cluster.now);
+        if (until - outage.from < length) continue;
+        std::erase_if(samples, [&](const ChartSample& one) { return one.time >= outage.from && one.time <= until; });
+        samples.insert(samples.end(), {{outage.from, {}}, {until, {}}});
+    }
+    std::ranges::stable_sort(samples, {}, &ChartSample::time);
+    return samples;
 }
 
 }  // namespace
+
+bool isChartedFault(const Command& command) {
+    return isOneOf<CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, RestoreDisk, FillDisk,
+                   SetClock, SetProcessorTime, CutLink, Partition, SetLink, DropPacket, DropInput, DelayPacket,
+                   CrashClient, FreezeClient, ExpireSession, DisconnectSession, RefuseConnections, DelayClient>(
+        command);
+}
+
+bool isChartedRepair(const Command& command) {
+    if (const auto* server = std::get_if<FreezeServer>(&command)) return !server->frozen;
+    if (const auto* client = std::get_if<FreezeClient>(&command)) return !client->frozen;
+    if (const auto* disk = std::get_if<FillDisk>(&command)) return !disk->full;
+    return isOneOf<StartServers, HealLink, HealAll>(command);
+}
 
 ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double from, double to) {
     constexpr std::size_t kMostFaults = 40, kMostMoments = 4096;
@@ -148,25 +180,34 @@ std::vector<std::pair<double, QString>> chartTimeTicks(double from, double to, i
     return ticks;
 }
 
-RunChart runChartOf(const ClusterView& cluster, const Trace& trace, ChartMeasure measure) {
+RunChart runChartOf(const ClusterView& cluster, const Trace& trace, ChartMeasure measure, bool isWholeRun) {
     constexpr SimTime kShown = sec(20);
     static_assert(kShown + sec(1) <= CommitHistory::kLength);
-    const SimTime from = std::max(SimTime(), cluster.now - kShown);
-    RunChart chart{chartMarksOf(cluster, trace, chartSeconds(from), chartSeconds(from + kShown))};
+    const bool isCoarse = isWholeRun && cluster.now > kShown;
+    const SimTime from = isCoarse ? SimTime() : std::max(SimTime(), cluster.now - kShown);
+    RunChart chart{
+        chartMarksOf(cluster, trace, chartSeconds(from), chartSeconds(std::max(cluster.now, from + kShown)))};
     double highest = 10;  // ordinary traffic stays below it, so the axis does not keep changing
     bool continues = false;
-    for (const SimTime time : chartedTimes(cluster, from)) {
-        const CommitBucket sum = commitsInSecondBefore(cluster.commits, time);
+    for (const auto& [time, sum, seconds] : isCoarse ? samplesOfWholeRun(cluster) : samplesSince(cluster, from)) {
         const bool hasValue = measure == ChartMeasure::Commits || sum.commits > 0;
         if (!std::exchange(continues, hasValue) && hasValue) chart.lines.emplace_back();
         if (!hasValue) continue;
         const auto commits = static_cast<double>(sum.commits);
-        const double value = measure == ChartMeasure::Commits ? commits : chartSeconds(sum.latencies) * 1000 / commits;
+        const double value =
+            measure == ChartMeasure::Commits ? commits / seconds : chartSeconds(sum.latencies) * 1000 / commits;
         chart.lines.back() << QPointF(chartSeconds(time), value);
         highest = std::max(highest, value);
     }
     chart.top = chartTopFor(highest);
     return chart;
+}
+
+QColor outageColor(const QColor& surface, const QColor& ink) {
+    const float share = surface.lightness() < 128 ? 0.36F : 0.2F;
+    return QColor::fromRgbF(std::lerp(surface.redF(), ink.redF(), share),
+                            std::lerp(surface.greenF(), ink.greenF(), share),
+                            std::lerp(surface.blueF(), ink.blueF(), share));
 }
 
 }  // namespace zab

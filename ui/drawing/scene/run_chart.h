@@ -5,6 +5,7 @@
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
 
+#include <QColor>
 #include <QCoreApplication>
 #include <QPolygonF>
 
@@ -33,6 +34,9 @@ struct ChartMarks {
     std::vector<Fault> faults = {};  ///< the newest first
     std::vector<Gap> outages = {};   ///< likewise
 };
+/// What a chart marks with a line. A thaw counts as both.
+bool isChartedFault(const Command& command);
+bool isChartedRepair(const Command& command);
 ChartMarks chartMarksOf(const ClusterView& cluster, const Trace& trace, double from, double to);
 
 struct ChartLabel {
@@ -57,6 +61,8 @@ enum class ChartMeasure : std::uint8_t {
 };
 /// In StageOptions::toggled, it chooses ChartMeasure::Latency.
 inline constexpr const char* kLatencyToggle = "chart latency";
+/// Likewise, it chooses the whole run.
+inline constexpr const char* kWholeRunToggle = "chart of whole run";
 
 struct RunChart {
     /// The room around the plot for the axes and the labels of faults, in em.
@@ -67,7 +73,9 @@ struct RunChart {
     std::vector<QPolygonF> lines = {};  ///< several where there are times without a value
     double top = 0;
 };
-/// Of the last 20 seconds.
-RunChart runChartOf(const ClusterView& cluster, const Trace& trace, ChartMeasure measure);
+/// Of the last 20 seconds, or of the whole run.
+RunChart runChartOf(const ClusterView& cluster, const Trace& trace, ChartMeasure measure, bool isWholeRun = false);
+/// The band of an outage: some of `ink` on `surface`, and more of it on a dark one.
+QColor outageColor(const QColor& surface, const QColor& ink);
 
 }  // namespace zab

@@ -63,6 +63,12 @@ enum class HitKind {
     ElectionStage,  ///< goes to the stage whose number is `sequence`
     StepBy,  ///< Next steps by exchange (`sequence` 0) or by vote (1)
     Power,   ///< the power button of a server or a client
+    Menu,   ///< a click opens the menu that its `path` names
+    AllPower,   ///< the power button of all servers
+    Moment,  ///< goes to the step of `event`
+    Scroll,  ///< lets the Sequence view begin at `event`; `sequence` is 1 for a later one
+    Chart,   ///< goes to the time under the pointer
+    Outage,  ///< goes to the time `sequence`, in microseconds, and explains why nothing commits
     Scissors,   ///< cut or heal a link
     Toggle,  ///< folds or unfolds something: a click toggles its `path` in StageOptions::toggled
     ViewLink,   ///< opens the view that its `path` names
@@ -98,6 +104,8 @@ struct ShapeGroup {
     std::vector<Shape> shapes;
     QString key = {};              ///< the same thing in another scene has the same key; see sceneBetween()
     QLineF route = {};             ///< of a message: where it comes from and goes to
+    int queue = 0;                 ///< neighbors with the same number are cells of one queue, the first out first
+    bool isBackdrop = false;       ///< no step dims it
     bool isFocus = false;          ///< the step is about it
     double opacity = 1;            ///< less only while it fades
     std::shared_ptr<const Command> command = {};   ///< what a click carries out

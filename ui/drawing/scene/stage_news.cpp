@@ -59,7 +59,9 @@ HitTarget targetOf(const Selection& s) {
     switch (s.kind) {
         case Selection::Kind::Server: t.kind = HitKind::Server; break;
         case Selection::Kind::Client: t = {.kind = HitKind::Client, .client = s.client}; break;
-        case Selection::Kind::RecipePart: t = {.kind = HitKind::RecipePart, .client = s.client, .path = s.path}; break;
+        case Selection::Kind::RecipePart:
+            t = {.kind = s.client ? HitKind::RecipePart : HitKind::RecipeTitle, .client = s.client, .path = s.path};
+            break;
         case Selection::Kind::Link:
             t.kind = HitKind::Link;
             t.server = std::min(s.server, s.other);

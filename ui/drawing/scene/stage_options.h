@@ -35,6 +35,9 @@ struct StageOptions {
     bool powerButtons = false;             ///< for a picture that can be clicked
     std::optional<Attempt> attempt;        ///< buttons for the moves that it does not allow are left out
     bool stepByVote = false;               ///< Next stops at each vote
+    bool isFile = false;                   ///< nobody can scroll it
+    double lostWidth = 0;                  ///< pixels that a drawer has taken; sizes go by the width without it
+    std::optional<EventId> sequenceStart;  ///< where the Sequence view is scrolled to; none: it follows the run
     bool hasChartWidget = false;           ///< a widget lies over the chart of the All view, which then only leaves room
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short

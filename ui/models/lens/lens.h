@@ -22,7 +22,7 @@ struct Selection {
     std::uint64_t packet = 0;     ///< sequence in the pending list
     Zxid zxid;                    ///< Proposal
     EventId event = kNoEvent;
-    std::string path;             ///< Znode; RecipePart: the recipe's (with `client`); Property, Variant: its name
+    std::string path;             ///< Znode; RecipePart: the recipe's (without `client`: all of it); Property, Variant: its name
     bool operator==(const Selection&) const = default;
 
     static Selection ofServer(ServerId s) { Selection r; r.kind = Kind::Server; r.server = s; return r; }

@@ -2,8 +2,6 @@
 // The chart's heading, and the chart itself as shapes for pictures that are made without widgets.
 #include "ui/views/all/all_parts.h"
 #include "ui/views/all/all_view.h"
-#include "ui/views/kit/alerts.h"
-#include "ui/views/kit/marks.h"
 #include "ui/words/text/event_text.h"
 
 namespace zab {
@@ -16,14 +14,14 @@ void drawRunChart(Canvas& canvas, const RunChart& chart, const QRectF& area) {
         return QPointF(plot.left() + (time - marks.from) / (marks.to - marks.from) * plot.width(),
                        plot.bottom() - value / chart.top * plot.height());
     };
-    const Tone band{canvas.tinted(Ink::Looking).fill, {}, canvas.color(Ink::Text)};
+    const Tone band{outageColor(canvas.color(Ink::Surface), canvas.color(Ink::Looking)), {}, canvas.color(Ink::Text)};
     for (const ChartMarks::Gap& outage : marks.outages)
         canvas.box({at(outage.from, chart.top), at(outage.to, 0)}, band, Edge::Thin, 0);
     canvas.line({plot.bottomLeft(), plot.bottomRight()}, canvas.color(Ink::LineStrong), Edge::Thin);
     for (const double value : {0.0, chart.top / 2, chart.top})
         canvas.text({area.left() - 0.9, at(0, value).y() - 0.5, RunChart::kMargins.left() + 0.4, 1},
                     {chartValueText(value)}, softType(canvas, TextSize::Small, Qt::AlignRight));
-    for (const auto& [time, text] : chartTimeTicks(marks.from, marks.to, RunChart::kTimeTicks))
+    for (const auto& [time, text] : chartTimeTicks(marks.from, marks.to, plot.width() < 22 ? 2 : RunChart::kTimeTicks))
         canvas.text({at(time, 0).x() - 2.5, plot.bottom() + 0.5, 5, 1}, {text, {}},
                     softType(canvas, TextSize::Small, Qt::AlignHCenter));
     for (QPolygonF line : chart.lines) {
@@ -50,6 +48,36 @@ QString runChartWords(const ChartMarks& marks) {
     return listText(words);
 }
 
+constexpr QLatin1String kChartKey("chart");
+
+/// Returns the x after it.
+double drawChartToggle(Canvas& canvas, const QRectF& line, const char* toggle, const QString& label) {
+    const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
+    const QRectF button(line.topLeft(), QSizeF(canvas.widthOf(label, type) + 1.2, line.height()));
+    if (button.right() > line.right()) return line.left();
+    canvas.begin({}, {.kind = HitKind::Toggle, .path = toggle}, button);
+    canvas.describe(label);
+    canvas.box(button, canvas.plain(), Edge::Thin, 0.4);
+    canvas.text(button, {label}, type);
+    return button.right() + 0.4;
+}
+
+/// Things without shapes, which lie over the chart and make it clickable.
+void addChartTargets(Canvas& canvas, const ChartMarks& marks, const QRectF& plot) {
+    canvas.begin({}, {HitKind::Chart}, plot);
+    canvas.describe(ViewText::tr("Click to go to this point in the run."));
+    const auto xOf = [&](double time) {
+        return plot.left() + (time - marks.from) / (marks.to - marks.from) * plot.width();
+    };
+    for (const ChartMarks::Gap& outage : marks.outages) {
+        // By its middle, the servers have noticed what is wrong, and none has recovered yet.
+        const auto middle = static_cast<std::uint64_t>((outage.from + outage.to) / 2 * 1e6);
+        canvas.begin({}, {.kind = HitKind::Outage, .sequence = middle},
+                     {QPointF(xOf(outage.from) - 0.2, plot.top()), QPointF(xOf(outage.to) + 0.2, plot.bottom())});
+        canvas.describe(outage.text, ViewText::tr("Click to see why."));
+    }
+}
+
 }  // namespace
 
 const ShapeGroup* chartIn(const StageScene& scene) {
@@ -58,37 +86,34 @@ const ShapeGroup* chartIn(const StageScene& scene) {
     return found == scene.things.end() ? nullptr : &*found;
 }
 
-ChartMeasure chartMeasureOf(const StageOptions& options) {
-    return options.toggled.contains(kLatencyToggle) ? ChartMeasure::Latency : ChartMeasure::Commits;
+RunChart shownChartOf(const ClusterView& cluster, const Trace& trace, const StageOptions& options) {
+    return runChartOf(cluster, trace,
+                      options.toggled.contains(kLatencyToggle) ? ChartMeasure::Latency : ChartMeasure::Commits,
+                      options.toggled.contains(kWholeRunToggle));
 }
 
-void drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    const ChartMeasure measure = chartMeasureOf(in.options);
+double drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area, const QRectF& line) {
+    const bool isLatency = in.options.toggled.contains(kLatencyToggle),
+               isWhole = in.options.toggled.contains(kWholeRunToggle);
     const QString commits = ViewText::tr("Commits per second"), latency = ViewText::tr("Commit latency (ms)");
-    const QString& title = measure == ChartMeasure::Commits ? commits : latency;
-    const Type type = allHeadingType(canvas);
-    QRectF line = lineOf(area, 0, 1.7);
+    const Type type{TextSize::Small, FontRole::Strong};
+    QRectF rest = line;
     canvas.begin({});
-    canvas.text(line, {title}, type);
-    line.setLeft(line.left() + std::max(canvas.widthOf(commits, type), canvas.widthOf(latency, type)) + 0.9);
+    canvas.text(rest, {isLatency ? latency : commits}, type);
+    rest.setLeft(rest.left() + std::max(canvas.widthOf(commits, type), canvas.widthOf(latency, type)) + 0.7);
     if (in.options.powerButtons) {
-        const QString label =
-            measure == ChartMeasure::Commits ? ViewText::tr("Show latency") : ViewText::tr("Show commits");
-        const Type ofButton{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
-        const QRectF button(line.left(), line.top() + 0.1, canvas.widthOf(label, ofButton) + 1.2, 1.5);
-        canvas.begin({}, {.kind = HitKind::Toggle, .path = kLatencyToggle}, button);
-        canvas.describe(label);
-        canvas.box(button, canvas.plain(), Edge::Thin, 0.4);
-        canvas.text(button, {label}, ofButton);
-        line.setLeft(button.right() + 1);
+        rest.setLeft(drawChartToggle(canvas, rest, kLatencyToggle,
+                                     isLatency ? ViewText::tr("Show commits") : ViewText::tr("Show latency")));
+        rest.setLeft(drawChartToggle(canvas, rest, kWholeRunToggle,
+                                     isWhole ? ViewText::tr("Last 20 s") : ViewText::tr("Whole run")));
     }
-    drawBadge(canvas, in, line);
-    const QRectF room = area.adjusted(0, 1.8, 0, 0);
-    canvas.begin(kChartKey, {}, room);
-    if (in.options.hasChartWidget && !canvas.hasWords()) return;
-    const RunChart chart = runChartOf(in.cluster, in.trace, measure);
-    if (canvas.hasWords()) canvas.describe(title, runChartWords(chart.marks));
-    if (!in.options.hasChartWidget) drawRunChart(canvas, chart, room);
+    const RunChart chart = shownChartOf(in.cluster, in.trace, in.options);
+    canvas.begin(kChartKey, {}, area);
+    canvas.backdrop();
+    if (canvas.hasWords()) canvas.describe(isLatency ? latency : commits, runChartWords(chart.marks));
+    if (!in.options.hasChartWidget) drawRunChart(canvas, chart, area);
+    if (!in.options.isFile) addChartTargets(canvas, chart.marks, area - RunChart::kMargins);
+    return rest.left() - line.left();
 }
 
 }  // namespace zab

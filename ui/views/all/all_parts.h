@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/simulator/lab/view_kind.h"
-#include "ui/views/kit/parts.h"
+#include "ui/views/roster/roster.h"
 
 namespace zab {
 
@@ -14,10 +14,11 @@ Type allHeadingType(const Canvas& canvas);
 void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QString& title,
                     const QString& remark = {});
 
-/// A row for each server: its vote, its card, its queue or ballot box, and its ACKs.
-void drawAllServers(Canvas& canvas, const ViewInput& in, const QRectF& area);
+/// In each server's row, up to `right`: its queue or its ballot box, and its ACKs.
+void drawAllServers(Canvas& canvas, const ViewInput& in, const Roster& roster, double right);
 void drawAllZnodes(Canvas& canvas, const ViewInput& in, const QRectF& area);
 void drawAllWaiters(Canvas& canvas, const ViewInput& in, const QRectF& area);
-void drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area);
+/// The chart fills `area`, and its title and buttons are at the left end of `line`. Returns their width.
+double drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area, const QRectF& line);
 
 }  // namespace zab

@@ -1,17 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/all/all_view.h"
 
+#include "engine/runs/playback/pacing.h"
 #include "ui/views/all/all_parts.h"
+#include "ui/views/kit/alerts.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
+namespace {
+
+void drawTrafficPace(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    static_assert(kTrafficSpeed == 0.5, "The texts below name the speed.");
+    const QString delay = durationText(in.cluster.traffic.delay);
+    canvas.begin({});
+    canvas.text(
+        line,
+        {ViewText::tr("Slowed down: packets between servers take about %1, and 1× is half of real time.").arg(delay),
+         ViewText::tr("Slowed down: %1 per packet, and 1× is half of real time.").arg(delay),
+         ViewText::tr("%1 per packet, half speed").arg(delay),
+         {}},
+        softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+}  // namespace
 
 Type allHeadingType(const Canvas& canvas) {
-    return {canvas.size().width() >= 64 ? TextSize::Large : TextSize::Body, FontRole::Strong};
+    return {canvas.size().width() >= 76 ? TextSize::Large : TextSize::Body, FontRole::Strong};
 }
 
 void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QString& title, const QString& remark) {
     const Type type = allHeadingType(canvas);
-    const QRectF line = lineOf(area, 0, kAllHeading - 0.2);
+    const QRectF line = lineOf(area, 0, canvas.size().height() >= 25 ? kAllHeading - 0.2 : 1.4);
     const double width = std::min(line.width(), canvas.widthOf(title, type));
     // Two headings may open the same view, and each needs a target of its own.
     const auto place = static_cast<std::uint64_t>(area.left());
@@ -22,27 +41,35 @@ void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QSt
     canvas.text(line.adjusted(width + 0.6, 0.2, -0.3, 0), {remark, {}}, softType(canvas));
 }
 
-void drawAll(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    constexpr double kLeastForChart = 22, kWaitersHeight = 6.2;
-    QRectF top = area;
-    const QColor& rule = canvas.color(Ink::Line);
-    canvas.begin({});
-    const bool hasChart = area.height() >= kLeastForChart;
-    if (hasChart) {
-        const double share = in.cluster.servers.size() > 5 ? 0.24 : 0.3;
-        top.setBottom(area.bottom() - std::clamp(area.height() * share, 7.0, 12.0));
-        canvas.line({top.bottomLeft(), top.bottomRight()}, rule, Edge::Thin);
+void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    constexpr double kLowestChart = 5, kChartBesideRows = 8, kWaitersHeight = 5.2;
+    const double side = std::clamp(roster.lanes.width() * 0.29, 10.5, 20.5),
+                 divider = roster.lanes.right() - side - 0.9;
+    const bool isChartBelow = roster.below.height() >= kLowestChart;
+    QRectF right(QPointF(roster.lanes.right() - side, roster.heading.top()),
+                 isChartBelow ? roster.lanes.bottomRight() : roster.below.bottomRight());
+    // A few servers leave more room below them than the chart needs.
+    if (isChartBelow)
+        right.setBottom(
+            std::max(right.bottom(), roster.below.bottom() - std::min(12.0, canvas.size().height() * 0.33)));
+    drawHeading(canvas, roster.title, ViewText::tr("All"));
+    canvas.line({{divider, right.top()}, {divider, right.bottom()}}, canvas.color(Ink::Line), Edge::Thin);
+    drawAllServers(canvas, in, roster, divider - 0.5);
+
+    QRectF chart;
+    if (isChartBelow) {
+        chart = {QPointF(roster.below.left(), right.bottom() + 0.25), roster.below.bottomRight()};
+    } else if (right.height() >= 24) {
+        chart = lineOf(right, right.height() - kChartBesideRows, kChartBesideRows);
+        right.setBottom(chart.top() - 0.2);
     }
-    const QRectF chart(top.bottomLeft() + QPointF(0, 0.3), area.bottomRight() + QPointF(0, 0.5));
-    top.adjust(0, 0, 0, -0.3);
-    const double side = area.width() >= 76 ? 20.5 : area.width() >= 62 ? 16.5 : 11.5;
-    const double divider = top.right() - side - 0.9;
-    canvas.line({{divider, top.top()}, {divider, top.bottom()}}, rule, Edge::Thin);
-    drawAllServers(canvas, in, {top.topLeft(), QPointF(divider - 0.5, top.bottom())});
-    const QRectF right = top.adjusted(top.width() - side, 0, 0, -0.4);
-    drawAllZnodes(canvas, in, right.adjusted(0, 0, 0, -kWaitersHeight - 0.2));
-    drawAllWaiters(canvas, in, right.adjusted(0, right.height() - kWaitersHeight, 0, 0));
-    if (hasChart) drawAllChart(canvas, in, chart);
+    const double waiters = right.height() >= 2 * kWaitersHeight ? kWaitersHeight : 0;
+    drawAllZnodes(canvas, in, right.adjusted(0, 0, 0, -waiters - 0.2));
+    if (waiters > 0) drawAllWaiters(canvas, in, right.adjusted(0, right.height() - waiters, 0, 0));
+    QRectF footer = roster.footer;
+    if (!chart.isNull()) footer.adjust(drawAllChart(canvas, in, chart, footer) + 1, 0, 0, 0);
+    footer.adjust(drawBadge(canvas, in, footer), 0, 0, 0);
+    if (in.cluster.traffic.isOn) drawTrafficPace(canvas, in, footer);
 }
 
 }  // namespace zab

@@ -3,14 +3,14 @@
 #pragma once
 
 #include "ui/drawing/scene/run_chart.h"
-#include "ui/views/kit/parts.h"
+#include "ui/views/roster/roster.h"
 
 namespace zab {
 
-void drawAll(Canvas& canvas, const ViewInput& in, const QRectF& area);
+void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
 /// The thing whose bounds the chart fills; nullptr if the scene has none.
 const ShapeGroup* chartIn(const StageScene& scene);
-ChartMeasure chartMeasureOf(const StageOptions& options);
+RunChart shownChartOf(const ClusterView& cluster, const Trace& trace, const StageOptions& options);
 
 }  // namespace zab

@@ -22,7 +22,6 @@ struct AllWaiters {
     int hidden = 0;
 };
 
-// A client of the traffic always has a card, because its power button is the way to bring it back.
 AllWaiters allWaitersOf(const ViewInput& in, const RecipeView& lock, std::size_t most) {
     constexpr std::size_t kColumns = 16;
     AllWaiters waiters;
@@ -34,35 +33,29 @@ AllWaiters allWaitersOf(const ViewInput& in, const RecipeView& lock, std::size_t
     for (const LockColumn& column : line) {
         waiters.hidden += column.foldedClients;
         const bool isInLine = column.exists() || (column.part && !column.is(RecipeState::Done));
-        if (clientIn(in.cluster, column.client) && (isInLine || in.cluster.traffic.has(column.client))) add(column);
+        if (clientIn(in.cluster, column.client) && isInLine) add(column);
     }
-    for (const ClientView& client : in.cluster.clients)
-        if (in.cluster.traffic.has(client.id) && waiters.hidden == 0 && !findBy(line, client.id, &LockColumn::client))
-            add({.client = client.id});
     return waiters;
 }
 
 void drawAllWaiter(Canvas& canvas, const ViewInput& in, const RecipeView& lock, const LockColumn& column,
                    const QRectF& card) {
     const ClientView& client = *clientIn(in.cluster, column.client);
-    LockStanding standing = standingInLock(canvas, lock, column, client);
-    if (client.alive && !column.part) standing.full = standing.brief = ViewText::tr("starting");
+    const LockStanding standing = standingInLock(canvas, lock, column, client);
     const QString id = clientWord(client.id);
-    canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
+    canvas.begin(keyOf("lock part", client.id.value),
+                 {.kind = HitKind::RecipePart, .client = client.id, .path = lock.path}, card);
     if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), standing.full);
     canvas.box(card, !client.alive || client.frozen ? toneOf(canvas, client) : standing.card,
                in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
-    const bool hasPower = in.options.powerButtons && !isRealClient(client.id), isWide = card.width() >= 5.6;
+    const bool isWide = card.width() >= 5.6;
     const double margin = isWide ? 0.6 : 0.3;
-    const QRectF head = lineOf(card, 0.25, 2, margin);
-    canvas.userText(head.adjusted(0, 0, hasPower ? -2 * kButtonRadius : 0, 0), id,
-                    {isWide && id.size() < 4 ? TextSize::Large : TextSize::Body, FontRole::Strong});
+    canvas.userText(lineOf(card, 0.15, 1.4, margin), id, {TextSize::Body, FontRole::Strong});
     QString state = standing.brief.isEmpty() ? standing.full : standing.brief;
     const Countdown* timeout = shownCountdown(in, client.id);
     if (timeout && timeout->kind == Countdown::Kind::SessionExpires && column.exists())
         state = ViewText::tr("%1 left").arg(countdownWord(timeout->deadline - in.cluster.now));
-    canvas.userText(lineOf(card, 2.3, 1.5, margin), state, {isWide ? TextSize::Body : TextSize::Small});
-    if (hasPower) drawClientPower(canvas, client, {card.right() - kButtonRadius - 0.35, head.center().y()});
+    canvas.userText(lineOf(card, 1.5, 1.4, margin), state, {isWide ? TextSize::Body : TextSize::Small});
 }
 
 }  // namespace

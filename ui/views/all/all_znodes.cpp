@@ -100,7 +100,7 @@ void drawAllZnodes(Canvas& canvas, const ViewInput& in, const QRectF& area) {
                    server ? ViewText::tr("in %1's tree").arg(serverWord(server->id, in.cluster.myIds)) : QString());
     if (!server) return;
     const double room = area.height() - kAllHeading;
-    const auto most = static_cast<std::size_t>(std::max(2.0, room / (room < 12 ? 1.6 : 2.0)));
+    const auto most = static_cast<std::size_t>(std::max(1.0, room / (room < 12 ? 1.6 : 2.0)));
     const double pitch = room / static_cast<double>(most);
     const auto atRoot = static_cast<std::size_t>(std::max(0, server->tree.find("/")->numChildren - 1));
     QRectF line = lineOf(area, kAllHeading + 0.1, pitch - 0.3);

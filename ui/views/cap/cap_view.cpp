@@ -5,13 +5,16 @@
 #include "ui/views/cap/cap_band.h"
 #include "ui/views/cap/cap_listings.h"
 #include "ui/views/cap/cap_score.h"
+#include "ui/views/roster/roster_cards.h"
 
 namespace zab {
 namespace {
 
-void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
-    canvas.begin({});
+void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& whole) {
+    const Roster roster = rosterOf(canvas, in, whole, true);
+    const QRectF area = roster.body();
+    drawRoster(canvas, in, roster);
+    drawHeading(canvas, roster.title, ViewText::tr("CAP"));
     const double top = area.height() * 0.35;
     const double used =
         canvas.paragraph(lineOf(area, top, 6, 2),
@@ -40,8 +43,13 @@ void drawCapHeadings(Canvas& canvas, const ViewInput& in, const QRectF& line, bo
     if (eurekaServersDisagree(cap)) remark = ViewText::tr("servers list different instances");
     if (cap.eureka && namesSelfPreservation) remark = selfPreservationWord(cap, servers);
     drawHeading(canvas, columns.rival, capRegistryName(capRivalOf(cap)), remark);
-    if (cap.paths.size() == 1 && columns.clients.width() > 10)
-        canvas.userText(columns.clients, QString::fromStdString(cap.paths.front()),
+    QRectF middle = columns.clients;
+    const QRectF forButton = lineOf(middle, (middle.height() - 1.5) / 2, 1.5);
+    if (cap.eureka)
+        middle.setRight(middle.right() - drawMenuButton(canvas, in, forButton, kCapMenu, ViewText::tr("Clients")));
+    canvas.begin({});
+    if (cap.paths.size() == 1 && middle.width() > 10)
+        canvas.userText(middle, QString::fromStdString(cap.paths.front()),
                         {TextSize::Body, FontRole::Mono, Qt::AlignHCenter, canvas.color(Ink::TextSoft)});
 }
 
@@ -74,7 +82,7 @@ void drawCapAdvice(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     canvas.begin({});
     if (!cap.eureka && head.rival.height() >= 3.9 && head.rival.width() >= 15)
         canvas.paragraph(head.rival.adjusted(0.2, 0, 0, 0),
-                         ViewText::tr("This run has no Eureka servers. Open lesson 18, or use the Registries panel."),
+                         ViewText::tr("This run has no Eureka servers. Lesson 18 compares Eureka with ZooKeeper."),
                          softType(canvas));
 }
 
@@ -82,7 +90,7 @@ void drawCapAdvice(Canvas& canvas, const ViewInput& in, const CapBand& band) {
 
 void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const CapView& cap = in.cluster.cap;
-    if (!cap.eureka && !cap.any) return drawCapInvitation(canvas, in, area);
+    if (!hasRegistries(in.cluster)) return drawCapInvitation(canvas, in, area);
     const bool isLow = area.height() < 24;
     const double heading = isLow ? 1.7 : kHeadingHeight, period = isLow ? 1.2 : 1.6, bars = isLow ? 2.5 : 3.2;
     const QRectF score = lineOf(area, area.height() - period - bars + 0.3, period + bars, 0.7);
@@ -97,7 +105,7 @@ void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     }
     drawCapAdvice(canvas, in, bands.front());
     if (cap.clients.empty()) {
-        canvas.paragraph(score, ViewText::tr("Add providers and consumers in the Registries panel."),
+        canvas.paragraph(score, ViewText::tr("Click Clients to add providers and consumers."),
                          softType(canvas, TextSize::Body, Qt::AlignHCenter));
         return;
     }

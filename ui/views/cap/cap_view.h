@@ -9,6 +9,12 @@ namespace zab {
 /// The HitTarget::path of the button that asks the window for a run with Eureka.
 inline constexpr const char* kNewEurekaRun = "new run with Eureka";
 
+/// The path of its button for the providers and consumers.
+inline constexpr const char* kCapMenu = "cap menu";
+
+/// Without one, the view only offers to add them.
+inline bool hasRegistries(const ClusterView& cluster) { return cluster.cap.eureka || cluster.cap.any; }
+
 void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area);
 
 }  // namespace zab

@@ -33,7 +33,15 @@ ElectionProgress progressOnStrip(const ViewInput& in) {
         return s.life == ServerLife::Up &&
                (progress.stage != ElectionStage::Serve || (s.serving && s.state == ServerState::Leading));
     };
-    return std::ranges::any_of(in.cluster.servers, isAtWork) ? progress : ElectionProgress();
+    if (std::ranges::none_of(in.cluster.servers, isAtWork)) return {};
+    // The step of the wait comes when it is over, but the wait is what happens from the quorum on.
+    const auto waits = [](const ServerView& s) { return s.life == ServerLife::Up && s.finalizing; };
+    ElectionProgress shown = progress;
+    if (shown.stage == ElectionStage::Quorum && !shown.isJoin && std::ranges::any_of(in.cluster.servers, waits)) {
+        shown.stage = ElectionStage::Wait;
+        shown.isStalled = false;
+    }
+    return shown;
 }
 
 void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& progress, ElectionStage stage,
@@ -61,14 +69,14 @@ void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& 
         canvas.icon({room.left() + spare / 2 - 0.15, room.center().y()}, 1, "check", tone.text);
         room.setLeft(room.left() + kStripIcon);
     }
-    canvas.text(room, {name, QString::number(static_cast<int>(stage) + 1)}, type);
+    canvas.text(room, {name, QStringLiteral("…")}, type);
 }
 
 }  // namespace
 
-// In a narrow view, the stages furthest from the current one shrink to a number or a check mark.
+// In a narrow view, the stages furthest from the current one shrink to dots or a check mark.
 void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) {
-    constexpr double kRoomy = 8.2, kFolded = 2;
+    constexpr double kRoomy = 7.6, kFolded = 2;
     const ElectionProgress progress = progressOnStrip(in);
     double spare = line.width() + kStripGap - kElectionStages * (kFolded + kStripGap);
     const bool isRoomy = spare >= kElectionStages * (kRoomy - kFolded);
@@ -92,18 +100,18 @@ void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) 
     }
 }
 
-void drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+double drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     const QString exchange = ViewText::tr("exchange"), vote = ViewText::tr("vote");
     const double pad = line.width() > 20 ? 1.8 : 0.9;
     if (!in.options.powerButtons || in.cluster.isReal() ||
         canvas.widthOf(exchange + vote, type) + 2 * pad + 0.3 > line.width())
-        return;
+        return 0;
     QRectF rest = line;
     for (const bool isByVote : {true, false}) {
         const QString& word = isByVote ? vote : exchange;
         const bool isChosen = isByVote == in.options.stepByVote;
-        const QRectF button = rest.adjusted(rest.width() - canvas.widthOf(word, type) - pad, 0.15, 0, -0.15);
+        const QRectF button = rest.adjusted(rest.width() - canvas.widthOf(word, type) - pad, 0, 0, 0);
         canvas.begin(keyOf("step by", isByVote ? 1 : 0), {.kind = HitKind::StepBy, .sequence = isByVote ? 1U : 0U},
                      button);
         canvas.describe(isByVote ? ViewText::tr("Step by vote") : ViewText::tr("Step by exchange"),
@@ -113,8 +121,9 @@ void drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line) {
         rest.setRight(button.left() - 0.3);
     }
     canvas.begin({});
-    canvas.text(rest.adjusted(0, 0, -0.2, 0), {ViewText::tr("Step by"), {}},
-                softType(canvas, TextSize::Small, Qt::AlignRight));
+    const double label = canvas.text(rest.adjusted(0, 0, -0.2, 0), {ViewText::tr("Step by"), {}},
+                                     softType(canvas, TextSize::Small, Qt::AlignRight));
+    return line.right() - rest.right() + label + 1;
 }
 
 }  // namespace zab

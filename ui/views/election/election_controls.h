@@ -7,7 +7,7 @@
 namespace zab {
 
 void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
-/// At the right end of `line`, if it fits. Only a simulated run in the window has it.
-void drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line);
+/// At the right end of `line`, if it fits. Only a simulated run in the window has it. Returns its width.
+double drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line);
 
 }  // namespace zab

@@ -89,16 +89,6 @@ std::optional<VoteComparison> observedComparison(const ViewInput& in) {
     return std::nullopt;
 }
 
-/// A server that has decided may have taken over its leader's history since.
-std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server) {
-    if (server.state == ServerState::Looking)
-        return VoteView{server.id, server.lastProcessed, server.currentEpoch, server.round};
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
-        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins && e.actor == ActorId(server.id))
-            return voteOfEvent(e);
-    return std::nullopt;
-}
-
 bool canVoteNow(const ServerView* server) { return server && server->life == ServerLife::Up && server->votes(); }
 
 }  // namespace
@@ -143,6 +133,15 @@ std::vector<const Event*> decisiveVotes(const ViewInput& in) {
         if (const Event* arrival = arrivalBefore(in, e)) arrivals.push_back(arrival);
     }
     return arrivals;
+}
+
+std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server) {
+    if (server.state == ServerState::Looking)
+        return VoteView{server.id, server.lastProcessed, server.currentEpoch, server.round};
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
+        if (const Event& e = in.trace.at(id); e.rule == RuleId::RoundBegins && e.actor == ActorId(server.id))
+            return voteOfEvent(e);
+    return std::nullopt;
 }
 
 const ServerView* featuredVoter(const ViewInput& in) {

@@ -43,6 +43,9 @@ bool isReplyWithLeader(const Event& vote);
 /// The arrivals that made the servers of this step change their votes, reach a quorum, or join a leader.
 std::vector<const Event*> decisiveVotes(const ViewInput& in);
 
+/// What it offers as a candidate. A server that has decided may have taken over its leader's history since.
+std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server);
+
 /// The running voter whose election the step is about; nullptr if there is no election. Never an observer.
 const ServerView* featuredVoter(const ViewInput& in);
 /// The running voters whose votes can reach it, directly or through others, and itself.

@@ -1,46 +1,161 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/election/election_view.h"
 
-#include "ui/views/election/ballot_boxes.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/views/election/election_controls.h"
-#include "ui/views/election/panel_of_step.h"
-#include "ui/views/election/vote_ring.h"
+#include "ui/views/election/election_parts.h"
+#include "ui/views/kit/alerts.h"
+#include "ui/views/kit/ballot_box.h"
+#include "ui/views/kit/leadership.h"
+#include "ui/views/roster/request_lines.h"
+#include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {
 
-/// Only the size of the ensemble decides this, so the ballot boxes and their switch stay in place from step to step.
-double electionPanelHeight(const ViewInput& in, double height) {
-    const auto voters = static_cast<double>(std::ranges::count(in.cluster.servers, false, &ServerView::observer));
-    const double left = height - kBallotBoxesTop - kLowestBallotRow * std::min(voters, 9.0) - 0.05;
-    return left < kLowestElectionPanel ? kHeadingHeight
-                                       : std::min({left, height / 2 + 0.9, 5.8 + 2.3 * std::max(2.0, voters)});
+/// Only the width and the number of voters decide, so nothing moves from step to step.
+struct ElectionZones {
+    ElectionZone fields, messages, received, tally;
+    ServerIds voters;
+
+    ElectionZone outcome() const { return {received.left, tally.right() - received.left}; }
+    QRectF ballotOf(const QRectF& line, std::size_t column) const {
+        const double pitch = received.width / static_cast<double>(voters.size()), height = std::min(2.3, line.height());
+        return {received.left + pitch * static_cast<double>(column), line.center().y() - height / 2,
+                pitch - std::min(0.3, pitch * 0.1), height};
+    }
+};
+
+ElectionZones electionZonesOf(const ViewInput& in, const QRectF& lanes) {
+    constexpr double kNarrowestBallot = 1.15, kWidestBallot = 3.3, kLeastForArrows = 5;
+    ElectionZones zones;
+    for (const ServerView& server : in.cluster.servers)
+        if (!server.observer) zones.voters.push_back(server.id);
+    const double width = lanes.width(), count = std::max<double>(1, std::ssize(zones.voters));
+    const bool isWide = width >= 54;
+    const double fields = std::clamp(width * 0.27, 9.6, 15.0), rest = width - fields;
+    double tally = isWide ? 12.2 : 6.2;
+    const double pitch = std::clamp((rest - tally - (isWide ? 19 : 10.5)) / count, 1.7, kWidestBallot);
+    double received = std::min(pitch * count, rest - tally - 0.6);
+    if (received < kNarrowestBallot * count) received = 0;
+    tally = std::max(tally, std::min(isWide ? 27.0 : 15.0, rest - kLeastForArrows - 1.6) - received);
+    zones.fields = {lanes.left(), fields};
+    zones.tally = {lanes.right() - tally + 0.3, tally - 0.3};
+    zones.received = {lanes.right() - tally - received, received};
+    zones.messages = {zones.fields.right() + 0.8, zones.received.left - zones.fields.right() - 1.3};
+    if (zones.messages.width < kLeastForArrows - 1) zones.messages.width = 0;
+    return zones;
+}
+
+/// A box that has done its work makes room for what follows the vote.
+std::optional<BallotBox> shownBallotBoxOf(const ViewInput& in, const ElectionRace& race, const ServerView& server) {
+    const bool isDone = server.state != ServerState::Looking && (!race.isVoting || server.serving);
+    return isDone ? std::nullopt : ballotBoxOf(in, server);
+}
+
+/// A vote that was discarded or only replied to leaves the box as it was.
+bool isBallotOfStep(const ViewInput& in, ServerId server, ServerId from) {
+    const Event* handled = in.cluster.subject.isDetail ? handledVote(in) : nullptr;
+    return handled && handled->actor == ActorId(server) && handled->peer == ActorId(from) &&
+           anyEffectOf(in, *handled, [](const Event& e) { return e.kind == EventKind::VoteRecorded; });
+}
+
+void drawBallotHeads(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionZones& zones) {
+    const QRectF line = lineOf(roster.columnHeads, roster.columnHeads.height() - 1.15, 1.1);
+    canvas.begin({});
+    if (roster.columnHeads.height() >= 2.2)
+        canvas.text(zones.outcome().of(line).translated(0, -1.1),
+                    {ViewText::tr("Ballot box: votes received from"), ViewText::tr("Ballot box"), {}},
+                    softType(canvas));
+    for (std::size_t i = 0; i < zones.voters.size() && zones.received.width > 0; ++i)
+        canvas.text(zones.ballotOf(line, i),
+                    {serverWord(zones.voters[i], in.cluster.myIds), shortIdWord(zones.voters[i], in.cluster.myIds), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignHCenter));
+    canvas.text(zones.tally.of(line), {ViewText::tr("Now votes for"), ViewText::tr("Votes for"), {}}, softType(canvas));
+}
+
+/// For a server that has neither a ballot box nor a leader to show.
+QString standingInElection(const ViewInput& in, const ServerView& server) {
+    if (!isRunning(server) || !server.known.hasRole) return {};
+    const bool isLeftBehind = shownCountdown(in, server.id) != nullptr || server.life == ServerLife::Frozen;
+    if (server.state == ServerState::Leading)
+        return isLeftBehind ? ViewText::tr("still thinks it leads") : ViewText::tr("already leads");
+    if (server.state != ServerState::Looking)
+        return ViewText::tr("follows %1").arg(serverWord(server.leader, in.cluster.myIds));
+    return server.observer ? StageText::tr("observer") : ViewText::tr("vote unknown");
+}
+
+/// Returns whether any row has a ballot box.
+bool drawElectionOutcomes(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
+                          const ElectionZones& zones) {
+    std::map<ServerId, BallotBox> boxes;
+    for (const ServerRow& row : roster.servers)
+        if (std::optional<BallotBox> box = shownBallotBoxOf(in, race, *row.server))
+            boxes[row.server->id] = *std::move(box);
+    // A minority that keeps voting must not hide how the majority gets its leader.
+    const bool isAboutVotes = !boxes.empty() && (race.isVoting || std::ssize(boxes) * 2 > std::ssize(roster.servers));
+    if (isAboutVotes) drawBallotHeads(canvas, in, roster, zones);
+    else drawJoinHeads(canvas, zones.outcome().of(lineOf(roster.columnHeads, roster.columnHeads.height() - 1.3, 1.2)));
+    for (const ServerRow& row : roster.servers) {
+        const ServerView& server = *row.server;
+        const auto box = boxes.find(server.id);
+        const bool hasLeader = isRunning(server) && server.state != ServerState::Looking && server.leader;
+        if (box != boxes.end()) {
+            for (std::size_t i = 0; i < zones.voters.size() && zones.received.width > 0; ++i)
+                drawBallot(canvas, in, server, box->second, zones.voters[i], zones.ballotOf(row.lane, i),
+                           isBallotOfStep(in, server.id, zones.voters[i]));
+            drawTally(canvas, in, server, box->second, zones.tally.of(row.lane));
+        } else if (hasLeader && !isAboutVotes && server.life == ServerLife::Up) {
+            drawJoinSteps(canvas, in, server, zones.outcome().of(row.lane));
+        } else {
+            canvas.begin(keyOf("standing", server.id.value));
+            canvas.text(zones.outcome().of(row.lane), {standingInElection(in, server), {}},
+                        softType(canvas, TextSize::Body));
+        }
+    }
+    return isAboutVotes;
+}
+
+/// A real ensemble has no stages.
+void drawObservedElectionHeading(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    QString remark = replacedLeaderWords(in.cluster);
+    if (remark.isEmpty())
+        remark = in.cluster.knowsVoters
+                     ? ViewText::tr("a leader needs %1 of %2 votes").arg(in.cluster.needed).arg(in.cluster.voters)
+                     : ViewText::tr("the list of voters is unknown");
+    drawHeading(canvas, line, leadersTitle(in.cluster), remark);
+}
+
+void drawElectionFooter(Canvas& canvas, const ViewInput& in, const ElectionRace& race, QRectF line) {
+    const bool hasRoom = race.remark.isEmpty() || line.width() >= 50 || in.options.stepByVote;
+    if (hasRoom)
+        line.setRight(line.right() - drawStepBySwitch(canvas, in, line.adjusted(line.width() * 0.55, 0, 0, 0)));
+    const std::optional<Badge>& badge = in.options.badge.condition;
+    if (race.remark.isEmpty()) {
+        if (badge && badge->clause.id != ClauseId::ElectionOpen) drawBadge(canvas, in, line);
+        return;
+    }
+    canvas.begin(keyOf("election remark"));
+    canvas.describe(race.remark);
+    const QColor& color = canvas.color(race.isHopeless ? Ink::DownText : Ink::Text);
+    if (canvas.text(line, {race.remark, {}}, {TextSize::Body, FontRole::Strong, Qt::AlignLeft, color}) == 0)
+        canvas.text(line, {race.remark, {}}, {TextSize::Small, FontRole::Body, Qt::AlignLeft, color});
 }
 
 }  // namespace
 
-// With too little room for the ring, the ballot boxes carry the servers' cards.
-void drawElection(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    QRectF rest = area;
-    if (!in.cluster.isReal()) {
-        const double strip = area.height() > 24 ? 2.0 : 1.5;
-        drawElectionStrip(canvas, in, lineOf(area, 0, strip));
-        rest.setTop(area.top() + strip * 1.3);
-    }
-    const double gap = area.width() > 60 ? 1.2 : 0.5;
-    const double table = std::max(area.width() / 2 - 2 * gap, 10 + 2 * static_cast<double>(in.cluster.servers.size()));
-    const double divider = area.right() - table - gap;
-    const std::optional<Ring> ring =
-        voteRingIn(in, {rest.topLeft() + QPointF(0.1, 0.4), QPointF(divider - gap, rest.bottom() - 0.1)});
-    if (ring) {
-        canvas.begin({});
-        canvas.line({{divider, rest.top() + 0.3}, {divider, rest.bottom()}}, canvas.color(Ink::Border), Edge::Thin);
-        drawVoteRing(canvas, in, *ring);
-        rest.setLeft(divider + gap);
-    }
-    const double panel = electionPanelHeight(in, rest.height());
-    drawElectionPanel(canvas, in, panelOfStep(in), lineOf(rest, 0, panel));
-    drawBallotBoxes(canvas, in, rest.adjusted(0, panel, 0, 0), !ring);
+void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    const ElectionRace race = electionRaceOf(in);
+    const ElectionZones zones = electionZonesOf(in, roster.lanes);
+    drawHeading(canvas, roster.title, ViewText::tr("Election"),
+                race.round ? ViewText::tr("round %1").arg(*race.round) : QString());
+    if (in.cluster.isReal()) drawObservedElectionHeading(canvas, in, roster.heading);
+    else drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
+    drawVoteFields(canvas, in, roster, race, zones.fields);
+    const bool hasVotes = drawElectionOutcomes(canvas, in, roster, race, zones);
+    if (zones.messages.width > 0) drawElectionMessages(canvas, in, roster, race, hasVotes, zones.messages);
+    drawRequestLines(canvas, in, roster, roster.below.right());
+    drawElectionFooter(canvas, in, race, roster.footer);
 }
 
 }  // namespace zab

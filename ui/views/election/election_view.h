@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Election view: how far the election is, who votes for whom and why, and what each ballot box holds.
+// The Election view. A row tells what its server has, what it has sent and received, and whom it votes for now.
 #pragma once
 
-#include "ui/views/kit/parts.h"
+#include "ui/views/roster/roster.h"
 
 namespace zab {
 
-void drawElection(Canvas& canvas, const ViewInput& in, const QRectF& area);
+void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
 }  // namespace zab

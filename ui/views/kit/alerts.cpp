@@ -11,11 +11,6 @@ namespace {
 
 constexpr double kAlertRowHeight = 1.7;
 
-bool hasAlertRow(const ViewInput& in, const QRectF& area, bool hasAlerts) {
-    constexpr double kLeastHeightForBadge = 29;  // below it, the row would cost Writes its logs and Election its ring
-    return hasAlerts || in.options.bannerBeside || (in.options.badge.hasRow && area.height() >= kLeastHeightForBadge);
-}
-
 struct Alert {
     HitTarget target;
     QString text, meaning;
@@ -49,19 +44,19 @@ std::vector<Alert> alertsOf(const ViewInput& in) {
     return alerts;
 }
 
-/// At the right end of `room`. It gives way to the alerts, which say the same more briefly.
-void drawCondition(Canvas& canvas, const Badge& condition, const QRectF& room, const MyIds& ids) {
+}  // namespace
+
+double drawBadge(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     constexpr double kPadding = 0.8, kNarrowest = 12;
+    if (!in.options.badge.condition || line.width() < kNarrowest) return 0;
+    const Clause& clause = in.options.badge.condition->clause;
     const Type type{TextSize::Small, FontRole::Strong};
-    const QString text = badgeText(condition, ids);
-    if (room.width() < kNarrowest) return;
-    QRectF badge = room;
-    badge.setLeft(std::max(room.left(), room.right() - canvas.widthOf(text, type) - 2 * kPadding - 0.2));
-    if (!canvas.isBlank(badge)) return;
-    const std::vector<Clause::Value>& values = condition.clause.values;
-    const auto* actor = values.empty() ? nullptr : std::get_if<ActorId>(&values.front());
-    const bool isOfReply =
-        condition.clause.id == ClauseId::NoAnswer || condition.clause.id == ClauseId::DoneWithoutAnswer;
+    const QString text = badgeText(*in.options.badge.condition, in.cluster.myIds);
+    QRectF badge = line;
+    badge.setWidth(std::min(line.width(), canvas.widthOf(text, type) + 2 * kPadding + 0.2));
+    if (!canvas.isBlank(badge)) return 0;
+    const auto* actor = clause.values.empty() ? nullptr : std::get_if<ActorId>(&clause.values.front());
+    const bool isOfReply = clause.id == ClauseId::NoAnswer || clause.id == ClauseId::DoneWithoutAnswer;
     canvas.begin(
         QStringLiteral("condition"),
         {.kind = HitKind::Badge, .sequence = isOfReply ? 1U : 0U, .client = actor ? actor->client() : ClientId()},
@@ -69,18 +64,13 @@ void drawCondition(Canvas& canvas, const Badge& condition, const QRectF& room, c
     canvas.describe(text);
     canvas.box(badge, canvas.plain(), Edge::Thin, badge.height() / 2);
     canvas.userText(badge.adjusted(kPadding, 0, -kPadding, 0), text, type);
+    return badge.width() + 1;
 }
 
-}  // namespace
-
-void drawBadge(Canvas& canvas, const ViewInput& in, const QRectF& line) {
-    if (in.options.badge.condition) drawCondition(canvas, *in.options.badge.condition, line, in.cluster.myIds);
-}
-
-QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area, bool withBadge) {
+QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     constexpr double kMoreWidth = 4.6;
     const std::vector<Alert> alerts = alertsOf(in);
-    if (withBadge ? !hasAlertRow(in, area, !alerts.empty()) : alerts.empty() && !in.options.bannerBeside) return area;
+    if (alerts.empty() && !in.options.bannerBeside) return area;
     const Type type{TextSize::Small, FontRole::Strong};
     QRectF room = lineOf(area, 0, kAlertRowHeight);
     for (std::size_t i = 0; i < alerts.size(); ++i) {
@@ -105,13 +95,7 @@ QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area, bool 
         room.setLeft(chip.right() + 0.5);
         if (isRest) break;
     }
-    if (withBadge) drawBadge(canvas, in, room);
     return area.adjusted(0, kAlertRowHeight + 0.5, 0, 0);
-}
-
-void drawBadgeWithoutRow(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    if (in.options.badge.condition && !hasAlertRow(in, area, !alertsOf(in).empty()))
-        drawCondition(canvas, *in.options.badge.condition, lineOf(area, 0, kAlertRowHeight), in.cluster.myIds);
 }
 
 }  // namespace zab

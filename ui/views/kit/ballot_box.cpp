@@ -15,16 +15,9 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
     std::optional<VoteView> elected;
     BallotBox box;
     bool wasEmptied = false;  // a jump to a newer round empties the box, but the server's own vote may be older
-    const auto hasOtherLeader = [&](ServerId id) {
-        const ServerView& other = *in.server(id);
-        return isRunning(other) && (other.state == ServerState::Looking || other.leader != in.server(server)->leader);
-    };
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
-        if (e.actor != ActorId(server)) {
-            if (e.kind == EventKind::RoundStarted && !elected && hasOtherLeader(e.actor.server())) box.isPast = true;
-            continue;
-        }
+        if (e.actor != ActorId(server)) continue;
         if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
         if (e.kind == EventKind::VoteRecorded && !wasEmptied)
             votes.emplace(e.peer.server(), HeardVote{e.peer.server(), voteOfEvent(e), fields::Vote{e}.state()});
@@ -33,8 +26,6 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
         if (e.kind != EventKind::RoundStarted) continue;
         if (!elected) break;
         votes.emplace(server, HeardVote{server, VoteView{server, {}}});
-        const ServerView* leader = in.server(elected->leader);
-        box.isPast = box.isPast || !leader || !isRunning(*leader);
         box.round = elected->round;
         box.choice = elected->leader;
         for (const auto& [from, vote] : votes) {
@@ -44,6 +35,21 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
         return box;
     }
     return std::nullopt;
+}
+
+/// A vote for another candidate is on its way from the same sender.
+bool isBeingReplaced(const ViewInput& in, const HeardVote& vote, ServerId receiver) {
+    return std::ranges::any_of(in.cluster.packets, [&](const PacketView& packet) {
+        return packet.type == MessageType::Notification && packet.from == ActorId(vote.from) &&
+               packet.to == ActorId(receiver) && !packet.held && !packet.stale && packet.voteLeader != vote.vote.leader;
+    });
+}
+
+void drawEmptyBallot(Canvas& canvas, const ViewInput& in, ServerId from, ServerId to, const QRectF& cell) {
+    canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), {}}, Edge::Dashed, 0.35);
+    const LinkView* link = linkBetween(in.cluster, from, to);
+    if (link && (from == link->a ? link->cutAB : link->cutBA) && cell.width() >= 1.1)
+        canvas.icon(cell.center(), 0.95, "scissors", canvas.color(Ink::DownText));
 }
 
 }  // namespace
@@ -71,10 +77,11 @@ std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& serv
         return other.known.hasVote && other.state == ServerState::Looking && other.round != box.round;
     };
     const ServerView* chosen = in.server(box.choice);
-    box.isPast = server.state != ServerState::Looking &&
-                 (!chosen || chosen->life != ServerLife::Up || std::ranges::any_of(in.cluster.servers, hasMovedOn) ||
-                  (server.serving && in.cluster.leader && in.cluster.leader != box.choice));
-    return box;
+    const bool isPast =
+        server.state != ServerState::Looking &&
+        (!chosen || chosen->life != ServerLife::Up || std::ranges::any_of(in.cluster.servers, hasMovedOn) ||
+         (server.serving && in.cluster.leader && in.cluster.leader != box.choice));
+    return isPast ? std::nullopt : std::optional(box);
 }
 
 void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box, ServerId from,
@@ -87,40 +94,39 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
         canvas.describe(ViewText::tr("%1's vote in %2's ballot box")
                             .arg(serverWord(from, in.cluster.myIds), serverWord(server.id, in.cluster.myIds)),
                         isThere ? ViewText::tr("vote for %1").arg(candidate) : ViewText::tr("not received"));
-    if (!isThere)
-        return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), {}}, Edge::Dashed, 0.35);
+    if (!isThere) return drawEmptyBallot(canvas, in, from, server.id, cell);
     Tone tone = candidateTone(canvas, vote->vote.leader);
     // Once a quorum stands, the server records no more votes. Those that lost fade, so that the box has one color.
     const bool hasLost = vote->vote.leader != box.choice && (server.finalizing || server.state != ServerState::Looking);
-    if (hasLost)
+    const bool isFaded = hasLost || (!server.finalizing && isBeingReplaced(in, *vote, server.id));
+    if (isFaded)
         tone = {mixed(canvas.color(Ink::Surface), tone.fill, 0.1), canvas.color(Ink::Line),
                 canvas.color(Ink::TextSoft)};
-    if (box.isPast) tone = {canvas.color(Ink::Raised), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
     canvas.box(cell, tone, Edge::Thin, 0.35);
     if (isNew) canvas.focus();
     canvas.text(cell, {candidate, shortIdWord(vote->vote.leader, in.cluster.myIds), {}},
-                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body,
-                 box.isPast || hasLost ? FontRole::Body : FontRole::Strong, Qt::AlignHCenter});
+                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body, isFaded ? FontRole::Body : FontRole::Strong,
+                 Qt::AlignHCenter});
 }
 
 void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box,
                const QRectF& room) {
-    const bool isLooking = server.state == ServerState::Looking;
-    const QString choice = serverWord(box.choice, in.cluster.myIds);
-    const auto counted = [&](const QString& words) { return words.arg(box.count).arg(choice); };
-    const QString brief = box.isPast ? ViewText::tr("round %1").arg(box.round) : counted(ViewText::tr("%1 for %2"));
-    const QString words = box.isPast               ? ViewText::tr("decided in round %1").arg(box.round)
-                          : !isLooking             ? counted(ViewText::tr("%1 for %2: decided"))
-                          : server.finalizing      ? counted(ViewText::tr("%1 for %2: a quorum"))
-                          : in.cluster.knowsVoters ? counted(ViewText::tr("%1 for %2, %3 needed")).arg(server.needed)
-                                                   : brief;
+    const bool hasQuorum = server.state != ServerState::Looking || server.finalizing;
+    QString words = ViewText::tr("has %1").arg(box.count), brief = QString::number(box.count);
+    if (hasQuorum) {
+        words = ViewText::tr("has %1: a quorum").arg(box.count);
+        brief = ViewText::tr("quorum");
+    } else if (in.cluster.knowsVoters) {
+        words = ViewText::tr("has %1, needs %2").arg(box.count).arg(server.needed);
+        brief = QStringLiteral("%1/%2").arg(box.count).arg(server.needed);
+    }
     canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
-    canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)), words);
-    Type type{TextSize::Body, FontRole::Strong};
-    if (box.isPast) type = softType(canvas, TextSize::Body);
-    else if (!isLooking || server.finalizing) type.color = canvas.color(Ink::LeadingText);
-    if (room.width() < 10) type.size = TextSize::Small;
-    canvas.text(room, {words, brief, box.isPast ? QString() : QString::number(box.count), {}}, type);
+    canvas.describe(ViewText::tr("%1's tally").arg(serverWord(server.id, in.cluster.myIds)),
+                    serverWord(box.choice, in.cluster.myIds) + QLatin1Char(' ') + words);
+    const double used = drawCandidate(canvas, room, box.choice, in.cluster.myIds);
+    Type type{room.width() < 12 ? TextSize::Small : TextSize::Body, FontRole::Strong};
+    if (hasQuorum) type.color = canvas.color(Ink::LeadingText);
+    canvas.text(room.adjusted(used + 0.5, 0, 0, 0), {words, brief, QString::number(box.count), {}}, type);
 }
 
 }  // namespace zab

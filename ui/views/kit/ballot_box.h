@@ -14,7 +14,6 @@ struct BallotBox {
     ServerId choice;
     int count = 0;  ///< of the votes for its choice
     Round round = 0;
-    bool isPast = false;  ///< its leader is gone, or another server has started to look for one since
 };
 
 /// Of a LOOKING server. A server that has decided throws its box away, so that one is read from the trace; none if the
@@ -24,7 +23,7 @@ std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& serv
 /// The vote of `from` in its candidate's color, or an empty slot. `isNew` makes it the focus.
 void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box, ServerId from,
                 const QRectF& cell, bool isNew = false);
-/// "2 for S2, 3 needed", on one line.
+/// Its candidate, and "has 2, needs 3".
 void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box, const QRectF& room);
 
 }  // namespace zab

@@ -14,8 +14,8 @@
 namespace zab {
 namespace {
 
-double emFor(QSizeF pixels, int smallest) {
-    const double roomy = std::min(pixels.width() / 83, pixels.height() / 31);
+double emFor(QSizeF pixels, double fullWidth, int smallest) {
+    const double roomy = std::min(fullWidth / 83, pixels.height() / 31);
     const double most =
         std::min(pixels.width() / Canvas::kSmallestArea.width(), pixels.height() / Canvas::kSmallestArea.height());
     return std::floor(std::max(4.0, std::min(std::max<double>(roomy, smallest), most)));
@@ -29,12 +29,13 @@ QColor mixed(const QColor& from, const QColor& to, double share) {
             part(from.alpha(), to.alpha())};
 }
 
-Canvas::Canvas(const Theme& theme, QSizeF pixels, bool hasWords)
+Canvas::Canvas(const Theme& theme, QSizeF pixels, bool hasWords, double lostWidth, double zoom)
     : m_theme(theme),
       m_smallest(std::max(qRound(kSmallestPixels * theme.textScale()), theme.leastPixels())),
-      m_em(emFor(pixels, m_smallest)),
+      m_fullWidth(pixels.width() + lostWidth),
+      m_em(std::floor(emFor(pixels, m_fullWidth, m_smallest) * zoom)),
       m_hasWords(hasWords) {
-    m_smallest = std::min(m_smallest, static_cast<int>(m_em));
+    m_smallest = std::min(qRound(m_smallest * zoom), static_cast<int>(m_em));
     m_scene.size = pixels;
     m_scene.scale = m_em / 16;
     begin({});
@@ -75,11 +76,15 @@ void Canvas::describe(const QString& name, const QString& state) {
 
 void Canvas::focus() { m_scene.things.back().isFocus = true; }
 
+void Canvas::backdrop() { m_scene.things.back().isBackdrop = true; }
+
 void Canvas::onClick(Command command) {
     m_scene.things.back().command = std::make_shared<const Command>(std::move(command));
 }
 
 void Canvas::travels(QPointF from, QPointF to) { m_scene.things.back().route = QLineF(from * m_em, to * m_em); }
+
+void Canvas::queuesIn(int queue) { m_scene.things.back().queue = queue; }
 
 void Canvas::follows(const QPolygonF& path) {
     ShapeGroup& thing = m_scene.things.back();

@@ -47,10 +47,13 @@ public:
     static constexpr QSizeF kSmallestArea{44, 19};
 
     /// `hasWords`: things get their accessible names, which take as long to make as the picture.
-    Canvas(const Theme& theme, QSizeF pixels, bool hasWords);
+    /// `lostWidth`: see StageOptions. A `zoom` below 1 makes everything smaller, the smallest text too.
+    Canvas(const Theme& theme, QSizeF pixels, bool hasWords, double lostWidth = 0, double zoom = 1);
 
     /// 84 x 34 in a window of 1366x768, and about the same in larger ones.
     QSizeF size() const { return m_scene.size / m_em; }
+    /// The width that the view has while no drawer is open.
+    double fullWidth() const { return m_fullWidth / m_em; }
     QPointF toEm(QPointF pixels) const { return pixels / m_em; }
     bool hasWords() const { return m_hasWords; }
 
@@ -69,10 +72,14 @@ public:
     void describe(const QString& name, const QString& state = {});
     /// The step is about this thing: it gets a halo, and all others are dimmed. Edge::Bold implies this.
     void focus();
+    /// The thing is what the steps happen on, so none of them dims it.
+    void backdrop();
     /// A click on the thing carries out this command.
     void onClick(Command command);
     /// The thing comes from one point when it appears, and goes to the other when it disappears.
     void travels(QPointF from, QPointF to);
+    /// The thing is a cell of that queue, behind the one that was drawn before it. It never moves through that one.
+    void queuesIn(int queue);
     /// The thing is clicked near this line.
     void follows(const QPolygonF& path);
 
@@ -104,7 +111,7 @@ private:
 
     const Theme& m_theme;
     int m_smallest;
-    double m_em;
+    double m_fullWidth, m_em;
     bool m_hasWords;
     StageScene m_scene;
 };

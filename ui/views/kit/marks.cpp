@@ -18,7 +18,7 @@ ShapeGroup ringAround(const ShapeGroup& thing, const char* why, const QColor& co
     shape.stroke = color;
     shape.strokeWidth = 3 * scale;
     if (thing.path.isEmpty()) {
-        const double gap = (thing.bounds.height() > 36 * scale ? 4.5 : 2) * scale;
+        const double gap = (thing.bounds.height() > 64 * scale ? 4.5 : 2) * scale;
         shape.rect = thing.bounds.adjusted(-gap, -gap, gap, gap);
         shape.radius = gap + (thing.shapes.empty() ? 0 : thing.shapes.front().radius);
     } else {
@@ -81,11 +81,12 @@ void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& r
     if (std::ranges::none_of(scene.things, &ShapeGroup::isFocus)) return;
     for (ShapeGroup& thing : scene.things) {
         if (!thing.isFocus) {
-            if (thing.target.kind != HitKind::Property && !thing.command && thing.key != kChartKey)
-                dimThing(thing, theme);
+            if (thing.target.kind != HitKind::Property && !thing.command && !thing.isBackdrop) dimThing(thing, theme);
             continue;
         }
         if (thing.shapes.empty() || thing.shapes.front().kind != ShapeKind::Rect || thing.bounds.isEmpty()) continue;
+        // Cards stand close together, where halos would merge. Their bold edges are enough.
+        if (thing.target.kind == HitKind::Server && thing.bounds.width() > 3.2 * thing.bounds.height()) continue;
         QColor glow = thing.shapes.front().stroke;
         glow.setAlpha(80);
         rings.push_back(ringAround(thing, "focus ", glow, scene.scale));

@@ -7,9 +7,6 @@
 
 namespace zab {
 
-/// A chart is about the whole run, so no step dims it.
-inline constexpr QLatin1String kChartKey("chart");
-
 void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme);
 
 }  // namespace zab

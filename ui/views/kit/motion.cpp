@@ -61,6 +61,22 @@ ShapeGroup partlyAbsent(ShapeGroup thing, QPointF end, double absence) {
     return thing;
 }
 
+/// Cells move like the cars of a train. While they leave, each pushes the one ahead; otherwise it waits behind it.
+void keepCellsApart(StageScene& scene, bool areLeaving) {
+    const std::size_t count = scene.things.size();
+    for (std::size_t i = 1; i < count; ++i) {
+        const std::size_t behindAt = areLeaving ? count - i : i;
+        ShapeGroup &ahead = scene.things[behindAt - 1], &behind = scene.things[behindAt];
+        if (behind.queue == 0 || ahead.queue != behind.queue) continue;
+        const double forward = ahead.route.dx() > 0 ? 1 : -1;
+        const double overlap =
+            forward > 0 ? behind.bounds.right() - ahead.bounds.left() : ahead.bounds.right() - behind.bounds.left();
+        if (overlap <= 0) continue;
+        if (areLeaving) ahead.translate({forward * overlap, 0});
+        else behind.translate({-forward * overlap, 0});
+    }
+}
+
 QHash<QString, const ShapeGroup*> thingsByKey(const StageScene& scene) {
     QHash<QString, const ShapeGroup*> things;
     for (const ShapeGroup& thing : scene.things)
@@ -92,6 +108,7 @@ StageScene sceneBetween(const StageScene& before, const StageScene& after, doubl
                 partlyAbsent(thing, others.contains(keyOfLoss(thing.key)) ? thing.bounds.center() : thing.route.p2(),
                              eased(time, 0, kLanding)));
     }
+    keepCellsApart(scene, !hasLanded);
     return scene;
 }
 
@@ -107,6 +124,7 @@ StageScene sceneNearer(const StageScene& shown, StageScene goal, double share) {
         const double faded = (thing.opacity - (was ? was->opacity : 0)) * (1 - share);
         if (faded > 0.03) thing.opacity -= faded;
     }
+    keepCellsApart(goal, false);
     return goal;
 }
 

@@ -23,7 +23,8 @@ void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const Q
     canvas.describe(words);
     if (room.height() >= 1 && room.width() >= 2)
         return drawCountdown(canvas, room, {words, ViewText::tr("timeout in %1").arg(time), time, {}}, share);
-    drawCountdown(canvas, lineOf(card, card.height() - 0.25, 0.45, 0.5), {QString()}, share);
+    const double thickness = card.height() < 1.7 ? 0.26 : 0.45;
+    drawCountdown(canvas, lineOf(card, card.height() - thickness / 2, thickness, 0.5), {QString()}, share);
 }
 
 }  // namespace zab

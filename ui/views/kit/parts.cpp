@@ -3,7 +3,6 @@
 
 #include "engine/simulator/world/command.h"
 #include "engine/zookeeper/wire/codes.h"
-#include "ui/views/kit/owner_countdown.h"
 #include "ui/words/text/stage_words.h"
 
 #include <cmath>
@@ -13,26 +12,23 @@ namespace {
 
 constexpr double kCardMargin = 0.7;
 
-void drawPower(Canvas& canvas, const HitTarget& target, QPointF center, bool isOn, const QString& name,
-               Command command) {
-    const QRectF bounds(center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius);
-    canvas.begin(keyOf("power", target.server.value, target.client.value), target, bounds);
-    canvas.describe(name);
-    canvas.onClick(std::move(command));
-    const Tone tone = isOn ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);
-    canvas.circle(center, kButtonRadius, tone, Edge::Thin);
-    canvas.icon(center, 1.1, "power", tone.text);
+double usualHeadHeight(const QRectF& card) {
+    if (card.height() < 3.4) return card.height();
+    return card.height() < 4.4 ? 2.1 : 2.5;
 }
 
 /// The first line of a card, without the room of its power button.
-QRectF headOf(const QRectF& card, bool hasPower) {
-    const double height = card.height() < 3.4 ? card.height() : card.height() < 4.4 ? 2.1 : 2.5;
-    const QRectF head = lineOf(card, 0, height, card.width() < 8 ? 0.45 : kCardMargin);
+QRectF headOf(const QRectF& card, bool hasPower, double height) {
+    const QRectF head = lineOf(card, 0, height, card.width() < 11.5 ? 0.45 : kCardMargin);
     return hasPower ? head.adjusted(0, 0, -2 * kButtonRadius, 0) : head;
 }
 
+double powerRadiusOn(const QRectF& card) { return std::min(kButtonRadius, card.height() / 2 - 0.12); }
+
+/// Under a low first line, the button is beside both lines.
 QPointF powerCenterOf(const QRectF& card, const QRectF& head) {
-    return {card.right() - kButtonRadius - 0.35, head.center().y() + (card.height() < 3.4 ? 0 : 0.1)};
+    const bool isBesideAll = head.height() < 1.8 || head.height() == card.height();
+    return {card.right() - powerRadiusOn(card) - 0.35, isBesideAll ? card.center().y() : head.center().y() + 0.1};
 }
 
 QRectF roomBelow(const QRectF& card, double top) {
@@ -51,7 +47,7 @@ const char* stateIconOf(const ServerView& server) {
 /// The id in the largest size that fits.
 double drawId(Canvas& canvas, const QRectF& head, const QString& id) {
     Type type{TextSize::Large, FontRole::Strong};
-    if (head.height() < 2 || canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
+    if (head.height() < 1.8 || canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
     return canvas.userText(head, id, type);
 }
 
@@ -98,6 +94,12 @@ QString serverSentence(const ViewInput& in, const ServerView& server) {
     return in.cluster.isReal() ? stateWord(server) : serverStateSentence(server, in.cluster.myIds);
 }
 
+QString shortDurationWords(SimTime time) {
+    const auto micros = static_cast<double>(time.us);
+    return time < sec(1) ? QStringLiteral("%1 ms").arg(micros / 1e3, 0, 'g', 3)
+                         : QStringLiteral("%1 s").arg(micros / 1e6, 0, 'g', 4);
+}
+
 QString writeWord(const LogCell& entry) {
     if (!entry.isDescribed) return {};
     if (entry.op == OpCode::CreateSession) return ViewText::tr("new session");
@@ -116,26 +118,43 @@ void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const
 
 // --- Servers and clients ---------------------------------------------------------------------------------------------
 
+void drawPowerButton(Canvas& canvas, const HitTarget& target, QPointF center, double radius, bool isOn,
+                     const QString& name) {
+    canvas.begin(keyOf("power", target.server.value, target.client.value), target,
+                 {center - QPointF(radius, radius), QSizeF(2, 2) * radius});
+    canvas.describe(name);
+    const Tone tone = isOn ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);
+    canvas.circle(center, radius, tone, Edge::Thin);
+    canvas.icon(center, 1.3 * radius, "power", tone.text);
+}
+
+Command powerOffOf(const ServerView& server) {
+    CrashServer crash = powerOff(server.id);
+    crash.dropsAcks = server.state == ServerState::Following || server.state == ServerState::Observing;
+    return crash;
+}
+
 void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
-                    const CardContent& drawContent) {
-    const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.8;
+                    const CardContent& drawContent, double headHeight) {
+    const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.2;
     const QString id = serverWord(server.id, in.cluster.myIds), state = stateWord(server);
     canvas.begin(keyOf("server", server.id.value), {HitKind::Server, server.id}, card);
     if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverSentence(in, server));
     const Edge edge = in.isFocus(server.id) ? Edge::Bold : Edge::Normal;
     canvas.box(card, toneOf(canvas, server), server.known.state == Certainty::Logged ? edge : Edge::Dashed);
     if (in.isFocus(server.id)) canvas.focus();
-    const QRectF head = headOf(card, hasPower);
+    const QRectF head = headOf(card, hasPower, headHeight > 0 ? headHeight : usualHeadHeight(card));
     QRectF rest = head.adjusted(drawId(canvas, head, server.known.hasId ? id : doubtedWord(id)) + 0.4, 0.1, 0, 0);
     const bool isFrozen = server.life == ServerLife::Frozen;
     if ((isFrozen || (isRunning(server) && server.state == ServerState::Leading)) && rest.width() >= 1.2) {
-        canvas.icon({rest.left() + 0.6, head.center().y()}, 1.3, isFrozen ? "freeze" : "crown",
-                    isFrozen ? canvas.frozen().edge : canvas.color(Ink::LeadingText));
+        canvas.icon({rest.left() + 0.6, head.center().y()}, std::min(1.3, head.height() - 0.3),
+                    isFrozen ? "freeze" : "crown", isFrozen ? canvas.frozen().edge : canvas.color(Ink::LeadingText));
         rest.setLeft(rest.left() + 1.6);
     }
     const Type stateType{TextSize::Small, FontRole::Strong};
     double top = head.bottom();
-    if (canvas.widthOf(QStringLiteral("FOLLOWING"), stateType) + 2.2 > head.width() && card.height() >= 3.4) {
+    const bool isNarrow = canvas.widthOf(QStringLiteral("FOLLOWING"), stateType) + 2.2 > head.width();
+    if (isNarrow && card.height() >= 3.4 && headHeight == 0) {
         rest = lineOf(card, top - card.top() - 0.1, 1.1, head.left() - card.left());
         top = rest.bottom() + 0.2;
     }
@@ -145,45 +164,32 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
     if (drawContent) drawContent(roomBelow(card, top));
     if (!hasPower) return;
     const bool isOn = isRunning(server);
-    drawPower(canvas, {HitKind::Power, server.id}, powerCenterOf(card, head), isOn,
-              (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id),
-              isOn ? Command(powerOff(server.id)) : Command(StartServers{{server.id}}));
-}
-
-double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) {
-    const auto count = static_cast<double>(in.cluster.servers.size());
-    const double pitch = std::min(in.options.powerButtons ? 7.0 : 5.2, line.width() / std::max(1.0, count));
-    if (pitch < 3.4) return line.right();
-    QRectF card(line.right() - pitch * count + 0.4, line.top(), pitch - 0.4, line.height());
-    const double left = card.left();
-    for (const ServerView& server : in.cluster.servers) {
-        drawServerCard(canvas, in, server, card);
-        drawCountdownOn(canvas, in, server.id, card, lineOf(card, card.height() + 0.15, roomBelowStrip(canvas), 0.3));
-        card.translate(pitch, 0);
-    }
-    return left;
+    drawPowerButton(canvas, {HitKind::Power, server.id}, powerCenterOf(card, head), powerRadiusOn(card), isOn,
+                    (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id));
+    canvas.onClick(isOn ? powerOffOf(server) : Command(StartServers{{server.id}}));
 }
 
 void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
                     const QString& state, const CardContent& drawContent) {
-    const bool hasPower = in.options.powerButtons && card.width() >= 6 && !isRealClient(client.id);
+    const bool hasPower =
+        in.options.powerButtons && card.width() >= 6 && card.height() >= 1.6 && !isRealClient(client.id);
     const QString id = clientWord(client.id);
     canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Client %1").arg(id), clientStateSentence(client, in.cluster.myIds));
     canvas.box(card, toneOf(canvas, client), in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
-    const QRectF head = headOf(card, hasPower);
+    const QRectF head = headOf(card, hasPower, usualHeadHeight(card));
     const double used = drawId(canvas, head, id);
     canvas.text(head.adjusted(used + 0.5, 0.1, 0, 0), {state, {}}, {TextSize::Small, FontRole::Strong});
     if (drawContent) drawContent(roomBelow(card, head.bottom()));
-    if (hasPower) drawClientPower(canvas, client, powerCenterOf(card, head));
+    if (hasPower) drawClientPower(canvas, client, powerCenterOf(card, head), powerRadiusOn(card));
 }
 
-void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center) {
+void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center, double radius) {
     const bool isOn = client.alive && !client.expired;
-    drawPower(canvas, {.kind = HitKind::Power, .client = client.id}, center, isOn,
-              (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(clientWord(client.id)),
-              isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));
+    drawPowerButton(canvas, {.kind = HitKind::Power, .client = client.id}, center, radius, isOn,
+                    (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(clientWord(client.id)));
+    canvas.onClick(isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));
 }
 
 void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
@@ -194,6 +200,19 @@ void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const Q
     canvas.onClick(std::move(command));
     canvas.box(rect, isMain ? canvas.solid(Ink::Text, Ink::Surface) : canvas.plain(), Edge::Thin, 0.45);
     canvas.text(rect.adjusted(0.2, 0, -0.2, 0), {label}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+double drawMenuButton(Canvas& canvas, const ViewInput& in, const QRectF& line, const char* name, const QString& label) {
+    const Type type{TextSize::Small, FontRole::Strong};
+    const double width = canvas.widthOf(label, type) + 2.3;
+    if (!in.options.powerButtons || in.options.attempt || in.cluster.isReal() || width > line.width()) return 0;
+    const QRectF button = line.adjusted(line.width() - width, 0, 0, 0);
+    canvas.begin(QLatin1String(name), {.kind = HitKind::Menu, .path = name}, button);
+    canvas.describe(label);
+    canvas.box(button, canvas.plain(), Edge::Thin, 0.45);
+    canvas.text(button.adjusted(0.55, 0, 0, 0), {label}, type);
+    canvas.icon({button.right() - 0.95, button.center().y()}, 1, "chevron-down", canvas.color(Ink::Text));
+    return width + 0.5;
 }
 
 // --- Links and messages ----------------------------------------------------------------------------------------------
@@ -234,21 +253,6 @@ void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
                  {.kind = HitKind::Packet, .sequence = packet.sequence, .event = packet.event}, bounds);
     if (canvas.hasWords())
         canvas.describe(packetName(packet, in.cluster.myIds), packetState(packet, in.cluster.now, in.cluster.myIds));
-}
-
-void drawMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& pill, const QLineF& way) {
-    beginMessage(canvas, in, packet, pill);
-    canvas.travels(way.p1(), way.p2());
-    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    const QString brief = packetShortWord(packet, in.cluster.myIds);
-    Tone tone = toneOf(canvas, packet.type);
-    // A pill without room for a word would look like an empty slot, so it becomes a dot.
-    if (canvas.widthOf(brief, type) > pill.width()) {
-        tone.fill = tone.edge.isValid() ? tone.edge : tone.fill;
-        return canvas.circle(pill.center(), std::min({pill.width(), pill.height(), 0.9}) / 2, tone);
-    }
-    canvas.box(pill, tone, Edge::Thin, std::min(pill.width(), pill.height()) / 2);
-    canvas.text(pill, {packetWord(packet, in.cluster.myIds), brief, {}}, type);
 }
 
 bool isPing(const PacketView& packet) {

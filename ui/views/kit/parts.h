@@ -28,29 +28,36 @@ Tone toneOf(const Canvas& canvas, const ClientView& client);
 Tone toneOf(const Canvas& canvas, MessageType type);
 /// For tooltips and screen readers.
 QString serverSentence(const ViewInput& in, const ServerView& server);
+/// "400 ms", "2 s".
+QString shortDurationWords(SimTime time);
 /// "create /a", "new session".
 QString writeWord(const LogCell& entry);
 
 /// A bold title and, if there is room, a remark after it.
 void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark = {});
 
+/// The button of `target`, with the command that the caller adds.
+void drawPowerButton(Canvas& canvas, const HitTarget& target, QPointF center, double radius, bool isOn,
+                     const QString& name);
+/// What the power button of a running server does: whatever it still has in its queues is lost.
+Command powerOffOf(const ServerView& server);
+
 /// Draws the frame of a server with its id, state and power button, and returns the room below them. A card under 11 em
 /// wide puts the state on a second line, if it is at least 3.4 em high. `drawContent` adds to the same thing.
+/// `headHeight` is that of the first line, where the usual one would leave too little room.
 using CardContent = std::function<void(const QRectF& room)>;
 void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
-                    const CardContent& drawContent = {});
-/// Small cards of all servers, from the right end of `line`, for views that are not about servers. Returns the x of
-/// their left end.
-double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
-/// For the countdowns of these servers. A low view has none to spare.
-inline double roomBelowStrip(const Canvas& canvas) { return canvas.size().height() >= 26 ? 1.1 : 0; }
+                    const CardContent& drawContent = {}, double headHeight = 0);
 /// The same for a client: id, `state` after it, and a power button if the card is at least 6 em wide.
 void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
                     const QString& state, const CardContent& drawContent = {});
-void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center);
+void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center, double radius = kButtonRadius);
 /// A button that carries out a command. Pictures for files have no buttons.
 void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
                 Command command, bool isMain = false);
+/// At the right end of `line`, a button that opens the menu `name`. Returns its width.
+double drawMenuButton(Canvas& canvas, const ViewInput& in, const QRectF& line, const char* name, const QString& label);
+
 /// Starts the thing for a link, which is clicked near `path`.
 void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path, const MyIds& ids);
 /// Scissors that cut a link, shown while the pointer is on the link; or, always, the mark of a cut link, which heals
@@ -61,8 +68,6 @@ const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
 
 /// Starts the thing for a message, with its menu and its accessible name.
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
-/// A message as a pill with its name, which comes from one end of `way` and goes to the other.
-void drawMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& pill, const QLineF& way);
 bool isPing(const PacketView& packet);
 
 /// Filled: applied. Tinted: on disk. Dashed: being written.

@@ -24,10 +24,15 @@ QueueCellWords queueCellWords(const Canvas& canvas, const QString& whole, double
     return {whole, {}, canvas.widthOf(whole, kQueueCellName) + 0.9};
 }
 
+void joinQueue(Canvas& canvas, const PacketView& packet, const QueueLane& lane) {
+    canvas.travels(lane.sender, lane.receiver);
+    canvas.queuesIn(packet.from.value * (kMaxServers + 1) + packet.to.value);
+}
+
 void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QueueLane& lane,
                    const QueueCellWords& words, const QRectF& cell) {
     beginMessage(canvas, in, packet, cell);
-    canvas.travels(lane.sender, lane.receiver);
+    joinQueue(canvas, packet, lane);
     if (isFocusedMessage(in, packet)) canvas.focus();
     canvas.box(cell, toneOf(canvas, packet.type), Edge::Thin, lane.isWire ? cell.height() / 2 : 0.35);
     if (words.second.isEmpty()) {
@@ -87,6 +92,7 @@ QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<con
     const QRectF cell = take(std::min(room.width(), canvas.widthOf(more, kQueueCellName) + 0.8));
     canvas.begin(key, {}, cell);
     canvas.describe(more);
+    joinQueue(canvas, *messages.front(), lane);
     canvas.box(cell, canvas.plain(), Edge::Dashed, 0.35);
     canvas.text(cell.adjusted(0.15, 0, -0.15, 0), {more, QStringLiteral("+%1").arg(rest)}, kQueueCellName);
     return room;

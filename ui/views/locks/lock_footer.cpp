@@ -3,6 +3,7 @@
 // handover wakes with and without the herd.
 #include "engine/simulator/lab/lock_cost.h"
 #include "ui/views/locks/lock_picture.h"
+#include "ui/views/locks/locks_view.h"
 #include "ui/words/text/recipe_words.h"
 #include "ui/words/text/stage_words.h"
 
@@ -96,6 +97,13 @@ void drawHandoverBars(Canvas& canvas, const LockPicture& picture, const QRectF& 
     drawHandoverBar(canvas, lineOf(area, 0.2 + 2 * pitch, pitch), true, recipe.naive, herd);
 }
 
+/// The user has started a lock with a herd, or has asked for the comparison. One waiting client is no herd.
+bool isHerdAtIssue(const LockPicture& picture) {
+    return picture.recipe.kind == RecipeKind::Lock && picture.recipe.handover.waiting > 1 &&
+           (picture.in.options.toggled.contains(kHerdToggle) ||
+            std::ranges::any_of(picture.in.cluster.recipes, &RecipeView::naive));
+}
+
 /// The real programs that hold the lock together, unless all of them only read. Nothing else tells of their mistake.
 QStringList rivalHoldersOf(const RecipeView& recipe) {
     QStringList holders;
@@ -133,8 +141,7 @@ void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& ar
     if (const QStringList holders = rivalHoldersOf(recipe); !holders.empty())
         drawRivalHolders(canvas, recipe, holders, area);
     else if (recipe.lastUse.client) drawLockResource(canvas, picture, area);
-    else if (recipe.kind == RecipeKind::Lock && recipe.handover.waiting > 1)  // one client is no herd
-        drawHandoverBars(canvas, picture, area);
+    else if (isHerdAtIssue(picture)) drawHandoverBars(canvas, picture, area);
 }
 
 }  // namespace zab

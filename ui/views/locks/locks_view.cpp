@@ -13,7 +13,7 @@
 namespace zab {
 namespace {
 
-constexpr double kLockLeastPitch = 8.2, kLockRoomyPitch = 13, kLockWidestPitch = 20;
+constexpr double kLockLeastPitch = 8, kLockRoomyPitch = 11, kLockWidestPitch = 20;
 constexpr std::size_t kLockMostColumns = 8;
 
 /// Real programs may do without sequential znodes, and then no number decides.
@@ -57,22 +57,19 @@ double drawRecipeTabs(Canvas& canvas, const ViewInput& in, const RecipeView& sho
     return x - line.left();
 }
 
-/// Returns the room below the heading and the servers.
-QRectF drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, const QRectF& area) {
-    const double stripWidth = 5.1 * static_cast<double>(in.cluster.servers.size());  // with power buttons
-    const bool hasOwnLine = stripWidth > area.width() - 22 && area.height() > 24;
-    const double top = hasOwnLine ? kHeadingHeight + 0.3 + roomBelowStrip(canvas) : 0;
-    QRectF line = lineOf(area, top, kHeadingHeight);
-    const double share =
-        hasOwnLine ? area.width() : std::min(area.width() - 17, std::max(stripWidth, area.width() * 0.43));
-    const double left = drawServerStrip(canvas, in, {area.right() - share, area.top(), share, kHeadingHeight});
-    if (!hasOwnLine) line.setRight(left - 0.8);
+void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, QRectF line) {
+    line.setRight(line.right() -
+                  drawMenuButton(canvas, in, line.adjusted(0, 0, 0, -0.15), kRecipeMenu, ViewText::tr("Recipes")));
     if (recipe && in.cluster.recipes.size() > 1) {
         line.setLeft(line.left() + drawRecipeTabs(canvas, in, *recipe, line));
     } else if (recipe) {
         const QString path = QString::fromStdString(recipe->path);
-        canvas.begin({});
-        line.setLeft(line.left() + canvas.userText(line, path, {TextSize::Large, FontRole::MonoStrong}) + 0.4);
+        const Type type{TextSize::Large, FontRole::MonoStrong};
+        const QRectF title(line.topLeft(),
+                           QSizeF(std::min(line.width(), canvas.widthOf(path.left(80), type) + 0.1), line.height()));
+        canvas.begin(keyOf("recipe tab", recipe->path), {.kind = HitKind::RecipeTitle, .path = recipe->path}, title);
+        if (canvas.hasWords()) canvas.describe(path, recipeSummary(*recipe));
+        line.setLeft(line.left() + canvas.userText(title, path, type) + 0.4);
     }
     canvas.begin({});
     if (recipe && real::hasOnlyReadOnlySources(in.cluster))
@@ -82,7 +79,6 @@ QRectF drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* r
     else if (recipe)
         canvas.text(line.adjusted(0.5, 0.1, 0, 0), {ruleOfRecipe(*recipe), recipeKindWord(*recipe), {}},
                     softType(canvas, TextSize::Body));
-    return area.adjusted(0, top + kHeadingHeight + (hasOwnLine ? 0 : roomBelowStrip(canvas)), 0, 0);
 }
 
 /// Names the upper row, and what has no label of its own.
@@ -112,7 +108,7 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
 }
 
 void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, const QRectF& area) {
-    const double roominess = std::clamp((area.height() + roomBelowStrip(canvas) - 14.5) / 12.5, 0.0, 1.4);
+    const double roominess = std::clamp((area.height() - 14) / 11, 0.0, 1.7);
     const auto height = [roominess](double least, double usual) { return std::lerp(least, usual, roominess); };
     const auto columnsOf = [&area](double pitch) {
         return std::clamp<std::size_t>(static_cast<std::size_t>(area.width() / pitch), 4, kLockMostColumns);
@@ -124,8 +120,7 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
     picture.pitch = std::min(kLockWidestPitch, (area.width() + picture.gap) / count);
     picture.znodes = lineOf(area, height(0.4, 2), height(2.7, 4.4));
     const double cardHeight = in.options.powerButtons ? height(5.6, 8.4) : height(4.4, 6.4);
-    picture.cards =
-        lineOf(area, picture.znodes.bottom() - area.top() + height(3.6, 5.8) - roomBelowStrip(canvas), cardHeight);
+    picture.cards = lineOf(area, picture.znodes.bottom() - area.top() + height(3.3, 4.9), cardHeight);
 
     if (const double above = picture.znodes.top() - area.top(); above >= 1.5)
         drawLockLegend(canvas, picture, lineOf(area, above - 1.45, 1.2));
@@ -145,9 +140,11 @@ QString whyNoLock(const ClusterView& cluster) {
 
 }  // namespace
 
-void drawLocks(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+void drawLocks(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const RecipeView* recipe = shownRecipe(in.cluster, in.options.selected);
-    const QRectF body = drawLocksHeading(canvas, in, recipe, area);
+    drawHeading(canvas, roster.title, ViewText::tr("Locks"));
+    drawLocksHeading(canvas, in, recipe, roster.heading);
+    const QRectF body = roster.body();
     if (recipe) return drawRecipeColumns(canvas, in, *recipe, body);
     canvas.paragraph(lineOf(body, body.height() * 0.35, 6, 2), whyNoLock(in.cluster),
                      softType(canvas, TextSize::Large, Qt::AlignHCenter));

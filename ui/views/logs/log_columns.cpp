@@ -7,7 +7,7 @@
 namespace zab {
 namespace {
 
-constexpr double kWidestLogColumn = 10, kFoldedLogColumn = 3.2;
+constexpr double kWidestLogColumn = 13, kFoldedLogColumn = 3.2;
 
 enum class ColumnRank : std::uint8_t { Ordinary, LastCommitted, EndOfLog, Removed, Newest };
 

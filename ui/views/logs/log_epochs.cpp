@@ -76,7 +76,7 @@ void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogC
     flag.moveLeft(std::max(line.left(), x + 0.07 - flag.width()));
     const Tone tone = canvas.solid(Ink::Text, Ink::Surface);
     canvas.begin(keyOf("commit point"), {}, flag);
-    canvas.box({x - 0.07, lanes.top(), 0.14, flag.center().y() - lanes.top()}, tone, Edge::Thin, 0);
+    canvas.line({{x, flag.center().y()}, {x, lanes.bottom()}}, tone.edge);
     canvas.box(flag, tone, Edge::Thin, 0.35);
     canvas.icon({flag.left() + 1, flag.center().y()}, 1.1, "check", tone.text);
     canvas.text(flag.adjusted(1.9, 0, 0, 0), {words}, type);

@@ -10,7 +10,7 @@ namespace zab {
 /// A named band over the columns of each epoch. `lanes` is the area of the rows.
 void drawEpochBands(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& line,
                     const QRectF& lanes);
-/// A line through `lanes` after the newest committed entry, with its label in `line`.
+/// A line through `lanes` after the newest committed entry, with its label above it in `line`.
 void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& line,
                      const QRectF& lanes);
 /// Splits the zxid that is pointed at or selected, or else the newest, at the right end of `room`. Returns the x of its

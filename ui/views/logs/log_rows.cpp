@@ -60,19 +60,6 @@ void addMessagesTo(std::vector<LogRow>& rows, const ClusterView& cluster) {
     }
 }
 
-void keepMostTellingRows(std::vector<LogRow>& rows, const ViewInput& in, std::size_t most) {
-    const ServerView* leader = leaderOfLogs(in);
-    std::map<Zxid, ServerId> firstToEndAt;
-    if (leader) firstToEndAt[LogRow{leader}.end()] = leader->id;
-    for (const LogRow& row : rows) firstToEndAt.try_emplace(row.end(), row.server->id);
-    std::ranges::stable_sort(rows, std::greater(), [&](const LogRow& row) {
-        return std::tuple(row.server == leader, row.recovery.mode != SyncMode::None,
-                          firstToEndAt.at(row.end()) == row.server->id, !row.server->serving);
-    });
-    rows.resize(most);
-    std::ranges::sort(rows, {}, [](const LogRow& row) { return row.server->id; });
-}
-
 }  // namespace
 
 Zxid LogRow::end() const {
@@ -122,7 +109,7 @@ bool isAboutSnapshot(const Event& e) {
     return e.kind == EventKind::SnapshotLoaded || e.rule == RuleId::CuredLogBeginsAnew;
 }
 
-std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most) {
+std::vector<LogRow> logRowsOf(const ViewInput& in) {
     std::vector<LogRow> rows;
     rows.reserve(in.cluster.servers.size());
     for (const ServerView& server : in.cluster.servers) rows.push_back({&server});
@@ -138,7 +125,6 @@ std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most) {
         if (const auto found = recoveries.find(server.id); found != recoveries.end()) row.recovery = found->second;
         else if (server.planned != SyncMode::Diff || copies) row.recovery = {server.planned, server.plannedBy};
     }
-    if (rows.size() > most) keepMostTellingRows(rows, in, most);
     return rows;
 }
 

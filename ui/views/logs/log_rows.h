@@ -42,7 +42,7 @@ const ServerView* leaderOfLogs(const ViewInput& in);
 /// The entry that the step is about, in the log of the event's actor.
 std::optional<Zxid> focusedEntryOf(const ViewInput& in);
 bool isAboutSnapshot(const Event& e);
-/// By id. Of more than `most` servers, those are left out whose logs say nothing new.
-std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most);
+/// By id.
+std::vector<LogRow> logRowsOf(const ViewInput& in);
 
 }  // namespace zab

@@ -2,10 +2,10 @@
 // The Logs view.
 #pragma once
 
-#include "ui/views/kit/parts.h"
+#include "ui/views/roster/roster.h"
 
 namespace zab {
 
-void drawLogs(Canvas& canvas, const ViewInput& in, const QRectF& area);
+void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
 }  // namespace zab

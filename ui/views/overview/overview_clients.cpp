@@ -2,11 +2,9 @@
 #include "ui/views/overview/overview_clients.h"
 
 #include "engine/zookeeper/wire/codes.h"
-#include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/client_words.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
-#include "ui/views/kit/znode_facts.h"
-#include "ui/words/text/recipe_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab::overview {
@@ -15,83 +13,6 @@ namespace {
 constexpr std::size_t kMostClientCards = 8, kMostClientsAtServer = 3;
 constexpr std::array kClientCards{QSizeF(14.6, 5.8), QSizeF(10.8, 5.8)};
 constexpr QSizeF kClientChip{6.2, 2.1};
-
-struct LastCall {
-    QString call, outcome;
-    bool hasFailed = false, isOpen = false;
-};
-
-QString callWords(std::string_view op, const std::string& path) {
-    return (QString::fromUtf8(op) + QLatin1Char(' ') + shortPathWord(path)).trimmed();
-}
-
-LastCall standingInRecipe(const RecipeView& recipe, const RecipePartView& part) {
-    const QString path = QString::fromStdString(recipe.path);
-    const bool isLock = isChain(recipe.kind) && recipe.kind != RecipeKind::Election;
-    if (isLock && part.state == RecipeState::Holding) {
-        const bool isGone = !isRealClient(part.client) && !findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
-        if (isGone || isOutdated(recipe, part)) return {path, RecipeText::tr("stale holder"), true};
-        return {znodeLabel(part.znode), ViewText::tr("holds %1").arg(path)};
-    }
-    if (isLock && part.state == RecipeState::Waiting)
-        return {znodeLabel(part.znode), ViewText::tr("waits for %1").arg(path)};
-    return {path, recipePartWord(recipe, part)};
-}
-
-/// The calls that a recipe makes say less than where they have brought the client.
-std::optional<LastCall> recipeWordsOf(const ViewInput& in, const ClientView& client) {
-    const auto isOwnCall = [](const ClientCallView& call) { return call.xid > 0; };
-    const auto open = std::ranges::find_if(client.pending, isOwnCall);
-    const std::string& path = open != client.pending.end() ? open->path : client.answer.path;
-    for (const RecipeView& recipe : in.cluster.recipes) {
-        const RecipePartView* part = findBy(recipe.parts, client.id, &RecipePartView::client);
-        if (!part || part->state == RecipeState::Done) continue;
-        const bool isBusyElsewhere =
-            !path.empty() && !path.starts_with(recipe.path) && (open != client.pending.end() || in.isFocus(client.id));
-        if (!isBusyElsewhere) return standingInRecipe(recipe, *part);
-    }
-    return std::nullopt;
-}
-
-/// Empty for an idle client: it waits for nothing, and at most an older write of it has succeeded.
-LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
-    if (!client.alive) return {};
-    if (const std::optional<LastCall> standing = recipeWordsOf(in, client)) return *standing;
-    if (client.loading) return {ViewText::tr("keeps writing"), ViewText::tr("replies: %1").arg(client.done)};
-    for (const auto* calls : {&client.pending, &client.outgoing})
-        for (const ClientCallView& call : *calls)
-            if (call.xid > 0) return {callWords(call.op, call.path), ViewText::tr("no reply yet"), false, true};
-    const AnswerView& answer = client.answer.op != OpCode::None ? client.answer : client.read;
-    if (answer.op == OpCode::None) return {};
-    const QString call = callWords(opName(answer.op), answer.path);
-    const QString value = QString::fromStdString(answer.value) + (answer.isCut ? QStringLiteral("…") : QString());
-    if (answer.error == ErrorCode::Ok && answer.op == OpCode::GetData)
-        return {call, ViewText::tr("read “%1”").arg(value)};
-    if (answer.error == ErrorCode::Ok && isGetChildren(answer.op)) return {call, QStringLiteral("[%1]").arg(value)};
-    const bool isFeatured = in.isFocus(client.id) || in.options.selected.client == client.id;
-    if (answer.error == ErrorCode::Ok && client.lastZxid < in.cluster.committed && !isFeatured) return {};
-    return {call, QString::fromStdString(std::string(errorName(answer.error))), answer.error != ErrorCode::Ok};
-}
-
-bool wasJustRefused(const ViewInput& in, const ClientView& client) {
-    const ServerView* server = in.server(client.server);
-    if (!server || !in.trace.has(server->lastDecision)) return false;
-    const Event& decision = in.trace.at(server->lastDecision);
-    return decision.rule == RuleId::ClientAheadRefused && decision.peer == ActorId(client.id);
-}
-
-/// Empty while all is well.
-QString troubleOf(const ViewInput& in, const ClientView& client) {
-    if (!client.alive) return StageText::tr("DOWN");
-    if (client.frozen) return StageText::tr("FROZEN");
-    if (client.expired) return ViewText::tr("expired");
-    if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
-    const LinkView* link = linkBetween(in.cluster, client.at, client.server);
-    if (client.connected) return link && link->cutAB && link->cutBA ? ViewText::tr("cut off") : QString();
-    if (!client.server) return ViewText::tr("no server");
-    return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
-        .arg(serverWord(client.server, in.cluster.myIds));
-}
 
 void drawSeenZxid(Canvas& canvas, const ClientView& client, const QRectF& line, Qt::Alignment align) {
     const QString zxid = zxidWord(client.lastZxid);
@@ -141,7 +62,8 @@ double idleClientWidth(const Canvas& canvas, const ClientView& client, const QSt
 QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client, ServerId home, const QRectF& place,
                   const QRectF& server) {
     const bool isFull = place.height() > kClientChip.height() + 1;
-    const LastCall last = isFull ? lastCallOf(in, client) : LastCall();
+    LastCall last = isFull ? lastCallOf(in, client) : LastCall();
+    if (last.isOld && !in.isFocus(client.id) && in.options.selected.client != client.id) last = {};
     const Countdown* countdown = shownCountdown(in, client.id);
     const QString trouble = troubleOf(in, client);
     const QString state = trouble.isEmpty() && last.isOpen && countdown ? ViewText::tr("waiting") : trouble;

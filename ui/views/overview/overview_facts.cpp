@@ -28,13 +28,6 @@ std::map<ClientId, ServerId> lastServersOfClients(const ViewInput& in) {
 
 }  // namespace
 
-bool voterListsDiffer(const ClusterView& cluster) {
-    const auto first = std::ranges::find_if(cluster.servers, &ServerView::member);
-    return std::any_of(first, cluster.servers.end(), [first](const ServerView& server) {
-        return server.member && voterListOf(server) != voterListOf(*first);
-    });
-}
-
 std::map<ServerId, std::vector<const ClientView*>> clientsByServer(const ViewInput& in,
                                                                    const std::vector<ServerIds>& sides) {
     std::map<ServerId, const ServerIds*> sideOf;
@@ -43,6 +36,7 @@ std::map<ServerId, std::vector<const ClientView*>> clientsByServer(const ViewInp
     const std::map<ClientId, ServerId> lastServers = lastServersOfClients(in);
     std::map<ServerId, std::vector<const ClientView*>> clients;
     for (const ClientView& client : in.cluster.clients) {
+        if (client.closes && !client.alive) continue;
         const bool stays = !isAtItsServer(in, client) && lastServers.contains(client.id);
         ServerId home = stays ? lastServers.at(client.id) : client.server;
         if (client.at && sideOf[home] != sideOf[client.at]) home = client.at;

@@ -5,10 +5,9 @@
 
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/network_sides.h"
+#include "ui/views/kit/server_conditions.h"
 
 namespace zab::overview {
-
-bool voterListsDiffer(const ClusterView& cluster);
 
 /// Every client, under the server that it uses or used last. A partition keeps it at the server on its own side.
 std::map<ServerId, std::vector<const ClientView*>> clientsByServer(const ViewInput& in,

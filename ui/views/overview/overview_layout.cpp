@@ -3,7 +3,7 @@
 
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/parts.h"
-#include "ui/views/kit/ring.h"
+#include "ui/views/overview/ring.h"
 
 #include <cmath>
 

@@ -3,7 +3,7 @@
 
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/ping_pulse.h"
-#include "ui/views/kit/ring.h"
+#include "ui/views/overview/ring.h"
 #include "ui/words/text/stage_words.h"
 
 #include <cmath>

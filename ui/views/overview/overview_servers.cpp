@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_servers.h"
 
-#include "engine/real_ensemble/observed/live_roles.h"
+#include "ui/views/kit/candidates.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/znode_facts.h"
@@ -15,73 +15,8 @@ namespace {
 
 constexpr double kBadgeHeight = 1.4, kZxidLine = 1.4;
 
-struct Badge {
-    QString text;
-    Ink ink = Ink::Down;
-    QString shortText = {};
-};
-
-Badge listBadge(const ServerView& server, const MyIds& ids) {
-    QStringList names;
-    for (const ServerId voter : voterListOf(server)) names << serverWord(voter, ids);
-    return {ViewText::tr("list: %1").arg(names.join(QLatin1Char(' '))), Ink::Looking,
-            ViewText::tr("%1 in list").arg(names.size())};
-}
-
-int writesBehind(const ClusterView& cluster, const ServerView& server) {
-    if (cluster.committed.epoch() != server.lastProcessed.epoch()) return 0;
-    return static_cast<int>(std::min<std::int64_t>(INT32_MAX, cluster.committed.value - server.lastProcessed.value));
-}
-
-/// The port if all servers are on one machine, and otherwise the first part of the name.
-QString shortHostWord(const ClusterView& cluster, const QString& host) {
-    const QString name = host.section(':', 0, -2);
-    const auto isThere = [&name](const ServerView& one) {
-        return one.known.host.empty() || QString::fromStdString(one.known.host).section(':', 0, -2) == name;
-    };
-    if (name.isEmpty() || std::ranges::all_of(cluster.servers, isThere)) return host.mid(name.size());
-    return name.front().isLetter() ? name.section('.', 0, 0) : name;
-}
-
-/// The most telling first.
-std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool listsDiffer) {
-    std::vector<Badge> badges;
-    const auto add = [&badges](const QString& text, Ink ink, const QString& shortText = {}) {
-        if (!text.isEmpty() && std::ranges::count(badges, text, &Badge::text) == 0)
-            badges.push_back({text, ink, shortText});
-    };
-    if (real::servesReadOnly(in.cluster, server)) add(ViewText::tr("read-only"), Ink::Down);
-    const bool onlyLeads = real::leadsWithoutClients(in.cluster, server);
-    if (onlyLeads) add(ViewText::tr("serves no clients"), Ink::LineStrong);
-    const bool isAsked = in.cluster.source == ViewSource::Live && server.serving;
-    if (const int behind = isAsked ? writesBehind(in.cluster, server) : 0; behind > 0)
-        add(ViewText::tr("%n writes behind", nullptr, behind), Ink::Looking);
-    const QString host = QString::fromStdString(server.known.host);
-    add(host, Ink::LineStrong, shortHostWord(in.cluster, host));
-    if (isAsked) add(ViewText::tr("%n connections", nullptr, server.sessions), Ink::LineStrong);
-    if (!isRunning(server)) add(refusalWord(server.refusal), Ink::Down);
-    if (server.life == ServerLife::Frozen && !in.cluster.isReal())
-        add(ViewText::tr("frozen while %1").arg(QLatin1String(stateName(server.state).data())), Ink::LineStrong,
-            StageText::tr("frozen"));
-    if (server.dataDirFull || server.dataLogDirFull) add(StageText::tr("disk full"), Ink::Down);
-    if (!server.member) add(ViewText::tr("not in the list"), Ink::LineStrong);
-    else if (listsDiffer) badges.push_back(listBadge(server, in.cluster.myIds));
-    add(obstacleWord(in.cluster, server), Ink::Down);
-    if (server.slowDisk.us > 0)
-        add(ViewText::tr("slow disk: %1").arg(durationWord(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"));
-    if (server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving && !onlyLeads)
-        add(server.resigning ? ViewText::tr("stepping down") : ViewText::tr("not serving yet"), Ink::Looking);
-    if (server.pipeline.prepare.size + server.pipeline.final.size + server.pipeline.throttled > 0)
-        for (const QString& queue : queueWords(server)) add(queue, Ink::Looking);
-    if (server.observer && (server.life != ServerLife::Up || server.state != ServerState::Observing))
-        add(StageText::tr("observer"), Ink::Observing);
-    if (server.group != 0) add(ViewText::tr("group %1").arg(server.group), Ink::LineStrong);
-    if (server.weight != 1) add(ViewText::tr("weight %1").arg(server.weight), Ink::LineStrong);
-    return badges;
-}
-
 /// They hang below the card, so that it keeps its size when a condition comes or goes. The tooltip has all of them.
-void drawBadges(Canvas& canvas, const std::vector<Badge>& badges, const QRectF& card, FreeRoom& room) {
+void drawBadges(Canvas& canvas, const std::vector<ServerCondition>& badges, const QRectF& card, FreeRoom& room) {
     if (badges.empty()) return;
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     const QRectF line = lineOf(card, card.height() + kBadgeRoom - kBadgeHeight, kBadgeHeight);
@@ -96,7 +31,7 @@ void drawBadges(Canvas& canvas, const std::vector<Badge>& badges, const QRectF& 
         return true;
     };
     int omitted = 0;
-    for (const Badge& badge : badges)
+    for (const ServerCondition& badge : badges)
         if (!draw(badge.text, badge.ink) && !draw(badge.shortText, badge.ink)) ++omitted;
     if (omitted == 0) return;
     const QColor ink = canvas.color(Ink::TextSoft);
@@ -104,7 +39,19 @@ void drawBadges(Canvas& canvas, const std::vector<Badge>& badges, const QRectF& 
     else if (!draw(QStringLiteral("!"), badges.front().ink)) canvas.circle(card.bottomRight(), 0.25, {ink, ink, ink});
 }
 
-void drawLastZxid(Canvas& canvas, const ServerView& server, const QRectF& line) {
+/// At the right end of `line`. Returns the width that it takes.
+double drawOwnVote(Canvas& canvas, const ServerView& server, QRectF line, const MyIds& ids) {
+    const bool isVoting = isRunning(server) && server.state == ServerState::Looking && server.known.hasVote;
+    const double pill = candidateWidth(canvas, server.vote.leader, ids);
+    if (!isVoting || !server.vote.leader || line.width() < pill + 4) return 0;
+    drawCandidate(canvas, line.adjusted(line.width() - pill, 0, 0, 0), server.vote.leader, ids);
+    return pill + 0.6 +
+           canvas.text(line.adjusted(4.2, 0, -pill - 0.3, 0), {ViewText::tr("votes for"), ViewText::tr("vote"), {}},
+                       softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+void drawLastZxid(Canvas& canvas, const ServerView& server, QRectF line, const MyIds& ids) {
+    line.setRight(line.right() - drawOwnVote(canvas, server, line, ids));
     const QString zxid = zxidWord(newestWriteOf(server));
     const bool hasWrites = newestWriteOf(server) != Zxid();
     QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
@@ -179,9 +126,9 @@ void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, co
 }
 
 void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& server,
-                        const std::vector<Badge>& badges) {
+                        const std::vector<ServerCondition>& badges) {
     QStringList lines{serverSentence(in, server)};
-    for (const Badge& badge : badges) lines << badge.text;
+    for (const ServerCondition& badge : badges) lines << badge.text;
     if (const Countdown* countdown = shownCountdown(in, server.id))
         lines << countdownText(*countdown, in.cluster.now, in.cluster.myIds);
     if (in.options.reasons.contains(server.id.value)) lines << in.options.reasons.at(server.id.value);
@@ -197,9 +144,10 @@ void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRo
         const QRectF card = floor.cards.at(server.id);
         QRectF row, countdown;
         drawServerCard(canvas, in, server, card, [&](const QRectF& inside) {
-            const std::vector<Badge> badges = badgesOf(in, server, listsDiffer);
+            const std::vector<ServerCondition> badges = conditionsOf(in, server, listsDiffer);
             if (canvas.hasWords()) describeConditions(canvas, in, server, badges);
-            if (inside.height() >= kZxidLine) drawLastZxid(canvas, server, lineOf(inside, -0.1, kZxidLine));
+            if (inside.height() >= kZxidLine)
+                drawLastZxid(canvas, server, lineOf(inside, -0.1, kZxidLine), in.cluster.myIds);
             const double top = kZxidLine + kValuePitch * static_cast<double>(floor.valueRows);
             if (inside.height() - top > kCountdownHeight - 0.2)
                 countdown = lineOf(inside, top - 0.05, kCountdownHeight);

@@ -28,7 +28,9 @@ QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
 
 /// Like the next one, this returns the rest of the title's line.
 QRectF drawHeadline(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
-    const QString title = leadersTitle(in.cluster), remark = quorumRemark(in, side.servers);
+    // The caption and the crown tell who leads a simulated ensemble. Of a real one, that is the news.
+    const QString title = in.cluster.isReal() ? leadersTitle(in.cluster) : ViewText::tr("Overview");
+    const QString remark = quorumRemark(in, side.servers);
     QRectF rest = side.title;
     canvas.begin({});
     rest.setLeft(rest.left() + canvas.text(rest, {title}, {TextSize::Large, FontRole::Strong}) + 0.8);

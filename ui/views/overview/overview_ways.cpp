@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_ways.h"
 
-#include "ui/views/kit/ring.h"
+#include "ui/views/overview/ring.h"
 
 #include <cmath>
 

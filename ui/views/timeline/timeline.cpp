@@ -78,11 +78,11 @@ void Timeline::beginWithMoments() {
     const auto& moments = m_trace.moments();
     for (std::size_t i = 0; i < moments.end() && moments[i].id < m_trace.firstKept(); ++i) take(moments[i]);
     for (int lane = 0; lane < lanes(); ++lane) {
-        LaneBand band = lastBand(actorOf(lane));
+        LaneBand band = m_bands.lastBand(actorOf(lane));
         if (band.state == LaneBand::State::Down) continue;
         band.state = LaneBand::State::Unknown;
         band.from = keptFrom();
-        m_bands[actorOf(lane)].push_back(band);
+        m_bands.change(actorOf(lane)).push_back(band);
     }
 }
 
@@ -90,7 +90,7 @@ void Timeline::beginWithMoments() {
 void Timeline::learnFrom(const ClusterView& view) {
     if (m_trace.firstKept() == 0) return;
     const auto learn = [&](ActorId actor, LaneBand::State state, ServerId server) {
-        std::vector<LaneBand>& all = m_bands[actor];
+        std::vector<LaneBand>& all = m_bands.change(actor);
         auto band = std::partition_point(all.begin(), all.end(),
                                          [&](const LaneBand& b) { return b.from.events <= view.events; });
         while (band != all.begin() && (--band)->state == LaneBand::State::Unknown &&
@@ -107,9 +107,7 @@ void Timeline::learnFrom(const ClusterView& view) {
 void Timeline::take(const Event& e) {
     if (!isNoise(e)) m_compressed.note(e.time);
     expectClients(std::max(e.actor.client().value, e.peer.client().value));
-    if (m_trace.observedSince()) takeObservedState(e);
-    else takeState(e);
-    if (e.kind == EventKind::LinkCut || e.kind == EventKind::LinkHealed) takeCut(e);
+    m_bands.take(e, m_trace, m_servers);
     takeMark(e);
 }
 
@@ -139,122 +137,9 @@ void Timeline::takeStroke(const Event& e) {
     }
 }
 
-void Timeline::takeState(const Event& e) {
-    using K = EventKind;
-    using S = LaneBand::State;
-    const auto become = [&](S state) {
-        setBand(e.actor,
-                {{}, state, state == S::Connected ? e.peer.server() : ServerId(), false, lastBand(e.actor).cutOff},
-                RunSpot::after(e));
-    };
-    const auto turn = [&](bool LaneBand::*flag, bool on) {
-        LaneBand band = lastBand(e.actor);
-        band.*flag = on;
-        setBand(e.actor, band, RunSpot::after(e));
-    };
-    switch (e.kind) {
-        case K::ServerStarted: return become(m_trace.has(e.id) ? S::Looking : S::Unknown);
-        case K::StateChanged: return become(static_cast<S>(fields::State{e}.state()));
-        case K::ServerCrashed:
-        case K::ServerExited:
-        case K::ServerRefused: return become(S::Down);
-        case K::ClientConnected: return become(S::Connected);
-        case K::ClientConnecting:
-        case K::ClientDisconnected:
-        case K::ClientRefused: return become(S::Unconnected);
-        case K::ClientReply:  // a real client has no Disconnect behind it
-            if (fields::Call{e}.op() == OpCode::CloseSession && isRealClient(e.actor.client())) become(S::Unconnected);
-            return;
-        case K::PacketSent:  // all that tells of a client that closes or crashes
-            if (e.message == MessageType::Disconnect && e.actor.isClient() &&
-                ActorId(lastBand(e.actor).server) == e.peer)
-                become(S::Unconnected);
-            return;
-        case K::ClientSessionExpired: return become(S::Expired);
-        case K::ServerFrozen:
-        case K::ClientFrozen: return turn(&LaneBand::frozen, true);
-        case K::ServerThawed:
-        case K::ClientThawed: return turn(&LaneBand::frozen, false);
-        case K::ClientCut:
-        case K::ClientHealed: return turn(&LaneBand::cutOff, e.kind == K::ClientCut);
-        default: return;
-    }
-}
-
-void Timeline::takeObservedState(const Event& e) {
-    using S = LaneBand::State;
-    if (!e.actor.isServer()) return;
-    LaneBand band = lastBand(e.actor);
-    const auto become = [&](S state) {
-        band.certainty = real::certaintyOf(e, m_trace);
-        band.state = band.certainty == Certainty::Unknown ? S::Unknown : state;
-        band.frozen = false;
-    };
-    switch (e.kind) {
-        case EventKind::ServerStarted:
-        case EventKind::PhaseChanged: become(S::NotServing); break;
-        case EventKind::StateChanged:
-            become(static_cast<S>(fields::State{e}.state()));
-            band.isPreparing = band.state != S::Looking;
-            break;
-        case EventKind::LeaderEstablished:
-        case EventKind::ServerServing: band.isPreparing = false; break;
-        case EventKind::ServerCrashed: become(S::Down); break;
-        case EventKind::ServerFrozen:
-        case EventKind::ServerThawed:
-            become(band.state);
-            band.frozen = e.kind == EventKind::ServerFrozen;
-            break;
-        case EventKind::FsyncStarted:
-        case EventKind::FsyncDone: band.waitsForDisk = e.kind == EventKind::FsyncStarted; break;
-        default: return;
-    }
-    band.isPreparing = band.isPreparing && band.state < S::Down;
-    if (bands(e.actor).empty() && band.state == S::Down && e.kind != EventKind::ServerCrashed) {
-        band.state = S::Unknown;
-        band.certainty = Certainty::Unknown;
-    }
-    setBand(e.actor, band, RunSpot::after(e));
-}
-
-void Timeline::takeCut(const Event& e) {
-    for (const auto& [one, other] : {std::pair(e.actor, e.peer), std::pair(e.peer, e.actor)}) {
-        if (!other.isServer()) continue;
-        LaneBand band = lastBand(one);
-        if (one.isServer()) {
-            if (e.kind == EventKind::LinkCut) m_cuts[one].insert(other);
-            else m_cuts[one].erase(other);
-            band.cutOff = 2 * std::ssize(m_cuts[one]) >= m_servers;
-        } else if (e.kind == EventKind::LinkHealed) {
-            band.cutOff = false;
-        }
-        setBand(one, band, RunSpot::after(e));
-    }
-}
-
 void Timeline::takeMark(const Event& e) {
     if (!hasTrait(e.kind, trait::OnLane) && !hasTrait(e.kind, trait::OnRuler)) return;
     m_marks.push_back({e, (m_marks.empty() ? 0 : m_marks.back().beat) + (isLessonText(e.kind) ? 1 : 0)});
-}
-
-LaneBand Timeline::lastBand(ActorId actor) const {
-    const std::span<const LaneBand> all = bands(actor);
-    return all.empty()
-               ? LaneBand{{}, actor.isServer() ? LaneBand::State::Down : LaneBand::State::Unconnected, {}, false, false}
-               : all.back();
-}
-
-void Timeline::setBand(ActorId actor, LaneBand band, RunSpot from) {
-    std::vector<LaneBand>& all = m_bands[actor];
-    if (!all.empty()) band.from = all.back().from;
-    if (!all.empty() && band == all.back()) return;
-    band.from = from;
-    all.push_back(band);
-}
-
-std::span<const LaneBand> Timeline::bands(ActorId actor) const {
-    const auto found = m_bands.find(actor);
-    return found == m_bands.end() ? std::span<const LaneBand>() : std::span<const LaneBand>(found->second);
 }
 
 RunSpot Timeline::keptFrom() const {
@@ -278,7 +163,8 @@ EventId Timeline::neighbour(EventId event, bool forward, TrafficSet shown) const
         if (best == kNoEvent || (id < best) == forward) best = id;
     };
     look(m_marks, [](const Mark& m) { return m.event.id; });
-    for (const auto& lane : m_bands) look(lane.second, [](const LaneBand& b) { return b.from.events - 1; });
+    for (int lane = 0; lane < lanes(); ++lane)
+        look(bands(actorOf(lane)), [](const LaneBand& b) { return b.from.events - 1; });
     for (std::size_t kind = 0; kind < kTrafficKinds; ++kind)
         if (shown[kind]) look(m_strokes[kind].all(), [](const Stroke& s) { return s.begin; });
     return best;

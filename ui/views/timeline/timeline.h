@@ -6,49 +6,13 @@
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
 #include "ui/views/timeline/compressed_time.h"
+#include "ui/views/timeline/lane_bands.h"
 #include "ui/views/timeline/timeline_strokes.h"
-
-#include <map>
-#include <set>
 
 namespace zab {
 
 /// What a place on the axis counts: microseconds, events, or microseconds without the silences.
 enum class AxisMeasure : std::uint8_t { Time, Events, Compressed };
-
-/// A moment of a run: so many events have happened, and it is that late.
-struct RunSpot {
-    EventId events = 0;
-    SimTime time;
-    bool operator==(const RunSpot&) const = default;
-    static RunSpot after(const Event& e) { return {e.id + 1, e.time}; }
-};
-
-/// What a server or a client is, until its next band begins.
-struct LaneBand {
-    /// The first four as ServerState. Unknown: the events that would tell have left memory.
-    enum class State : std::uint8_t {
-        Looking,
-        Following,
-        Leading,
-        Observing,
-        Down,
-        Connected,
-        Unconnected,
-        Expired,
-        NotServing,  ///< a real server that runs and has not told its role
-        Unknown
-    };
-    RunSpot from;
-    State state = State::Down;
-    ServerId server;  ///< Connected: to which
-    bool frozen = false;
-    bool cutOff = false;        ///< a server from at least half of all servers, a client from all
-    bool waitsForDisk = false;  ///< a real server, during a slow fsync
-    bool isPreparing = false;   ///< a real server that has a role and does not serve yet
-    Certainty certainty = Certainty::Logged;
-    bool operator==(const LaneBand&) const = default;
-};
 
 class Timeline {
 public:
@@ -90,7 +54,7 @@ public:
     }
     int laneOf(ActorId actor) const { return laneOfRank(laneRank(actor)); }
     /// Oldest first; none before the first thing that happens to it.
-    std::span<const LaneBand> bands(ActorId actor) const;
+    std::span<const LaneBand> bands(ActorId actor) const { return m_bands.of(actor); }
     const std::vector<Mark>& marks() const { return m_marks; }
     const Strokes& strokes(std::size_t traffic) const { return m_strokes[traffic]; }
     /// The stroke that the event begins or ends, or nullptr.
@@ -111,13 +75,8 @@ private:
     void beginWithMoments();
     void take(const Event& e);
     void takeStroke(const Event& e);
-    void takeState(const Event& e);
-    void takeObservedState(const Event& e);
-    void takeCut(const Event& e);
     void takeMark(const Event& e);
     void learnFrom(const ClusterView& view);
-    LaneBand lastBand(ActorId actor) const;
-    void setBand(ActorId actor, LaneBand band, RunSpot from);
 
     Trace m_trace;
     RunSpot m_end;
@@ -125,8 +84,7 @@ private:
     RunSpot m_told;          ///< ... up to here
     int m_servers = 0, m_clients = 0, m_real = 0;
     std::array<Strokes, kTrafficKinds> m_strokes;
-    std::map<ActorId, std::vector<LaneBand>> m_bands;
-    std::map<ActorId, std::set<ActorId>> m_cuts;
+    LaneBands m_bands;
     std::vector<Mark> m_marks;
     CompressedTime m_compressed;
     SimTime m_lastHeard;  ///< the newest of those events that ends a silence

@@ -27,28 +27,27 @@ bool isTrouble(const LaneBand& band) {
 }
 
 struct BandLook {
-    Ink fill, ink;
+    Ink ink;
     QString word;
 };
 
 BandLook bandLook(const LaneBand& band, const MyIds& ids) {
     using S = LaneBand::State;
-    if (band.frozen) return {Ink::Track, Ink::Text, TimelinePen::tr("frozen")};
+    if (band.frozen) return {Ink::Text, TimelinePen::tr("frozen")};
     switch (band.state) {
-        case S::Looking: return {Ink::Looking, Ink::Text, QStringLiteral("LOOKING")};
-        case S::Following: return {Ink::Following, Ink::Text, QStringLiteral("FOLLOWING")};
-        case S::Leading: return {Ink::Leading, Ink::Text, QStringLiteral("LEADING")};
-        case S::Observing: return {Ink::Observing, Ink::Text, QStringLiteral("OBSERVING")};
-        case S::Down: return {Ink::DownSurface, Ink::DownText, TimelinePen::tr("DOWN")};
-        case S::Connected:
-            return {Ink::Client, Ink::OnClient, TimelinePen::tr("connected to %1").arg(actorText(band.server, ids))};
-        case S::Unconnected: return {Ink::Raised, Ink::TextSoft, TimelinePen::tr("no connection")};
-        case S::Expired: return {Ink::DownSurface, Ink::DownText, TimelinePen::tr("session expired")};
-        case S::NotServing: return {Ink::Raised, Ink::TextSoft, TimelinePen::tr("not serving")};
+        case S::Looking: return {Ink::Text, QStringLiteral("LOOKING")};
+        case S::Following: return {Ink::Text, QStringLiteral("FOLLOWING")};
+        case S::Leading: return {Ink::Text, QStringLiteral("LEADING")};
+        case S::Observing: return {Ink::Text, QStringLiteral("OBSERVING")};
+        case S::Down: return {Ink::DownText, TimelinePen::tr("DOWN")};
+        case S::Connected: return {Ink::OnClient, TimelinePen::tr("connected to %1").arg(actorText(band.server, ids))};
+        case S::Unconnected: return {Ink::TextSoft, TimelinePen::tr("no connection")};
+        case S::Expired: return {Ink::DownText, TimelinePen::tr("session expired")};
+        case S::NotServing: return {Ink::TextSoft, TimelinePen::tr("not serving")};
         case S::Unknown: break;
     }
-    if (band.certainty == Certainty::Unknown) return {Ink::Surface, Ink::TextSoft, TimelinePen::tr("unknown")};
-    return {Ink::Track, Ink::Text, TimelinePen::tr("state not in memory")};
+    if (band.certainty == Certainty::Unknown) return {Ink::TextSoft, TimelinePen::tr("unknown")};
+    return {Ink::Text, TimelinePen::tr("state not in memory")};
 }
 
 /// What of the line lies in the area. Close in, its ends are millions of pixels away.
@@ -159,15 +158,15 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     const bool pale = !band.frozen && band.state < LaneBand::State::Down;
     m_b.rect(g, box, 0, m_b.ink(Ink::Surface));
     const int alpha = band.isPreparing ? 20 : band.state == LaneBand::State::Leading ? 120 : 64;
-    const QColor fill = faint(look.fill, pale ? alpha : 255);
+    const QColor fill = faint(bandInk(band), pale ? alpha : 255);
     m_b.rect(g, box, 0, fill);
-    if (pale) m_b.rect(g, {left, box.top(), std::min(4.0, box.width()), box.height()}, 0, m_b.ink(look.fill));
+    if (pale) m_b.rect(g, {left, box.top(), std::min(4.0, box.width()), box.height()}, 0, m_b.ink(bandInk(band)));
     if (band.certainty != Certainty::Logged)
         m_b.line(g, QPolygonF(box.adjusted(0.5, 0.5, -0.5, -0.5)), m_b.ink(isInferred ? Ink::Text : Ink::Line), 1,
                  {4, 3});
-    else if (look.fill == Ink::DownSurface || look.fill == Ink::Raised)
+    else if (bandInk(band) == Ink::DownSurface || bandInk(band) == Ink::Raised)
         m_b.rect(g, box.adjusted(0.5, 0.5, -0.5, -0.5), 0, {},
-                 m_b.ink(look.fill == Ink::Raised ? Ink::LineStrong : Ink::Down));
+                 m_b.ink(bandInk(band) == Ink::Raised ? Ink::LineStrong : Ink::Down));
     if (band.cutOff || band.waitsForDisk)
         for (const double y : {box.top() - 1.5, box.bottom() + 1.5})
             m_b.line(g, {{left, y}, {right, y}}, m_b.ink(Ink::Down), band.cutOff ? 1 : 2,
@@ -182,7 +181,7 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     for (const QColor& ground : {m_b.ink(Ink::Surface), fill})
         m_b.rect(m_bandWords, {x + 3, box.top() + 1, width - 6, box.height() - 2}, 0,
                  ground);  // no line runs through it
-    write(m_bandWords, {x, box.top(), width, box.height()}, word, look.ink, pale ? Ink::Surface : look.fill);
+    write(m_bandWords, {x, box.top(), width, box.height()}, word, look.ink, pale ? Ink::Surface : bandInk(band));
 }
 
 void TimelinePen::findSilences() {

@@ -403,14 +403,6 @@ const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point) {
     return found;
 }
 
-Ink trafficInk(TrafficKind kind) {
-    // Votes run over LOOKING, which has their amber: they take that of its letters.
-    constexpr Ink kInks[kTrafficKinds] = {Ink::LookingText, Ink::Sync,     Ink::Proposal,   Ink::Ack,
-                                          Ink::Commit,      Ink::OnClient, Ink::LineStrong, Ink::Text,
-                                          Ink::LineStrong,  Ink::TextSoft};
-    return kInks[static_cast<std::size_t>(kind)];
-}
-
 QString stretchText(const Timeline& line, RunSpot a, RunSpot b) {
     const auto counted = [&](RunSpot spot) {
         return spot == RunSpot() || (spot == line.end() && spot == line.toldTo()) ||

@@ -73,7 +73,6 @@ StageScene timelineScene(const Timeline& line, const TimelineOptions& options, c
 /// A mark or a flag before the nearest line before a band; nullptr if there is none.
 const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point);
 
-Ink trafficInk(TrafficKind kind);
 /// "1,204 events · 1 h 12 min"; the time alone where one end has left memory.
 QString stretchText(const Timeline& line, RunSpot a, RunSpot b);
 

@@ -23,6 +23,14 @@ TrafficKind trafficOf(const Event& e) {
     }
 }
 
+Ink trafficInk(TrafficKind kind) {
+    // Votes run over LOOKING, which has their amber: they take that of its letters.
+    constexpr Ink kInks[kTrafficKinds] = {Ink::LookingText, Ink::Sync,     Ink::Proposal,   Ink::Ack,
+                                          Ink::Commit,      Ink::OnClient, Ink::LineStrong, Ink::Text,
+                                          Ink::LineStrong,  Ink::TextSoft};
+    return kInks[static_cast<std::size_t>(kind)];
+}
+
 void Strokes::add(const Stroke& stroke) {
     if (m_all.size() % kBlock == 0) m_blocks.push_back(stroke);
     m_blocks.back().lanes.add(stroke.lanes);

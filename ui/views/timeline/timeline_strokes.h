@@ -4,6 +4,7 @@
 #pragma once
 
 #include "engine/core/base/event.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <algorithm>
 #include <bitset>
@@ -29,6 +30,8 @@ constexpr std::size_t kTrafficKinds = 10;
 using TrafficSet = std::bitset<kTrafficKinds>;
 /// Of an event about a packet, a timer or an fsync.
 TrafficKind trafficOf(const Event& e);
+/// The color of its arrows, in the timeline and in the Sequence view.
+Ink trafficInk(TrafficKind kind);
 
 /// The order of lanes: servers by their numbers, then clients by theirs.
 constexpr int kClientRanks = 1000;

@@ -133,7 +133,7 @@ std::vector<const ClientView*> clientsByRelevance(const ViewInput& in, const Tre
         if (!packet.watchPath.empty()) notified.insert(packet.to.client().value);
     std::array<std::vector<const ClientView*>, 6> ranks;
     for (const ClientView& client : in.cluster.clients) {
-        if (!hasEverConnected(client)) continue;
+        if (!isOnStage(client)) continue;
         const std::size_t rank = &client == opened                         ? 0
                                  : client.id == in.options.selected.client ? 1
                                  : notified.contains(client.id.value)      ? 2

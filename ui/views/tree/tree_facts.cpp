@@ -111,14 +111,10 @@ std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const Se
 
 // --- Sessions and clients --------------------------------------------------------------------------------------------
 
-bool hasEverConnected(const ClientView& client) {
-    return client.lastSession || client.server || client.nextServer || client.outstanding > 0;
-}
-
 const ClientView* requestedClient(const ViewInput& in) {
     for (auto id = in.options.opened.rbegin(); id != in.options.opened.rend(); ++id) {
         const ClientView* client = clientIn(in.cluster, *id);
-        if (client && client->state != ClientState::Dead && hasEverConnected(*client)) return client;
+        if (client && client->state != ClientState::Dead && isOnStage(*client)) return client;
     }
     return nullptr;
 }

@@ -2,6 +2,7 @@
 // What the Tree view asks of the engine. No answer takes longer in a larger tree.
 #pragma once
 
+#include "ui/views/kit/client_words.h"
 #include "ui/views/kit/session_time.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/tree/pending_writes.h"
@@ -27,7 +28,5 @@ std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const Se
 const ClientView* requestedClient(const ViewInput& in);
 /// A client through whose threads a notification is passing; nullptr if there is none.
 const ClientView* notifiedClient(const ViewInput& in);
-/// False for a client that the scenario names, until it is first used.
-bool hasEverConnected(const ClientView& client);
 
 }  // namespace zab

@@ -3,6 +3,7 @@
 
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "engine/real_ensemble/observed/seen_tree.h"
+#include "ui/views/kit/alerts.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/sessions.h"
 #include "ui/views/tree/tree_facts.h"
@@ -12,10 +13,10 @@
 namespace zab {
 namespace {
 
-void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* shown, const QRectF& line) {
-    const double left = drawServerStrip(canvas, in, line.adjusted(line.width() < 60 ? 11 : 20, 0, 0, 0));
-    const QRectF room(line.topLeft(), QPointF(left - 0.5, line.bottom()));
-    if (!shown) return drawHeading(canvas, room, ViewText::tr("Znodes"));
+void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* shown, const Roster& roster) {
+    const QRectF& room = roster.heading;
+    drawHeading(canvas, roster.title, ViewText::tr("Tree"));
+    if (!shown) return;
     if (in.cluster.source == ViewSource::Live)
         return drawHeading(canvas, room, ViewText::tr("Znodes"),
                            real::hasOnlyReadOnlySources(in.cluster) ? ViewText::tr("read-only server: may be outdated")
@@ -28,12 +29,12 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
         remark +=
             QStringLiteral(" · ") + ViewText::tr("%1 is down").arg(serverWord(in.options.treeServer, in.cluster.myIds));
     drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id, in.cluster.myIds)), remark);
-    if (left >= line.right()) return;
-    const double pitch = (line.right() - left + 0.4) / static_cast<double>(in.cluster.servers.size());
-    const QRectF bar(left + pitch * static_cast<double>(shown - in.cluster.servers.data()) + 0.4, line.top() - 0.45,
-                     pitch - 1.2, 0.25);
-    canvas.begin(QStringLiteral("tree server"), {}, bar);
-    canvas.box(bar, {canvas.color(Ink::Text), {}, {}}, Edge::Thin, 0.12);
+    const ServerRow* row = roster.rowOf(shown->id);
+    if (!row) return;
+    const QPointF tip(row->lane.left() - 0.15, row->card.center().y());
+    const double half = std::min(0.7, row->card.height() / 2 - 0.1), back = row->card.right() + 0.2;
+    canvas.begin(QStringLiteral("tree server"), {}, {back, tip.y() - half, tip.x() - back, 2 * half});
+    canvas.polygon({tip, QPointF(back, tip.y() - half), QPointF(back, tip.y() + half)}, canvas.color(Ink::Text));
 }
 
 void drawEphemeralTies(Canvas& canvas, const TreeLayout& tree, const SessionColumn& column) {
@@ -159,19 +160,20 @@ struct TreeSideWidths {
 /// Threads that unfold by themselves take the lane, so that the tree stays where it is.
 TreeSideWidths treeSideWidthsOf(const ViewInput& in, double width) {
     constexpr double kLeastLane = 3;
-    if (std::ranges::none_of(in.cluster.clients, hasEverConnected)) return {};
+    if (std::ranges::none_of(in.cluster.clients, isOnStage)) return {};
     const double folded = std::clamp(width * 0.23, 12.5, 18.0),
-                 lane = std::clamp((width - 50) * 0.35, kLeastLane, 11.0);
+                 lane = std::clamp((width - 40) * 0.42, kLeastLane, 11.0);
     if (!requestedClient(in)) return {folded, folded + lane - kLeastLane, folded + lane};
-    const double open = std::clamp(width * 0.42, kLeastThreadsWidth, 31.0);
-    return {folded, open, open + lane};
+    // Whoever opens a client wants its queue and the steps of its watches, which matter more than a wide tree.
+    const double open = std::clamp(std::max(width * 0.42, std::min(width - 14, 27.5)), kLeastThreadsWidth, 31.0);
+    return {folded, open, open + (width < 56 ? 2 : lane)};
 }
 
 /// The kinds of watches that the legend explains. A small view has no legend.
 std::set<WatchBand> bandsToExplain(const ViewInput& in, const SpentWatches& spent,
                                    const std::vector<std::string>& active, const QRectF& body) {
     std::set<WatchBand> bands;
-    if (body.height() < 24 || body.width() < 55) return bands;
+    if (body.height() < 24 || body.width() < 50) return bands;
     for (const std::string& path : active)
         for (const auto& [band, watchers] : watchesOn(in.cluster, spent, path)) bands.insert(band);
     return bands;
@@ -179,10 +181,10 @@ std::set<WatchBand> bandsToExplain(const ViewInput& in, const SpentWatches& spen
 
 }  // namespace
 
-void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const ServerView* shown = treeServerOf(in);
-    drawTreeHeading(canvas, in, shown, lineOf(area, 0, kHeadingHeight));
-    const QRectF body = area.adjusted(0, kHeadingHeight + 0.5 + roomBelowStrip(canvas), 0, 0);
+    drawTreeHeading(canvas, in, shown, roster);
+    const QRectF body = roster.body().adjusted(0, 0.3, 0, in.options.badge.hasRow ? 0 : kBadgeLineHeight - 0.3);
     const TreeSideWidths side = treeSideWidthsOf(in, body.width());
     const ClientView* opened = requestedClient(in);
     if (!opened && side.open >= kLeastThreadsWidth) opened = notifiedClient(in);

@@ -2,7 +2,7 @@
 // The Tree view: one server's znodes, the sessions that own them, and watches on their way through a client.
 #pragma once
 
-#include "ui/views/kit/parts.h"
+#include "ui/views/roster/roster.h"
 
 namespace zab {
 
@@ -11,6 +11,6 @@ inline constexpr QLatin1String kTreeWindowKey("tree window"), kTreeExtentKey("tr
 /// The paths of the button that unfolds or folds the threads of its client.
 inline constexpr const char *kShowThreads = "show threads", *kHideThreads = "hide threads";
 
-void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area);
+void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
 }  // namespace zab

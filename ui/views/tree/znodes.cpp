@@ -138,7 +138,8 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
         canvas.icon({line.right() - 0.55, line.center().y()}, 1.1, name, canvas.color(ink));
         line.setRight(line.right() - 1.3);
     };
-    if (!hasValue && !facts.watches.empty()) addIcon(watchBandIcon(facts.watches.begin()->first), Ink::OnClient);
+    if (!hasValue && !facts.watches.empty() && line.width() >= 2.4)
+        addIcon(watchBandIcon(facts.watches.begin()->first), Ink::OnClient);
     const bool hasRoom = canvas.widthOf(znodeLabel(item.path).left(8), style.nameType()) + 1.3 <= line.width();
     if (!facts.dissenters.empty() && hasRoom) addIcon("warning", Ink::LookingText);
     line.setLeft(line.left() + 0.5 + canvas.userText(line, znodeLabel(item.path), style.nameType()));

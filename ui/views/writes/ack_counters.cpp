@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/ack_counters.h"
 
+#include "ui/views/kit/acks.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"
@@ -8,68 +9,58 @@
 namespace zab {
 namespace {
 
-constexpr double kCounterHeight = 6.4, kCounterGap = 0.35;
-
-/// During a reconfig, both server lists need their quorum.
-QString ackCountWords(const ProposalView& proposal) {
-    if (proposal.lists.size() == 2)
-        return ViewText::tr("old %1/%2, new %3/%4", "ACKs of ACKs needed, in the old and the new server list")
-            .arg(proposal.lists[0].first)
-            .arg(proposal.lists[0].second)
-            .arg(proposal.lists[1].first)
-            .arg(proposal.lists[1].second);
-    return ViewText::tr("%n ACKs", nullptr, static_cast<int>(proposal.acks.size()));
-}
-
-/// One lamp for each voter. The leader's own ACK counts too.
-void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
-                  const QRectF& room) {
-    const double pitch = std::min(2.8, room.width() / std::max<double>(1, std::ssize(leader.counts)));
-    QRectF place(room.topLeft(), QSizeF(pitch, room.height()));
-    for (const ServerId voter : leader.counts) {
-        drawAckLamp(canvas, in, leader, counter, voter, {place.center().x(), place.top() + 0.95},
-                    std::min(0.92, pitch * 0.42));
-        if (pitch >= 1.25)
-            canvas.text(lineOf(place, 2.05, 1),
-                        {serverWord(voter, in.cluster.myIds), shortIdWord(voter, in.cluster.myIds), {}},
-                        {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
-        place.translate(pitch, 0);
-    }
-}
-
-void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
-                 const QRectF& box) {
+/// In full and in brief. During a reconfig, both server lists need their quorum.
+std::pair<QString, QString> ackCountWords(const AckCounter& counter) {
     const ProposalView& proposal = counter.proposal;
-    const QString zxid = zxidWord(proposal.zxid), count = ackCountWords(proposal);
-    const QString state = counter.isCommitted ? ViewText::tr("committed") : ViewText::tr("waiting");
+    if (counter.isCommitted) return {ViewText::tr("committed"), ViewText::tr("done")};
+    if (proposal.lists.size() == 2) {
+        const auto counted = [&proposal](const QString& form) {
+            const auto &old = proposal.lists[0], &next = proposal.lists[1];
+            return form.arg(old.first).arg(old.second).arg(next.first).arg(next.second);
+        };
+        return {
+            counted(ViewText::tr("old %1/%2, new %3/%4", "ACKs of ACKs needed, in the old and the new server list")),
+            counted(QStringLiteral("%1/%2, %3/%4"))};
+    }
+    const auto count = static_cast<int>(proposal.acks.size());
+    return {ViewText::tr("%1 of %2 ACKs").arg(count).arg(proposal.needed),
+            QStringLiteral("%1/%2").arg(count).arg(proposal.needed)};
+}
+
+void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
+                     const QRectF& head) {
+    const ProposalView& proposal = counter.proposal;
+    const QString zxid = zxidWord(proposal.zxid);
+    const auto [count, brief] = ackCountWords(counter);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
-                 box);
-    canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count + QLatin1Char('\n') + state);
+                 head);
+    canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count);
     Tone tone = canvas.plain();
     const bool isFocus = focusedZxid(in, leader.id) == proposal.zxid;
-    if (isFocus) tone.edge = canvas.color(Ink::Leading);
-    canvas.box(box, tone, isFocus ? Edge::Bold : Edge::Thin, 0.45);
-
-    const QRectF top = lineOf(box, 0.2, 1.5, 0.45), bottom = lineOf(box, 4.9, 1.35, 0.45);
-    const double used = canvas.userText(top, zxid, {TextSize::Large, FontRole::MonoStrong});
-    const auto entry = std::ranges::find(leader.log, proposal.zxid, &LogCell::zxid);
-    if (entry != leader.log.end()) {
-        LogCell brief = *entry;
-        brief.path = shortPathWord(brief.path).toStdString();
-        const QString write = writeWord(brief),
-                      op = brief.path.empty() ? QString() : write.section(QLatin1Char(' '), 0, 0);
-        canvas.text(top.adjusted(used + 0.6, 0, 0, 0), {write, op, {}}, {TextSize::Small, FontRole::Mono});
+    tone.edge = canvas.color(isFocus ? Ink::Leading : Ink::Line);
+    canvas.box(head, tone, isFocus ? Edge::Bold : Edge::Thin, 0.4);
+    const Type name{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    Type verdict = name;
+    verdict.color = canvas.color(counter.isCommitted ? Ink::LeadingText : Ink::LookingText);
+    const QRectF room = head.adjusted(0.1, 0, -0.1, 0);
+    if (head.height() < 2) {
+        if (canvas.text(room, {ViewText::tr("%1: %2").arg(zxid, brief), {}}, verdict) == 0)
+            canvas.userText(room, zxid, verdict);
+        return;
     }
-    const TextSize size = box.width() >= 16.5 ? TextSize::Body : TextSize::Small;
-    const Type verdict{size, FontRole::Strong, Qt::AlignRight,
-                       canvas.color(counter.isCommitted ? Ink::LeadingText : Ink::LookingText)};
-    const QString full = proposal.lists.empty() ? ViewText::tr("%1, %2 needed").arg(count).arg(proposal.needed) : count;
-    // Of a write that waits, the count says more than its state.
-    const double kept = counter.isCommitted ? 0 : canvas.widthOf(full, verdict) + 0.45;
-    const double taken = canvas.text(bottom.adjusted(kept, 0, 0, 0), {state, {}}, verdict);
-    canvas.text(bottom.adjusted(0, 0, taken > 0 ? -taken - 0.4 : 0.2, 0), {full, count, {}}, {size, FontRole::Strong});
-    drawAckLamps(canvas, in, leader, counter, lineOf(box, 1.8, 3.05, 0.2));
+    QString write, op;
+    if (const LogCell* entry = findBy(leader.log, proposal.zxid, &LogCell::zxid)) {
+        LogCell shortened = *entry;
+        shortened.path = shortPathWord(entry->path).toStdString();
+        write = writeWord(shortened).replace(QLatin1String("setData"), QLatin1String("set"));
+        op = entry->path.empty() ? QString() : write.section(QLatin1Char(' '), 0, 0);
+        if (entry->op == OpCode::CreateSession) op = ViewText::tr("session");
+    }
+    const auto after = [&zxid](const QString& words) { return (zxid + QLatin1Char(' ') + words).trimmed(); };
+    if (canvas.text(lineOf(room, 0.08, 1.05), {after(write), after(op), zxid, {}}, name) == 0)
+        canvas.userText(lineOf(room, 0.08, 1.05), zxid, name);
+    canvas.text(lineOf(room, 1.1, 1.05), {count, brief, {}}, verdict);
 }
 
 /// The view lists only the oldest proposals, but the leader's log ends with the newest.
@@ -79,42 +70,72 @@ int hiddenWrites(const ServerView& leader, int listed) {
     return listed + static_cast<int>(std::max<std::int64_t>(0, unlisted));
 }
 
+void drawPanelWithArm(Canvas& canvas, const Roster& roster, const ServerView& leader, const QRectF& panel,
+                      double armLeft) {
+    const Tone tone = toneOf(canvas, leader);
+    canvas.begin(keyOf("leader panel", leader.id.value), {}, panel);
+    canvas.backdrop();
+    canvas.box(panel, tone);
+    const ServerRow* row = roster.rowOf(leader.id);
+    if (!row) return;
+    const double height = std::min(3.4, row->lane.height() - (row->lane.height() > 2.4 ? 0.9 : 0.4)),
+                 top = row->lane.center().y() - height / 2;
+    canvas.box({armLeft, top, panel.left() - armLeft + 0.3, height}, {tone.fill, {}, {}, tone.stripes}, Edge::Thin, 0);
+    for (const double y : {top, top + height}) canvas.line({{armLeft, y}, {panel.left(), y}}, tone.edge);
+}
+
+void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& leader, int hidden, const QRectF& line) {
+    const QString id = serverWord(leader.id, in.cluster.myIds);
+    QString title = leader.life == ServerLife::Frozen ? ViewText::tr("%1 is frozen") : ViewText::tr("Leader %1");
+    if (leader.isReplaced && in.cluster.leader && leader.life != ServerLife::Frozen)
+        title = ViewText::tr("Old leader %1");
+    const Type type{line.width() >= 14 ? TextSize::Large : TextSize::Body, FontRole::Strong};
+    double used = canvas.text(line, {title.arg(id), id, {}}, type);
+    if (used == 0) used = canvas.userText(line, id, type);
+    const QString remark = hidden > 0 ? ViewText::tr("%n more writes", nullptr, hidden)
+                                      : ViewText::tr("needs %n ACKs", nullptr, leader.needed);
+    canvas.text(line.adjusted(used + 0.5, 0.1, 0, 0),
+                {remark, hidden > 0 ? QStringLiteral("+%1").arg(hidden) : QString(), {}},
+                {TextSize::Small, FontRole::Body, Qt::AlignRight});
+}
+
 }  // namespace
 
-void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& leader, const QRectF& area) {
-    constexpr double kTitle = 1.5;
-    if (area.height() < kTitle) return;
-    const auto room = static_cast<std::size_t>(
-        std::max(0.0, (area.height() - kTitle + kCounterGap) / (kCounterHeight + kCounterGap)));
-    const std::vector<AckCounter> counters = ackCounters(in, leader, room);
-    const auto hidden = static_cast<int>(std::ssize(leader.outstanding) -
+void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, const ServerView* leader,
+                     const QRectF& panel, double armLeft, const std::vector<ServerId>& skipped) {
+    const QRectF title = lineOf(panel, 0.1, roster.heading.height() - 0.15, 0.55);
+    const QRectF note(QPointF(title.left(), roster.columnHeads.top() + 0.2), QPointF(title.right(), panel.bottom()));
+    if (!leader || !isLeading(*leader)) {
+        canvas.begin(keyOf("leader panel", leader ? leader->id.value : 0), {}, panel);
+        canvas.box(panel, canvas.plain(), Edge::Dashed);
+        canvas.text(title, {ViewText::tr("No leader")}, {TextSize::Body, FontRole::Strong});
+        if (note.height() >= 5.6)
+            canvas.paragraph(note, ViewText::tr("Nothing can be written until a leader is elected."), softType(canvas));
+        return;
+    }
+    const double least = panel.width() >= 18 ? 6.6 : 4.6, inside = panel.width() - 0.5;
+    const auto columns = static_cast<std::size_t>(std::max(1.0, inside / least));
+    const std::vector<AckCounter> counters = ackCounters(in, *leader, columns);
+    const auto hidden = static_cast<int>(std::ssize(leader->outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
-    canvas.begin(keyOf("acks", leader.id.value));
-    if (counters.empty() && hidden == 0) {
-        if (area.height() >= 4)
-            canvas.paragraph(area.adjusted(0.2, 0, 0, 0),
-                             in.cluster.clients.empty() ? ViewText::tr("Click Write to watch the ACKs come in.")
-                                                        : ViewText::tr("No write is waiting for ACKs."),
-                             softType(canvas));
-        return;
-    }
-    const QRectF title = lineOf(area, 0, kTitle - 0.3, 0.2);
-    if (counters.empty()) {  // a low panel has room only for the count of the oldest write
-        const ProposalView& oldest = leader.outstanding.front();
-        const QString count = ViewText::tr("%1: %2").arg(zxidWord(oldest.zxid), ackCountWords(oldest));
-        const QString full = ViewText::tr("%1, %2 needed").arg(count).arg(oldest.needed);
-        canvas.text(title, {oldest.lists.empty() ? full : count, count, {}}, {TextSize::Body, FontRole::Strong});
-        return;
-    }
-    const double used = canvas.text(title, {ViewText::tr("ACKs")}, {TextSize::Body, FontRole::Strong});
-    const QString remark = hidden > 0 ? ViewText::tr("%n more writes", nullptr, hiddenWrites(leader, hidden))
-                                      : ViewText::tr("a commit needs %1 of %2").arg(leader.needed).arg(leader.voters);
-    canvas.text(title.adjusted(used + 0.5, 0, 0, 0),
-                {remark, hidden > 0 ? QString() : ViewText::tr("%1 needed").arg(leader.needed), {}}, softType(canvas));
-    QRectF box = lineOf(area, kTitle, kCounterHeight);
+    drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
+    drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0, title);
+    if (counters.empty() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
+        canvas.paragraph(note,
+                         in.cluster.clients.empty() ? ViewText::tr("Click Write to watch the ACKs come in.")
+                                                    : ViewText::tr("No write is waiting for ACKs."),
+                         {TextSize::Small});
+    QRectF head(panel.left() + 0.35, roster.columnHeads.top(), inside / static_cast<double>(columns) - 0.2,
+                roster.columnHeads.height());
     for (const AckCounter& counter : counters) {
-        drawCounter(canvas, in, leader, counter, box);
-        box.translate(0, kCounterHeight + kCounterGap);
+        drawCounterHead(canvas, in, *leader, counter, head);
+        for (const ServerRow& row : roster.servers) {
+            const ServerId voter = row.server->id;
+            if (std::ranges::count(leader->counts, voter) == 0 || std::ranges::count(skipped, voter) > 0) continue;
+            drawAckLamp(canvas, in, *leader, counter, voter, {head.center().x(), row.lane.center().y()},
+                        std::min(1.05, row.lane.height() * 0.44));
+        }
+        head.translate(head.width() + 0.2, 0);
     }
 }
 

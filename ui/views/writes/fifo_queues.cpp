@@ -3,36 +3,48 @@
 
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/lost_messages.h"
-#include "ui/views/writes/server_contents.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {
 
-/// The parts of a connection from top to bottom. A low row has no line for its title.
+constexpr double kQueueOutlet = 2;
+
 struct QueueRow {
-    QRectF title, pipe, back;
+    QRectF pipe, back;
 };
 
+/// The way back is below the queue. In a low row, it is beside it.
 QueueRow queueRowOf(const QRectF& area) {
-    const double high = area.height(), pad = high >= 8 ? 0.3 : high >= 4.8 ? 0.2 : 0.06;
-    const double title = high >= 8 ? 1.7 : high >= 6.2 ? 1.4 : 0, back = high >= 8 ? 1.7 : high >= 4.8 ? 1.4 : 1.2;
-    const double pipe = std::min(4.4, high - title - back - 3 * pad);
-    const QRectF inside(area.left(), area.center().y() - (title + pipe + pad + back) / 2, area.width() - 2.2, 0);
-    return {lineOf(inside, 0, title).adjusted(0.7, 0, 0, 0), lineOf(inside, title, pipe),
-            lineOf(inside, title + pipe + pad, back).adjusted(1.1, 0, 1.8, 0)};
+    const QRectF inside = area.adjusted(kQueueOutlet, 0, -0.4, 0);
+    if (area.height() < 2.5) {
+        const double split = inside.width() * 0.62, height = std::min(1.6, area.height());
+        const QRectF line = lineOf(inside, (area.height() - height) / 2, height);
+        return {line.adjusted(0, 0, split - inside.width(), 0), line.adjusted(split + 0.5, 0.05, -0.6, -0.05)};
+    }
+    const double back = area.height() >= 4.5 ? 1.5 : 1.2, pipe = std::min(3.4, area.height() - back - 0.08);
+    const double top = (area.height() - pipe - back - 0.08) / 2;
+    return {lineOf(inside, top, pipe), lineOf(inside, top + pipe + 0.08, back).adjusted(0, 0, -0.9, 0)};
 }
 
 /// Why the messages are still there, or gone, in a long and a short wording.
 std::pair<QString, QString> queueRemark(const ViewInput& in, const ServerView& leader, const ServerView& learner,
                                         const LinkView& link, const std::vector<const PacketView*>& out,
                                         const std::vector<const PacketView*>& returning) {
-    const auto wasQueued = [&](const Event* e) {
-        return e->rule == RuleId::PacketSenderGone && e->actor == ActorId(leader.id) &&
-               e->peer == ActorId(learner.id) && e->message != MessageType::Ping;
+    const auto lostBetween = [&in](const ServerView& from, const ServerView& to) {
+        const auto wasQueued = [&](const Event* e) {
+            return e->rule == RuleId::PacketSenderGone && e->actor == ActorId(from.id) && e->peer == ActorId(to.id) &&
+                   e->message != MessageType::Ping;
+        };
+        return isRunning(from) ? 0 : std::ranges::count_if(lossesOfStep(in), wasQueued);
     };
-    if (const auto lost = isRunning(leader) ? 0 : std::ranges::count_if(lossesOfStep(in), wasQueued); lost > 0)
+    const auto isAck = [&learner](const Event* e) {
+        return e->actor == ActorId(learner.id) && e->message == MessageType::Ack;
+    };
+    if (lostBetween(learner, leader) == 1 && std::ranges::any_of(lossesOfStep(in), isAck))
+        return {ViewText::tr("its ACK was lost in the crash"), ViewText::tr("lost")};
+    if (const auto lost = lostBetween(leader, learner) + lostBetween(learner, leader); lost > 0)
         return {ViewText::tr("lost in the crash: %1").arg(lost), ViewText::tr("lost")};
     const auto held = std::ranges::count_if(out, &PacketView::held);
     const QString cut = ViewText::tr("link cut");
@@ -46,51 +58,29 @@ std::pair<QString, QString> queueRemark(const ViewInput& in, const ServerView& l
     return {link.slow ? ViewText::tr("takes %1").arg(shortDurationWords(link.latency)) : QString(), {}};
 }
 
-Tone queueBandTone(const Canvas& canvas) {
-    return {mixed(canvas.color(Ink::Surface), canvas.color(Ink::Text), 0.06), {}, {}};
-}
-
-/// One band holds both directions, so that an ACK is not mistaken for the next follower's.
-void drawConnection(Canvas& canvas, const QRectF& area, const QueueRow& row, ServerId learner) {
-    canvas.begin(keyOf("queue", learner.value), {}, area);
-    canvas.box(area.adjusted(0.2, 0, -0.2, 0), queueBandTone(canvas), Edge::Thin, 0.4);
-    canvas.box(row.pipe, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, 0);
-    for (const double y : {row.pipe.top(), row.pipe.bottom()})
-        canvas.line({{row.pipe.left(), y}, {row.pipe.right(), y}}, canvas.color(Ink::LineStrong), Edge::Thin);
-}
-
-/// `free` is what the messages have left of the row.
-void drawQueueLabels(Canvas& canvas, const QueueRow& free, const QString& learner,
-                     const std::pair<QString, QString>& remark) {
-    const QString name = ViewText::tr("FIFO queue for %1").arg(learner), fifo = QStringLiteral("FIFO");
-    const Type warning{TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)};
-    if (QRectF rest = free.title; !rest.isEmpty()) {
-        rest.adjust(
-            canvas.text(rest, {rest.width() >= 15 ? name : fifo, fifo}, {TextSize::Body, FontRole::Strong}) + 0.7, 0, 0,
-            0);
-        rest.adjust(canvas.text(rest, {remark.first, remark.second, {}}, warning) + 0.7, 0, 0, 0);
-        canvas.text(rest, {ViewText::tr("first out"), {}}, softType(canvas, TextSize::Small, Qt::AlignRight));
-        return;
-    }
-    canvas.text(free.pipe.adjusted(0.4, 0, 0, 0), {name, fifo, {}}, softType(canvas, TextSize::Body));
-    for (const QString& words : {remark.first, remark.second}) {
-        const double spare = free.back.width() - canvas.widthOf(words, warning) - 0.8;
-        if (words.isEmpty() || spare < 0) continue;
-        canvas.box(free.back.adjusted(spare, 0, 0, 0), queueBandTone(canvas), Edge::Thin, 0);
-        canvas.text(free.back.adjusted(spare + 0.4, 0, 0, 0), {words}, warning);
-        return;
-    }
-}
-
-void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& area, const ServerView& learner,
+void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& room, const ServerView& learner,
                       ServerId leader) {
     const bool followsOther = isRunning(learner) && learner.state != ServerState::Looking && learner.leader != leader;
-    const QString words = isLeading(learner) ? ViewText::tr("another leader")
-                          : followsOther ? ViewText::tr("follows %1").arg(serverWord(learner.leader, in.cluster.myIds))
-                                         : ViewText::tr("no connection");
-    canvas.begin(keyOf("no queue", learner.id.value), {}, area);
-    canvas.box(area.adjusted(0.4, 0, -0.4, 0), {{}, canvas.color(Ink::Line), {}}, Edge::Dashed, 0.4);
-    canvas.text(area.adjusted(0.8, 0, -2.2, 0), {words, {}}, softType(canvas, TextSize::Body, Qt::AlignHCenter));
+    QString words = ViewText::tr("no connection");
+    if (followsOther) words = ViewText::tr("follows %1").arg(serverWord(learner.leader, in.cluster.myIds));
+    if (isLeading(learner)) words = ViewText::tr("another leader");
+    canvas.begin(keyOf("no queue", learner.id.value), {}, room);
+    canvas.box(room, {{}, canvas.color(Ink::Line), {}}, Edge::Dashed, 0.4);
+    canvas.text(room.adjusted(0.6, 0, 0, 0), {words, {}}, softType(canvas));
+}
+
+/// In the room that the messages have left, of the queue or else of the way back.
+void drawQueueRemark(Canvas& canvas, const QueueRow& free, const std::pair<QString, QString>& remark) {
+    const Type warning{TextSize::Small, FontRole::Strong, Qt::AlignRight, canvas.color(Ink::DownText)};
+    for (const QString& words : {remark.first, remark.second}) {
+        if (words.isEmpty() || canvas.text(free.pipe.adjusted(0.3, 0, -0.3, 0), {words, {}}, warning) > 0) return;
+        const double width = canvas.widthOf(words, warning) + 0.6;
+        if (width > free.back.width()) continue;
+        const QRectF label(free.back.topLeft(), QSizeF(width, free.back.height()));
+        canvas.box(label, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, 0);
+        canvas.text(label.adjusted(0, 0, -0.3, 0), {words}, warning);
+        return;
+    }
 }
 
 }  // namespace
@@ -98,44 +88,44 @@ void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& area, c
 void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
                 const std::vector<PingPulse>& pulses, const QRectF& area) {
     const LinkView* link = linkBetween(in.cluster, leader.id, learner.id);
-    if (!link) return drawNoConnection(canvas, in, area, learner, leader.id);
     const QueueRow row = queueRowOf(area);
+    if (!link) return drawNoConnection(canvas, in, row.pipe, learner, leader.id);
     const double y = row.pipe.center().y(), backY = row.back.center().y();
     const std::vector<const PacketView*> out = messagesBetween(in, leader.id, learner.id);
     const std::vector<const PacketView*> returning = messagesBetween(in, learner.id, leader.id);
     const bool isOpen = std::ranges::count(leader.synced, learner.id) > 0 || !out.empty() || !returning.empty() ||
                         (isRunning(learner) && learner.leader == leader.id && learner.state != ServerState::Looking);
-    if (isOpen) drawConnection(canvas, area, row, learner.id);
-    else drawNoConnection(canvas, in, area, learner, leader.id);
-
-    beginLink(canvas, *link, {{area.left(), y}, {area.right(), y}}, in.cluster.myIds);
     if (isOpen) {
-        const auto drawWay = [&](QPointF from, QPointF to, ServerId sender) {
+        canvas.begin(keyOf("queue", learner.id.value), {}, row.pipe);
+        canvas.backdrop();
+        canvas.box(row.pipe, {canvas.color(Ink::Raised), canvas.color(Ink::LineStrong), {}}, Edge::Thin, 0.4);
+    } else {
+        drawNoConnection(canvas, in, row.pipe, learner, leader.id);
+    }
+    beginLink(canvas, *link, {{area.left(), y}, {row.pipe.right(), y}}, in.cluster.myIds);
+    if (isOpen) {
+        const auto drawWay = [&](QPointF from, QPointF to, ServerId sender, Ink ink) {
             const bool isCut = sender == link->a ? link->cutAB : link->cutBA;
-            canvas.arrow(from, to, canvas.color(isCut ? Ink::Down : Ink::TextSoft), isCut ? Edge::Dashed : Edge::Thin);
+            canvas.arrow(from, to, canvas.color(isCut ? Ink::Down : ink), isCut ? Edge::Dashed : Edge::Thin);
         };
-        drawWay({row.pipe.right() + 0.1, y}, {area.right() - 0.1, y}, leader.id);
-        drawWay({area.right(), backY}, {area.left() + 0.15, backY}, learner.id);
-        const double inset = row.pipe.height() >= 3 ? 0.25 : 0.13;
-        QueueRow free = row;
-        free.pipe = drawQueueCells(canvas, in, out,
-                                   {row.pipe.adjusted(0.3, inset, 0, -inset),
-                                    true,
-                                    {area.left(), y},
-                                    {area.right() + 2, y},
-                                    !isLeading(leader)},
-                                   keyOf("more out", learner.id.value));
-        free.back = drawQueueCells(canvas, in, returning,
-                                   {row.back, false, {area.right(), backY}, {area.left() - 2, backY}, true},
-                                   keyOf("more back", learner.id.value));
+        drawWay({row.pipe.left(), y}, {area.left(), y}, leader.id, Ink::TextSoft);
+        const QPointF backFrom(backY == y ? row.back.left() : area.left(), backY);
+        drawWay(backFrom, {area.right() - 0.1, backY}, learner.id, Ink::LineStrong);
+        const double inset = row.pipe.height() >= 3 ? 0.25 : 0.1;
+        const QueueLane queue{row.pipe.adjusted(inset, inset, -inset, -inset),
+                              false,
+                              {area.right() - 2, y},
+                              {area.left() - 2, y},
+                              !isLeading(leader)};
+        const QueueLane back{row.back, true, backFrom, {area.right() + 2, backY}, true};
+        const QueueRow free{drawQueueCells(canvas, in, out, queue, keyOf("more out", learner.id.value)),
+                            drawQueueCells(canvas, in, returning, back, keyOf("more back", learner.id.value))};
         canvas.begin(keyOf("queue labels", learner.id.value));
-        drawQueueLabels(canvas, free, serverWord(learner.id, in.cluster.myIds),
-                        queueRemark(in, leader, learner, *link, out, returning));
+        drawQueueRemark(canvas, free, queueRemark(in, leader, learner, *link, out, returning));
     }
     for (const PingPulse& pulse : pulses)
-        if (isOpen && pulse.a == link->a && pulse.b == link->b)
-            drawPingPulse(canvas, pulse, {row.pipe.right() + 0.7, y});
-    drawScissors(canvas, in, *link, {row.pipe.right() + 1.05, y});
+        if (isOpen && pulse.a == link->a && pulse.b == link->b) drawPingPulse(canvas, pulse, {area.left() + 1.3, y});
+    if (area.height() >= 1.7) drawScissors(canvas, in, *link, {area.left() + kQueueOutlet / 2, y});
 }
 
 }  // namespace zab

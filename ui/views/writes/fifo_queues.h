@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The two directions of the connection between the leader and one learner.
+// A leader's connection to one learner: its FIFO queue, and the way back.
 #pragma once
 
+#include "ui/views/kit/parts.h"
 #include "ui/views/kit/ping_pulse.h"
 
 namespace zab {
 
-/// The FIFO queue, and below it what comes back. `area` reaches from the leader's panel to the learner's card.
+/// The learner is at the left end of `area`, and the leader at the right end.
 void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
                 const std::vector<PingPulse>& pulses, const QRectF& area);
 

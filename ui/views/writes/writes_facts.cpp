@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_facts.h"
 
-#include "engine/simulator/trace/event_fields.h"
-#include "engine/zookeeper/wire/codes.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
@@ -13,11 +11,6 @@ namespace {
 
 bool sendsRequest(const Event& e) { return e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest; }
 
-bool repliesToRead(const Event& e) {
-    const OpCode op = e.kind == EventKind::ReplySent ? fields::Call{e}.op() : OpCode::None;
-    return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op);
-}
-
 /// nullptr if no client has asked for anything lately.
 const ServerView* serverAskedLast(const ViewInput& in) {
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
@@ -25,27 +18,6 @@ const ServerView* serverAskedLast(const ViewInput& in) {
         if (sendsRequest(e) || e.kind == EventKind::ClientConnected) return in.server(e.peer.server());
     }
     return nullptr;
-}
-
-struct ClientPast {
-    EventId lastRequest = kNoEvent;
-    ServerId lastServer;
-    bool hasReadLocally = false;
-};
-
-std::map<ClientId, ClientPast> clientPasts(const ViewInput& in) {
-    std::map<ClientId, ClientPast> pasts;
-    EventId lastWrite = kNoEvent;
-    for (EventId id = in.oldestEvent(); id < in.trace.size(); ++id) {
-        const Event& e = in.trace.at(id);
-        if (sendsRequest(e)) pasts[e.actor.client()] = {id, e.peer.server(), false};
-        else if (repliesToRead(e)) pasts[e.peer.client()].hasReadLocally = true;
-        else if (e.kind == EventKind::ClientConnected) pasts[e.actor.client()].lastServer = e.peer.server();
-        else if (e.kind == EventKind::ProposalMade) lastWrite = id;
-    }
-    for (auto& [client, past] : pasts)  // a read is old news once a write has followed it
-        past.hasReadLocally = past.hasReadLocally && past.lastRequest > lastWrite;
-    return pasts;
 }
 
 }  // namespace
@@ -62,39 +34,10 @@ const ServerView* leaderOfWrites(const ViewInput& in) {
     return last ? in.server(last->actor.server()) : nullptr;
 }
 
-std::vector<LeaderSpan> leaderSpans(const ViewInput& in, const ServerView* main,
-                                    const std::vector<const ServerView*>& rows) {
-    std::vector<LeaderSpan> spans(1), whole{{main, 0, rows.size()}};
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        const ServerView* own =
-            isRunning(*rows[i]) && rows[i]->state != ServerState::Looking ? in.server(rows[i]->leader) : nullptr;
-        if (own && isLeading(*own) && own != spans.back().leader) {
-            if (std::ranges::count(spans, own, &LeaderSpan::leader) > 0) return whole;
-            if (spans.back().leader) spans.push_back({own, i, 0});
-            else spans.back().leader = own;
-        }
-        ++spans.back().count;
-    }
-    return spans.size() > 1 ? spans : whole;
-}
-
-ClientSeats clientSeats(const ViewInput& in) {
-    std::map<ClientId, ClientPast> pasts = clientPasts(in);
-    ClientSeats seats;
-    for (const ClientView& client : in.cluster.clients) {
-        const ClientPast& past = pasts[client.id];
-        ServerId server = client.connected || !past.lastServer ? client.server : past.lastServer;
-        // A partition keeps it on its own side.
-        if (const LinkView* link = linkBetween(in.cluster, client.at, server); link && link->cutAB && link->cutBA)
-            server = client.at;
-        if (server) seats[server].push_back({&client, past.hasReadLocally && client.connected});
-    }
-    for (auto& [server, clients] : seats)
-        std::ranges::stable_sort(clients, std::greater(), [&pasts](const SeatedClient& seat) {
-            // Under load, another client would be the last one in every frame.
-            return seat.client->loading ? kNoEvent : pasts[seat.client->id].lastRequest;
-        });
-    return seats;
+const ServerView* secondLeaderOf(const ViewInput& in, const ServerView* main) {
+    const auto other = std::ranges::find_if(
+        in.cluster.servers, [main](const ServerView& server) { return &server != main && isLeading(server); });
+    return other == in.cluster.servers.end() ? nullptr : &*other;
 }
 
 std::vector<Zxid> logColumns(const ClusterView& cluster, const ServerView* leader, std::size_t most) {

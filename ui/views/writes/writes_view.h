@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Writes view: a request on its way to the leader, the FIFO queues, the ACKs and the logs.
+// The Writes view: each server's log, the leader's FIFO queue for it, and its ACKs in the leader's panel.
 #pragma once
 
-#include "ui/views/kit/parts.h"
+#include "ui/views/roster/roster.h"
 
 namespace zab {
 
-void drawWrites(Canvas& canvas, const ViewInput& in, const QRectF& area);
+void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
 }  // namespace zab

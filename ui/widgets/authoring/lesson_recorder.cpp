@@ -229,7 +229,7 @@ std::string LessonRecorder::offeredText() const {
     told.text = told.question = nullptr;  // what a lesson has said there is an entry already
     if (feed.trace().size() == 0) return {};
     // The recorded lesson will have no badge, so its caption is offered the standing condition.
-    if (const auto condition = badgeOf(feed.progress(), false).condition)
+    if (const auto& condition = feed.progress().badge; condition && badgeOf(feed.progress(), false).hasRow)
         return badgeText(*condition, m_bench.feed.myIds()).toStdString();
     return headlineOf(told, feed.trace(), *feed.view(), feed.progress()).toStdString();
 }

@@ -65,7 +65,7 @@ void showChartMarks(QCustomPlot& plot, const ChartMarks& marks, double top, int 
     for (int i = plot.itemCount() - 1; i >= 0; --i)
         if (const QString layer = plot.item(i)->layer()->name(); layer == kOutageLayer || layer == kFaultLayer)
             plot.removeItem(i);
-    const QColor band = mixed(theme.color(Ink::Surface), theme.color(Ink::Looking), 0.16);
+    const QColor band = outageColor(theme.color(Ink::Surface), theme.color(Ink::Looking));
     for (const ChartMarks::Gap& outage : marks.outages) {
         auto* rect = new QCPItemRect(&plot);
         rect->setLayer(kOutageLayer);

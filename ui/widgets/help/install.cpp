@@ -80,8 +80,7 @@ void installHelp(Shell& shell) {
          .label = QT_TRANSLATE_NOOP("Shell", "FAQ"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Questions from interviews and forums, each answered with a simulation"),
          .keys = "F4",
-         .menu = {"lessons", 40},
-         .isOnViewMenu = true},
+         .menu = {"lessons", 40}},
         [faq] { faq->open(); });
     actions.add({.id = "search",
                  .label = QT_TRANSLATE_NOOP("Shell", "Search…"),

@@ -52,19 +52,19 @@ HomePage::HomePage(Shell& shell)
     auto* content = new QWidget;
     content->setObjectName(QStringLiteral("homeContent"));
     auto* top = new QHBoxLayout;
+    m_stackedUpright = top;
     top->setSpacing(16);
     top->addWidget(makeSandbox(), 3);
     top->addLayout(makeWays(), 2);
     auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(36, 22, 36, 26);
     column->setSpacing(14);
     column->addLayout(makeHead());
     column->addLayout(top, 7);
     column->addSpacing(4);
     column->addLayout(makeLessonsHead());
     column->addLayout(m_topicGrid, 4);
-    makeTopics();
     setWidget(content);
+    makeTopics();
 
     connect(m_picture, &LivePicture::powerClicked, this, &HomePage::togglePower);
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, &HomePage::rememberSandbox);
@@ -90,6 +90,7 @@ QLayout* HomePage::makeHead() {
     row->addWidget(m_motto, 1);
     row->addWidget(m_resume);
     row->addWidget(m_search);
+    m_stackedOnPhones.push_back(row);
     return row;
 }
 
@@ -113,6 +114,7 @@ QWidget* HomePage::makeSandbox() {
     row->setSpacing(14);
     row->addLayout(words, 4);
     row->addWidget(m_picture, 7);
+    m_stackedOnPhones.push_back(row);
     return card;
 }
 
@@ -147,6 +149,7 @@ QLayout* HomePage::makeLessonsHead() {
     row->addWidget(m_done, 1);
     row->addWidget(m_studies);
     row->addWidget(m_continue);
+    m_stackedOnPhones.push_back(row);
     return row;
 }
 
@@ -182,13 +185,28 @@ void HomePage::arrange() {
             .arg(em * 6 / 5);
     if (sheet != styleSheet()) setStyleSheet(sheet);
     const int all = static_cast<int>(m_topics.size());
-    const int columns = m_shell.mode.state().size.width() >= all * 11 * em ? all : (all + 1) / 2;
+    stack(em);
+    int columns = m_shell.mode.state().size.width() >= all * 11 * em ? all : (all + 1) / 2;
+    if (m_shell.mode.layout().isPhone) columns = 2;
     if (std::exchange(m_columns, columns) == columns) return;
     for (HomeCard* card : m_topics) m_topicGrid->removeWidget(card);
     for (int i = 0; i < all; ++i) {
         m_topicGrid->addWidget(m_topics[static_cast<std::size_t>(i)], i / columns, i % columns);
         m_topicGrid->setColumnStretch(i, i < columns ? 1 : 0);
     }
+}
+
+void HomePage::stack(int em) {
+    const WindowLayout& window = m_shell.mode.layout();
+    const auto direction = [](bool isStacked) { return isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight; };
+    m_stackedUpright->setDirection(direction(window.isUpright || window.isPhone));
+    for (QBoxLayout* row : m_stackedOnPhones) row->setDirection(direction(window.isPhone));
+    widget()->layout()->setContentsMargins(window.isPhone ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
+    m_picture->setMinimumHeight(window.isUpright ? 15 * em : 0);
+    m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isPhone ? 19 * em : 0);
+    m_motto->setVisible(!window.isPhone);
+    for (HomeCard* card : {m_tour, m_challenges, m_faq, m_open}) card->setMinimumHeight(window.isPhone ? 7 * em : 0);
+    m_status->setMinimumHeight(window.isPhone ? 5 * em : 0);
 }
 
 void HomePage::refresh() {

@@ -8,6 +8,7 @@
 
 #include <memory>
 
+class QBoxLayout;
 class QCheckBox;
 class QGridLayout;
 class QLabel;
@@ -44,6 +45,7 @@ private:
     void refresh();
     void showLessons();
     void arrange();
+    void stack(int em);
 
     Shell& m_shell;
     LessonMenus& m_lessons;
@@ -54,6 +56,8 @@ private:
     HomeCard *m_tour = nullptr, *m_challenges = nullptr, *m_faq = nullptr, *m_open = nullptr;
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;
+    QBoxLayout* m_stackedUpright = nullptr;
+    std::vector<QBoxLayout*> m_stackedOnPhones;
     int m_columns = 0;
     std::shared_ptr<const ClusterView> m_sandboxView;  ///< as it was last shown
     int m_sandboxId = 0;

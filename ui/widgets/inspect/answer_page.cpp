@@ -163,6 +163,7 @@ QString AnswerPage::changesHtml() const {
         groups[names.indexOf(name)] += paragraphHtml(line);
     }
     return paragraphHtml(AnswerWords::changesHeading().toHtmlEscaped(), "question") + groups.join(QString()) +
+           paragraphHtml(linkHtml(QStringLiteral("view:sequence"), tr("Show the sequence")), "related") +
            QStringLiteral("<hr>");
 }
 
@@ -237,6 +238,7 @@ void AnswerPage::follow(const QUrl& link) {
         const ServerId leader = m_shell.bench.feed.view()->leader;
         m_shell.bench.lens.select(selectionOfSubject(m_changes[index].subject, leader ? leader : ServerId{1}));
     }
+    if (link.scheme() == QLatin1String("view")) m_shell.show(link.path().toStdString());
     if (link.scheme() == QLatin1String("button") && outlook() && index < outlook()->repairs.size())
         for (const Command& command : std::vector(outlook()->repairs[index].commands))
             m_shell.bench.client.execute(command);

@@ -126,7 +126,9 @@ Selection DetailsPanel::subject() const {
 
 void DetailsPanel::inspectRun(const Selection& subject) {
     m_inspection = inspect(subject, m_shell.bench.feed.trace(), *m_shell.bench.feed.view());
-    m_answers.update(!hasOpenQuestion(m_shell.progress()) && !storyOfAnswer() && !isRuleOrProperty(subject));
+    const bool isWholeRecipe = subject.kind == Selection::Kind::RecipePart && !subject.client;
+    m_answers.update(!hasOpenQuestion(m_shell.progress()) && !storyOfAnswer() && !isRuleOrProperty(subject) &&
+                     !isWholeRecipe);
     m_evidence.reset();
 }
 

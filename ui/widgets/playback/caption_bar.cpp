@@ -96,11 +96,13 @@ void CaptionBar::setPrompt(const QString& prompt) {
 
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
-    const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents) !=
-                           std::tie(layout.textPixels, layout.controlTextPixels, layout.fullScreen);
+    const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents, m_isUpright) !=
+                           std::tie(layout.textPixels, layout.controlTextPixels, layout.fullScreen, layout.isUpright);
     if (isResized) arrange();
     if (m_options && !layout.options) m_options->hide();
-    m_position->setVisible(!layout.options || m_presents);
+    m_position->setVisible(!layout.options || m_presents || m_isUpright);
+    m_speed->setVisible(!layout.isPhone);
+    m_drawer->setVisible(!m_presents && !layout.isPhone);
     if (m_options && layout.options) m_options->show();
     m_speed->setText(m_run.speedText());
     m_speed->setToolTip(tr("Speed and step size"));
@@ -111,7 +113,9 @@ void CaptionBar::refresh() {
     // In a lesson, the caption keeps the room of the options between two questions, so that the view keeps its size.
     const bool keepsRoom = m_presents && m_options && !layout.options && m_shell.mode.state().followsLesson;
     const int kept = keepsRoom ? m_options->maximumHeight() + this->layout()->spacing() : 0;
-    m_caption->setFixedHeight(m_textPixels * (m_presents ? 13 : 16) / 5 + kept);
+    int height = m_textPixels * (m_presents ? 13 : 16) / 5;
+    if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);
+    m_caption->setFixedHeight(height + (m_isUpright ? 0 : kept));
     const QString text = m_prompt.isEmpty() ? currentCaption() : m_prompt;
     const bool isNew = std::exchange(m_text, text) != text;
     if (isNew || isResized) fitCaption();
@@ -121,11 +125,11 @@ void CaptionBar::refresh() {
 void CaptionBar::arrange() {
     const WindowLayout& wanted = m_shell.mode.layout();
     m_textPixels = wanted.textPixels, m_controlPixels = wanted.controlTextPixels, m_presents = wanted.fullScreen;
+    m_isUpright = wanted.isUpright;
     auto* column = static_cast<QBoxLayout*>(layout());
     column->setContentsMargins(m_presents ? QMargins(12, 1, 12, 4) : QMargins(16, 6, 16, 8));
     setTextPixels(*m_row, m_controlPixels);
     m_row->setFixedHeight(m_controlPixels * (m_presents ? 12 : 16) / 5);
-    m_drawer->setVisible(!m_presents);
     findChild<Scrubber*>()->setFixedHeight(m_controlPixels * 12 / 5);
     QFont digits = m_shell.bench.appearance.theme().font(FontRole::Mono);
     digits.setPixelSize(m_presents ? std::min(m_textPixels, 2 * m_controlPixels) : m_textPixels * 8 / 7);
@@ -134,18 +138,19 @@ void CaptionBar::arrange() {
                                .arg(digits.pixelSize()));
     m_clock->setFixedWidth(QFontMetrics(digits).horizontalAdvance(QStringLiteral("+000 ms")) + 4);
     if (!m_options) return;
-    if (m_presents) column->insertWidget(1, m_options);
+    if (m_presents || m_isUpright) column->insertWidget(1, m_options);
     else m_row->layout()->addWidget(m_options);
     m_options->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     setTextPixels(*m_options, m_textPixels);
-    m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
+    // Stacked options set their own height.
+    if (!m_isUpright) m_options->setFixedHeight(m_textPixels * (m_presents ? 14 : 16) / 5);
 }
 
 void CaptionBar::showClock() {
     const ClusterView& view = *m_shell.bench.feed.view();
     const SimTime start = m_shell.progress().start.time;
     const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
-    m_clock->setVisible(!view.isReal());
+    m_clock->setVisible(!view.isReal() && !m_shell.mode.layout().isPhone);
     m_clock->setText(elapsedText(view.now - since));
     if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
         m_clock->setToolTip(tip);

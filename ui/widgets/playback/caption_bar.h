@@ -47,7 +47,7 @@ private:
     FrameButton *m_speed, *m_drawer;
     QString m_prompt;
     int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
-    bool m_presents = false;
+    bool m_presents = false, m_isUpright = false;
 };
 
 }  // namespace zab

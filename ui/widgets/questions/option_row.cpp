@@ -51,6 +51,7 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
 
 void OptionRow::refresh() {
     m_count->setAllowed(!m_study.isAlone());
+    arrange();
     for (std::size_t i = 0; i < m_tiles.size(); ++i) showTile(i);
     m_help->setText(m_poll.isRevealed() ? tr("Why?") : tr("Hint"));
     m_help->setVisible(m_poll.isRevealed() || m_shell.actions.action("study.hint").isEnabled());
@@ -59,6 +60,17 @@ void OptionRow::refresh() {
     if (m_count->isCounting()) status = tr("Type the number of hands, then press Enter.");
     m_shell.messages.post({"votes", status});
     announce();
+}
+
+// Stacked options are high enough for a finger, and for two lines.
+void OptionRow::arrange() {
+    const WindowLayout& window = m_shell.mode.layout();
+    auto* box = static_cast<QBoxLayout*>(layout());
+    box->setDirection(window.isUpright ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    box->setSpacing(window.isUpright ? 5 : 8);
+    if (!window.isUpright || !m_poll.question()) return;
+    const auto options = static_cast<int>(m_poll.question()->choices.size());
+    setFixedHeight(options * (window.textPixels * 16 / 5 + box->spacing()) + m_help->sizeHint().height());
 }
 
 void OptionRow::showTile(std::size_t option) {

@@ -26,6 +26,7 @@ protected:
 
 private:
     void refresh();
+    void arrange();
     void showTile(std::size_t option);
     void fitTexts();
     int phoneVotes() const;

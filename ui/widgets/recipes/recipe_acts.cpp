@@ -39,8 +39,21 @@ RecipeActs::RecipeActs(const Workbench& bench, QWidget* window) : QObject(window
     }
 }
 
-void RecipeActs::fill(QMenu& menu) const {
-    menu.clear();
+void RecipeActs::startContest(const ContestPlan& plan) {
+    constexpr double kContestPace = 0.25;   // virtual seconds a second until all have asked: a packet is still seen
+    const QStringList lines = contestLines(plan, *m_bench.feed.view());
+    for (const QString& l : lines) {
+        const bool isRun = l.startsWith(QLatin1String("run "));
+        if (isRun && plan.goOn && &l == &lines.last()) runFast(l, kContestPace);
+        else run(l, isRun);
+    }
+}
+
+void RecipeActs::fill(QMenu& menu, const RecipeView& recipe, ClientId client) {
+    const RecipePartView* part = findBy(recipe.parts, client, &RecipePartView::client);
+    if (!part) part = findBy(recipe.parts, RecipeState::Holding, &RecipePartView::state);
+    if (!part && !recipe.parts.empty()) part = &recipe.parts.front();
+    update(recipe, part ? part->client : ClientId());
     for (int i = 0; i < ActCount; ++i) {
         if (i == Crash) menu.addSeparator();
         if (m_actions[static_cast<std::size_t>(i)]->isVisible()) menu.addAction(m_actions[static_cast<std::size_t>(i)]);
@@ -89,21 +102,18 @@ QString RecipeActs::pathWord() const { return zab::pathWord(QString::fromStdStri
 
 // --- what can be done ---------------------------------------------------------------------------------------------------------
 
-void RecipeActs::update(const std::string& path, const RecipeView* recipe, ClientId subject) {
-    m_path = path;
-    m_recipe.reset();
-    if (recipe) {
-        m_recipe.emplace();
-        m_recipe->kind = recipe->kind;
-        m_recipe->path = recipe->path;
-        m_recipe->parts = recipe->parts;
-    }
+void RecipeActs::update(const RecipeView& recipe, ClientId subject) {
+    m_path = recipe.path;
+    m_recipe.emplace();
+    m_recipe->kind = recipe.kind;
+    m_recipe->path = recipe.path;
+    m_recipe->parts = recipe.parts;
     m_subject = subject;
     const RecipePartView* part = partOf(subject);
     const ClientView* c = client(subject);
     const bool obeys = part && !isRealClient(subject);
     const bool alive = obeys && c && c->alive, frozen = alive && c->frozen, takes = obeys && takesPart(*part), dead = part && isDead(*part);
-    const RecipeKind kind = recipe ? recipe->kind : RecipeKind::Lock;
+    const RecipeKind kind = recipe.kind;
     const QString who = subject ? actorText(subject) : QString();
     const auto show = [this](Act act, bool visible, bool enabled, const QString& text) {
         QAction* a = m_actions[act];
@@ -113,12 +123,12 @@ void RecipeActs::update(const std::string& path, const RecipeView* recipe, Clien
         a->setToolTip(text);
     };
     const auto byActor = [&](Act act, RecipeKind of, const char* role, const QString& text) {
-        const ClientId actor = kind == of && recipe ? actorFor(role) : ClientId{};
-        show(act, kind == of && recipe, actor.value != 0, text.arg(actor ? actorText(actor) : QStringLiteral("–")));
+        const ClientId actor = kind == of ? actorFor(role) : ClientId{};
+        show(act, kind == of, actor.value != 0, text.arg(actor ? actorText(actor) : QStringLiteral("–")));
     };
     QString end = tr("Release");
     if (part) {
-        const QString word = endWord(*recipe, *part);
+        const QString word = endWord(recipe, *part);
         end = word == QLatin1String("resign") ? tr("Resign") : word == QLatin1String("leave") ? tr("Leave") : word == QLatin1String("stop") ? tr("Stop") : tr("Release");
     }
     if (takes && isChain(kind) && part->state != RecipeState::Holding && part->state != RecipeState::Unsure && !frozen) end = tr("Stop waiting:");
@@ -137,11 +147,8 @@ void RecipeActs::update(const std::string& path, const RecipeView* recipe, Clien
     show(Crash, true, alive, tr("Crash %1").arg(who));
     show(Freeze, true, alive, frozen ? tr("Thaw %1").arg(who) : tr("Freeze %1 (like a long GC pause)").arg(who));
     show(Expire, true, (alive || dead) && part->session, frozen || dead ? tr("Fast-forward until %1's session expires").arg(who) : tr("Freeze %1 and fast-forward until its session expires").arg(who));
-    m_actions[Freeze]->setIcon(themedIcon(frozen ? QStringLiteral("thaw") : QStringLiteral("freeze"), m_bench.appearance.theme()));
-}
-
-void RecipeActs::applyTheme() {
     for (int i = 0; i < ActCount; ++i) m_actions[static_cast<std::size_t>(i)]->setIcon(themedIcon(QString::fromLatin1(kIcons[i]), m_bench.appearance.theme()));
+    m_actions[Freeze]->setIcon(themedIcon(frozen ? QStringLiteral("thaw") : QStringLiteral("freeze"), m_bench.appearance.theme()));
 }
 
 void RecipeActs::act(Act what) {

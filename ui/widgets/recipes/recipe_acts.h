@@ -17,6 +17,8 @@ class QMenu;
 
 namespace zab {
 
+struct ContestPlan;
+
 class RecipeActs : public QObject {
     Q_OBJECT
 
@@ -25,13 +27,12 @@ public:
 
     RecipeActs(const Workbench& bench, QWidget* window);
 
-    QAction* action(Act act) const { return m_actions[act]; }
-    /// All that the recipe knows, in groups. The menu is emptied before.
-    void fill(QMenu& menu) const;
-    /// Texts and what can be done now. nullptr: there is no recipe. O(clients + parts).
-    void update(const std::string& path, const RecipeView* recipe, ClientId subject);
-    void applyTheme();
-    /// Carries out a line; a run of it to its end, where another line comes behind it.
+        QAction* action(Act act) const { return m_actions[act]; }
+    /// Adds all that the recipe knows, in groups. They act on `client` if it takes part, and else on the holder.
+    void fill(QMenu& menu, const RecipeView& recipe, ClientId client);
+    void startContest(const ContestPlan& plan);
+
+/// Carries out a line; a run of it to its end, where another line comes behind it.
     void run(const QString& line, bool atOnce = false);
     /// A run-until at a speed at which the lecturer does not have to wait, and everybody still sees it happen.
     void runFast(const QString& line, double virtualSecondsPerSecond);
@@ -41,6 +42,8 @@ signals:
     void problem(const QString& sentence);
 
 private:
+    /// Texts, icons, and what can be done now. O(clients + parts).
+    void update(const RecipeView& recipe, ClientId subject);
     const ClientView* client(ClientId id) const;
     const RecipePartView* partOf(ClientId id) const;
     /// The one who is looked at if it can take that role, else somebody who can; 0 = nobody is connected.

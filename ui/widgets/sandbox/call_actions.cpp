@@ -159,8 +159,15 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
     if (actor.isServer()) {
         fillForServer(menu, actor.server());
     } else if (!isRealClient(actor.client())) {  // a real one takes orders from its program alone
+        constexpr qsizetype kCommonCalls = 3;
+        auto* others = new QMenu(tr("Other requests"), menu);
         addCalls(menu, actor, {});
-        addLocks(menu, actor.client());
+        for (QAction* call : menu->actions().mid(kCommonCalls)) {
+            menu->removeAction(call);
+            others->addAction(call);
+        }
+        addLocks(others, actor.client());
+        menu->addMenu(others);
     }
     for (QAction* action : menu->actions()) action->setEnabled(takesCalls(*m_bench.feed.view(), actor));
     menu->addSeparator();

@@ -2,7 +2,9 @@
 #include "ui/widgets/sandbox/fault_actions.h"
 
 #include "ui/features/plans/side_plan.h"
+#include "ui/views/kit/parts.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/sandbox/ensemble_power.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -27,6 +29,7 @@ Command toggleLink(const LinkView& link) {
 FaultActions::FaultActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     shell.actions.addMenu({"faults", QT_TRANSLATE_NOOP("Shell", "Faults"), {"simulate", 20}});
     addServerFaults();
+    addEnsemblePower(shell);
     addLinkFaults();
     addPartition();
     addPacketFaults();
@@ -39,7 +42,7 @@ void FaultActions::addServerFaults() {
     };
     add({"fault.crash", QT_TRANSLATE_NOOP("Shell", "Crash a server"),
          QT_TRANSLATE_NOOP("Shell", "Unsynced writes and queued packets are lost"), "Ctrl+K"},
-        true, [](const ServerView& s) { return powerOff(s.id); });
+        true, [](const ServerView& s) { return powerOffOf(s); });
     add({"fault.crashKeep", QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes")}, true,
         [](const ServerView& s) { return CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true}; });
     add({"fault.restart", QT_TRANSLATE_NOOP("Shell", "Restart a server"),

@@ -164,14 +164,19 @@ QStackedWidget& Frame::stackOf(PanelSpec::Area area) const {
 
 QWidget& Frame::viewArea() const { return *m_views; }
 
+int Frame::widthOfSideDrawer() const { return m_across->width() - m_down->width(); }
+
 void Frame::addPanel(PanelSpec spec) {
     if (stackOf(spec.area).indexOf(spec.widget) < 0) stackOf(spec.area).addWidget(spec.widget);
     m_panels.push_back(std::move(spec));
 }
 
 const PanelSpec* Frame::panel(const std::string& id) const {
-    const auto found =
-        std::ranges::find(m_panels, id == "recipe" ? "locks" : id, &PanelSpec::id);  // --panel still takes that name
+    // --panel still takes the names of the panels that have become part of these views.
+    std::string name = id;
+    if (id == "recipe" || id == "recipes") name = "locks";
+    if (id == "registries") name = "cap";
+    const auto found = std::ranges::find(m_panels, name, &PanelSpec::id);
     return found == m_panels.end() ? nullptr : &*found;
 }
 
@@ -222,7 +227,8 @@ void Frame::refresh() {
         tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
-        widget->setVisible(!m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
+        const bool hasRoom = !layout.isPhone || spec->id != "present";
+        widget->setVisible(hasRoom && !m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
     }
 }
 
@@ -234,10 +240,14 @@ void Frame::apply(const WindowLayout& layout) {
     m_window.menuBar()->setVisible(layout.menuBar);
     m_topBar->setVisible(layout.topBar);
     m_presentingControls->setVisible(layout.fullScreen);
+    m_title->setMinimumWidth(layout.isPhone ? 0 : kLeastTitleWidth);
+    m_across->setOrientation(layout.isUpright ? Qt::Vertical : Qt::Horizontal);
     m_strip->setVisible(layout.actionStrip);
     m_presenterSlot->setVisible(layout.presenterStrip);
     setTextPixels(*m_topBar, layout.textPixels);
+    // Its height does not follow its letters, or a drawer would move the view.
     setTextPixels(*m_strip, layout.stripTextPixels);
+    m_strip->setFixedHeight(layout.controlTextPixels * 17 / 7 + kFrameGap - 2);
     for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
         setTextPixels(*drawer, layout.fullScreen ? layout.textPixels : 0);
     applyPanels(before.value_or(WindowLayout()));

@@ -42,6 +42,8 @@ public:
 
     /// Holds the view and nothing else.
     QWidget& viewArea() const;
+    /// What the side drawer takes from the view; 0 if it is closed.
+    int widthOfSideDrawer() const;
     /// What is left of the top bar while presenting. The caption bar gives it a place.
     QWidget& presentingControls() const { return *m_presentingControls; }
     MessageOverlay& overlay() const { return *m_overlay; }

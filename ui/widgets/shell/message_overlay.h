@@ -20,6 +20,8 @@ public:
     /// Says how much a box at that place, in global coordinates, would hide. A new message goes where that is least.
     using Coverage = std::function<double(const QRect&)>;
     void setCoverage(Coverage coverage) { m_coverage = std::move(coverage); }
+    /// Moves the messages to where they hide the least. Call it when another picture is under them.
+    void chooseCorner();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -27,7 +29,6 @@ protected:
 private:
     class Box;
     void showMessages();
-    void chooseCorner();
     void placeBoxes();
 
     Messages& m_messages;

@@ -23,10 +23,9 @@ bool isLesson(const BranchInfo& branch) {
     return branch.tells && (branch.id == BranchInfo::kLesson || branch.parent != BranchInfo::kNone || branch.wasLesson);
 }
 
-/// It offers the repairs that fit, and takes room of its own, because the class is looking at the result.
+/// It offers the repairs that fit.
 UserMessage hintAtRest(const Notice& notice, const Workbench& bench, const Progress& progress) {
     UserMessage hint{"run", placedSentence(notice.text), UserMessage::Level::Hint, UserMessage::Until::NextRequest};
-    hint.takesRoom = true;
     if (progress.attempt) {
         hint.text = Shell::tr("Nothing else will change on its own. Make a move, or start over.");
         return hint;

@@ -20,6 +20,8 @@ WindowLayout layoutFor(const WindowState& state) {
     WindowLayout layout;
     layout.textPixels = frameTextPixels(state);
     layout.home = state.isHome && !state.presents;
+    layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
+    layout.isPhone = state.size.width() < 43 * layout.textPixels;
     layout.fullScreen = state.presents;
     layout.menuBar = !state.presents;
     if (layout.home) return layout;
@@ -34,7 +36,11 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.sideDrawer = state.sideDrawer;
     layout.bottomDrawer = state.bottomDrawer;
     layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
-    const int viewWidth = state.size.width() - (state.sideDrawer.empty() ? 0 : layout.sideWidth);
+    // The view needs 44 of these letters. With fewer it would have to draw everything smaller.
+    const int spare = state.size.width() - 46 * layout.textPixels;
+    layout.sideWidth = std::min(layout.sideWidth, std::max(spare, 20 * layout.textPixels));
+    if (layout.isUpright) layout.sideWidth = state.size.height() / 3;
+    const int viewWidth = state.size.width() - (state.sideDrawer.empty() || layout.isUpright ? 0 : layout.sideWidth);
     layout.stripTextPixels = std::clamp(viewWidth / 52, 12, layout.controlTextPixels);
     layout.bottomHeight = state.size.height() * 36 / 100;
     // A real ensemble's timeline has no packets between its lanes, and no lanes for clients.

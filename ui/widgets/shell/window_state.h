@@ -37,13 +37,16 @@ struct WindowState {
 
 struct WindowLayout {
     bool home = false, fullScreen = false;
+    bool isUpright = false;  ///< what is usually side by side is stacked
+    bool isPhone = false;    ///< controls that are not needed for a lesson are left out
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;
     int textPixels = 14;         ///< of the frame's buttons; its other sizes are multiples of this
     int stripTextPixels = 14;    ///< smaller while presenting, and beside a drawer
     int controlTextPixels = 14;  ///< smaller while presenting, because the controls are not for the class
-    int sideWidth = 0, bottomHeight = 0;
+    int sideWidth = 0;           ///< or its height, where it is below the view
+    int bottomHeight = 0;
 
     bool operator==(const WindowLayout&) const = default;
 };

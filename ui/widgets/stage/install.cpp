@@ -23,6 +23,13 @@ void connectStage(Shell& shell, TwinStages& stages) {
                      &QAction::trigger);
     QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell](const HitTarget& target) {
         if (target.kind == HitKind::ViewLink) shell.show(target.path);
+        if (target.kind == HitKind::Moment) shell.bench.client.seekToEvent(target.event);
+        if (target.kind != HitKind::Chart && target.kind != HitKind::Outage) return;
+        shell.bench.client.pause();
+        shell.bench.client.ask(SeekToTime{usec(static_cast<std::int64_t>(target.sequence))});
+        if (target.kind != HitKind::Outage) return;
+        shell.bench.lens.select({});  // the drawer then explains the ensemble
+        shell.show("details");
     });
     QObject::connect(&stage, &StageView::threadsRequested, &shell, [&shell] { shell.show("tree"); });
     QObject::connect(&stage, &StageView::buttonPressed, &stage, [&stage](const HitTarget& target) {
@@ -64,14 +71,15 @@ void keepStageState(Shell& shell, TwinStages& stages) {
     });
 }
 
-/// The area of the texts that a box at `place` would hide. Buttons count four times, because they could not be clicked.
+/// The area of the texts that a box at `place` would hide. Cards and buttons count four times.
 double hiddenBy(const QRect& place, const StageView& stage) {
     if (!stage.isVisible()) return 0;
     const QRectF box(stage.mapFromGlobal(place.topLeft()), place.size());
     const auto areaOf = [&box](const QRectF& rect) { return (rect & box).width() * (rect & box).height(); };
     double hidden = 0;
     for (const ShapeGroup& thing : stage.scene().things) {
-        if (thing.command) hidden += 4 * areaOf(thing.bounds);
+        const bool isCard = thing.target.kind == HitKind::Server || thing.target.kind == HitKind::Client;
+        if (thing.command || isCard) hidden += 4 * areaOf(thing.bounds);
         for (const Shape& shape : thing.shapes)
             if (shape.kind == ShapeKind::Label) hidden += areaOf(shape.rect) * (thing.target ? 2 : 1);
     }

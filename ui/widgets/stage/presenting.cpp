@@ -31,7 +31,7 @@ void Presenting::addBlankScreen() {
     QAction* blank = m_shell.actions.add({.id = "blank",
                                           .label = QT_TRANSLATE_NOOP("Shell", "Blank the screen"),
                                           .keys = "B; .",
-                                          .menu = {"view", 31},
+                                          .menu = {"view.options", 31},
                                           .isChecked = [cover] { return !cover->isHidden(); }},
                                          [cover] { cover->setCovering(cover->isHidden()); });
     connect(cover, &BlankCover::lifted, blank, &QAction::trigger);

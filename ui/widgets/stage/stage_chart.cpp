@@ -37,7 +37,7 @@ void StageView::Private::showChart() {
     }
     chart->setGeometry(room->bounds.toRect());
     chart->show();
-    showRunChart(*chart, runChartOf(*view, trace, chartMeasureOf(options)), theme, scene.scale * 16);
+    showRunChart(*chart, shownChartOf(*view, trace, options), theme, scene.scale * 16);
 }
 
 }  // namespace zab

@@ -125,6 +125,12 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::ElectionStage:
         case HitKind::StepBy:
         case HitKind::ViewLink:
+        case HitKind::Menu:
+        case HitKind::AllPower:
+        case HitKind::Moment:
+        case HitKind::Scroll:
+        case HitKind::Chart:
+        case HitKind::Outage:
         case HitKind::Toggle:
         case HitKind::Button:
         case HitKind::Availability:
@@ -160,7 +166,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::Watch:
         case HitKind::RecipeZnode: return Selection::ofZnode(t.server, t.path);
         case HitKind::RecipeResource:
-        case HitKind::RecipeTitle: return {};
+        case HitKind::RecipeTitle: return Selection::ofRecipePart({}, t.path);
     }
     return {};
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the mouse does in a view.
+#include "ui/views/all/all_view.h"
+#include "ui/views/locks/shown_recipe.h"
 #include "ui/views/tree/tree_view.h"
 #include "ui/views/views.h"
 #include "ui/widgets/stage/stage_private.h"
@@ -83,19 +85,42 @@ void StageView::Private::choose(const HitTarget& target) {
     emit q->targetClicked(target);
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a signal may rebuild the scene that the thing is from
+bool StageView::Private::isButton(HitKind kind) {
+    using enum HitKind;
+    return std::ranges::count(
+               std::array{Button, ViewLink, ElectionStage, StepBy, Menu, AllPower, Moment, Chart, Outage}, kind) > 0;
+}
+
+void StageView::Private::scrollSequence(EventId start) {
+    q->set(&StageOptions::sequenceStart, start);
+    startMotion(false);
+}
+
+// The thing is a copy, because a signal may rebuild the scene that it is from.
 void StageView::Private::press(ShapeGroup thing) {
     if (thing.command) return emit q->commandRequested(*thing.command);
-    if (thing.target.kind == HitKind::Button || thing.target.kind == HitKind::ViewLink ||
-        thing.target.kind == HitKind::ElectionStage || thing.target.kind == HitKind::StepBy)
-        return emit q->buttonPressed(thing.target);
+    if (thing.target.kind == HitKind::Menu) {
+        QMenu* menu = q->menuFor(thing.target);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        return menu->popup(q->mapToGlobal(thing.bounds.bottomLeft().toPoint()));
+    }
+    if (thing.target.kind == HitKind::Scroll) return scrollSequence(thing.target.event);
+    if (thing.target.kind == HitKind::Chart) {
+        const ChartMarks marks = shownChartOf(*view, trace, options).marks;
+        const double share = std::clamp((pressAt.x() - thing.bounds.left()) / thing.bounds.width(), 0.0, 1.0);
+        thing.target.sequence = static_cast<std::uint64_t>(std::lerp(marks.from, marks.to, share) * 1e6);
+    }
+    if (isButton(thing.target.kind)) return emit q->buttonPressed(thing.target);
     if (thing.target.kind == HitKind::Toggle) {
         std::set<std::string>& toggled = q->changeOptions().toggled;
         if (toggled.erase(thing.target.path) == 0) toggled.insert(thing.target.path);
         return startMotion(false);
     }
+    // A click on the tab of another recipe only shows it.
+    const RecipeView* recipe = shownRecipe(*view, options.selected);
+    const bool isOtherRecipe = thing.target.kind == HitKind::RecipeTitle && recipe && recipe->path != thing.target.path;
     choose(thing.target);
-    if (thing.target.kind != HitKind::RecipeTitle) emit q->inspectRequested(thing.target);  // it only chooses a recipe
+    if (!isOtherRecipe) emit q->inspectRequested(thing.target);
 }
 
 void StageView::mousePressEvent(QMouseEvent* e) {
@@ -201,10 +226,18 @@ void StageView::Private::panTree(QPointF pan) {
 // A touchpad sends many small turns, which add up to one notch of a wheel.
 void StageView::wheelEvent(QWheelEvent* e) {
     d->build(Private::Built::Picture);
-    if (!treePanAt(d->scene, e->position())) return e->ignore();
-    d->wheelTurn += e->angleDelta().y();
+    const bool isOverSequence = d->kinds[d->paneAt(e->position())] == ViewKind::Sequence;
+    if (!isOverSequence && !treePanAt(d->scene, e->position())) return e->ignore();
+    d->wheelTurn += e->angleDelta().y() + (isOverSequence ? e->angleDelta().x() : 0);
     const int notches = d->wheelTurn / QWheelEvent::DefaultDeltasPerStep;
     d->wheelTurn %= QWheelEvent::DefaultDeltasPerStep;
+    if (isOverSequence) {
+        const auto button = std::ranges::find_if(d->scene.things, [notches](const ShapeGroup& thing) {
+            return thing.target.kind == HitKind::Scroll && (thing.target.sequence == 1) == (notches < 0);
+        });
+        if (notches != 0 && button != d->scene.things.end()) d->scrollSequence(button->target.event);
+        return;
+    }
     const int zoom = std::clamp(d->options.treeZoom - notches, -1, 2);
     if (zoom == d->options.treeZoom) return;
     set(&StageOptions::treeZoom, zoom);

@@ -16,6 +16,8 @@ std::vector<const ShapeGroup*> StageView::Private::stops() const {
     for (const ShapeGroup& thing : scene.things) {
         const HitKind kind = thing.target.kind;
         if (thing.name.isEmpty() || kind == HitKind::None || kind == HitKind::Stage || kind == HitKind::Power) continue;
+        // The chart needs a point, and the arrows of a sequence lead to the same step as their label.
+        if (kind == HitKind::Chart || (kind == HitKind::Moment && !thing.path.isEmpty())) continue;
         if (partitioning && kind != HitKind::Server && kind != HitKind::Client) continue;
         if (scene.find(thing.target) == &thing) found.push_back(&thing);  // a split may show it twice
     }
@@ -105,10 +107,9 @@ void StageView::keyPressEvent(QKeyEvent* e) {
     }
     const ShapeGroup* thing = scene().find(d->options.selected);
     const HitKind kind = d->options.selected.kind;
-    if (thing &&
-        (thing->command || kind == HitKind::Button || kind == HitKind::ViewLink || kind == HitKind::ElectionStage ||
-         kind == HitKind::StepBy || kind == HitKind::Toggle || kind == HitKind::Variant || kind == HitKind::Property))
-        return d->press(*thing);
+    const bool isPressable = Private::isButton(kind) || kind == HitKind::Scroll || kind == HitKind::Toggle ||
+                             kind == HitKind::Variant || kind == HitKind::Property;
+    if (thing && (thing->command || isPressable)) return d->press(*thing);
     QContextMenuEvent menu(QContextMenuEvent::Keyboard, rect().center(), mapToGlobal(rect().center()));
     contextMenuEvent(&menu);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What can be done to a thing on the stage.
+#include "ui/views/kit/parts.h"
 #include "ui/views/views.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/drawing/theme/icons.h"
@@ -14,6 +15,8 @@
 
 namespace zab {
 namespace {
+
+constexpr int kMostMenuEntries = 10;
 
 /// What a menu offers, and what is so now, which must be among it to be ticked.
 std::vector<std::int64_t> withPresent(std::vector<std::int64_t> usual, std::int64_t present) {
@@ -48,8 +51,13 @@ void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
     if (!menu->isEmpty()) menu->addSeparator();
     QAction* action = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), StageView::tr("Inspect"));
     QObject::connect(action, &QAction::triggered, q, [this, target] { emit q->inspectRequested(target); });
+    const auto isEntry = [](const QAction* entry) { return !entry->isSeparator(); };
     if (view->recipes.empty()) return;
+    if (std::ranges::count_if(menu->actions(), isEntry) >= kMostMenuEntries)
+        if (QMenu* more = menu->findChild<QMenu*>(QStringLiteral("more"), Qt::FindDirectChildrenOnly)) menu = more;
     switch (target.kind) {
+        case HitKind::RecipePart:
+        case HitKind::RecipeTitle:
         case HitKind::Server:
         case HitKind::Link:
         case HitKind::Tally:
@@ -105,13 +113,15 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     const QString id = serverWord(s.id, view->myIds);
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
     emit q->menuBegun(menu, s.id);
+    auto* more = new QMenu(StageView::tr("More"), menu);
+    more->setObjectName(QStringLiteral("more"));
     if (up) {
-        add(menu, "crash", StageView::tr("Crash %1").arg(id), powerOff(s.id))->setStatusTip(StageView::tr("Unsynced writes and queued packets are lost"));
-        add(menu, "crash-keep", StageView::tr("Crash %1, keep unsynced writes").arg(id), CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true})
+        add(menu, "crash", StageView::tr("Crash %1").arg(id), powerOffOf(s))->setStatusTip(StageView::tr("Unsynced writes and queued packets are lost"));
+        add(more, "crash-keep", StageView::tr("Crash %1, keep unsynced writes").arg(id), CrashServer{.server = s.id, .keepUnsynced = true, .dropsQueued = true})
             ->setStatusTip(StageView::tr("Unsynced writes survive the crash"));
         if (s.life == ServerLife::Frozen) add(menu, "thaw", StageView::tr("Thaw %1").arg(id), FreezeServer{s.id, false});
         else add(menu, "freeze", StageView::tr("Freeze %1").arg(id), FreezeServer{s.id, true});
-        add(menu, "timeout", StageView::tr("Force a timeout on %1").arg(id), ForceTimeout{s.id});
+        add(more, "timeout", StageView::tr("Force a timeout on %1").arg(id), ForceTimeout{s.id});
     } else {
         add(menu, "restart", StageView::tr("Restart %1 from disk").arg(id), StartServers{{s.id}});
     }
@@ -119,19 +129,20 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     QMenu* disk = menu->addMenu(themedIcon(QStringLiteral("disk"), theme), StageView::tr("Disk fsync time"));
     for (const std::int64_t us : withPresent({1000, 5000, 20000, 100000, 500000}, s.fsyncLatency.us))
         addTick(disk, msText(us), SetFsync{s.id, usec(us), {}}, s.fsyncLatency.us == us);
-    QMenu* processors = menu->addMenu(StageView::tr("Slow request processing"));
+    QMenu* processors = more->addMenu(StageView::tr("Slow request processing"));
     for (const auto& [processor, present] : {std::pair(Processor::Prepare, s.pipeline.prepareTime), std::pair(Processor::Final, s.pipeline.finalTime)}) {
         QMenu* times = processors->addMenu(processor == Processor::Prepare ? StageView::tr("Time to check a write (as leader)") : StageView::tr("Time to apply a write"));
         for (const std::int64_t us : withPresent({0, 20000, 100000, 500000}, present.us)) addTick(times, msText(us), SetProcessorTime{s.id, processor, usec(us)}, present.us == us);
     }
-    fillFilesMenu(menu, s);
-    fillZooCfgMenu(menu, s);
+    fillFilesMenu(up ? more : menu, s);
+    fillZooCfgMenu(more, s);
     QAction* isolate = add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), isolationOf(*view, s.id));
     QObject::connect(isolate, &QAction::triggered, q, [this] { choose({}); });   // the right click did not choose it for the next Write
-    add(menu, "heal", StageView::tr("Heal all of %1's links").arg(id), HealLink{s.id, {}});
+    const auto isCutAtIt = [&s](const LinkView& l) { return (l.a == s.id || l.b == s.id) && (l.cutAB || l.cutBA); };
+    add(std::ranges::any_of(view->links, isCutAtIt) || options.attempt ? menu : more, "heal", StageView::tr("Heal all of %1's links").arg(id), HealLink{s.id, {}});
+    menu->addMenu(more);
     if (options.moved.count(s.id.value)) {
-        menu->addSeparator();
-        QAction* back = menu->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset position"));
+        QAction* back = more->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset position"));
         QObject::connect(back, &QAction::triggered, q, [this, id = s.id.value] {
             options.moved.erase(id);
             changed();
@@ -190,30 +201,35 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     const auto it = std::find_if(view->clients.begin(), view->clients.end(), [&](const ClientView& c) { return c.id == client; });
     if (it == view->clients.end()) return;
     emit q->menuBegun(menu, client);
-    QAction* card = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), StageView::tr("Show its threads and watches"));
+    auto* more = new QMenu(StageView::tr("More"), menu);
+    more->setObjectName(QStringLiteral("more"));
+    QAction* card = more->addAction(themedIcon(QStringLiteral("inspect"), theme), StageView::tr("Show its threads and watches"));
     QObject::connect(card, &QAction::triggered, q, [this, client] { q->openClient(client); emit q->threadsRequested(); });
-    QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Co-located with"));
+    QMenu* beside = more->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Co-located with"));
     beside->menuAction()->setStatusTip(StageView::tr("If the chosen server is cut off from another server, the client cannot reach that server either"));
     for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id, view->myIds), StandAt{client, s.id}, it->at == s.id);
     addTick(beside, StageView::tr("None"), StandAt{client, {}}, !it->at);
-    if (!it->cut) add(menu, "scissors", StageView::tr("Cut its network connection"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Neither side is notified: the client and the servers just stop hearing from each other"));
+    if (!it->cut) add(it->cutFrom.empty() ? menu : more, "scissors", StageView::tr("Cut its network connection"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Neither side is notified: the client and the servers just stop hearing from each other"));
     if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network connection"), HealLink{client, {}});
-    add(menu, "timeout", StageView::tr("Expire session"), ExpireSession{{.client = client}})->setEnabled(it->lastSession && !it->expired);
-    add(menu, "partition", StageView::tr("Disconnect"), DisconnectSession{{.client = client}})->setEnabled(it->connected);
-    add(menu, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(it->alive && !it->expired);
-    if (isRealClient(client)) return;   // the rest is up to its program
+    add(more, "timeout", StageView::tr("Expire session"), ExpireSession{{.client = client}})->setEnabled(it->lastSession && !it->expired);
+    add(more, "partition", StageView::tr("Disconnect"), DisconnectSession{{.client = client}})->setEnabled(it->connected);
+    add(more, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(it->alive && !it->expired);
+    if (isRealClient(client)) {   // the rest is up to its program
+        menu->addMenu(more);
+        return;
+    }
     QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
     for (const ServerView& s : view->servers) addTick(move, serverWord(s.id, view->myIds), connectionTo(*view, client, s.id), it->connected && it->server == s.id);
-    QMenu* callback = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Callback duration"));
+    QMenu* callback = more->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Callback duration"));
     for (const std::int64_t us : withPresent({0, 100000, 1000000, 5000000, 30000000}, it->callbackTime.us))
         addTick(callback, us == 0 ? StageView::tr("Instant") : durationWord(usec(us)), SetCallbackTime{client, usec(us)}, it->callbackTime.us == us);
     if (it->frozen) add(menu, "thaw", StageView::tr("Thaw"), FreezeClient{client, false})->setStatusTip(StageView::tr("The client resumes where it left off, unaware that time has passed"));
     else if (it->alive) add(menu, "freeze", StageView::tr("Freeze it (like a long GC pause)"), FreezeClient{client, true})
             ->setStatusTip(StageView::tr("If the client stays frozen past its session timeout, it loses its session without realizing it"));
-    menu->addSeparator();
-    add(menu, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends immediately, and its ephemeral znodes are deleted"));
+    add(more, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends immediately, and its ephemeral znodes are deleted"));
     add(menu, "crash", StageView::tr("Crash the client"), CrashClient{client})
         ->setStatusTip(StageView::tr("The client's connection closes, but its ephemeral znodes remain until its session expires"));
+    menu->addMenu(more);
 }
 
 void StageView::Private::fillStageMenu(QMenu* menu) {
@@ -224,17 +240,18 @@ void StageView::Private::fillStageMenu(QMenu* menu) {
     menu->addSeparator();
     if (const std::size_t pane = paneAt(pressAt); pane > 0) {
         QMenu* here = menu->addMenu(StageView::tr("Show here"));
-        for (const ViewKind kind : kAllViews)
+        for (const ViewKind kind : viewsInOrder())
             here->addAction(viewTitle(kind), q, [this, pane, kind] {
                 if (pane < kinds.size()) kinds[pane] = kind;
                 changed();
             });
     }
-    QAction* pings = menu->addAction(StageView::tr("Show pings"));
+    QMenu* looks = menu->addMenu(StageView::tr("Appearance"));
+    QAction* pings = looks->addAction(StageView::tr("Show pings"));
     pings->setCheckable(true);
     pings->setChecked(!options.hidePings);
     QObject::connect(pings, &QAction::toggled, q, [this](bool on) { q->set(&StageOptions::hidePings, !on); });
-    QAction* reset = menu->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset server positions"));
+    QAction* reset = looks->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset server positions"));
     reset->setEnabled(!options.moved.empty());
     QObject::connect(reset, &QAction::triggered, q, &StageView::resetLayout);
 }
@@ -249,8 +266,15 @@ QMenu* StageView::menuFor(const HitTarget& target) {
     }
     switch (target.kind) {
         case HitKind::None:
+        case HitKind::Moment:
+        case HitKind::Scroll:
+        case HitKind::Chart:
+        case HitKind::Outage:
         case HitKind::Stage: d->fillStageMenu(menu); break;
+        case HitKind::Menu:
+        case HitKind::AllPower: emit partMenuBegun(menu, target); break;
         case HitKind::Value:
+        case HitKind::RecipeTitle:
         case HitKind::RecipeZnode: emit partMenuBegun(menu, target); break;
         case HitKind::RecipePart:
             emit partMenuBegun(menu, target);
@@ -275,7 +299,7 @@ QMenu* StageView::menuFor(const HitTarget& target) {
             if (const ServerView* server = d->server(target.server)) d->fillServerMenu(menu, *server);
             break;
     }
-    if (target.kind != HitKind::None && target.kind != HitKind::Stage) d->addInspect(menu, target);
+    if (target.kind != HitKind::None && target.kind != HitKind::Stage && target.kind != HitKind::Scroll && !Private::isButton(target.kind)) d->addInspect(menu, target);
     if (const auto& attempt = d->options.attempt) hideCommands(*menu, [&attempt](const Command& c) { return !attempt->allows(c); });
     return menu;
 }

@@ -60,6 +60,9 @@ struct StageView::Private {
     std::size_t paneAt(QPointF point) const;
     QRectF paneOf(std::size_t pane) const;
     void hover(QPointF at);
+    /// A click on it is for the window to handle, and selects nothing.
+    static bool isButton(HitKind kind);
+    void scrollSequence(EventId start);
     /// Does what a click on the thing does.
     void press(ShapeGroup thing);
     /// Selects it for the whole window.

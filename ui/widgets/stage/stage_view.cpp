@@ -41,7 +41,10 @@ void StageView::setView(std::shared_ptr<const ClusterView> view, const Trace& tr
     const std::shared_ptr<const ClusterView> before = std::exchange(d->view, std::move(view));
     d->trace = trace;
     d->options.differences = std::move(differences);
-    if (before && before->step != d->view->step) d->startMotion(d->view->step < before->step);
+    if (before && before->step != d->view->step) {
+        d->options.sequenceStart.reset();
+        d->startMotion(d->view->step < before->step);
+    }
     d->changed();
 }
 

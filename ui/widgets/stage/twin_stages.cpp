@@ -49,6 +49,11 @@ void TwinStages::setPingsVisible(bool visible) const {
     for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().set(&StageOptions::hidePings, !visible);
 }
 
+void TwinStages::setLostWidth(int pixels) const {
+    const double each = m_beside->isHidden() ? pixels : pixels / 2.0;
+    for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().set(&StageOptions::lostWidth, each);
+}
+
 void TwinStages::setKinds(const std::vector<ViewKind>& kinds) const {
     for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().setKinds(kinds);
 }

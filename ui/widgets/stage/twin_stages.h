@@ -38,6 +38,8 @@ public:
     StageView& stage() const;
     StageController& controller() const { return *m_controller; }
     void setPingsVisible(bool visible) const;
+    /// So many pixels of its width have gone to a drawer, which must not change the size of anything in a view.
+    void setLostWidth(int pixels) const;
     void setKinds(const std::vector<ViewKind>& kinds) const;
     void setAnimated(bool on) const;
 

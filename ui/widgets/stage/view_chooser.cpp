@@ -3,6 +3,7 @@
 
 #include "ui/views/kit/canvas.h"
 #include "ui/views/views.h"
+#include "ui/widgets/shell/message_overlay.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -10,7 +11,7 @@
 namespace zab {
 
 ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_shell(shell), m_stages(stages) {
-    for (const ViewKind kind : kAllViews)
+    for (const ViewKind kind : viewsInOrder())
         shell.addPanel({.id = std::string(viewName(kind)),
                         .title = [kind] { return viewTitle(kind); },
                         .area = PanelSpec::Area::View,
@@ -31,8 +32,14 @@ ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_
          .isChecked = isAuto},
         [&shell, isAuto] { shell.mode.set(&WindowState::chosenView, isAuto() ? shell.mode.layout().view : ""); });
     addSplitActions();
+    stages.stage().installEventFilter(this);
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, &ViewChooser::followLesson);
     connect(&shell, &Shell::refreshed, this, &ViewChooser::showViews);
+}
+
+bool ViewChooser::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) m_stages.setLostWidth(m_shell.frame.widthOfSideDrawer());
+    return QObject::eventFilter(watched, event);
 }
 
 void ViewChooser::addSplitActions() {
@@ -79,7 +86,9 @@ void ViewChooser::showViews() {
     for (const ViewKind kind : kCompanions)
         if (std::ranges::count(kinds, kind) == 0) kinds.push_back(kind);
     kinds.resize(panes);
+    if (kinds == m_stages.stage().kinds()) return;
     m_stages.setKinds(kinds);
+    m_shell.frame.overlay().chooseCorner();
 }
 
 }  // namespace zab

@@ -15,6 +15,9 @@ class ViewChooser : public QObject {
 public:
     ViewChooser(Shell& shell, TwinStages& stages);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void addSplitActions();
     bool hasRoomFor(std::size_t panes) const;

@@ -4,6 +4,7 @@
 #include "engine/zookeeper/tree/access.h"
 #include "ui/words/details/inspection_words.h"
 #include "ui/words/details/property_inspection.h"
+#include "ui/words/details/recipe_costs.h"
 #include "ui/words/details/recipe_inspection.h"
 
 #include "engine/zookeeper/zab/rules.h"
@@ -439,7 +440,9 @@ Inspection inspectThing(const Selection& s, const Trace& trace, const ClusterVie
 }  // namespace
 
 Inspection inspect(const Selection& s, const Trace& trace, const ClusterView& cluster) {
+    if (s.kind == Selection::Kind::RecipePart && !s.client) return inspectRecipe(s.path, cluster);
     Inspection i = inspectThing(s, trace, cluster);
+    addServiceFacts(i, s, cluster);
     if (s.kind != Selection::Kind::RecipePart) addPartsBehind(i, s, trace, cluster);
     return i;
 }

@@ -122,7 +122,8 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
 
 ConditionBadge badgeOf(const Progress& progress, bool isAsked) {
     if (progress.branch.tells && !progress.comparison) return {};
-    return {true, isAsked ? std::nullopt : progress.badge};
+    const bool isHealthy = progress.badge && progress.badge->clause.id == ClauseId::AllEqual;
+    return {true, isAsked || isHealthy ? std::nullopt : progress.badge};
 }
 
 }  // namespace zab

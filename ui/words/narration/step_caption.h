@@ -41,7 +41,8 @@ struct ConditionBadge {
     bool operator==(const ConditionBadge&) const = default;
 };
 
-/// A lesson that speaks has none. `isAsked`: this run or the one beside it is at a question, whose answer a condition
+/// A lesson that speaks has none, and neither has a healthy ensemble.
+/// `isAsked`: this run or the one beside it is at a question, whose answer a condition
 /// could give away.
 ConditionBadge badgeOf(const Progress& progress, bool isAsked);
 

@@ -4,6 +4,7 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/rule_words.h"
+#include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -233,6 +234,20 @@ QString StepText::ofClients(const Naming& naming) const {
     }
 }
 
+/// The servers that have crashed one after the other in the moment of that crash. Empty for any other event.
+std::vector<ServerId> crashedAlongWith(const Event& event, const Trace& trace) {
+    std::vector<ServerId> crashed;
+    if (event.kind != EventKind::ServerCrashed && event.kind != EventKind::Command) return crashed;
+    for (const Event* deed = trace.lastMoment(EventKind::Command, event.id + 1);
+         deed && deed->time == event.time && trace.has(deed->id);
+         deed = trace.lastMoment(EventKind::Command, deed->id)) {
+        const auto* crash = std::get_if<CrashServer>(trace.command(*deed));
+        if (!crash || crash->keepUnsynced) break;
+        crashed.insert(crashed.begin(), crash->server);
+    }
+    return crashed;
+}
+
 }  // namespace
 
 QString Narrator::stepSentence(const StepSubject& step) const {
@@ -244,6 +259,8 @@ QString Narrator::stepSentence(const StepSubject& step) const {
             .arg(actorText(event->actor, m_trace), actorText(tally.candidate(), m_trace))
             .arg(tally.votes())
             .arg(tally.needed());
+    if (const std::vector<ServerId> crashed = crashedAlongWith(*event, m_trace); crashed.size() > 1)
+        return crashSentence(crashed, m_trace.myIds());
     QString own;
     if (!step.isDetail && m_trace.has(step.event)) {
         const StepText text(step, m_trace);

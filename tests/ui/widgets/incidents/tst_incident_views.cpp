@@ -41,8 +41,8 @@ private slots:
 
     void theElectionViewShowsWhichFieldDecided() {
         const QString text = textAt(ViewKind::Election, runOf("leader-paused/logs"), 1797562032300);
-        QVERIFY2(text.contains("Round 2") && text.contains("S3 is the better candidate"), qPrintable(text));
-        QVERIFY2(text.contains("equal") && text.contains("2 for S3"), qPrintable(text));
+        QVERIFY2(text.contains("round 2") && text.contains("S3 is better"), qPrintable(text));
+        QVERIFY2(text.contains("equal") && text.contains("S3 has 2"), qPrintable(text));
     }
 
     void theLogsViewShowsTheWritesThatNeverCommitted() {
@@ -69,7 +69,7 @@ private slots:
         QVERIFY2(text.contains("S3 leads") && text.contains("S2 may still think that it leads"), qPrintable(text));
         QVERIFY(textAt(ViewKind::Overview, run, 1797562041005).contains("S3 leads S2 is stepping down"));
         const QString votes = textAt(ViewKind::Election, run, 1797562031979);
-        QVERIFY2(votes.contains("decided in round 1"), qPrintable(votes));
+        QVERIFY2(votes.contains("still thinks it leads") && !votes.contains("a quorum"), qPrintable(votes));
     }
 
     void aQuorumThatRestsOnGuessesIsMarked() {

@@ -101,10 +101,11 @@ private slots:
 
     void aBallotIsASubjectOfItsOwn() {
         clickPower(5);
-        click("run.play");
+        for (int step = 0; step < 4; ++step) click("run.next");
         showView("election");
         clickOn({HitKind::Tally, ServerId{1}});
         expect("Why did S1 vote for S4?");
+        click("run.play");
         clickOn(serverCard(1));
         expect("Why does S1 follow S4?");
         QCOMPARE(details().answers().shown()->question.id, ClauseId::WhyFollows);

@@ -74,7 +74,6 @@ private slots:
         type("partition S1 S2 | S3 S4 | S5");
         for (int i = 0; i < 40 && message("run").isEmpty(); ++i) click("run.next");
         QVERIFY2(caption().contains("No leader can be elected"), qPrintable(caption()));
-        QVERIFY(shell().messages.find("run")->takesRoom);
         clickText("Heal now");
         click("run.play");
         QTRY_VERIFY(!progress().playing);

@@ -29,7 +29,7 @@ private slots:
         click("read");
         QCOMPARE(caption(),
                  "C2 read /a from S2: “value 1”. That is stale: S2 replied from its own tree, which lacked write 1.4.");
-        chooseFromMenu(clientCard(2), "Sync");
+        chooseFromMenu(clientCard(2), "Other requests > Sync");
         QCOMPARE(caption(), "C2's sync request is stuck: S2 cannot reach its leader, S5.");
         QVERIFY(client(2).connected && countdownIn(view(), ClientId{2}) && countdownIn(view(), ServerId{2}));
         click("fault.heal");

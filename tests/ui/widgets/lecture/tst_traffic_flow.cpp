@@ -95,7 +95,8 @@ private slots:
     }
 
     void aHeadingOpensItsView() {
-        for (const ViewKind kind : {ViewKind::Election, ViewKind::Writes, ViewKind::Tree, ViewKind::Locks}) {
+        for (const ViewKind kind : {ViewKind::Writes, ViewKind::Tree, ViewKind::Locks, ViewKind::Election}) {
+            if (kind == ViewKind::Election) clickPower(5), click("run.next"), click("run.next");
             showView("all");
             clickOn({.kind = HitKind::ViewLink, .path = std::string(viewName(kind))});
             QVERIFY(stage().kinds() == std::vector{kind});

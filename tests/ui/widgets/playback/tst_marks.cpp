@@ -3,15 +3,8 @@
 #include "engine/runs/compare/difference.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/models/compared_model.h"
 #include "ui/models/lens/lens.h"
 #include "ui/views/views.h"
-#include "ui/widgets/recipes/cap_panel.h"
-#include "ui/widgets/recipes/recipe_futures.h"
-#include "ui/widgets/recipes/recipe_panel.h"
-
-#include <QTabWidget>
-#include <QTableView>
 
 using namespace zab;
 
@@ -56,7 +49,6 @@ class TestMarks : public WindowFixture {
         m_window->client().runStatement(std::get<Statement>(parseLine(line, m_window->client().scenario())));
         rest();
     }
-    RecipePanel& panel() const { return part<RecipePanel>(); }
 
 private slots:
     void cleanup() { dropWindow(); }
@@ -75,8 +67,8 @@ private slots:
         }
     }
 
-    void theRecipePanelShowsBoth() {
-        showView("recipes");
+    void aWaiterThatDiffersSaysSo() {
+        showView("locks");
         m_window->client().openScript(
             zab::tests::scriptOf("servers 3\n" + kWritten +
                                  "C2 connect S2\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nsay \"Held.\"\nrun 9s\n"));
@@ -84,35 +76,9 @@ private slots:
         type("C1 close");
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
         compareWith(BranchInfo::kLesson);
-        QTRY_VERIFY(panel().findChild<RecipeFutures*>());
-        auto* futures = panel().findChild<RecipeFutures*>();
         QVERIFY(std::ranges::any_of(stage().scene().things, [](const ShapeGroup& g) {
             return g.target.client == ClientId{2} && g.state.contains("differs");
         }));
-        panel().showPage(RecipePanel::Table);
-        const QAbstractItemModel& table = *futures->findChild<QTableView*>()->model();
-        const int last = table.rowCount() - 1;
-        QCOMPARE(table.headerData(last, Qt::Vertical).toString(), "B");
-        QCOMPARE(table.index(last, RecipePartModel::State).data().toString(), "holds");
-        QVERIFY(table.index(last, RecipePartModel::State).data(ComparedModel::DiffersRole).toBool());
-        QVERIFY(!table.index(last, RecipePartModel::Token).data(ComparedModel::DiffersRole).toBool());
-        compareWith(BranchInfo::kNone);
-        QTRY_VERIFY(!futures->isVisible());
-    }
-
-    void theCapPanelShowsBoth() {
-        showView("registries");
-        QVERIFY(m_window->documents().open(":/scenarios/cap-partition.lab"));
-        for (int i = 0; i < 3; ++i) m_window->client().nextBeat();
-        type("crash S1");
-        type("run 60s");
-        compareWith(BranchInfo::kLesson);
-        const auto* table =
-            qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(0));
-        QTRY_COMPARE(table->model()->index(1, 0).data().toString(), "down");
-        QVERIFY(table->model()->index(0, 0).data(ComparedModel::DiffersRole).toBool());
-        compareWith(BranchInfo::kNone);
-        QTRY_COMPARE(table->model()->index(0, 0).data().toString(), "down");
     }
 
     void pointingGoesBothWays() {

@@ -3,10 +3,11 @@
 #pragma once
 
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/widgets/recipes/recipe_panel.h"
+#include "ui/views/locks/locks_view.h"
+#include "ui/views/locks/shown_recipe.h"
+#include "ui/widgets/recipes/recipe_acts.h"
 
 #include <QMenu>
-#include <QTimer>
 #include <QToolButton>
 
 namespace zab {
@@ -15,9 +16,14 @@ inline const std::string kChain = "/locks/chain", kHerd = "/locks/herd";
 
 class RecipeWindow : public WindowFixture {
 protected:
-    RecipePanel& panel() const { return part<RecipePanel>(); }
+    RecipeActs& acts() const { return part<RecipeActs>(); }
+    std::string shownPath() const { return shownRecipe(view(), stage().selection())->path; }
+    /// As the menu of the Recipes button has it.
+    QAction* offered(RecipeActs::Act act) const {
+        delete stage().menuFor({.kind = HitKind::Menu, .path = kRecipeMenu});
+        return acts().action(act);
+    }
     void open(const char* scenario, int beats);
-    void restUntilDrawn();
     void carryOut(const char* line);
     const RecipeView* recipe(const std::string& path) const;
     const RecipePartView* partOf(const std::string& path, int client) const;
@@ -33,22 +39,15 @@ inline void RecipeWindow::open(const char* scenario, int beats) {
     QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/") + QLatin1String(scenario)));
     playAtFullSpeed();
     for (int i = 0; i < beats; ++i) m_window->client().nextBeat();
-    restUntilDrawn();
-    shell().show("locks");   // another document forgets the chosen view
-    shell().show("recipes");
-    restUntilDrawn();
-}
-
-/// The panel draws a new state a moment after it has arrived.
-inline void RecipeWindow::restUntilDrawn() {
     rest();
-    QTRY_VERIFY(!panel().findChild<QTimer*>(QString(), Qt::FindDirectChildrenOnly)->isActive());
+    shell().show("locks");   // another document forgets the chosen view
+    rest();
 }
 
 /// Carries out a line, and plays on as fast as can be until its end.
 inline void RecipeWindow::carryOut(const char* line) {
     m_window->client().runStatement(std::get<Statement>(parseLine(line, m_window->client().scenario())));
-    restUntilDrawn();
+    rest();
 }
 
 inline const RecipeView* RecipeWindow::recipe(const std::string& path) const {
@@ -75,7 +74,7 @@ inline void RecipeWindow::clickShape(HitKind kind, int client) {
     QVERIFY(group);
     const QPointF at = kind == HitKind::RecipePart ? group->bounds.topLeft() + QPointF(12, 8) : group->bounds.center();
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, at.toPoint());
-    restUntilDrawn();
+    rest();
 }
 
 inline void RecipeWindow::clickButton(const QString& label, int client) {
@@ -84,12 +83,12 @@ inline void RecipeWindow::clickButton(const QString& label, int client) {
     const auto found = std::ranges::find_if(things, [&](const ShapeGroup& g) { return g.name == label && card.contains(g.bounds); });
     QVERIFY(found != things.end());
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, found->bounds.center().toPoint());
-    restUntilDrawn();
+    rest();
 }
 
 inline void RecipeWindow::chooseAct(RecipeActs::Act act) {
     const std::unique_ptr<QMenu> menu(stage().menuFor(stage().selection()));
-    QAction* action = panel().acts().action(act);
+    QAction* action = acts().action(act);
     QVERIFY(menu->actions().contains(action) && action->isEnabled());
     action->trigger();
 }

@@ -38,24 +38,24 @@ private:
 
 void TestContestFlow::aContestIsStarted() {
     open("lock-chain-and-herd.lab", 1);
-    QSignalSpy problems(&panel(), &RecipePanel::problem);
+    QSignalSpy problems(&acts(), &RecipeActs::problem);
     ContestPlan plan;
     plan.path = QStringLiteral("/locks/many");
     plan.first = 21;
     plan.count = 12;
-    panel().startContest(plan);
+    acts().startContest(plan);
     carryOut("run until quiet");
     QCOMPARE(problems.count(), 0);
     const RecipeView* many = recipe("/locks/many");
     QVERIFY(many);
     QCOMPARE(many->parts.size(), std::size_t(12));
     QVERIFY(many->parts[0].state == RecipeState::Holding);
-    QCOMPARE(panel().path(), std::string("/locks/many"));
+    QCOMPARE(shownPath(), std::string("/locks/many"));
 }
 
-/// The form as a person finds it: the button, the fields by their names, Start.
+/// The form as a person finds it: the menu entry, the fields by their names, Start.
 RecipeForm* TestContestFlow::openForm() {
-    QTest::mouseClick(m_window->findChild<QToolButton*>(QStringLiteral("contest")), Qt::LeftButton);
+    trigger("recipe.start");
     RecipeForm* form = nullptr;
     [&] { QTRY_VERIFY((form = m_window->findChild<RecipeForm*>()) != nullptr && form->isVisible()); }();
     return form;
@@ -92,16 +92,16 @@ void TestContestFlow::everyRecipeIsStartedByTheForm() {
     QFETCH(int, holding);
     open("start-all-at-once.lab", 20);
     QVERIFY(view().leader);
-    QSignalSpy problems(&panel(), &RecipePanel::problem);
+    QSignalSpy problems(&acts(), &RecipeActs::problem);
     RecipeForm* form = openForm();
     field<QComboBox>(form, "Recipe")->setCurrentIndex(kind);
     for (const QString& name : fields) QVERIFY2(field<QWidget>(form, qPrintable(name)), qPrintable(name));
     if (kind != int(RecipeKind::Lock)) QVERIFY(!field<QWidget>(form, "Waiters watch"));
     QCOMPARE(field<QLineEdit>(form, "Path")->text(), path);
     QTest::mouseClick(button("recipe.begin"), Qt::LeftButton);
-    restUntilDrawn();
+    rest();
     QCOMPARE(problems.count(), 0);
-    QCOMPARE(panel().path(), path.toStdString());
+    QCOMPARE(shownPath(), path.toStdString());
     const RecipeView* r = recipe(path.toStdString());
     QVERIFY(r);
     QCOMPARE(int(r->kind), kind);
@@ -111,13 +111,12 @@ void TestContestFlow::everyRecipeIsStartedByTheForm() {
     QCOMPARE(shape(HitKind::RecipePart, 4) != nullptr, true);
     // Every act that is offered is understood and carried out.
     QSignalSpy notices(&m_window->feed(), &TraceFeed::noticed);
-    QMenu* menu = m_window->findChild<QToolButton*>(QStringLiteral("recipeMore"))->menu();
-    emit menu->aboutToShow();
     int tried = 0;
     for (const RecipeActs::Act act : {RecipeActs::Use, RecipeActs::UseUnfenced, RecipeActs::PutUp, RecipeActs::TakeAway, RecipeActs::Take, RecipeActs::Lookup, RecipeActs::End}) {
-        QAction* action = panel().acts().action(act);
+        QAction* action = offered(act);
         if (!action->isVisible() || !action->isEnabled()) continue;
-        QVERIFY(menu->actions().contains(action));
+        const std::unique_ptr<QMenu> menu(stage().menuFor({.kind = HitKind::Menu, .path = kRecipeMenu}));
+        QVERIFY(std::ranges::any_of(menu->findChildren<QMenu*>(), [action](const QMenu* submenu) { return submenu->actions().contains(action); }));
         action->trigger();
         carryOut("run until quiet within 30s");
         ++tried;
@@ -164,16 +163,16 @@ void TestContestFlow::theDeadStandInLine() {
     const int dead = recipe(kChain)->parts[2].client.value, behind = recipe(kChain)->parts[3].client.value;
     clickShape(HitKind::RecipePart, dead);
     chooseAct(RecipeActs::Crash);
-    restUntilDrawn();
+    rest();
     QVERIFY(partOf(kChain, dead) && isDead(*partOf(kChain, dead)));
     QVERIFY(shape(HitKind::RecipePart, dead)->state.startsWith(QStringLiteral("crashed")));
     QCOMPARE(partOf(kChain, behind)->waitsFor, ClientId{dead});
-    QVERIFY(!panel().acts().action(RecipeActs::End)->isEnabled());
+    QVERIFY(!offered(RecipeActs::End)->isEnabled());
     const SimTime then = view().now;
     chooseAct(RecipeActs::Expire);
     QTRY_VERIFY(progress().playing);
     QVERIFY(fastForwardUntil([this] { return !progress().playing; }));
-    restUntilDrawn();
+    rest();
     QVERIFY(view().now - then > sec(3));
     QVERIFY(!partOf(kChain, dead));
     // Given up on the way, it stops where it is.
@@ -183,7 +182,7 @@ void TestContestFlow::theDeadStandInLine() {
     QTRY_VERIFY(progress().playing);
     m_window->client().cancel();
     QVERIFY(fastForwardUntil([this] { return !progress().playing; }));
-    restUntilDrawn();
+    rest();
     QVERIFY(progress().goal.empty());
     QVERIFY(partOf(kChain, next));
 }
@@ -192,7 +191,7 @@ void TestContestFlow::theFirstRecipeComesToTheFront() {
     QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/lock-chain-and-herd.lab")));
     playAtFullSpeed();
     for (int i = 0; i < 2; ++i) m_window->client().nextBeat();
-    restUntilDrawn();
+    rest();
     QVERIFY(stage().kinds() == std::vector{ViewKind::Locks});
 }
 

@@ -8,9 +8,6 @@
 #include "ui/words/text/recipe_words.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/recipes/recipe_form.h"
-#include "ui/widgets/recipes/recipe_comparison.h"
-#include "ui/widgets/recipes/recipe_panel.h"
-#include "ui/widgets/recipes/recipe_plots.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/window/main_window.h"
@@ -45,7 +42,6 @@ private slots:
     void fromAQueueCellToTheWaiterAndDownAgain();
     void fromAnAckRowToWhoAsked();
     void fromTheTreeAndTheStageToTheWaiter();
-    void theTableIsItsTwin();
     void oneAgainstAllButOne();
     void pausedHolderIsStoppedByTheFence();
     void releaseByKeys();
@@ -68,7 +64,7 @@ const ShapeGroup* TestRecipeFlow::onStage(const char* view, HitKind kind, std::f
 void TestRecipeFlow::clickOnStage(const ShapeGroup* group) {
     QVERIFY(group);
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, group->bounds.center().toPoint());
-    restUntilDrawn();
+    rest();
 }
 
 /// The link to it in the panel that explains, by the keyboard: Tab to the link, Enter.
@@ -84,28 +80,27 @@ void TestRecipeFlow::follow(const Selection& target) {
     for (int i = 0; i < 60 && text->textCursor().charFormat().anchorHref() != href; ++i) QTest::keyClick(text, Qt::Key_Tab);
     QCOMPARE(text->textCursor().charFormat().anchorHref(), href);
     QTest::keyClick(text, Qt::Key_Return);
-    restUntilDrawn();
+    rest();
 }
 
 bool TestRecipeFlow::recipeInFront() const { return shell().isShown("locks"); }
 
 void TestRecipeFlow::releaseByAClick() {
     open("lock-chain-and-herd.lab", 2);
-    QCOMPARE(panel().path(), kChain);
+    QCOMPARE(shownPath(), kChain);
     const RecipePartView* holder = partOf(kChain, 1);
     QVERIFY(holder && holder->state == RecipeState::Holding);
     clickShape(HitKind::RecipePart, 1);
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({1}, kChain));
-    QCOMPARE(panel().subject(), ClientId{1});
     clickButton("Release", 1);
     carryOut("run until quiet");
     QVERIFY2(partOf(kChain, 1)->state == RecipeState::Done, "C1 has given it back");
     QVERIFY(partOf(kChain, 2) && partOf(kChain, 2)->state == RecipeState::Holding);
     QVERIFY(shape(HitKind::RecipePart, 2)->state.startsWith(QStringLiteral("holds")));
     QCOMPARE(recipe(kChain)->turns.back().notifications, 1);
-    clickButton("Give up", 3);
+    clickButton("Give up", 4);
     carryOut("run until quiet");
-    QVERIFY(partOf(kChain, 3)->state == RecipeState::Done);
+    QVERIFY(partOf(kChain, 4)->state == RecipeState::Done);
     clickButton("Crash C2", 2);
     QVERIFY(isDead(*partOf(kChain, 2)));
 }
@@ -159,7 +154,7 @@ void TestRecipeFlow::fromAQueueCellToTheWaiterAndDownAgain() {
     clickOnStage(onStage("writes", HitKind::Packet, [&](const ShapeGroup& g) { return g.target.sequence == cell.packet; }));
     QTRY_VERIFY(m_window->lens().selection() == cell);
     QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
-    restUntilDrawn();
+    rest();
     QVERIFY(m_window->lens().selection() == waiter);
     QVERIFY(recipeInFront());
     QCOMPARE(selectedInView(), ClientId{9});
@@ -197,11 +192,11 @@ void TestRecipeFlow::fromAnAckRowToWhoAsked() {
     QCOMPARE(selectedInView(), ClientId{9});
     // The same from the menu of the lamp.
     m_window->lens().select({});
-    restUntilDrawn();
+    rest();
     const std::unique_ptr<QMenu> menu(stage().menuFor(seen));
-    for (QAction* a : menu->actions())
+    for (QAction* a : menu->findChildren<QAction*>())
         if (a->text() == QStringLiteral("Show its role in the recipe")) a->trigger();
-    restUntilDrawn();
+    rest();
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({9}, kChain));
 }
 
@@ -209,10 +204,10 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
     open("lock-chain-and-herd.lab", 2);
     const auto jump = [&] {
         QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
-        restUntilDrawn();
+        rest();
     };
     m_window->lens().select(Selection::ofZnode({1}, partOf(kChain, 4)->znode));
-    restUntilDrawn();
+    rest();
     jump();
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({4}, kChain));
     m_window->lens().select(Selection::ofClient({6}));
@@ -230,7 +225,7 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({5}, kChain));
     // Nothing is selected: it is about the decision that is explained.
     m_window->lens().select({});
-    restUntilDrawn();
+    rest();
     QVERIFY(shell().show("details"));
     const Inspection told = details().inspection();
     QVERIFY(!told.also.empty());
@@ -242,40 +237,26 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
     QVERIFY(m_window->lens().selection() == Selection::ofServer({1}));
 }
 
-void TestRecipeFlow::theTableIsItsTwin() {
-    open("lock-chain-and-herd.lab", 2);
-    panel().showPage(RecipePanel::Table);
-    restUntilDrawn();
-    const RecipePartModel& model = panel().parts();
-    QCOMPARE(model.rowCount(), 8);
-    for (int row = 0; row < 8; ++row) {
-        const RecipePartView& p = recipe(kChain)->parts[static_cast<std::size_t>(row)];
-        QCOMPARE(model.client(row), p.client);
-        QCOMPARE(model.index(row, RecipePartModel::Znode).data().toString(), QString::fromStdString(p.znode));
-        QCOMPARE(model.index(row, RecipePartModel::State).data().toString(), row == 0 ? QStringLiteral("holds") : QStringLiteral("waiting"));
-    }
-    for (int row = 1; row < 8; ++row) QCOMPARE(model.index(row, RecipePartModel::WaitsFor).data().toString(), actorText(model.client(row - 1)));
-}
-
 void TestRecipeFlow::oneAgainstAllButOne() {
     open("lock-chain-and-herd.lab", 20);   // to its end
     QVERIFY(recipe(kChain) && recipe(kHerd));
-    panel().showPage(RecipePanel::Compare);
-    restUntilDrawn();
-    const QString words = m_window->findChild<RecipeComparison*>()->text();
-    QVERIFY2(words.contains(QStringLiteral("Notifications per release: 1 vs. 7")), qPrintable(words));
-    panel().showRecipe(kHerd);
-    panel().showPage(RecipePanel::Turns);
-    restUntilDrawn();
-    QCOMPARE(m_window->findChild<RecipePlots*>()->points(1), static_cast<int>(recipe(kHerd)->turns.size()));
-    QCOMPARE(m_window->findChild<RecipePlots*>()->model().rowCount(), static_cast<int>(recipe(kHerd)->turns.size()));
+        const auto clickTab = [this] {
+        QTest::mouseClick(&stage(), Qt::LeftButton, {}, stage().scene().find({.kind = HitKind::RecipeTitle, .path = kChain})->bounds.center().toPoint());
+        rest();
+    };
+    if (shownPath() != kChain) clickTab();
+    clickTab();
+    QVERIFY(shell().isShown("details"));
+    const QString words = toText(inspect(m_window->lens().selection(), m_window->feed().trace(), view()));
+    QVERIFY2(words.contains("Per release: notifications: 1.0") && words.contains("Per release of /locks/herd: notifications: 7.0"), qPrintable(words));
+    QVERIFY2(words.contains("Turn 1: C1 waited") && words.contains("see C8"), qPrintable(words));
 }
 
 void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
     open("lock-chain-and-herd.lab", 2);
     clickShape(HitKind::RecipePart, 1);
     chooseAct(RecipeActs::Expire);   // freeze, and go on until the session has expired
-    restUntilDrawn();
+    rest();
     carryOut("run until C2 holding /locks/chain");
     QVERIFY(partOf(kChain, 1)->state == RecipeState::Holding);   // it does not know
     QVERIFY(partOf(kChain, 2)->state == RecipeState::Holding);
@@ -288,7 +269,7 @@ void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
     carryOut("thaw C1");
     carryOut("run until C1 lost /locks/chain");
     clickShape(HitKind::RecipePart, 1);
-    QAction* careless = panel().acts().action(RecipeActs::UseCareless);   // it writes as if it had not heard of that
+    QAction* careless = offered(RecipeActs::UseCareless);   // it writes as if it had not heard of that
     QVERIFY(careless->isVisible() && careless->isEnabled());
     careless->trigger();
     carryOut("run 100ms");
@@ -315,7 +296,7 @@ void TestRecipeFlow::aTabShowsAnotherRecipe() {
     QCOMPARE(stage().selection().path, kHerd);
     clickOnStage(stage().scene().find({.kind = HitKind::RecipeTitle, .path = kChain}));
     QCOMPARE(shape(HitKind::RecipePart, 2)->target.path, kChain);
-    QCOMPARE(panel().path(), kChain);
+    QCOMPARE(shownPath(), kChain);
 }
 
 QTEST_MAIN(TestRecipeFlow)

@@ -19,6 +19,18 @@
 
 using namespace zab;
 
+namespace {
+
+/// With those of its submenus.
+QList<QAction*> entriesBelow(const QMenu& menu) {
+    QList<QAction*> entries = menu.actions();
+    for (const QAction* entry : menu.actions())
+        if (entry->menu()) entries << entry->menu()->actions();
+    return entries;
+}
+
+}  // namespace
+
 class TestClientFlow : public WindowFixture {
     Q_OBJECT
 
@@ -140,7 +152,7 @@ void TestClientFlow::menuDoesWhatItSays() {
     beats(2);
     const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
     const auto action = [](QMenu* in, const QString& text) {
-        const auto all = in->actions();
+        const auto all = entriesBelow(*in);
         const auto it = std::find_if(all.begin(), all.end(), [&](const QAction* a) { return a->text() == text; });
         return it == all.end() ? nullptr : *it;
     };
@@ -156,7 +168,7 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     beats(3);
     const auto choose = [&](const QString& text) {
         const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
-        for (QAction* a : menu->actions())
+        for (QAction* a : entriesBelow(*menu))
             if (a->text() == text) return a->trigger();
         QFAIL(qPrintable(text));
     };
@@ -209,7 +221,7 @@ void TestClientFlow::standsBesideByTheMenu() {
     beats(2);
     const auto choose = [&](const QString& text) {
         const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
-        for (const QAction* sub : menu->actions()) {
+        for (const QAction* sub : entriesBelow(*menu)) {
             if (sub->text() != QStringLiteral("Co-located with") || !sub->menu()) continue;
             for (QAction* a : sub->menu()->actions())
                 if (a->text().startsWith(text)) a->trigger();
@@ -227,7 +239,7 @@ void TestClientFlow::losesItsNetworkByTheMenu() {
     beats(2);
     const auto choose = [&](const QString& text) {
         const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
-        for (QAction* a : menu->actions()) {
+        for (QAction* a : entriesBelow(*menu)) {
             if (a->text() != text) continue;
             a->trigger();
             return true;

@@ -225,7 +225,12 @@ private:
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu);
         for (QAction* action : menu->actions()) {
-            if (!action->text().startsWith(text)) continue;
+            const auto isIt = [text](const QAction* entry) { return entry->text().startsWith(text); };
+            if (action->menu() && std::ranges::any_of(action->menu()->actions(), isIt)) {
+                menu->setActiveAction(action);
+                return clickEntry(text);
+            }
+            if (!isIt(action)) continue;
             QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
             return rest();
         }

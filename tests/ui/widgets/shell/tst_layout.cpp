@@ -79,10 +79,10 @@ private slots:
         QTest::newRow("1366x768") << WindowState{} << 14 << 350 << 276;
         QTest::newRow("1920x1080") << WindowState{.size = {1920, 1080}} << 16 << 400 << 388;
         QTest::newRow("never under 14 px") << WindowState{.size = {640, 480}} << 14 << 256 << 172;
-        QTest::newRow("presenting: 1/40 of the height") << WindowState{.presents = true} << 20 << 500 << 276;
+        QTest::newRow("presenting: 1/40 of the height") << WindowState{.presents = true} << 20 << 446 << 276;
         QTest::newRow("presenting at 1920x1080")
             << WindowState{.presents = true, .size = {1920, 1080}} << 27 << 675 << 388;
-        QTest::newRow("large text") << WindowState{.textPercent = 150} << 21 << 525 << 276;
+        QTest::newRow("large text") << WindowState{.textPercent = 150} << 21 << 420 << 276;
         QTest::newRow("as large as fits across")
             << WindowState{.size = {960, 540}, .textPercent = 200} << 20 << 384 << 194;
     }

@@ -35,17 +35,18 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 
 /// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
 const QMap<QString, QList<QStringList>> kNeeded{
-    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1 ACK, 3 needed.*/app = hello", "^S4.*1.3"}}},
-    {"01-largest-id", {{"^S1.*zxid 0.0.*votes for.S1.*1 for S1, 2 needed"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
+    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*1 of 3 ACKs.*/app = hello", "^S4.*1.3"}}},
+    {"01-largest-id", {{"^S1.S1.S1.(1/2|has 1, needs 2).*zxid 0.0"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
     {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^S2.*snapshot up to 2.2"}}},
-    {"03-round-and-epoch", {{"^-.*Round 2", "^S2.*zxid 1.2", "^S3.*zxid 1.5"}}},
-    {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.1.5"}}},
-    {"05-majority-of-disks", {{"^-.*S1.*slow disk: 2 s"}, {"^-.*slow disk: 2 s.*slow disk: 2 s"}}},
-    {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}, {"^-.*FIFO queue for S1.link cut"}}},
-    {"07-fourth-server", {{"^-.*slow disk: 1 s.*slow disk: 1 s"}}},
-    {"08-committed-survives", {{"^S1.*create /paid", "^S2.*cut off from S3(?!.*/paid)"}}},
+    {"03-round-and-epoch", {{"^-.*round 2", "^S2.*zxid 1.2", "^S3.*zxid 1.5"}}},
+    {"04-zxid", {{"^S1.*1.5", "^S2.1.5.*LEADING"}}},
+    {"05-majority-of-disks", {{"^S1.*slow disk: 2 s"}, {"^S1.*slow disk: 2 s", "^S3.*slow disk: 2 s"}}},
+    {"06-one-queue-each",
+     {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}, {"^-.*FIFO queue.*link cut", "^S1.*no link to S3"}}},
+    {"07-fourth-server", {{"^S1.*slow disk: 1 s", "^S2.*slow disk: 1 s"}}},
+    {"08-committed-survives", {{"^S1.*create /paid", "^S2.*no link to S3.no /paid"}}},
     {"09-no-answer",
-     {{"^S1.*1.2.no /pizza", "^S3.*1 ACK, 2 needed", "^-.*ACK 1.2.*ACK 1.2"},
+     {{"^S1.*1.2.*no /pizza", "^S3.*1 of 2 ACKs", "^-.*ACK 1.2.*ACK 1.2"},
       {"pizza..one", "^C1.*CONNECTIONLOSS"},
       {"^S2.*create /cola.not committed"}}},
     {"10-two-crowns",
@@ -157,9 +158,9 @@ private slots:
         QVERIFY(!written().contains("cut off"));
     }
 
-    void theBarExplainsACrownWithoutALeader() {
+    void aCardExplainsACrownWithoutALeader() {
         play("start all\nrun until S3 LEADING\n");
-        QVERIFY(sees("^-.*S3 is elected") && !written().contains("no leader"));
+        QVERIFY(sees("^S3.*LEADING.*not serving yet") && !written().contains("no leader"));
     }
 
     void theStageHonoursTheSizeOfText() {

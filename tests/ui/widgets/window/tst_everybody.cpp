@@ -3,7 +3,6 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/inspect/event_panel.h"
 #include "ui/widgets/playback/announcer.h"
-#include "ui/widgets/recipes/recipe_panel.h"
 
 #include <QAccessible>
 #include <QCheckBox>

@@ -17,7 +17,7 @@ using namespace zab;
 namespace {
 
 const std::string kLong = "/" + std::string(190, 'a') + "-lock-0000000007";
-const char* const kPanels[] = {"event", "console", "plot", "recipes", "registries", "znodes"};
+const char* const kPanels[] = {"event", "console", "plot", "znodes"};
 
 }  // namespace
 

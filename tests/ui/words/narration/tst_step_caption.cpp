@@ -51,9 +51,8 @@ class TestStepCaption : public QObject {
     /// Long after the last key moment, the condition is still only a badge.
     void expectBadgeAfter(const char* run) {
         give(run);
-        QVERIFY(badge());
         const QString text = caption(StepSize::Milestone);
-        QVERIFY2(!text.isEmpty() && text != badgeText(*badge(), MyIds()), qPrintable(text));
+        QVERIFY2(!text.isEmpty() && text != badgeText(now().progress.badge.value(), MyIds()), qPrintable(text));
     }
 
     std::unique_ptr<Replay> m_engine;
@@ -100,6 +99,9 @@ private slots:
     }
 
     void aQuestionHidesTheBadgeAndKeepsItsRow() {
+        QVERIFY(!badge());  // a healthy ensemble has none
+        give("crash S1");
+        give("run 1s");
         QVERIFY(badge());
         QVERIFY(badgeOf(now().progress, true) == ConditionBadge{.hasRow = true});
     }

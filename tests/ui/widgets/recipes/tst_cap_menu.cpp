@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Clients menu of the CAP view, and what the details drawer says about a service.
+#include "tests/ui/widgets/window_fixture.h"
+#include "ui/views/cap/cap_view.h"
+#include "ui/widgets/recipes/cap_menu.h"
+#include "ui/words/details/inspection.h"
+
+#include <QMenu>
+
+using namespace zab;
+
+class TestCapMenu : public WindowFixture {
+    Q_OBJECT
+
+    void choose(const QString& text) {
+        QVERIFY(stage().scene().find({.kind = HitKind::Menu, .path = kCapMenu}));
+        const std::unique_ptr<QMenu> menu(stage().menuFor({.kind = HitKind::Menu, .path = kCapMenu}));
+        const QList<QAction*> entries = menu->findChildren<QAction*>();
+        const auto entry = std::ranges::find(entries, text, &QAction::text);
+        QVERIFY2(entry != entries.end() && (*entry)->isEnabled(), qPrintable(text));
+        (*entry)->trigger();
+        rest();
+    }
+
+    void pass(const char* line) {
+        shell().bench.client.runAtOnce(std::get<Statement>(parseLine(line, shell().bench.client.scenario())));
+        rest();
+    }
+
+    std::ptrdiff_t consumers() const {
+        return std::ranges::count_if(view().cap.clients, [](const CapClientView& one) { return one.every.us > 0; });
+    }
+
+private slots:
+    void init() {
+        makeWindow();
+        openCapRun(shell(), {});
+        rest();
+    }
+    void cleanup() { dropWindow(); }
+
+    void providersComeAndGoInBothRegistries() {
+        choose("Add a provider");
+        pass("run 70s");
+        QCOMPARE(view().cap.servers[2].znodes.size(), 3U);
+        QCOMPARE(view().cap.servers[2].leases.size(), 3U);
+        choose("Remove a provider");
+        pass("run 10s");
+        QCOMPARE(view().cap.servers[2].znodes.size(), 2U);
+        QCOMPARE(view().cap.servers[2].leases.size(), 2U);
+    }
+
+    void consumersComeAndGoAndChangeTheirPace() {
+        choose("Add a consumer");
+        QCOMPARE(consumers(), 3);
+        choose("5 s");
+        QCOMPARE(view().cap.lookupEvery, sec(5));
+        choose("Remove a consumer");
+        QCOMPARE(consumers(), 2);
+    }
+
+    void anotherSizeIsANewRunWithAsManyClients() {
+        choose("Add a consumer");
+        choose("New run with 7 servers");
+        QCOMPARE(view().servers.size(), 7U);
+        QCOMPARE(consumers(), 3);
+        for (const CapServerView& server : view().cap.servers)
+            QVERIFY(server.leases.size() == 2 && server.znodes.size() == 2);
+    }
+
+    void theDrawerTellsWhatEachOneKnows() {
+        pass("run 70s");
+        const auto wordsAbout = [this](const Selection& one) {
+            return toText(inspect(one, m_window->feed().trace(), view()));
+        };
+        const QString instance = QString::fromStdString(view().cap.servers[0].znodes[0]);
+        QVERIFY(wordsAbout(Selection::ofServer(ServerId{1})).contains("Instances with a znode: " + instance));
+        const QString consumer = wordsAbout(Selection::ofClient(view().cap.clients.back().id));
+        QVERIFY2(consumer.contains("Looks up every: 1 s") && consumer.contains("Eureka's list: orders1:80"),
+                 qPrintable(consumer));
+    }
+
+    void theNamesOfTheOldPanelsOpenTheirViews() {
+        QVERIFY(shell().show("recipes") && shell().isShown("locks"));
+        QVERIFY(shell().show("registries") && shell().isShown("cap"));
+    }
+};
+
+QTEST_MAIN(TestCapMenu)
+#include "tst_cap_menu.moc"

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The messages of an election, from their senders' rows on the left to their receivers' rows on the right.
+#include "engine/simulator/trace/event_fields.h"
+#include "ui/views/election/election_parts.h"
+#include "ui/views/kit/ballot_box.h"
+#include "ui/views/kit/candidates.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/stage_words.h"
+
+namespace zab {
+namespace {
+
+constexpr Type kExchangeLabelType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+
+class ElectionExchange {
+public:
+    ElectionExchange(Canvas& canvas, const ViewInput& in, const Roster& roster, ElectionZone zone)
+        : m_canvas(canvas), m_in(in), m_roster(roster), m_zone(zone) {}
+
+    /// The vote at the tail of its arrows: that of a decisive one, or else the last that it has sent.
+    void drawSentVotes(const std::vector<const Event*>& arrivals) {
+        constexpr double kWidth = 2.9;
+        if (m_zone.width < kWidth + 5) return;
+        const ElectionZone sent{m_zone.left, kWidth};
+        m_canvas.begin({});
+        m_canvas.text(m_zone.of(lineOf(m_roster.columnHeads, m_roster.columnHeads.height() - 1.15, 1.1)),
+                      {ViewText::tr("Vote sent"), {}}, softType(m_canvas));
+        m_zone = {sent.right() + 0.3, m_zone.width - kWidth - 0.3};
+        for (const ServerRow& row : m_roster.servers) {
+            const ServerView& server = *row.server;
+            const bool hasVote = server.life == ServerLife::Up && server.votes() && server.known.hasVote;
+            ServerId candidate = hasVote && !server.serving ? server.vote.leader : ServerId();
+            if (const auto own = std::ranges::find(arrivals, ActorId(server.id), &Event::peer); own != arrivals.end())
+                candidate = voteOfEvent(**own).leader;
+            if (!candidate) continue;
+            const QRectF room = sent.of(row.lane);
+            const double pill = std::min(kWidth, candidateWidth(m_canvas, candidate, m_in.cluster.myIds));
+            m_canvas.begin(keyOf("vote sent", server.id.value), {}, room);
+            drawCandidate(m_canvas, room.adjusted(kWidth - pill, 0, 0, 0), candidate, m_in.cluster.myIds);
+        }
+    }
+
+    void drawLinksToLeaders() {
+        for (const ServerRow& row : m_roster.servers) {
+            const ServerView& server = *row.server;
+            const LinkView* link = linkBetween(m_in.cluster, server.leader, server.id);
+            const QLineF way = wayOf(server.leader, server.id);
+            if (!link || way.isNull() || !isRunning(server) || server.state == ServerState::Looking) continue;
+            const bool isCut = link->cutAB || link->cutBA;
+            beginLink(m_canvas, *link, {way.p1(), way.p2()}, m_in.cluster.myIds);
+            m_canvas.line({way.p1(), way.p2()}, m_canvas.color(isCut ? Ink::Down : Ink::LineStrong),
+                          isCut || !link->connected ? Edge::Dashed : Edge::Thin);
+            if (row.lane.height() >= 1.8) drawScissors(m_canvas, m_in, *link, way.p2() - QPointF(kButtonRadius, 0));
+        }
+    }
+
+    /// A small arrowhead in its candidate's color. Too many lines would only hide the few that matter.
+    void drawVotesInFlight(bool areFaint) {
+        constexpr std::ptrdiff_t kMostLines = 24, kMostVotes = 60;
+        const auto isVote = [](const PacketView& p) { return p.type == MessageType::Notification && !p.held; };
+        const auto count = std::ranges::count_if(m_in.cluster.packets, isVote);
+        std::map<std::pair<ActorId, ActorId>, int> ahead;
+        std::ptrdiff_t drawn = 0;
+        for (const PacketView& packet : m_in.cluster.packets) {
+            const QLineF way = isVote(packet) ? wayOf(packet.from.server(), packet.to.server()) : QLineF();
+            if (way.isNull() || !isRunning(*m_in.server(packet.to.server()))) continue;
+            if (++drawn > kMostVotes) break;
+            const int place = ahead[{packet.from, packet.to}]++;
+            if (place == 0 && count <= kMostLines) {
+                m_canvas.begin(keyOf("way of votes", packet.from.value, packet.to.value));
+                m_canvas.line({way.p1(), way.p2()}, m_canvas.color(Ink::Line), Edge::Thin);
+            }
+            const double share = std::max(0.08, 0.82 - 1.3 * place / way.length());
+            const QPointF center = way.pointAt(share),
+                          along = (way.p2() - way.p1()) / way.length() * (areFaint ? 0.7 : 1);
+            const QPointF across(-along.y() * 0.4, along.x() * 0.4);
+            const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
+            beginMessage(m_canvas, m_in, packet, {center - QPointF(0.5, 0.5), QSizeF(1, 1)});
+            m_canvas.travels(way.p1(), way.p2());
+            m_canvas.polygon({center - along * 0.3, center + across - along * 0.55, center + along * 0.6,
+                              center - across - along * 0.55},
+                             (counts ? candidateTone(m_canvas, packet.voteLeader) : m_canvas.plain()).edge);
+        }
+    }
+
+    /// The color tells that the other arrows carry the same vote, so only one of them gets a label.
+    void drawDecisiveVotes(const std::vector<const Event*>& arrivals, bool doesEpochDecide) {
+        for (const Event* arrival : arrivals) {
+            const QLineF way = wayOf(arrival->peer.server(), arrival->actor.server());
+            if (way.isNull()) continue;
+            m_canvas.begin(keyOf("decisive", arrival->id));
+            m_canvas.arrow(way.p1(), way.p2(), candidateTone(m_canvas, voteOfEvent(*arrival).leader).fill, Edge::Bold);
+        }
+        std::set<ServerId> labeled;
+        for (const Event* arrival : arrivals) {
+            const VoteView vote = voteOfEvent(*arrival);
+            const QLineF way = wayOf(arrival->peer.server(), arrival->actor.server());
+            if (way.isNull() || labeled.contains(vote.leader)) continue;
+            const QString name = serverWord(vote.leader, m_in.cluster.myIds);
+            QString words = name + QStringLiteral(" · ") + zxidWord(vote.zxid);
+            if (doesEpochDecide) words = name + QStringLiteral(" · ") + StageText::tr("epoch %1").arg(vote.peerEpoch);
+            if (isReplyWithLeader(*arrival)) words = ViewText::tr("%1 leads").arg(name);
+            const QRectF pill = takePlace(words, way.pointAt(0.4));
+            if (pill.isNull()) continue;
+            labeled.insert(vote.leader);
+            m_canvas.begin(keyOf("handled", arrival->id), {.kind = HitKind::Decision, .event = arrival->id}, pill);
+            m_canvas.describe(words, ViewText::tr("from %1 to %2")
+                                         .arg(actorText(arrival->peer, m_in.cluster.myIds),
+                                              actorText(arrival->actor, m_in.cluster.myIds)));
+            m_canvas.box(pill, candidateTone(m_canvas, vote.leader), Edge::Thin, pill.height() / 2);
+            m_canvas.text(pill, {words}, kExchangeLabelType);
+        }
+    }
+
+    /// The messages of discovery and synchronization. Their labels are in the learner's row.
+    void drawRecovery() {
+        std::map<std::pair<ServerId, ServerId>, std::vector<const PacketView*>> byWay;
+        for (const PacketView& packet : m_in.cluster.packets) {
+            const bool acksNewLeader = packet.type == MessageType::Ack && packet.zxid.counter() == 0;
+            const bool isShown = !packet.held && (Theme::packetInk(packet.type) == Ink::Sync || acksNewLeader);
+            if (isShown && !wayOf(packet.from.server(), packet.to.server()).isNull())
+                byWay[{packet.from.server(), packet.to.server()}].push_back(&packet);
+        }
+        for (const auto& [ends, packets] : byWay) {
+            const QLineF way = wayOf(ends.first, ends.second);
+            m_canvas.begin(keyOf("way of recovery", ends.first.value, ends.second.value));
+            m_canvas.arrow(way.p1(), way.p2(), m_canvas.color(Ink::Sync));
+        }
+        for (const auto& [ends, packets] : byWay) {
+            const QLineF way = wayOf(ends.first, ends.second);
+            const bool isToLeader = m_in.server(ends.second)->state == ServerState::Leading;
+            QStringList names;
+            for (const PacketView* packet : packets) names << QString::fromUtf8(messageName(packet->type));
+            const QString words = widthOf(listText(names)) + 3 <= m_zone.width ? listText(names) : names.front();
+            const double aside = widthOf(words) / 2 + 1.2;
+            const QRectF pill = takePlace(words, way.pointAt(isToLeader ? std::min(0.5, aside / m_zone.width)
+                                                                        : std::max(0.5, 1 - aside / m_zone.width)));
+            if (pill.isNull()) continue;
+            beginMessage(m_canvas, m_in, *packets.front(), pill);
+            m_canvas.travels(way.p1(), way.p2());
+            m_canvas.box(pill, m_canvas.tinted(Ink::Sync), Edge::Normal, pill.height() / 2);
+            m_canvas.text(pill, {words}, kExchangeLabelType);
+        }
+    }
+
+private:
+    /// Null unless both have a row.
+    QLineF wayOf(ServerId from, ServerId to) const {
+        if (from == to || !m_roster.rowOf(from) || !m_roster.rowOf(to)) return {};
+        return {m_zone.left, m_roster.yOf(from), m_zone.right(), m_roster.yOf(to)};
+    }
+
+    double widthOf(const QString& words) const { return m_canvas.widthOf(words, kExchangeLabelType) + 1.1; }
+
+    /// As near to `center` as the other labels allow. Null if there is no room.
+    QRectF takePlace(const QString& words, QPointF center) {
+        if (widthOf(words) > m_zone.width) return {};
+        for (const double shift : {0.0, -0.7, 0.7, -1.4, 1.4}) {
+            QRectF pill(0, center.y() + shift - 0.68, widthOf(words), 1.36);
+            pill.moveLeft(
+                std::clamp(center.x() - pill.width() / 2, m_zone.left, m_zone.right() + 0.001 - pill.width()));
+            const auto isInTheWay = [&pill](const QRectF& other) { return other.intersects(pill); };
+            const bool isInside =
+                pill.top() > m_roster.lanes.top() - 0.1 && pill.bottom() < m_roster.lanes.bottom() + 0.1;
+            if (!isInside || std::ranges::any_of(m_labels, isInTheWay)) continue;
+            m_labels.push_back(pill);
+            return pill;
+        }
+        return {};
+    }
+
+    Canvas& m_canvas;
+    const ViewInput& m_in;
+    const Roster& m_roster;
+    ElectionZone m_zone;
+    std::vector<QRectF> m_labels;
+};
+
+}  // namespace
+
+void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
+                          bool hasVotes, ElectionZone zone) {
+    ElectionExchange exchange(canvas, in, roster, zone);
+    std::vector<const Event*> arrivals = decisiveVotes(in);
+    std::erase_if(arrivals, [](const Event* e) { return !voteOfEvent(*e).leader; });
+    if (hasVotes) exchange.drawSentVotes(arrivals);
+    else exchange.drawLinksToLeaders();
+    // Beside the votes that have decided a step, a swarm of others would say nothing.
+    if (arrivals.empty() || in.options.stepByVote || in.cluster.playing) exchange.drawVotesInFlight(!arrivals.empty());
+    exchange.drawDecisiveVotes(arrivals, race.decides == VoteComparison::Field::Epoch);
+    exchange.drawRecovery();
+}
+
+}  // namespace zab

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/election/election_race.h"
+
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/leadership.h"
+#include "ui/views/kit/session_time.h"
+#include "ui/words/text/stage_words.h"
+
+namespace zab {
+namespace {
+
+using VoteField = VoteComparison::Field;
+
+bool isLookingVoter(const ServerView& server) {
+    return server.life == ServerLife::Up && server.votes() && server.state == ServerState::Looking &&
+           server.known.hasVote;
+}
+
+/// What it would offer as a candidate now.
+std::optional<VoteView> historyOf(const ViewInput& in, const ServerView& server) {
+    if (!server.known.hasZxid || !server.known.hasEpoch || server.observer) return std::nullopt;
+    const bool isLooking = isRunning(server) && server.state == ServerState::Looking;
+    // A snapshot carries the leader's own zxid, such as 1.0, which is in no log. Its receiver must not look ahead.
+    const bool hasSentIt = server.serving && server.state == ServerState::Leading &&
+                           server.lastProcessed > server.lastLogged &&
+                           findBy(in.cluster.servers, server.lastProcessed, &ServerView::diskSnapshot);
+    Zxid zxid = isLooking || hasSentIt ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot);
+    if (!isRunning(server)) zxid = newestWriteOf(server);
+    return VoteView{server.id, zxid, server.currentEpoch, server.round};
+}
+
+bool areEqualIn(const VoteView& a, const VoteView& b, std::size_t field) {
+    return field == 0 ? a.peerEpoch == b.peerEpoch : a.zxid == b.zxid;
+}
+
+/// `votes` has the best first, and `decides` has put it before the second.
+void enterRivals(ElectionRace& race, const ViewInput& in, const std::vector<VoteView>& votes,
+                 std::optional<VoteField> decides) {
+    for (const VoteView& vote : votes) {
+        Candidacy& candidacy = race.candidates[vote.leader];
+        candidacy = {vote, true, decides && &vote == &votes.front(), decides};
+        if (!decides || candidacy.isBest) continue;
+        // Otherwise a larger number in the deciding column would seem to have lost.
+        const RuleId rule = compareVotes(in.cluster, votes.front(), vote).rule;
+        if (rule == RuleId::VoteHigherEpochWins && decides != VoteField::Epoch) candidacy.lostBy = VoteField::Epoch;
+        if (rule == RuleId::VoteNewerZxidWins && decides == VoteField::MyId) candidacy.lostBy = VoteField::Zxid;
+    }
+}
+
+void markDecidingField(ElectionRace& race, const std::vector<VoteView>& votes, VoteField field) {
+    const auto decides = static_cast<std::size_t>(field);
+    race.decides = field;
+    for (std::size_t i = 0; i < kVoteFields; ++i) {
+        const auto isLikeBest = [&](const VoteView& vote) { return areEqualIn(vote, votes.front(), i); };
+        QString& verdict = race.verdicts.at(i);
+        if (i >= decides) verdict = i == decides ? ViewText::tr("decides") : ViewText::tr("unused");
+        else if (std::ranges::all_of(votes, isLikeBest)) verdict = ViewText::tr("equal");
+        else verdict = isLikeBest(votes[1]) ? ViewText::tr("best tied") : ViewText::tr("ignored");
+    }
+}
+
+/// Why the server has not compared the vote that it has just received; empty if it has.
+QString whyNotCompared(const ViewInput& in) {
+    const Event* handled = handledVote(in);
+    const ServerView* receiver = handled ? in.server(handled->actor.server()) : nullptr;
+    if (!receiver) return {};
+    const auto ledTo = [&](RuleId rule) {
+        return anyEffectOf(in, *handled, [rule](const Event& e) { return e.rule == rule; });
+    };
+    const QString name = serverWord(receiver->id, in.cluster.myIds);
+    if (ledTo(RuleId::NotificationLookingAnswered))
+        return ViewText::tr("%1 is not LOOKING, so it just replies that %2 was elected.")
+            .arg(name, serverWord(receiver->vote.leader, in.cluster.myIds));
+    if (!ledTo(RuleId::RoundOlderIgnored)) return {};
+    return ViewText::tr("%1 is in round %2, so it ignores a vote from round %3.")
+        .arg(name)
+        .arg(receiver->round)
+        .arg(fields::Vote{*handled}.round());
+}
+
+/// The two votes that one server has compared. False if the step is about no such thing.
+bool enterComparison(ElectionRace& race, const ViewInput& in) {
+    const std::optional<VoteComparison> comparison = shownComparison(in);
+    if (!comparison) return false;
+    std::vector votes{comparison->own, comparison->received};
+    if (comparison->receivedWins) std::swap(votes[0], votes[1]);
+    enterRivals(race, in, votes, comparison->decides);
+    markDecidingField(race, votes, comparison->decides);
+    race.decision = comparison->event;
+    const auto name = [&in](ServerId server) { return serverWord(server, in.cluster.myIds); };
+    // An answer is about the winner, not about the server that happened to compare the votes.
+    if (!in.options.evidence.empty())
+        race.remark = ViewText::tr("Why %1 won against %2").arg(name(votes[0].leader), name(votes[1].leader));
+    else
+        race.remark = ViewText::tr("%1 compared its vote for %2 with a vote for %3: %4 is better.")
+                          .arg(name(comparison->server), name(comparison->own.leader),
+                               name(comparison->received.leader), name(votes[0].leader));
+    return true;
+}
+
+QString obstacleOfVoter(const ViewInput& in, const ServerView& voter, const ServerIds& group) {
+    if (const SideQuorum quorum = quorumOfSide(in.cluster, group); !quorum.isEnough && !voter.finalizing)
+        return ViewText::tr("%1 reaches only %2 of %3 voters, which is no quorum.")
+            .arg(serverWord(voter.id, in.cluster.myIds))
+            .arg(quorum.up)
+            .arg(quorum.voters);
+    if (!voter.vote.leader || std::ranges::count(group, voter.vote.leader) > 0) return {};
+    return ViewText::tr("The candidate, %1, is unreachable.").arg(serverWord(voter.vote.leader, in.cluster.myIds));
+}
+
+/// Votes for it may travel through others, but it has to hear from a quorum itself.
+QString obstacleOfBest(const ViewInput& in, ServerId best) {
+    const ServerView* server = in.server(best);
+    if (!server || !isLookingVoter(*server) || server->finalizing) return {};
+    ServerIds heard{best};
+    for (const LinkView& link : in.cluster.links) {
+        const ServerView* other = in.server(link.a == best ? link.b : link.a);
+        if ((link.a == best || link.b == best) && !link.cutAB && !link.cutBA && other->life == ServerLife::Up)
+            heard.push_back(other->id);
+    }
+    if (isQuorumFor(in.cluster, *server, heard)) return {};
+    return ViewText::tr("%1 is the best candidate, but it has no links to a quorum.")
+        .arg(serverWord(best, in.cluster.myIds));
+}
+
+/// Each side of the network has its own. The one that the step is about comes first.
+void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featured) {
+    std::vector voters{&featured};
+    for (const ServerView& server : in.cluster.servers)
+        if (isLookingVoter(server)) voters.push_back(&server);
+    std::set<ServerId> entered;
+    int decided = 0;
+    for (const ServerView* voter : voters) {
+        if (entered.contains(voter->id)) continue;
+        const ServerIds group = votersInReach(in, *voter);
+        entered.insert(group.begin(), group.end());
+        if (const ServerView* winner = voter->state == ServerState::Looking ? leaderToJoin(in, *voter) : nullptr) {
+            if (voter == &featured)
+                race.remark =
+                    ViewText::tr("%1 has already won. The others just tell %2 whom they follow.")
+                        .arg(serverWord(winner->id, in.cluster.myIds), serverWord(voter->id, in.cluster.myIds));
+            continue;
+        }
+        const CandidateRanking ranking = rankCandidates(in, *voter, group);
+        if (voter == &featured) {
+            race.remark = obstacleOfVoter(in, *voter, group);
+            if (race.remark.isEmpty() && ranking.decides)
+                race.remark = obstacleOfBest(in, ranking.votes.front().leader);
+            race.isHopeless = !race.remark.isEmpty();
+        }
+        enterRivals(race, in, ranking.votes, ranking.decides);
+        if (ranking.decides && ++decided == 1) markDecidingField(race, ranking.votes, *ranking.decides);
+    }
+    if (race.isHopeless && race.decides)
+        race.verdicts.at(static_cast<std::size_t>(*race.decides)) = ViewText::tr("no winner");
+    if (decided < 2) return;
+    race.decides.reset();
+    race.verdicts = {};
+}
+
+/// During Play the servers may be ahead of the step, so their state has to bear it out.
+bool isStillVoting(const ViewInput& in, const ServerView& voter) {
+    if (voter.state == ServerState::Looking) return true;
+    if (voter.serving || voter.resigning) return false;
+    const ServerView* leader = in.server(voter.leader);
+    if (!leader || leader->life != ServerLife::Up || leader->state != ServerState::Leading) return true;
+    return in.cluster.subject.election.stage <= ElectionStage::Wait && !leader->serving;
+}
+
+/// Logs have single votes but no stages, and they may lack some of the candidates.
+void enterObserved(ElectionRace& race, const ViewInput& in) {
+    race.isVoting = in.cluster.source == ViewSource::Logs;
+    if (race.isVoting) enterComparison(race, in);
+    else race.remark = ViewText::tr("A running server does not report its votes. Open its log to see them.");
+}
+
+}  // namespace
+
+ElectionRace electionRaceOf(const ViewInput& in) {
+    ElectionRace race;
+    for (const ServerView& server : in.cluster.servers) {
+        race.candidates[server.id].has = historyOf(in, server);
+        if (isLookingVoter(server)) race.round = std::max(race.round.value_or(server.round), server.round);
+    }
+    if (in.cluster.isReal()) {
+        enterObserved(race, in);
+        return race;
+    }
+    const ServerView* voter = featuredVoter(in);
+    race.isVoting = voter && isStillVoting(in, *voter);
+    if (race.isVoting) race.round = voter->round;
+    if (isQuestionOpen(in)) return race;
+    const bool isOfOneVote = in.cluster.subject.isDetail || in.options.stepByVote || !in.options.evidence.empty();
+    if (isOfOneVote && enterComparison(race, in)) return race;
+    if (race.isVoting) enterRaces(race, in, *voter);
+    if (const QString why = isOfOneVote ? whyNotCompared(in) : QString(); !why.isEmpty()) race.remark = why;
+    return race;
+}
+
+}  // namespace zab

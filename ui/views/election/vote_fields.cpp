@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The three fields of a vote, for each server as a candidate.
+#include "ui/views/election/election_parts.h"
+#include "ui/views/kit/candidates.h"
+#include "ui/words/text/stage_words.h"
+
+namespace zab {
+namespace {
+
+QString voteFieldText(const VoteView& vote, std::size_t field, const MyIds& ids) {
+    if (field == 0) return QString::number(vote.peerEpoch);
+    return field == 1 ? zxidWord(vote.zxid) : QString::number(ids.of(vote.leader));
+}
+
+bool isVoteField(std::optional<VoteComparison::Field> field, std::size_t index) {
+    return field && static_cast<std::size_t>(*field) == index;
+}
+
+/// The order of the fields is told only once two votes have met, because a lesson asks about it.
+void drawVoteFieldHead(Canvas& canvas, const ElectionRace& race, std::size_t field, const QRectF& head) {
+    const QString name = QLatin1String(std::array{"epoch", "zxid", "myid"}.at(field));
+    const bool isOrdered = std::ranges::any_of(race.candidates, [](const auto& one) { return one.second.isBest; });
+    const bool isMarked = isVoteField(race.decides, field), hasTwoLines = head.height() >= 2.2;
+    Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter, canvas.color(isMarked ? Ink::Text : Ink::TextSoft)};
+    if (head.width() < 4.4) type.size = TextSize::Small;
+    const QString& verdict = race.verdicts.at(field);
+    const double top = hasTwoLines && verdict.isEmpty() ? head.height() - 1.3 : 0.05;
+    canvas.text(lineOf(head, top, 1.2), {isOrdered ? QStringLiteral("%1. %2").arg(field + 1).arg(name) : name, name},
+                type);
+    if (!hasTwoLines) return;
+    type = {TextSize::Small, isMarked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter, type.color};
+    canvas.text(lineOf(head, 1.2, 1.05), {verdict, {}}, type);
+}
+
+void drawVoteField(Canvas& canvas, const ViewInput& in, const Candidacy& candidacy, std::size_t field, bool isAside,
+                   const QRectF& cell) {
+    const VoteView& vote = *candidacy.has;
+    const bool decides = isVoteField(candidacy.decides, field);
+    if (decides && candidacy.lostBy) {
+        canvas.text(cell.adjusted(0.15, 0, -0.15, 0),
+                    {ViewText::tr("already out"), ViewText::tr("out"), QStringLiteral("–")},
+                    {TextSize::Small, FontRole::Body, Qt::AlignHCenter, canvas.color(Ink::Text)});
+        return;
+    }
+    const QString text = voteFieldText(vote, field, in.cluster.myIds);
+    const bool wins = decides && candidacy.isBest;
+    const bool isMoot = isAside || (candidacy.decides && field > static_cast<std::size_t>(*candidacy.decides));
+    Type type{TextSize::Huge, wins ? FontRole::MonoStrong : FontRole::Mono, Qt::AlignHCenter};
+    if (cell.height() < 2.4 || isAside) type.size = cell.height() < 1.8 || isAside ? TextSize::Body : TextSize::Large;
+    for (const TextSize smaller : {TextSize::Body, TextSize::Small})
+        if (canvas.widthOf(text, type) > cell.width() - 0.6) type.size = smaller;
+    if (wins) {
+        const double height = std::min(2.1, cell.height());
+        const double margin = std::max(0.2, (cell.width() - canvas.widthOf(text, type)) / 2 - 0.6);
+        canvas.box(lineOf(cell, (cell.height() - height) / 2, height, margin), candidateTone(canvas, vote.leader),
+                   Edge::Thin, 0.5);
+    } else {
+        type.color = canvas.color(isMoot ? Ink::TextSoft : Ink::Text);
+    }
+    const double half = canvas.userText(cell, text, type) / 2 + 0.2;
+    if (isVoteField(candidacy.lostBy, field))
+        canvas.line({cell.center() - QPointF(half, 0), cell.center() + QPointF(half, 0)}, canvas.color(Ink::Down));
+}
+
+}  // namespace
+
+void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
+                    ElectionZone zone) {
+    constexpr std::array kShares{0.32, 0.37, 0.31};
+    const bool hasRace = std::ranges::any_of(race.candidates, [](const auto& one) { return one.second.isRival; });
+    const QRectF table(QPointF(zone.left, roster.columnHeads.top() + 0.05),
+                       QPointF(zone.right(), roster.lanes.bottom()));
+    if (race.decision != kNoEvent) {
+        canvas.begin(keyOf("comparison"), {.kind = HitKind::Decision, .event = race.decision}, table);
+        canvas.describe(race.remark);
+    }
+    ElectionZone column{zone.left};
+    for (std::size_t field = 0; field < kVoteFields; ++field, column.left += column.width) {
+        column.width = zone.width * kShares.at(field);
+        canvas.begin(keyOf("field", static_cast<std::int64_t>(field)));
+        if (isVoteField(race.decides, field)) {
+            canvas.box(column.of(table), canvas.tinted(Ink::Looking));
+            if (in.focus) canvas.focus();
+        }
+        drawVoteFieldHead(canvas, race, field, column.of(roster.columnHeads));
+        for (const ServerRow& row : roster.servers) {
+            const Candidacy& candidacy = race.candidates.at(row.server->id);
+            // The numbers of a server that is not in the race would seem to count.
+            const bool isBystander = race.decision != kNoEvent && isRunning(*row.server) && !candidacy.isRival;
+            if (candidacy.has && (candidacy.isRival || !hasRace || isBystander))
+                drawVoteField(canvas, in, candidacy, field,
+                              isBystander || (!isRunning(*row.server) && !candidacy.isRival), column.of(row.lane));
+        }
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/client_words.h"
+
+#include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/recipe_words.h"
+#include "ui/words/text/stage_words.h"
+
+namespace zab {
+namespace {
+
+QString callWords(std::string_view op, const std::string& path) {
+    return (QString::fromUtf8(op) + QLatin1Char(' ') + shortPathWord(path)).trimmed();
+}
+
+LastCall standingInRecipe(const RecipeView& recipe, const RecipePartView& part) {
+    const QString path = QString::fromStdString(recipe.path);
+    const bool isLock = isChain(recipe.kind) && recipe.kind != RecipeKind::Election;
+    if (isLock && part.state == RecipeState::Holding) {
+        const bool isGone = !isRealClient(part.client) && !findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
+        if (isGone || isOutdated(recipe, part)) return {path, RecipeText::tr("stale holder"), true};
+        return {znodeLabel(part.znode), ViewText::tr("holds %1").arg(path)};
+    }
+    if (isLock && part.state == RecipeState::Waiting)
+        return {znodeLabel(part.znode), ViewText::tr("waits for %1").arg(path)};
+    return {path, recipePartWord(recipe, part)};
+}
+
+/// The calls that a recipe makes say less than where they have brought the client.
+std::optional<LastCall> recipeWordsOf(const ViewInput& in, const ClientView& client) {
+    const auto isOwnCall = [](const ClientCallView& call) { return call.xid > 0; };
+    const auto open = std::ranges::find_if(client.pending, isOwnCall);
+    const std::string& path = open != client.pending.end() ? open->path : client.answer.path;
+    for (const RecipeView& recipe : in.cluster.recipes) {
+        const RecipePartView* part = findBy(recipe.parts, client.id, &RecipePartView::client);
+        if (!part || part->state == RecipeState::Done) continue;
+        const bool isBusyElsewhere =
+            !path.empty() && !path.starts_with(recipe.path) && (open != client.pending.end() || in.isFocus(client.id));
+        if (!isBusyElsewhere) return standingInRecipe(recipe, *part);
+    }
+    return std::nullopt;
+}
+
+bool wasJustRefused(const ViewInput& in, const ClientView& client) {
+    const ServerView* server = in.server(client.server);
+    if (!server || !in.trace.has(server->lastDecision)) return false;
+    const Event& decision = in.trace.at(server->lastDecision);
+    return decision.rule == RuleId::ClientAheadRefused && decision.peer == ActorId(client.id);
+}
+
+}  // namespace
+
+LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
+    if (!client.alive) return {};
+    if (std::optional<LastCall> standing = recipeWordsOf(in, client)) {
+        standing->isOfRecipe = true;
+        return *standing;
+    }
+    if (client.loading) return {ViewText::tr("keeps writing"), ViewText::tr("replies: %1").arg(client.done)};
+    for (const auto* calls : {&client.pending, &client.outgoing})
+        for (const ClientCallView& call : *calls)
+            if (call.xid > 0) return {callWords(call.op, call.path), ViewText::tr("no reply yet"), false, true};
+    const AnswerView& answer = client.answer.op != OpCode::None ? client.answer : client.read;
+    if (answer.op == OpCode::None) return {};
+    const QString call = callWords(opName(answer.op), answer.path);
+    const QString value = QString::fromStdString(answer.value) + (answer.isCut ? QStringLiteral("…") : QString());
+    if (answer.error == ErrorCode::Ok && answer.op == OpCode::GetData)
+        return {call, ViewText::tr("read “%1”").arg(value)};
+    if (answer.error == ErrorCode::Ok && isGetChildren(answer.op)) return {call, QStringLiteral("[%1]").arg(value)};
+    const bool isOk = answer.error == ErrorCode::Ok;
+    return {.call = call,
+            .outcome = QString::fromStdString(std::string(errorName(answer.error))),
+            .hasFailed = !isOk,
+            .isOld = isOk && client.lastZxid < in.cluster.committed};
+}
+
+QString troubleOf(const ViewInput& in, const ClientView& client) {
+    if (!client.alive) return StageText::tr("DOWN");
+    if (client.frozen) return StageText::tr("FROZEN");
+    if (client.expired) return ViewText::tr("expired");
+    if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
+    const LinkView* link = linkBetween(in.cluster, client.at, client.server);
+    if (client.connected) return link && link->cutAB && link->cutBA ? ViewText::tr("cut off") : QString();
+    if (!client.server) return ViewText::tr("no server");
+    return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
+        .arg(serverWord(client.server, in.cluster.myIds));
+}
+
+QString requestWords(const Request& request) {
+    constexpr qsizetype kMostLetters = 10;
+    QStringList words{callWords(opName(opFamily(request.op())), request.path())};
+    if (!request.data().empty()) words << quotedData(request.data(), kMostLetters);
+    if (isEphemeral(request.mode())) words << ViewText::tr("ephemeral");
+    if (request.watch()) words << ViewText::tr("+ watch");
+    return words.join(QLatin1Char(' '));
+}
+
+bool isOnStage(const ClientView& client) {
+    const bool hasEverConnected = client.lastSession || client.server || client.nextServer || client.outstanding > 0;
+    return hasEverConnected && (client.alive || !client.closes);
+}
+
+}  // namespace zab

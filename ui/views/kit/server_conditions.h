@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is unusual about a server. Every card takes it from here, so that all views agree.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+struct ServerCondition {
+    QString text;
+    Ink ink = Ink::Down;
+    QString shortText = {};
+    const char* icon = nullptr;  ///< only trouble has one, which a card shows even if it has no room for the words
+};
+
+/// The most telling first. `listsDiffer` is voterListsDiffer(), which is the same for all servers.
+std::vector<ServerCondition> conditionsOf(const ViewInput& in, const ServerView& server, bool listsDiffer);
+bool voterListsDiffer(const ClusterView& cluster);
+
+}  // namespace zab

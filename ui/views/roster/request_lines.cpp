@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/roster/request_lines.h"
+
+#include "engine/simulator/trace/event_fields.h"
+#include "ui/views/kit/client_words.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/queue_cells.h"
+#include "ui/words/text/stage_words.h"
+#include "ui/words/text/verdict_words.h"
+
+namespace zab {
+namespace {
+
+/// How far a client's newest request has come.
+struct RequestWay {
+    std::int64_t xid = 0;
+    const Request* request = nullptr;  ///< if a command has made it
+    SessionId session = {};
+    ServerId server = {}, leader = {};  ///< that it was sent to, and forwarded to
+    Zxid zxid = {};
+    bool wasRead = false;
+};
+
+void followRequest(RequestWay& way, ClientId client, const Event& e) {
+    const auto isThis = [&] { return fields::Call{e}.xid() == way.xid; };
+    const bool isOfClient = e.actor == ActorId(client) || e.peer == ActorId(client);
+    if (e.kind == EventKind::PacketSent && isOfClient && e.message == MessageType::ClientRequest) {
+        if (fields::Packet{e}.xid() == way.xid) way.server = e.peer.server();
+    } else if (e.kind == EventKind::RequestReceived && isOfClient && isThis()) {
+        way.session = fields::Call{e}.session();
+    } else if (e.kind == EventKind::RequestForwarded && isThis() && fields::Call{e}.session() == way.session) {
+        way.leader = e.peer.server();
+    } else if (e.kind == EventKind::ProposalMade) {
+        const fields::Proposal proposal{{e}};
+        if (proposal.session() == way.session && proposal.xid() == way.xid) way.zxid = proposal.zxid();
+    } else if (e.kind == EventKind::ReplySent && isOfClient && isThis()) {
+        way.wasRead = !way.leader && !isWrite(fields::Call{e}.op());
+    }
+}
+
+RequestWay requestWayOf(const ViewInput& in, ClientId client) {
+    const Event* made =
+        in.trace.newest({.kinds = {EventKind::ClientRequest}, .actor = client, .from = in.oldestEvent()},
+                        [](const Event& e) { return fields::Call{e}.xid() > 0; });
+    if (!made) return {};
+    RequestWay way{fields::Call{*made}.xid()};
+    const Event* cause = in.trace.find(made->cause);
+    if (const auto* call = cause ? std::get_if<ClientCall>(in.trace.command(*cause)) : nullptr)
+        way.request = &call->request;
+    for (EventId id = made->id + 1; id < in.trace.size() && !way.wasRead && way.zxid == Zxid(); ++id)
+        followRequest(way, client, in.trace.at(id));
+    return way;
+}
+
+/// In full and in brief.
+std::pair<QString, QString> requestWayWords(const RequestWay& way, const MyIds& ids) {
+    if (!way.server) return {};
+    const QString server = serverWord(way.server, ids), leader = serverWord(way.leader, ids), zxid = zxidWord(way.zxid);
+    const QString sent = ViewText::tr("sent to %1").arg(server);
+    if (way.wasRead)
+        return {ViewText::tr("local read: %1 answered from its own tree").arg(server), ViewText::tr("local read")};
+    if (way.zxid == Zxid())
+        return {way.leader ? ViewText::tr("sent to %1 and forwarded to %2").arg(server, leader) : sent, sent};
+    return {way.leader ? ViewText::tr("sent to %1, forwarded to %2, and numbered %3").arg(server, leader, zxid)
+                       : ViewText::tr("sent to %1 and numbered %2").arg(server, zxid),
+            ViewText::tr("zxid %1").arg(zxid)};
+}
+
+/// The next packet to arrive at either end of its connection; nullptr if there is none.
+const PacketView* nextPacketOf(const ViewInput& in, const ClientView& client) {
+    const PacketView* next = nullptr;
+    for (const PacketView& packet : in.cluster.packets) {
+        const bool isOwn = packet.from == ActorId(client.id) || packet.to == ActorId(client.id);
+        const bool hasServer = packet.from.isServer() || packet.to.isServer();
+        if (isOwn && hasServer && !(in.options.hidePings && isPing(packet)) && (!next || packet.due < next->due))
+            next = &packet;
+    }
+    return next;
+}
+
+QString clientPacketWords(const PacketView& packet, const MyIds& ids) {
+    const QString name = packetWord(packet, ids);
+    return packet.to.isServer() ? ViewText::tr("%1 to %2").arg(name, serverWord(packet.to.server(), ids))
+                                : ViewText::tr("%1 from %2").arg(name, serverWord(packet.from.server(), ids));
+}
+
+/// Returns the width of the words, with a gap after each part.
+double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
+    LastCall last = lastCallOf(in, client);
+    if (last.outcome.isEmpty()) return 0;
+    const bool isSingle = !last.isOfRecipe && !client.loading && client.outstanding <= 1;
+    const RequestWay way = isSingle ? requestWayOf(in, client.id) : RequestWay();
+    if (client.outstanding > 1 && last.isOpen)
+        last.outcome = ViewText::tr("%n calls waiting", nullptr, client.outstanding);
+    const TextSize size = line.width() >= 36 ? TextSize::Body : TextSize::Small;
+    Type outcome{size, FontRole::Strong};
+    if (last.hasFailed) outcome.color = canvas.color(Ink::DownText);
+    const Type mono{size, FontRole::MonoStrong};
+    const double forCall = std::max(line.width() * 0.4, line.width() - canvas.widthOf(last.outcome, outcome) - 1);
+    if (way.request && canvas.widthOf(requestWords(*way.request), mono) <= forCall)
+        last.call = requestWords(*way.request);
+    const double call = std::min(forCall, canvas.widthOf(last.call, mono) + 0.1);
+    QRectF words = line;
+    words.setWidth(std::min(line.width(), call + 1 + canvas.widthOf(last.outcome, outcome) + 0.1));
+
+    canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, words);
+    canvas.describe(ViewText::tr("%1's last request").arg(clientWord(client.id)),
+                    last.call + QLatin1Char('\n') + last.outcome);
+    canvas.userText({words.topLeft(), QSizeF(call, words.height())}, last.call, mono);
+    canvas.userText(words.adjusted(call + 1, 0, 0, 0), last.outcome, outcome);
+    const auto [full, brief] = requestWayWords(way, in.cluster.myIds);
+    const double used =
+        canvas.text(line.adjusted(words.width() + 1, 0, 0, 0), {full, brief, {}}, softType(canvas, size));
+    return words.width() + 1 + (used > 0 ? used + 1 : 0);
+}
+
+void drawRequestLine(Canvas& canvas, const ViewInput& in, const Roster& roster, const ClientRow& row, QRectF line) {
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    const PacketView* packet = nextPacketOf(in, *row.client);
+    const QString name = packet ? clientPacketWords(*packet, in.cluster.myIds) : QString();
+    const double pill = packet ? std::min(line.width() / 2, canvas.widthOf(name, type) + 1.2) : 0;
+    line.setLeft(line.left() + drawCallAndOutcome(canvas, in, *row.client, line.adjusted(0, 0, -pill - 1, 0)));
+    if (packet) {
+        const QRectF place(line.left(), line.center().y() - 0.7, pill, 1.4);
+        const auto cardOf = [&](ActorId actor) { return QPointF(row.card.center().x(), roster.yOf(actor)); };
+        beginMessage(canvas, in, *packet, place);
+        canvas.travels(cardOf(packet->from), cardOf(packet->to));
+        canvas.box(place, toneOf(canvas, packet->type), packet->held ? Edge::Dashed : Edge::Thin, 0.7);
+        canvas.userText(place.adjusted(0.3, 0, -0.3, 0), name, type);
+        if (isFocusedMessage(in, *packet)) canvas.focus();
+        line.setLeft(place.right() + 1);
+    }
+    if (const Countdown* countdown = shownCountdown(in, row.client->id)) {
+        canvas.begin(keyOf("timeout of", row.client->id.value));
+        canvas.text(line, {countdownText(*countdown, in.cluster.now, in.cluster.myIds), {}},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
+    }
+}
+
+}  // namespace
+
+void drawRequestLines(Canvas& canvas, const ViewInput& in, const Roster& roster, double right) {
+    for (const ClientRow& row : roster.clients) {
+        QRectF line = lineOf(row.lane, row.lane.height() / 2 - 0.8, 1.6);
+        line.setRight(right);
+        drawRequestLine(canvas, in, roster, row, line);
+    }
+}
+
+}  // namespace zab

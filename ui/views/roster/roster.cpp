@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/roster/roster.h"
+
+#include "engine/simulator/trace/event_fields.h"
+#include "ui/views/kit/alerts.h"
+#include "ui/views/kit/client_words.h"
+
+namespace zab {
+namespace {
+
+/// From one server to the next.
+constexpr double kHighestPitch = 6.4, kLowestTwoLinePitch = 2.7, kOneLinePitch = 2.1, kLowestPitch = 1.45;
+constexpr double kClientsGap = 0.45, kLowestClientPitch = 2.1, kHighestClientPitch = 3;
+
+/// The room below the servers gives way first to cards of two lines, and then to a card for every server.
+double serverPitchFor(double height, double servers) {
+    constexpr double kLeastBelow = kBadgeLineHeight + 0.3;
+    const double usualBelow = std::clamp(height * 0.31, 4.3, 9.0), tightBelow = usualBelow * 0.9;
+    const auto pitchAbove = [&](double below) { return (height - below) / servers; };
+    if (pitchAbove(usualBelow) >= kLowestTwoLinePitch) return std::min(kHighestPitch, pitchAbove(usualBelow));
+    if (pitchAbove(tightBelow) >= kLowestTwoLinePitch) return kLowestTwoLinePitch;
+    if (pitchAbove(tightBelow) >= kOneLinePitch) return pitchAbove(tightBelow);
+    if (pitchAbove(4.3) >= kLowestPitch + 0.2) return std::min(kOneLinePitch, pitchAbove(4.3));
+    if (pitchAbove(kLeastBelow) >= kLowestPitch) return pitchAbove(kLeastBelow);
+    return (height - kLeastBelow) / std::max(2.0, std::floor((height - kLeastBelow) / kLowestPitch));
+}
+
+/// A leader keeps its row before a server that is down, and that one before the others.
+void foldServers(Roster& roster, std::vector<const ServerView*>& servers, std::size_t rows) {
+    std::ranges::stable_sort(servers, std::greater(), [](const ServerView* server) {
+        return std::pair(isRunning(*server) && server->state == ServerState::Leading, server->life != ServerLife::Up);
+    });
+    roster.folded.assign(servers.begin() + static_cast<std::ptrdiff_t>(rows), servers.end());
+    servers.resize(rows);
+    for (auto* part : {&servers, &roster.folded}) std::ranges::sort(*part, {}, &ServerView::id);
+}
+
+/// Returns the bottom of the last card.
+double placeServers(Roster& roster, const ViewInput& in, const QRectF& column) {
+    std::vector<const ServerView*> servers;
+    servers.reserve(in.cluster.servers.size());
+    for (const ServerView& server : in.cluster.servers) servers.push_back(&server);
+    const double pitch = serverPitchFor(column.height(), static_cast<double>(servers.size()));
+    const auto fitting = static_cast<std::size_t>((column.height() - kBadgeLineHeight - 0.29) / pitch);
+    if (fitting < servers.size()) foldServers(roster, servers, std::max<std::size_t>(2, fitting) - 1);
+    QRectF card = lineOf(column, 0, pitch - std::clamp(0.3 * (pitch - 2.1), 0.16, 0.6));
+    for (const ServerView* server : servers) {
+        roster.servers.push_back(
+            {server, card, {roster.heading.left(), card.top(), roster.heading.width(), card.height()}});
+        card.translate(0, pitch);
+    }
+    if (roster.folded.empty()) return roster.servers.back().card.bottom();
+    roster.foldedCard = card;
+    return card.bottom();
+}
+
+/// The user's own clients come before those of the traffic, and among them the one that has acted last.
+void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
+    std::map<ClientId, EventId> lastActed;
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        const bool isCall = e.kind == EventKind::ClientRequest && fields::Call{e}.xid() > 0;
+        if (isCall || e.kind == EventKind::ClientWatchEvent) lastActed.try_emplace(e.actor.client(), id);
+    }
+    std::ranges::stable_sort(clients, std::greater(), [&](const ClientView* client) {
+        // Under load, another client would have acted last in every frame.
+        const bool isBusy = client->loading || in.cluster.traffic.has(client->id);
+        const bool isInTrouble = !client->alive || client->frozen || client->cut;
+        const bool isWaiting = !isBusy && client->outstanding > 0;
+        return std::tuple(isWaiting, isInTrouble, !isBusy, isBusy ? 0 : lastActed[client->id]);
+    });
+}
+
+void placeClients(Roster& roster, const ViewInput& in, const QRectF& column) {
+    std::vector<const ClientView*> clients;
+    for (const ClientView& client : in.cluster.clients)
+        if (isOnStage(client)) clients.push_back(&client);
+    const auto rows =
+        std::min(clients.size(), static_cast<std::size_t>(std::max(0.0, (column.height() + 0.1) / kLowestClientPitch)));
+    if (rows < clients.size()) rankClients(in, clients);
+    roster.chips.assign(clients.begin() + static_cast<std::ptrdiff_t>(rows), clients.end());
+    clients.resize(rows);
+    for (auto* part : {&clients, &roster.chips}) std::ranges::sort(*part, {}, &ClientView::id);
+    if (clients.empty()) return;
+    const double pitch = std::min(kHighestClientPitch, (column.height() + 0.1) / static_cast<double>(rows));
+    QRectF card = lineOf(column, 0, pitch - (pitch > 2.6 ? 0.45 : 0.25));
+    for (const ClientView* client : clients) {
+        roster.clients.push_back(
+            {client, card, {roster.heading.left(), card.top(), roster.heading.width(), card.height()}});
+        card.translate(0, pitch);
+    }
+}
+
+}  // namespace
+
+const ServerRow* Roster::rowOf(ServerId server) const {
+    const auto row = std::ranges::find(servers, server, [](const ServerRow& one) { return one.server->id; });
+    return row == servers.end() ? nullptr : &*row;
+}
+
+double Roster::yOf(ActorId actor) const {
+    if (actor.isServer()) {
+        const ServerRow* row = rowOf(actor.server());
+        return (row ? row->card : foldedCard).center().y();
+    }
+    const auto row = std::ranges::find(clients, actor.client(), [](const ClientRow& one) { return one.client->id; });
+    return (row == clients.end() ? chipLine : row->card).center().y();
+}
+
+Roster rosterOf(const Canvas& canvas, const ViewInput& in, const QRectF& area, bool hasClients) {
+    const bool isWide = canvas.fullWidth() >= 66, isHigh = area.height() >= 24;
+    const QRectF column(area.left() + (isWide ? 1.5 : 1.1), area.top(), isWide ? 14 : 11.2, area.height());
+    const QRectF view = area.adjusted(column.right() - area.left() + (isWide ? 1.3 : 0.9), 0, 0, 0);
+    const double titleHeight = isHigh ? 1.9 : 1.5, headHeight = isHigh ? 2.4 : 1.4;
+    Roster roster;
+    roster.title = lineOf(column, 0, titleHeight);
+    roster.heading = lineOf(view, 0, titleHeight);
+    roster.summary = lineOf(column, titleHeight, headHeight - 0.1);
+    roster.columnHeads = lineOf(view, titleHeight, headHeight - 0.1);
+    // The last line reaches into the margin, which nothing else needs.
+    roster.footer = lineOf(view, view.height() + 0.4 - kBadgeLineHeight, kBadgeLineHeight);
+    roster.chipLine = lineOf(column, roster.footer.top() - column.top() + 0.05, kBadgeLineHeight - 0.1);
+
+    const double bottom = placeServers(roster, in, column.adjusted(0, titleHeight + headHeight, 0, 0));
+    roster.lanes = {roster.servers.front().lane.topLeft(), roster.servers.back().lane.bottomRight()};
+    const double end = roster.footer.top() - 0.15;
+    roster.below = {QPointF(view.left(), std::min(end, bottom + kClientsGap)), QPointF(view.right(), end)};
+    if (hasClients)
+        placeClients(roster, in, {column.left(), roster.below.top(), column.width(), roster.below.height()});
+    return roster;
+}
+
+}  // namespace zab

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/roster/roster_cards.h"
+
+#include "engine/simulator/lab/view_voting.h"
+#include "ui/views/kit/client_words.h"
+#include "ui/views/kit/network_sides.h"
+#include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/server_conditions.h"
+#include "ui/views/kit/session_time.h"
+#include "ui/views/roster/server_lines.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/stage_words.h"
+
+namespace zab {
+namespace {
+
+constexpr double kSideTagWidth = 1.25;
+
+struct LetteredSide {
+    QString letter;
+    ServerIds servers;
+    SideQuorum quorum;
+};
+using LetteredSides = std::vector<LetteredSide>;
+
+/// The largest is A. Empty if there is no partition.
+LetteredSides letteredSidesOf(const ClusterView& cluster) {
+    std::vector<ServerIds> sides = networkSides(cluster);
+    if (sides.size() < 2) return {};
+    std::ranges::stable_sort(sides, std::greater(), &ServerIds::size);
+    LetteredSides lettered;
+    for (const ServerIds& side : sides)
+        lettered.push_back({QChar(u'A' + static_cast<int>(lettered.size())), side, quorumOfSide(cluster, side)});
+    return lettered;
+}
+
+void drawSideLetter(Canvas& canvas, const LetteredSide& side, const QRectF& box) {
+    canvas.box(box,
+               side.quorum.exists ? canvas.solid(Ink::Leading, Ink::OnLeading) : canvas.solid(Ink::Down, Ink::OnDown),
+               Edge::Thin, 0.3);
+    canvas.text(box, {side.letter}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+void drawSideTag(Canvas& canvas, const LetteredSides& sides, ActorId actor, ServerId home, const QRectF& card) {
+    for (const LetteredSide& side : sides) {
+        if (std::ranges::count(side.servers, home) == 0) continue;
+        const QRectF tag(card.left() - kSideTagWidth - 0.15, card.top(), kSideTagWidth, card.height());
+        canvas.begin(keyOf("side of", actor.value), {}, tag);
+        drawSideLetter(canvas, side, tag);
+    }
+}
+
+/// A line for the side that matters most, and one for the next if there is room.
+void drawSidesSummary(Canvas& canvas, LetteredSides sides, const QRectF& room) {
+    std::ranges::stable_sort(sides, std::greater(), [](const LetteredSide& side) { return side.quorum.exists; });
+    const std::size_t lines = room.height() >= 2.2 ? 2 : 1;
+    QRectF line = lineOf(room, 0, room.height() / static_cast<double>(lines));
+    for (std::size_t i = 0; i < lines; ++i, line.translate(0, line.height())) {
+        const SideQuorum& quorum = sides[i].quorum;
+        QString words = (quorum.exists ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum"))
+                            .arg(quorum.up)
+                            .arg(quorum.voters);
+        if (i == 1 && sides.size() > 2 && !quorum.exists) words = ViewText::tr("the rest: no quorum");
+        canvas.begin(keyOf("side", sides[i].servers.front().value), {}, line);
+        canvas.describe(words);
+        if (i == 0 || sides.size() == 2 || quorum.exists)
+            drawSideLetter(canvas, sides[i], {line.left(), line.top() + 0.05, kSideTagWidth, 1.02});
+        canvas.text(line.adjusted(kSideTagWidth + 0.3, 0, 0, 0),
+                    {words, quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum")},
+                    {TextSize::Small, FontRole::Strong});
+    }
+}
+
+void drawUpSummary(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    const std::vector<ServerView>& servers = in.cluster.servers;
+    // Nobody knows how many servers of a real ensemble are up.
+    if (in.cluster.isReal()) return;
+    ServerIds all;
+    for (const ServerView& server : servers) all.push_back(server.id);
+    const auto up = std::ranges::count(servers, ServerLife::Up, &ServerView::life);
+    const QString count = ViewText::tr("%1 of %2 up").arg(up).arg(servers.size());
+    canvas.begin(keyOf("servers up"));
+    if (quorumOfSide(in.cluster, all).exists) {
+        canvas.text(line, {count, QStringLiteral("%1/%2").arg(up).arg(servers.size())},
+                    softType(canvas, TextSize::Body));
+        return;
+    }
+    canvas.text(line, {ViewText::tr("%1: no quorum").arg(count), ViewText::tr("no quorum")},
+                {TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
+}
+
+void drawRosterSummary(Canvas& canvas, const ViewInput& in, const LetteredSides& sides, QRectF room) {
+    // A challenge counts each move, so it has no button that makes several.
+    if (in.options.powerButtons && !in.options.attempt && !in.cluster.isReal()) {
+        const double radius = std::min(kButtonRadius, room.height() / 2);
+        const bool isOn = std::ranges::any_of(in.cluster.servers, isRunning);
+        drawPowerButton(canvas, {HitKind::AllPower}, {room.right() - radius - 0.35, room.center().y()}, radius, isOn,
+                        isOn ? ViewText::tr("Turn all servers off") : ViewText::tr("Turn all servers on"));
+        room.setRight(room.right() - 2 * radius - 0.5);
+    }
+    if (sides.empty()) drawUpSummary(canvas, in, room);
+    else drawSidesSummary(canvas, sides, room);
+}
+
+void drawFoldedCard(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    if (roster.folded.empty()) return;
+    QStringList states;
+    for (const ServerView* server : roster.folded)
+        states << serverWord(server->id, in.cluster.myIds) + QLatin1Char(' ') + stateWord(*server);
+    const QString words = ViewText::tr("%n more servers", nullptr, static_cast<int>(roster.folded.size()));
+    canvas.begin(keyOf("more servers"), {.kind = HitKind::ViewLink, .path = std::string(viewName(ViewKind::Overview))},
+                 roster.foldedCard);
+    canvas.describe(words, listText(states));
+    canvas.box(roster.foldedCard, canvas.plain(), Edge::Thin);
+    canvas.text(roster.foldedCard.adjusted(0.5, 0, 0, 0), {words}, {TextSize::Small});
+}
+
+QString rosterStateOf(const ViewInput& in, const ClientView& client) {
+    const Countdown* countdown = shownCountdown(in, client.id);
+    if (countdown && countdown->kind == Countdown::Kind::SessionExpires && client.alive && !client.frozen) {
+        const SimTime left = std::max(SimTime(), countdown->deadline - in.cluster.now);
+        return ViewText::tr("expires in %1").arg(countdownWord(sec((left.us + 999'999) / 1'000'000)));
+    }
+    const QString trouble = troubleOf(in, client);
+    return trouble.isEmpty() ? ViewText::tr("on %1").arg(serverWord(client.server, in.cluster.myIds)) : trouble;
+}
+
+/// The wires of higher rows run further inside, so that few of them cross.
+void drawRosterWire(Canvas& canvas, const Roster& roster, std::size_t index, bool hasTags) {
+    const ClientView& client = *roster.clients[index].client;
+    const QRectF& card = roster.clients[index].card;
+    if (!client.alive || !client.connected || !roster.rowOf(client.server)) return;
+    const double edge = card.left() - (hasTags ? kSideTagWidth + 0.15 : 0);
+    const auto share =
+        static_cast<double>(index + 1) / static_cast<double>(std::max<std::size_t>(3, roster.clients.size()));
+    const double x = edge - 0.1 - (edge - 0.35) * share, y = roster.yOf(client.server);
+    canvas.begin(keyOf("wire", client.id.value, client.server.value));
+    canvas.backdrop();
+    const double from = client.at ? edge : card.left();
+    canvas.line({{from, card.center().y()}, {x, card.center().y()}, {x, y}, {edge, y}}, canvas.color(Ink::OnClient),
+                client.cut ? Edge::Dashed : Edge::Thin);
+}
+
+void drawClientChips(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    constexpr double kForRest = 2.2;
+    QRectF line = roster.chipLine;
+    auto rest = static_cast<int>(roster.chips.size());
+    for (const ClientView* client : roster.chips) {
+        const double width = canvas.widthOf(clientWord(client->id), {TextSize::Body, FontRole::Strong}) + 1;
+        if (width + (rest > 1 ? kForRest : 0) > line.width()) break;
+        const QRectF chip(line.topLeft(), QSizeF(width, line.height()));
+        drawClientCard(canvas, in, *client, chip, {});
+        drawCountdownOn(canvas, in, client->id, chip);
+        line.setLeft(chip.right() + 0.25);
+        --rest;
+    }
+    canvas.begin({});
+    if (rest > 0) canvas.text(line, {QStringLiteral("+%1").arg(rest), {}}, softType(canvas));
+}
+
+}  // namespace
+
+void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    const LetteredSides sides = letteredSidesOf(in.cluster);
+    const bool listsDiffer = voterListsDiffer(in.cluster);
+    drawRosterSummary(canvas, in, sides, roster.summary);
+    for (std::size_t i = 0; i < roster.clients.size(); ++i) drawRosterWire(canvas, roster, i, !sides.empty());
+    for (const ServerRow& row : roster.servers) {
+        drawSideTag(canvas, sides, row.server->id, row.server->id, row.card);
+        drawServerWithLines(canvas, in, row, listsDiffer);
+    }
+    drawFoldedCard(canvas, in, roster);
+    for (const ClientRow& row : roster.clients) {
+        drawSideTag(canvas, sides, row.client->id, row.client->at, row.card);
+        drawClientCard(canvas, in, *row.client, row.card, rosterStateOf(in, *row.client));
+        drawCountdownOn(canvas, in, row.client->id, row.card);
+    }
+    drawClientChips(canvas, in, roster);
+}
+
+}  // namespace zab

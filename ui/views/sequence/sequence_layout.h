@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the columns of the Sequence view are. Each goes as far left as it can without touching an earlier one.
+#pragma once
+
+#include "ui/views/roster/roster.h"
+#include "ui/views/sequence/sequence_story.h"
+
+#include <span>
+
+namespace zab {
+
+inline constexpr Type kSequenceLabelType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+
+struct PlacedColumn {
+    const SequenceColumn* column = nullptr;
+    double left = 0, right = 0;  ///< where its arrows begin and end; for a mark, its edges
+    QString words = {};
+    QRectF label = {};
+    double reach = 0;  ///< the right end of all that it draws
+
+    double middle() const { return (left + right) / 2; }
+};
+
+/// From the left edge of the lanes on, however far that goes.
+std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roster,
+                                       std::span<const SequenceColumn> columns);
+
+/// As far as it has come: a packet that has not arrived ends short of its receiver.
+QLineF sequenceLineOf(const Roster& roster, const PlacedColumn& placed, const SequenceArrow& arrow);
+/// Of the icon or the log entry that a column has on a lane.
+QRectF sequenceMarkOf(const Roster& roster, const PlacedColumn& placed, ActorId lane);
+
+}  // namespace zab

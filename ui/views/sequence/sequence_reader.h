@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reads a trace into columns. sequence_story.cpp has the mechanics and the servers, and sequence_clients.cpp the
+// clients and their writes.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+#include "ui/views/sequence/sequence_story.h"
+
+namespace zab {
+
+class SequenceReader {
+public:
+    explicit SequenceReader(const ViewInput& in);
+    SequenceStory read();
+
+private:
+    using Column = SequenceColumn;
+    using Chapter = Column::Chapter;
+    using Depth = SequenceDepth;
+    using Fate = SequenceArrow::Fate;
+
+    /// Where a packet is drawn.
+    struct Drawn {
+        std::size_t column = 0, arrow = 0;
+        SimTime sent = {};
+    };
+    /// A call that the user has made.
+    struct Call {
+        QString words;
+        Chapter chapter = Chapter::Write;
+        EventId made = kNoEvent, answered = kNoEvent;
+        bool wasSent = false;
+        std::optional<std::size_t> reply = {};  ///< its column
+        bool makesEphemeral = false;
+    };
+    struct Write {
+        std::set<ServerId> receivers = {};  ///< of its PROPOSAL, and its leader
+        std::set<ServerId> writing = {};    ///< they have appended it, and wait for their disks
+        bool isDecided = false;
+    };
+
+    /// The column that `e` is a part of: a recent one like `like`, or a new one.
+    std::size_t columnFor(Column like, const Event& e, SimTime within);
+    std::size_t addArrow(Column like, const Event& e, SequenceArrow arrow);
+    /// For a PacketSent. What becomes of the packet is filled in later.
+    std::size_t addPacket(Column like, const Event& e);
+    void addMark(Column like, const Event& e, ActorId lane, SimTime within = {});
+
+    void take(const Event& e);
+    void takeFate(const Event& e);
+    void takeAction(const Event& e);
+    void takeLife(const Event& e);
+    void takeElection(const Event& e);
+    void takeVote(const Event& e);
+    void takeTimeout(const Event& e);
+    void takeRecoveryPacket(const Event& e);
+    void finish();
+
+    void takeCall(const Event& e);
+    void takeReply(const Event& e);
+    void takeWrite(const Event& e);
+    void takeWritePacket(const Event& e);
+    void takeClientPacket(const Event& e);
+    void takeSession(const Event& e);
+    void takeExpiry(const Event& closed);
+    void takeRecipe(const Event& e);
+    /// ", with 1.3": what a new leader's history means for the writes that were undecided.
+    QString decideWrites(const Event& established);
+    Call* callOf(ActorId client, std::int64_t xid);
+    bool isOfTraffic(ActorId client) const;
+
+    const ViewInput& m_in;
+    SequenceStory m_story;
+    std::map<std::int64_t, Drawn> m_packets;  ///< by number, until they arrive
+    const Event *m_arrival = nullptr, *m_previous = nullptr;
+    std::optional<std::size_t> m_arrived;  ///< the column of that arrival
+    EventId m_firstAction = kNoEvent;      ///< since a leader has been established
+    bool m_hasHadLeader = false;
+
+    std::map<ServerId, std::size_t> m_lastVote;  ///< the column of the vote that it has switched to in this round
+    std::set<ServerId> m_stalled;
+    std::map<ServerId, Column> m_recoveries;  ///< by learner, until its NEWLEADER is sent
+    std::set<ServerId> m_owesAck;             ///< for NEWLEADER
+
+    std::map<std::pair<ClientId, std::int64_t>, Call> m_calls;
+    std::set<std::pair<SessionId, std::int64_t>> m_received;  ///< those calls, as the servers know them
+    std::map<Zxid, Write> m_writes;
+    ActorId m_forwarder;
+    std::set<SessionId> m_expiring;
+    std::map<std::string, SessionId> m_ephemerals;  ///< that the user has created, with their owners
+    std::map<SessionId, ClientId> m_owners;
+};
+
+}  // namespace zab

@@ -1,0 +1,353 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/sequence/sequence_view.h"
+
+#include "ui/views/kit/candidates.h"
+#include "ui/views/sequence/sequence_layout.h"
+#include "ui/words/text/event_text.h"
+
+namespace zab {
+namespace {
+
+constexpr QLatin1String kCutOffKey("sequence is cut off");
+using ColumnKind = SequenceColumn::Kind;
+
+/// The columns that are on screen.
+struct SequencePage {
+    std::vector<SequenceColumn> columns = {};
+    std::vector<PlacedColumn> placed = {};  ///< of `columns`, from `first` on
+    std::size_t first = 0;
+    SequenceDepth depth = SequenceDepth::Full;
+    bool isCutOff = false;
+};
+
+std::size_t firstColumnAt(const std::vector<SequenceColumn>& columns, EventId event) {
+    const auto found = std::ranges::find_if(columns, [event](const SequenceColumn& column) {
+        return column.first >= event && column.kind != ColumnKind::Pause;
+    });
+    return static_cast<std::size_t>(found - columns.begin());
+}
+
+double reachOf(const std::vector<PlacedColumn>& placed) {
+    return placed.empty() ? 0 : std::ranges::max(placed, {}, &PlacedColumn::reach).reach;
+}
+
+/// Returns whether all from `first` on fits.
+bool turnTo(SequencePage& page, const Canvas& canvas, const Roster& roster, std::size_t first) {
+    constexpr std::size_t kMostColumns = 80;  // more never fit
+    const std::span rest = std::span(page.columns).subspan(first);
+    page.first = first;
+    page.placed = placeColumns(canvas, roster, rest.first(std::min(rest.size(), kMostColumns)));
+    return rest.size() <= kMostColumns && reachOf(page.placed) <= roster.lanes.right();
+}
+
+/// As much of the actions and calls before the experiment as there is room for.
+void addEarlierActions(SequencePage& page, const Canvas& canvas, const Roster& roster, const SequenceStory& story) {
+    std::size_t fitting = page.first;
+    for (std::size_t first = fitting; first-- > firstColumnAt(page.columns, story.firstAction);) {
+        const SequenceColumn& column = page.columns[first];
+        const bool isRequest = column.call != kNoEvent && column.arrows.front().from.isClient();
+        if (!isRequest && column.chapter != SequenceColumn::Chapter::Action) continue;
+        if (!turnTo(page, canvas, roster, first)) break;
+        fitting = first;
+    }
+    turnTo(page, canvas, roster, fitting);
+}
+
+void turnToEnd(SequencePage& page, const Canvas& canvas, const Roster& roster) {
+    std::size_t first = page.first, last = page.columns.size() - 1;
+    while (first < last) {
+        const std::size_t middle = (first + last) / 2;
+        if (turnTo(page, canvas, roster, middle)) last = middle;
+        else first = middle + 1;
+    }
+    turnTo(page, canvas, roster, first);
+}
+
+/// The experiment at the greatest depth that fits, or else its end. Whoever scrolls has room for more.
+SequencePage sequencePageOf(const Canvas& canvas, const ViewInput& in, const Roster& roster,
+                            const SequenceStory& story) {
+    SequencePage page;
+    for (const SequenceDepth depth : {SequenceDepth::Full, SequenceDepth::Brief, SequenceDepth::Summary}) {
+        page = {.columns = toldColumnsOf(story, depth, story.start), .depth = depth};
+        const std::size_t first = firstColumnAt(page.columns, story.start);
+        page.isCutOff = !turnTo(page, canvas, roster, first < page.columns.size() ? first : 0);
+        if (!page.isCutOff) break;
+    }
+    if (in.options.sequenceStart) {
+        page.depth = std::max(page.depth, SequenceDepth::Brief);
+        page.columns = toldColumnsOf(story, page.depth, 0);
+        turnTo(page, canvas, roster,
+               std::min(firstColumnAt(page.columns, *in.options.sequenceStart),
+                        std::max<std::size_t>(1, page.columns.size()) - 1));
+    } else if (page.isCutOff) {
+        turnToEnd(page, canvas, roster);
+    } else {
+        addEarlierActions(page, canvas, roster, story);
+    }
+    const auto beyond =
+        std::ranges::find_if(page.placed, [&](const PlacedColumn& one) { return one.reach > roster.lanes.right(); });
+    page.placed.erase(beyond, page.placed.end());
+    return page;
+}
+
+/// A short story spreads out a little, so that it does not crowd at the left edge.
+void spreadOut(std::vector<PlacedColumn>& placed, const QRectF& lanes) {
+    constexpr double kMostBetween = 1.2;
+    const double step =
+        std::min(kMostBetween, (lanes.right() - reachOf(placed)) / std::max<double>(1, std::ssize(placed)));
+    double shift = 0;
+    for (PlacedColumn& one : placed) {
+        shift += step;
+        one.left += shift, one.right += shift, one.reach += shift;
+        one.label.translate(shift, 0);
+    }
+}
+
+// --- Lanes -----------------------------------------------------------------------------------------------------------
+
+/// After the newest column that had begun by then.
+double xOfChange(const SequencePage& page, RunSpot spot, const QRectF& lanes) {
+    double x = lanes.left();
+    for (const PlacedColumn& placed : page.placed) {
+        const SequenceColumn& column = *placed.column;
+        const bool isAfterPause = column.kind == ColumnKind::Pause && spot.time - column.from > column.to - spot.time;
+        if (column.first >= spot.events && !isAfterPause) continue;
+        const bool isAtMark = !column.lanes.empty() && spot.time == column.from;
+        x = std::max(x, isAtMark ? placed.middle() : placed.right);
+    }
+    return x;
+}
+
+void drawSequenceBand(Canvas& canvas, const LaneBand& band, double left, double right, double y) {
+    constexpr double kThickness = 0.7;
+    if (right - left < 0.01) return;
+    const bool isAway = band.state == LaneBand::State::Down || band.state == LaneBand::State::Unconnected ||
+                        band.state == LaneBand::State::Expired;
+    if (band.cutOff)
+        canvas.box({left, y - 0.7, right - left, 1.4},
+                   {mixed(canvas.color(Ink::Surface), canvas.color(Ink::Down), 0.13), {}, {}}, Edge::Thin, 0);
+    if (isAway && !band.frozen)
+        return canvas.line({{left, y}, {right, y}}, canvas.color(Ink::LineStrong), Edge::Dashed);
+    const QColor& ink = canvas.color(band.state == LaneBand::State::Connected ? Ink::OnClient : bandInk(band));
+    const bool isQuiet = band.state == LaneBand::State::Following || band.state == LaneBand::State::Connected;
+    Tone tone{mixed(canvas.color(Ink::Surface), ink, isQuiet ? 0.27 : 0.55), {}, {}};
+    if (band.frozen) tone = canvas.frozen();
+    canvas.box({left, y - kThickness / 2, right - left, kThickness}, tone, Edge::Thin, 0);
+}
+
+void drawSequenceLane(Canvas& canvas, const Roster& roster, const SequenceStory& story, const SequencePage& page,
+                      ActorId actor) {
+    const std::size_t end = page.first + page.placed.size();
+    const EventId until = end < page.columns.size() ? page.columns[end].first : std::numeric_limits<EventId>::max();
+    LaneBand shown;
+    double left = roster.lanes.left();
+    canvas.begin({});
+    canvas.backdrop();
+    for (const LaneBand& band : story.bands.of(actor)) {
+        if (band.from.events > until) break;
+        const double x = std::max(left, xOfChange(page, band.from, roster.lanes));
+        drawSequenceBand(canvas, shown, left, x, roster.yOf(actor));
+        shown = band;
+        left = x;
+    }
+    drawSequenceBand(canvas, shown, left, roster.lanes.right(), roster.yOf(actor));
+}
+
+// --- Columns ---------------------------------------------------------------------------------------------------------
+
+Tone sequenceToneOf(const Canvas& canvas, const SequenceColumn& column) {
+    if (column.candidate) return candidateTone(canvas, column.candidate);
+    // The inks for text are dark enough for small white letters, which read better from afar than black ones.
+    constexpr std::array kDarker{std::pair(Ink::Sync, Ink::SyncText),
+                                 std::pair(Ink::Ack, Ink::LeadingText),
+                                 std::pair(Ink::Leading, Ink::LeadingText),
+                                 std::pair(Ink::Down, Ink::DownText),
+                                 std::pair(Ink::Looking, Ink::LookingText),
+                                 std::pair(Ink::OnClient, Ink::OnClient),
+                                 std::pair(Ink::Text, Ink::Text)};
+    for (const auto& [ink, darker] : kDarker)
+        if (column.ink == ink) return canvas.solid(darker, Ink::Surface);
+    return canvas.solid(column.ink, Theme::textInkOn(column.ink));
+}
+
+void drawSequenceArrow(Canvas& canvas, const QLineF& line, SequenceArrow::Fate fate, const QColor& color) {
+    using enum SequenceArrow::Fate;
+    constexpr double kArm = 0.32;
+    if (fate == Arrived) return canvas.arrow(line.p1(), line.p2(), color);
+    if (fate == InFlight) return canvas.arrow(line.p1(), line.p2(), color, Edge::Dashed);
+    canvas.line({line.p1(), line.p2()}, color, Edge::Dashed);
+    const QColor& red = canvas.color(Ink::Down);
+    if (fate == Held) return canvas.line({line.p2() - QPointF(0.45, 0), line.p2() + QPointF(0.45, 0)}, red);
+    for (const QPointF arm : {QPointF(kArm, kArm), QPointF(kArm, -kArm)})
+        canvas.line({line.p2() - arm, line.p2() + arm}, red);
+}
+
+QString sequenceEndsOf(const SequenceColumn& column, const MyIds& ids) {
+    QStringList ends;
+    for (const SequenceArrow& arrow : column.arrows)
+        ends << ViewText::tr("from %1 to %2").arg(actorText(arrow.from, ids), actorText(arrow.to, ids));
+    for (const ActorId lane : column.lanes) ends << actorText(lane, ids);
+    return listText(ends);
+}
+
+/// A click on any part of a column goes to its step. `part` tells their targets apart.
+void beginSequencePart(Canvas& canvas, const ViewInput& in, const PlacedColumn& placed, std::size_t part,
+                       const QRectF& bounds) {
+    const SequenceColumn& column = *placed.column;
+    const auto number = part * 8 + static_cast<std::size_t>(column.kind);
+    canvas.begin(keyOf("column", column.first, static_cast<std::int64_t>(number)) + column.label,
+                 {.kind = HitKind::Moment, .sequence = number, .event = column.last}, bounds);
+    canvas.backdrop();
+    if (!canvas.hasWords()) return;
+    const QString name = column.kind == ColumnKind::Disk ? ViewText::tr("%1 on disk").arg(column.label) : placed.words;
+    canvas.describe(name, sequenceEndsOf(column, in.cluster.myIds));
+}
+
+void drawSequenceShapes(Canvas& canvas, const ViewInput& in, const Roster& roster, const PlacedColumn& placed) {
+    const SequenceColumn& column = *placed.column;
+    const Tone tone = sequenceToneOf(canvas, column);
+    std::size_t part = 0;
+    for (const SequenceArrow& arrow : column.arrows) {
+        const QLineF line = sequenceLineOf(roster, placed, arrow);
+        beginSequencePart(canvas, in, placed, ++part, {});
+        canvas.follows({line.p1(), line.p2()});
+        drawSequenceArrow(canvas, line, arrow.fate, tone.fill);
+    }
+    std::set<double> drawn;  // several may share the line of those without a row
+    for (const ActorId lane : column.lanes) {
+        const QRectF mark = sequenceMarkOf(roster, placed, lane);
+        if (!drawn.insert(mark.top()).second) continue;
+        beginSequencePart(canvas, in, placed, ++part, mark);
+        if (column.kind == ColumnKind::Disk) {
+            canvas.box(mark, toneOf(canvas, LogLook::Fsynced), Edge::Thin, 0.3);
+            canvas.text(mark, {column.label}, kSequenceLabelType);
+        } else {
+            canvas.circle(mark.center(), mark.height() / 2, tone, Edge::Thin);
+            canvas.icon(mark.center(), mark.height() * 0.68, column.icon, tone.text);
+        }
+    }
+}
+
+/// A band or a line through all lanes.
+void drawSequenceDivider(Canvas& canvas, const Roster& roster, const PlacedColumn& placed, double bottom) {
+    const SequenceColumn& column = *placed.column;
+    canvas.begin(keyOf("divider", column.first, static_cast<int>(column.kind)));
+    canvas.backdrop();
+    if (column.kind == ColumnKind::Line)
+        return canvas.line({{placed.middle(), roster.lanes.top()}, {placed.middle(), bottom}}, canvas.color(column.ink),
+                           Edge::Dashed);
+    Tone tone{mixed(canvas.color(Ink::Surface), canvas.color(Ink::Text), 0.08), {}, {}};
+    if (column.kind == ColumnKind::Repeat) tone.stripes = canvas.color(Ink::LineStrong);
+    canvas.box({QPointF(placed.left, roster.lanes.top()), QPointF(placed.right, bottom)}, tone, Edge::Thin, 0);
+}
+
+void drawSequenceLabel(Canvas& canvas, const ViewInput& in, const PlacedColumn& placed) {
+    const SequenceColumn& column = *placed.column;
+    if (placed.words.isEmpty()) return;
+    beginSequencePart(canvas, in, placed, 0, placed.label);
+    Type type = kSequenceLabelType;
+    if (column.kind == ColumnKind::Fan) {
+        canvas.box(placed.label, sequenceToneOf(canvas, column), Edge::Thin, placed.label.height() / 2);
+    } else {
+        canvas.box(placed.label.adjusted(0, 0.1, 0, -0.1), {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, 0.3);
+        const bool isAlarming = column.ink == Ink::Down || column.ink == Ink::DownText;
+        type.color = canvas.color(isAlarming ? Ink::DownText : Ink::Text);
+        if (column.kind == ColumnKind::Pause) type = softType(canvas, TextSize::Small, Qt::AlignHCenter);
+    }
+    canvas.userText(placed.label.adjusted(0.15, 0, -0.15, 0), placed.words, type);
+}
+
+// --- Above and below the lanes ---------------------------------------------------------------------------------------
+
+QString sequenceChapterName(SequenceColumn::Chapter chapter) {
+    switch (chapter) {
+        case SequenceColumn::Chapter::Write: return ViewText::tr("Write");
+        case SequenceColumn::Chapter::Read: return ViewText::tr("Read");
+        case SequenceColumn::Chapter::Election: return ViewText::tr("Election");
+        case SequenceColumn::Chapter::Synchronization: return ViewText::tr("Synchronization");
+        default: return {};
+    }
+}
+
+/// An action in between, or what happens to clients, belongs to the chapter around it.
+void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vector<PlacedColumn>& placed) {
+    double taken = roster.heading.left() - 0.3;
+    for (auto first = placed.begin(), end = first; first != placed.end(); first = end) {
+        const SequenceColumn::Chapter chapter = first->column->chapter;
+        const QString name = sequenceChapterName(chapter);
+        auto last = first;
+        for (end = std::next(first); end != placed.end() && !name.isEmpty(); ++end) {
+            const SequenceColumn::Chapter next = end->column->chapter;
+            if (next == chapter) last = end;
+            else if (!sequenceChapterName(next).isEmpty()) break;
+        }
+        end = std::next(last);
+        if (name.isEmpty()) continue;
+        const double right = end == placed.end() ? last->right + 2 : std::max(last->right, end->left - 0.9);
+        const QRectF band(QPointF(std::max(taken + 0.3, first->left - 0.6), roster.heading.top()),
+                          QPointF(std::min(right, roster.heading.right()), roster.heading.bottom() - 0.25));
+        if (band.width() < 2.5) continue;
+        taken = band.right();
+        canvas.begin(keyOf("chapter", first->column->first, static_cast<int>(chapter)), {}, band);
+        canvas.box(band, {canvas.color(Ink::Track), {}, canvas.color(Ink::Text)}, Edge::Thin, band.height() / 2);
+        const bool isSync = chapter == SequenceColumn::Chapter::Synchronization;
+        canvas.text(band.adjusted(0.2, 0, -0.2, 0), {name, isSync ? ViewText::tr("Sync") : QString(), {}},
+                    kSequenceLabelType);
+    }
+}
+
+/// Buttons that scroll by a third of what is shown, at the right end of the title's line.
+void drawSequenceScrolling(Canvas& canvas, const ViewInput& in, const SequencePage& page, const QRectF& line) {
+    const std::size_t stride = std::max<std::size_t>(2, page.placed.size() / 3), end = page.first + page.placed.size();
+    const auto draw = [&](bool isLater, std::size_t first) {
+        const QRectF button(line.right() - (isLater ? 1.9 : 4.1), line.top() + 0.1, 1.9, line.height() - 0.2);
+        canvas.begin(keyOf("scroll", isLater ? 1 : 0),
+                     {.kind = HitKind::Scroll, .sequence = isLater ? 1U : 0U, .event = page.columns[first].first},
+                     button);
+        canvas.describe(isLater ? ViewText::tr("Show later steps") : ViewText::tr("Show earlier steps"));
+        const bool isUrged = isLater || page.isCutOff;
+        canvas.box(button, isUrged ? canvas.solid(Ink::Text, Ink::Surface) : canvas.plain(), Edge::Thin, 0.45);
+        canvas.text(button, {isLater ? QStringLiteral("→") : QStringLiteral("←")}, kSequenceLabelType);
+    };
+    if (in.options.isFile) return;
+    if (page.first > 0) draw(false, page.first - std::min(page.first, stride));
+    if (end < page.columns.size()) draw(true, std::min(page.first + stride, page.columns.size() - 1));
+}
+
+void drawSequenceNotes(Canvas& canvas, const ViewInput& in, const Roster& roster, const SequencePage& page,
+                       const SequenceStory& story) {
+    QStringList notes;
+    const auto hidden = static_cast<int>(page.first) - static_cast<int>(firstColumnAt(page.columns, story.firstAction));
+    if (hidden > 0) notes << ViewText::tr("%n earlier steps are not shown.", nullptr, hidden);
+    if (page.depth == SequenceDepth::Brief) notes << ViewText::tr("Ordinary PROPOSALs, ACKs and COMMITs are left out.");
+    if (page.depth == SequenceDepth::Summary) notes << ViewText::tr("Ordinary messages are left out.");
+    if (in.cluster.traffic.isOn) notes << ViewText::tr("The traffic's own writes are left out.");
+    canvas.begin(page.isCutOff ? QString(kCutOffKey) : QString());
+    if (notes.isEmpty() || !canvas.isBlank(roster.footer.adjusted(0, 0.4, 0, -0.4))) return;
+    canvas.text(roster.footer, {paragraphText(notes), notes.front(), {}}, softType(canvas));
+}
+
+}  // namespace
+
+void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    const SequenceStory story = sequenceStoryOf(in);
+    SequencePage page = sequencePageOf(canvas, in, roster, story);
+    spreadOut(page.placed, roster.lanes);
+    drawHeading(canvas, roster.title.adjusted(0, 0, -4.3, 0), ViewText::tr("Sequence"));
+    drawSequenceScrolling(canvas, in, page, roster.title);
+    drawSequenceChapters(canvas, roster, page.placed);
+    for (const ServerRow& row : roster.servers) drawSequenceLane(canvas, roster, story, page, row.server->id);
+    for (const ClientRow& row : roster.clients) drawSequenceLane(canvas, roster, story, page, row.client->id);
+    const double bottom = roster.clients.empty() ? roster.lanes.bottom() : roster.clients.back().card.bottom();
+    for (const PlacedColumn& placed : page.placed)
+        if (placed.column->kind >= ColumnKind::Line) drawSequenceDivider(canvas, roster, placed, bottom);
+    for (const PlacedColumn& placed : page.placed) drawSequenceShapes(canvas, in, roster, placed);
+    for (const PlacedColumn& placed : page.placed) drawSequenceLabel(canvas, in, placed);
+    drawSequenceNotes(canvas, in, roster, page, story);
+}
+
+bool isSequenceCutOff(const StageScene& scene) {
+    return findBy(scene.things, QString(kCutOffKey), &ShapeGroup::key) != nullptr;
+}
+
+}  // namespace zab

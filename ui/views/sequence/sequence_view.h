@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Sequence view: the newest experiment as a labeled sequence diagram, with a lane in each row of the roster.
+#pragma once
+
+#include "ui/views/roster/roster.h"
+
+namespace zab {
+
+void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster);
+
+/// The scene has a Sequence view that lacks the room for all of its experiment.
+bool isSequenceCutOff(const StageScene& scene);
+
+}  // namespace zab

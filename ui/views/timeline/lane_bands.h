@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What each server and client is over time. The timeline and the Sequence view draw their lanes from this.
+#pragma once
+
+#include "engine/core/base/certainty.h"
+#include "engine/simulator/trace/trace.h"
+#include "ui/drawing/theme/theme.h"
+
+#include <map>
+#include <set>
+#include <span>
+
+namespace zab {
+
+/// A moment of a run: so many events have happened, and it is that late.
+struct RunSpot {
+    EventId events = 0;
+    SimTime time;
+    bool operator==(const RunSpot&) const = default;
+    static RunSpot after(const Event& e) { return {e.id + 1, e.time}; }
+};
+
+/// What a server or a client is, until its next band begins.
+struct LaneBand {
+    /// The first four as ServerState. Unknown: the events that would tell have left memory.
+    enum class State : std::uint8_t {
+        Looking,
+        Following,
+        Leading,
+        Observing,
+        Down,
+        Connected,
+        Unconnected,
+        Expired,
+        NotServing,  ///< a real server that runs and has not told its role
+        Unknown
+    };
+    RunSpot from;
+    State state = State::Down;
+    ServerId server;  ///< Connected: to which
+    bool frozen = false;
+    bool cutOff = false;        ///< a server from at least half of all servers, a client from all
+    bool waitsForDisk = false;  ///< a real server, during a slow fsync
+    bool isPreparing = false;   ///< a real server that has a role and does not serve yet
+    Certainty certainty = Certainty::Logged;
+    bool operator==(const LaneBand&) const = default;
+};
+
+/// The color of a band.
+Ink bandInk(const LaneBand& band);
+
+class LaneBands {
+public:
+    /// Events come in their order. `servers` is the size of the ensemble.
+    void take(const Event& e, const Trace& trace, int servers);
+
+    /// Oldest first; none before the first thing that happens to it.
+    std::span<const LaneBand> of(ActorId actor) const;
+    LaneBand lastBand(ActorId actor) const;
+    /// For what is known without an event.
+    std::vector<LaneBand>& change(ActorId actor) { return m_bands[actor]; }
+
+private:
+    void takeState(const Event& e, const Trace& trace);
+    void takeObservedState(const Event& e, const Trace& trace);
+    void takeCut(const Event& e, int servers);
+    void setBand(ActorId actor, LaneBand band, RunSpot from);
+
+    std::map<ActorId, std::vector<LaneBand>> m_bands;
+    std::map<ActorId, std::set<ActorId>> m_cuts;
+};
+
+}  // namespace zab

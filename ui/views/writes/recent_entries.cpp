@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/writes/recent_entries.h"
+
+#include "ui/views/kit/acks.h"
+#include "ui/views/roster/server_lines.h"
+#include "ui/views/writes/writes_facts.h"
+#include "ui/words/text/stage_words.h"
+
+namespace zab {
+namespace {
+
+/// Room for the signs of hidden entries, before and after the cells of a log.
+constexpr double kEarlierEntriesWidth = 1.1, kLaterEntriesWidth = 1.5;
+
+/// The part of the logs that all rows show.
+struct LogWindow {
+    std::vector<Zxid> zxids;
+    double pitch = 0;
+};
+
+bool isInLogWindow(const LogCell& entry, const LogWindow& window) {
+    return !entry.voided && std::ranges::count(window.zxids, entry.zxid) > 0;
+}
+
+void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogWindow& window,
+                   const QRectF& line) {
+    const auto isShown = [&window](const LogCell& entry) { return isInLogWindow(entry, window); };
+    canvas.begin(keyOf("hidden entries", server.id.value));
+    if (std::ranges::none_of(server.log, isShown)) {
+        const Zxid end = server.log.empty() ? Zxid::make(1, 0) : server.log.back().zxid;
+        if (server.diskSnapshot > end)
+            canvas.text(
+                line,
+                {ViewText::tr("snapshot up to %1").arg(zxidWord(server.diskSnapshot)), ViewText::tr("snapshot"), {}},
+                softType(canvas));
+        else
+            canvas.text(
+                line,
+                {server.log.empty() ? ViewText::tr("empty log") : ViewText::tr("log ends at %1").arg(zxidWord(end)),
+                 server.log.empty() ? QString() : QStringLiteral("… ") + zxidWord(end),
+                 {}},
+                softType(canvas));
+        return;
+    }
+    const bool isIndented = window.zxids.front() != Zxid::make(1, 1);
+    const QRectF cells = line.adjusted(isIndented ? kEarlierEntriesWidth : 0, 0, 0, 0);
+    if (server.log.front().zxid < window.zxids.front())
+        canvas.text({line.topLeft(), cells.bottomLeft()}, {QStringLiteral("…"), {}}, softType(canvas));
+    const auto later =
+        std::ranges::count_if(server.log, [&](const LogCell& e) { return e.zxid > window.zxids.back(); });
+    if (later > 0)
+        canvas.text(cells.adjusted(window.pitch * static_cast<double>(window.zxids.size()) - 0.15, 0, 0.5, 0),
+                    {QStringLiteral("+%1").arg(later), QStringLiteral("…"), {}}, softType(canvas));
+    // What came in a snapshot is not in the log, but the server has it all the same.
+    const auto inSnapshot = std::ranges::count_if(
+        window.zxids, [&server](Zxid zxid) { return zxid <= server.diskSnapshot && zxid < server.log.front().zxid; });
+    if (inSnapshot > 0) {
+        const QRectF bar(cells.left(), line.top(), window.pitch * static_cast<double>(inSnapshot) - 0.3, line.height());
+        canvas.begin(keyOf("entries in snapshot", server.id.value), {}, bar);
+        canvas.box(bar, canvas.solid(Ink::Commit, Ink::OnCommit), Edge::Thin, 0.35);
+        canvas.text(bar, {ViewText::tr("snapshot"), QStringLiteral("SNAP"), QStringLiteral("…")},
+                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+    }
+    for (const LogCell& entry : server.log) {
+        if (!isShown(entry)) continue;
+        const auto column = static_cast<double>(std::ranges::find(window.zxids, entry.zxid) - window.zxids.begin());
+        // A COMMIT can overtake a slow disk. Here the disks count, and the tree shows what is applied.
+        LogCell shown = entry;
+        if (entry.zxid > server.lastSynced) shown.look = std::min(entry.look, LogLook::Appended);
+        drawLogEntry(canvas, server.id, shown,
+                     {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()},
+                     in.cluster.myIds);
+        if (!isLeading(server) && entry.zxid == focusedZxid(in, server.id)) canvas.focus();
+    }
+}
+
+LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerView* leader, double width) {
+    constexpr std::size_t kMostColumns = 6;
+    LogWindow window{{}, width >= 12 ? 3.5 : 2.8};
+    for (const Zxid zxid : logColumns(in.cluster, leader, kMostColumns))
+        window.pitch =
+            std::max(window.pitch, canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.8);
+    const double room = std::max(0.0, width - kEarlierEntriesWidth - kLaterEntriesWidth + 0.3);
+    window.zxids =
+        logColumns(in.cluster, leader, std::min(kMostColumns, static_cast<std::size_t>(room / window.pitch)));
+    return window;
+}
+
+}  // namespace
+
+void drawRecentEntries(Canvas& canvas, const ViewInput& in, const Roster& roster, const ServerView* leader,
+                       double width) {
+    constexpr double kValueLine = 1.2;
+    const LogWindow window = logWindowOf(canvas, in, leader, width);
+    for (const ServerRow& row : roster.servers) {
+        QRectF room(row.lane.topLeft(), QSizeF(width, row.lane.height()));
+        // A stale value is the point of many experiments, so it stays even if trouble has taken its line on the card.
+        std::vector<std::string> paths = valuesLeftOff(in, row);
+        std::erase_if(paths, [&in](const std::string& path) {
+            const auto hasIt = [&path](const ServerView& server) { return server.tree.find(path) != nullptr; };
+            return std::ranges::none_of(in.cluster.servers, hasIt);
+        });
+        if (!paths.empty() && room.height() >= 2.4) {
+            room.setBottom(room.bottom() - kValueLine);
+            QRectF line(room.bottomLeft(), QSizeF(width, kValueLine));
+            for (const std::string& path : paths)
+                if (line.width() >= 5) line.adjust(drawHeldValue(canvas, in, *row.server, path, line) + 0.8, 0, 0, 0);
+        }
+        const double height = std::min(row.lane.height() > 4.5 ? 3.0 : 2.3, room.height() - 0.05);
+        drawWritesLog(canvas, in, *row.server, window, lineOf(room, (room.height() - height) / 2, height));
+    }
+}
+
+}  // namespace zab
