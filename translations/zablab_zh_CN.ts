@@ -21254,6 +21254,10 @@ Screenshots: %1, saved in %2</source>
         <source>Restarts the servers one at a time, the leader last</source>
         <translation>逐台重启服务器，最后重启 leader</translation>
     </message>
+    <message>
+        <source>The servers will restart one at a time. Click Next or Play to watch.</source>
+        <translation>服务器将逐台重启。单击“下一步”或“播放”即可观看。</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -24243,10 +24247,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 正在接收 %2 的完整快照。</translation>
     </message>
     <message>
-        <source>%1 has to discard a write that %2 does not have.</source>
-        <translation>%1 必须丢弃 %2 没有的写入。</translation>
-    </message>
-    <message>
         <source>%1 is catching up on the writes it missed.</source>
         <translation>%1 正在补上错过的写入。</translation>
     </message>
@@ -24337,10 +24337,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 is busy in a callback. %2 more event is waiting.</source>
         <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
-    </message>
-    <message>
-        <source>The write is committed but is not on %1&apos;s disk yet.</source>
-        <translation>这次写入已提交，但在 %1 上还没落盘。</translation>
     </message>
     <message>
         <source>%1&apos;s disk confirmed a write that it did not store.</source>
@@ -24997,6 +24993,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Why did %1&apos;s %2 request take %3?</source>
         <translation>为什么 %1 的 %2 请求用了 %3？</translation>
+    </message>
+    <message>
+        <source>%1 is discarding the writes that %2 does not have.</source>
+        <translation>%1 正在丢弃 %2 没有的写入。</translation>
+    </message>
+    <message>
+        <source>A committed write is not on %1&apos;s disk yet.</source>
+        <translation>有一次已提交的写入在 %1 上还没落盘。</translation>
     </message>
 </context>
 <context>
@@ -27426,6 +27430,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>no winner</source>
         <translation>无人胜出</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>notices in %1</source>
+        <translation>%1 后察觉</translation>
+    </message>
+    <message>
+        <source>Earlier actions are summed up.</source>
+        <translation>更早的操作只列出概要。</translation>
+    </message>
+    <message>
+        <source>says %1 leads</source>
+        <translation>告知 %1 是 leader</translation>
+    </message>
+    <message>
+        <source>Waits and ordinary messages are left out.</source>
+        <translation>已省略等待和常规消息。</translation>
     </message>
 </context>
 <context>
@@ -32844,8 +32868,8 @@ S%1 多一次写入</translation>
         <translation>与惊群方式比较锁的交接</translation>
     </message>
     <message>
-        <source>Its clients</source>
-        <translation>它的客户端</translation>
+        <source>Client actions</source>
+        <translation>客户端操作</translation>
     </message>
 </context>
 <context>

@@ -119,7 +119,7 @@ ZAB_CLAUSE(RefusesZooCfg, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot start
 ZAB_CLAUSE(GaveUpFull, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 shut down because its disk is full."))
 ZAB_CLAUSE(GaveUp, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 shut down after an error."))
 ZAB_CLAUSE(CatchUpSnap, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is receiving a full snapshot from %2."))
-ZAB_CLAUSE(CatchUpTrunc, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has to discard a write that %2 does not have."))
+ZAB_CLAUSE(CatchUpTrunc, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is discarding the writes that %2 does not have."))
 ZAB_CLAUSE(CatchUpDiff, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is catching up on the writes it missed."))
 ZAB_CLAUSE(LinkToLeaderCut, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot join: its link to the leader, %2, is cut."))
 ZAB_CLAUSE(HearsTooFew, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 cannot join: it cannot reach enough servers."))
@@ -147,7 +147,7 @@ ZAB_CLAUSE(CallbackBlocks, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1 is 
            QT_TRANSLATE_NOOP("Verdict", "%1 is busy in a callback. %2 more event is waiting."))
 
 // The others go on
-ZAB_CLAUSE(SlowDiskHarmless, (Actor), QT_TRANSLATE_NOOP("Verdict", "The write is committed but is not on %1's disk yet."))
+ZAB_CLAUSE(SlowDiskHarmless, (Actor), QT_TRANSLATE_NOOP("Verdict", "A committed write is not on %1's disk yet."))
 ZAB_CLAUSE(DiskLied, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's disk confirmed a write that it did not store."))
 ZAB_CLAUSE(OneMoreFailure, (Number, Voters), QT_TRANSLATE_NOOP("Verdict", "%1 of %2 are up. One more failure means no quorum."),
            QT_TRANSLATE_NOOP("Verdict", "%1 of %2 is up. One more failure means no quorum."))

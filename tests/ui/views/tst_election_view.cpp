@@ -127,6 +127,13 @@ private slots:
         QCOMPARE(partOf(moment, "election remark"), "S3 is the best candidate, but it has no links to a quorum.");
     }
 
+    void aFollowerThatHasNotNoticedYetShowsWhatItCouldWinWith() {
+        const tests::Moment moment =
+            tests::momentAfter("servers 5\nstart all\nrun 1s\nlink S4-S5 latency 2s\ncrash S5\nrun 50ms\n");
+        QVERIFY(moment.cluster.servers[3].state == ServerState::Following);
+        QCOMPARE(partOf(moment, "field 2"), "3. myid decides 1 2 3 4");
+    }
+
     void eachSideHasItsOwnBestCandidate() {
         const tests::Moment moment =
             tests::momentAfter("servers 5\npartition S1 S2 | S3 S4 S5\nstart all\nrun 100ms\n");

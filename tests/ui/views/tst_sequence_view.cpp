@@ -90,9 +90,15 @@ private slots:
                  qPrintable(busy));
     }
 
+    void otherClientsThatReconnectAreNoRepeat() {
+        const QString told = toldAfter("C2 connect S2\nC3 connect S2\nC4 connect S2\nrun 1s\ncrash S5\nrun 9s\n");
+        QVERIFY2(told.contains("reconnected") && !told.contains("more times"), qPrintable(told));
+    }
+
     void aFileShrinksWhatAWindowScrolls() {
         tests::Moment moment = tests::momentAfter(
-            m_start + "C1 create /a\nrun 8ms\ncrash S5\nrun 100ms\ncrash S4\nrun 3s\nstart S4 S5\nrun 3s\n");
+            m_start +
+            "C1 create /a\nrun 8ms\ncrash S5\nrun 100ms\ncrash S4\nrun 3s\nstart S4 S5\nC1 create /b\nC1 create /c\nC1 set /b \"1\"\nrun 3s\n");
         const StageScene window = sceneOf(ViewKind::Sequence, moment, {640, 520});
         QVERIFY(isSequenceCutOff(window) && textOf(window).contains("not shown"));
         moment.options.isFile = true;

@@ -87,9 +87,15 @@ const ShapeGroup* chartIn(const StageScene& scene) {
 }
 
 RunChart shownChartOf(const ClusterView& cluster, const Trace& trace, const StageOptions& options) {
-    return runChartOf(cluster, trace,
-                      options.toggled.contains(kLatencyToggle) ? ChartMeasure::Latency : ChartMeasure::Commits,
-                      options.toggled.contains(kWholeRunToggle));
+    const RunAhead* ahead = options.isFile ? nullptr : options.ahead.get();
+    RunChart chart =
+        runChartOf(ahead ? *ahead->cluster : cluster, ahead ? ahead->trace : trace,
+                   options.toggled.contains(kLatencyToggle) ? ChartMeasure::Latency : ChartMeasure::Commits,
+                   options.toggled.contains(kWholeRunToggle));
+    const double now = static_cast<double>(cluster.now.us) / 1e6;
+    if (ahead && cluster.now < ahead->cluster->now && now >= chart.marks.from)
+        chart.marks.faults.push_back({now, ViewText::tr("now"), true});
+    return chart;
 }
 
 double drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area, const QRectF& line) {

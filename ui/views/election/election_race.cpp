@@ -20,14 +20,7 @@ bool isLookingVoter(const ServerView& server) {
 /// What it would offer as a candidate now.
 std::optional<VoteView> historyOf(const ViewInput& in, const ServerView& server) {
     if (!server.known.hasZxid || !server.known.hasEpoch || server.observer) return std::nullopt;
-    const bool isLooking = isRunning(server) && server.state == ServerState::Looking;
-    // A snapshot carries the leader's own zxid, such as 1.0, which is in no log. Its receiver must not look ahead.
-    const bool hasSentIt = server.serving && server.state == ServerState::Leading &&
-                           server.lastProcessed > server.lastLogged &&
-                           findBy(in.cluster.servers, server.lastProcessed, &ServerView::diskSnapshot);
-    Zxid zxid = isLooking || hasSentIt ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot);
-    if (!isRunning(server)) zxid = newestWriteOf(server);
-    return VoteView{server.id, zxid, server.currentEpoch, server.round};
+    return VoteView{server.id, historyZxidOf(in.cluster, server), server.currentEpoch, server.round};
 }
 
 bool areEqualIn(const VoteView& a, const VoteView& b, std::size_t field) {
@@ -39,7 +32,7 @@ void enterRivals(ElectionRace& race, const ViewInput& in, const std::vector<Vote
                  std::optional<VoteField> decides) {
     for (const VoteView& vote : votes) {
         Candidacy& candidacy = race.candidates[vote.leader];
-        candidacy = {vote, true, decides && &vote == &votes.front(), decides};
+        candidacy = {.has = vote, .isRival = true, .isBest = decides && &vote == &votes.front(), .decides = decides};
         if (!decides || candidacy.isBest) continue;
         // Otherwise a larger number in the deciding column would seem to have lost.
         const RuleId rule = compareVotes(in.cluster, votes.front(), vote).rule;
@@ -142,6 +135,7 @@ void enterRaces(ElectionRace& race, const ViewInput& in, const ServerView& featu
                         .arg(serverWord(winner->id, in.cluster.myIds), serverWord(voter->id, in.cluster.myIds));
             continue;
         }
+        for (const ServerId id : group) race.candidates[id].mayJoin = true;
         const CandidateRanking ranking = rankCandidates(in, *voter, group);
         if (voter == &featured) {
             race.remark = obstacleOfVoter(in, *voter, group);
@@ -190,6 +184,7 @@ ElectionRace electionRaceOf(const ViewInput& in) {
     const ServerView* voter = featuredVoter(in);
     race.isVoting = voter && isStillVoting(in, *voter);
     if (race.isVoting) race.round = voter->round;
+    if (const ServerView* leader = in.server(in.cluster.leader); leader && !race.round) race.round = leader->round;
     if (isQuestionOpen(in)) return race;
     const bool isOfOneVote = in.cluster.subject.isDetail || in.options.stepByVote || !in.options.evidence.empty();
     if (isOfOneVote && enterComparison(race, in)) return race;

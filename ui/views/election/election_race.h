@@ -14,6 +14,7 @@ inline constexpr std::size_t kVoteFields = 3;
 struct Candidacy {
     std::optional<VoteView> has = {};
     bool isRival = false, isBest = false;
+    bool mayJoin = false;  ///< it is within reach of an open election, which it could still win
     std::optional<VoteComparison::Field> decides = {};  ///< among its rivals
     std::optional<VoteComparison::Field> lostBy = {};   ///< if it was out before that field
 };

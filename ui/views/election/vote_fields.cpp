@@ -86,7 +86,8 @@ void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, c
         for (const ServerRow& row : roster.servers) {
             const Candidacy& candidacy = race.candidates.at(row.server->id);
             // The numbers of a server that is not in the race would seem to count.
-            const bool isBystander = race.decision != kNoEvent && isRunning(*row.server) && !candidacy.isRival;
+            const bool isBystander =
+                !candidacy.isRival && isRunning(*row.server) && (candidacy.mayJoin || race.decision != kNoEvent);
             if (candidacy.has && (candidacy.isRival || !hasRace || isBystander))
                 drawVoteField(canvas, in, candidacy, field,
                               isBystander || (!isRunning(*row.server) && !candidacy.isRival), column.of(row.lane));

@@ -76,6 +76,8 @@ void Canvas::describe(const QString& name, const QString& state) {
 
 void Canvas::focus() { m_scene.things.back().isFocus = true; }
 
+void Canvas::fade() { m_scene.things.back().opacity = 0.25; }
+
 void Canvas::backdrop() { m_scene.things.back().isBackdrop = true; }
 
 void Canvas::onClick(Command command) {

@@ -74,6 +74,8 @@ public:
     void focus();
     /// The thing is what the steps happen on, so none of them dims it.
     void backdrop();
+    /// The thing has not happened yet, so it is pale.
+    void fade();
     /// A click on the thing carries out this command.
     void onClick(Command command);
     /// The thing comes from one point when it appears, and goes to the other when it disappears.

@@ -35,6 +35,16 @@ Zxid newestWriteOf(const ServerView& server) {
     return namesData ? std::max(server.lastLogged, server.lastProcessed) : server.lastLogged;
 }
 
+Zxid historyZxidOf(const ClusterView& cluster, const ServerView& server) {
+    if (!isRunning(server)) return newestWriteOf(server);
+    // A snapshot carries the leader's own zxid, such as 1.0, which is in no log. Its receiver must not look ahead.
+    const bool hasSentIt = server.serving && server.state == ServerState::Leading &&
+                           server.lastProcessed > server.lastLogged &&
+                           findBy(cluster.servers, server.lastProcessed, &ServerView::diskSnapshot);
+    if (server.state == ServerState::Looking || hasSentIt) return server.lastProcessed;
+    return std::max(server.lastLogged, server.diskSnapshot);
+}
+
 int unknownServers(const ClusterView& cluster) {
     return static_cast<int>(std::ranges::count_if(
         cluster.servers, [](const ServerView& server) { return server.known.state == Certainty::Unknown; }));

@@ -15,6 +15,9 @@ QString replacedLeaderWords(const ClusterView& cluster);
 /// The newest write that it has, applied or not.
 Zxid newestWriteOf(const ServerView& server);
 
+/// What it would vote with. That differs from its newest write after a snapshot of an epoch without writes.
+Zxid historyZxidOf(const ClusterView& cluster, const ServerView& server);
+
 int unknownServers(const ClusterView& cluster);
 bool hasInferredState(const ServerView* server);
 QString markedIfInferred(bool isInferred, const QString& words);

@@ -57,7 +57,7 @@ ShapeGroup thingBetween(const ShapeGroup& before, const ShapeGroup& after, doubl
 ShapeGroup partlyAbsent(ShapeGroup thing, QPointF end, double absence) {
     const bool travels = !thing.route.isNull();
     if (travels) thing.translate((end - thing.bounds.center()) * absence);
-    thing.opacity = 1 - (travels ? eased(absence, 0.75, 1) : absence);
+    thing.opacity *= 1 - (travels ? eased(absence, 0.75, 1) : absence);
     return thing;
 }
 

@@ -75,7 +75,8 @@ void drawLockCardHead(Canvas& canvas, const QRectF& head, const ClientView& clie
     if (canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
     const QRectF rest = head.adjusted(canvas.userText(head, id, type) + 0.4, 0.1, 0, 0);
     if (!client.alive || (!client.frozen && client.connected && !client.cut)) return;
-    const QString word = client.frozen ? ViewText::tr("frozen") : ViewText::tr("disconnected");
+    QString word = client.connected ? ViewText::tr("cut off") : ViewText::tr("disconnected");
+    if (client.frozen) word = ViewText::tr("frozen");
     if (rest.width() < 1.1) return;
     canvas.icon({rest.left() + 0.55, rest.center().y()}, 1.1, client.frozen ? "freeze" : "partition",
                 canvas.color(Ink::Text));
@@ -210,7 +211,9 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
                 return quiet(
                     column.place == 0 ? ViewText::tr("first in line") : ViewText::tr("in line, #%1").arg(column.place),
                     ViewText::tr("in line"), waiting);
-            if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
+            if (column.place == 0)
+                return quiet(column.exists() ? ViewText::tr("first in line") : ViewText::tr("waiting"),
+                             ViewText::tr("waiting"), waiting);
             return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
         case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
         case RecipeState::Lost:

@@ -65,8 +65,10 @@ bool isPartitioned(const ViewInput& in, const ServerView& server) {
     });
 }
 
-ServerCondition progressOf(const ServerView& server) {
-    const QString zxid = zxidWord(newestWriteOf(server)), brief = ViewText::tr("zxid %1").arg(zxid);
+ServerCondition progressOf(const ViewInput& in, const ServerView& server) {
+    const Zxid newest =
+        std::max(newestWriteOf(server), in.cluster.isReal() ? Zxid() : historyZxidOf(in.cluster, server));
+    const QString zxid = zxidWord(newest), brief = ViewText::tr("zxid %1").arg(zxid);
     if (!server.known.hasZxid) return {};
     if (!isRunning(server)) return {ViewText::tr("zxid %1 on disk").arg(zxid), Ink::LineStrong, brief};
     if (!server.known.hasEpoch) return {brief, Ink::LineStrong};
@@ -100,7 +102,7 @@ std::vector<CardLine> cardLinesOf(const ViewInput& in, const ServerView& server,
     if (hasValues)
         for (const std::string& path : followedPathsOf(in)) lines.push_back({Kind::Value, {}, path});
     lines.insert(lines.end(), lesser.begin(), lesser.end());
-    lines.push_back({Kind::Words, progressOf(server)});
+    lines.push_back({Kind::Words, progressOf(in, server)});
     return lines;
 }
 

@@ -32,9 +32,9 @@ std::set<Zxid> eventfulWritesOf(const SequenceStory& story) {
 
 /// The packets of an eventful write are what the story is about, so they last one depth longer.
 SequenceDepth leastDepthOf(const SequenceColumn& column, const std::set<Zxid>& eventful) {
-    if (hasMishap(column) && column.write != Zxid()) return SequenceDepth::Summary;
+    if (hasMishap(column) && column.write != Zxid()) return SequenceDepth::Outline;
     if (!hasMishap(column) && !eventful.contains(column.write)) return column.depth;
-    return column.depth == SequenceDepth::Full ? SequenceDepth::Brief : SequenceDepth::Summary;
+    return column.depth == SequenceDepth::Full ? SequenceDepth::Brief : std::min(column.depth, SequenceDepth::Summary);
 }
 
 /// Returns whether `reply` has become a part of its request, which is the last column.
@@ -56,23 +56,29 @@ SequenceColumns columnsAtDepth(const SequenceStory& story, SequenceDepth depth, 
         (last.depth == SequenceDepth::Full && !story.isDecided) || last.chapter == SequenceChapter::Election;
     SequenceColumns columns;
     for (const SequenceColumn& column : story.columns) {
-        const SequenceDepth here = column.first < deepFrom ? SequenceDepth::Summary : depth;
+        const SequenceDepth here = column.first < deepFrom ? std::min(depth, SequenceDepth::Summary) : depth;
         const bool isNewest = isUnderWay && last.from - column.from <= story.together && column.write == last.write;
         if (leastDepthOf(column, eventful) > here && !isNewest) continue;
-        if (here != SequenceDepth::Summary || !joinReply(columns, column, story.together)) columns.push_back(column);
+        if (here > SequenceDepth::Summary || !joinReply(columns, column, story.together)) columns.push_back(column);
         const bool isEstablished = column.chapter == SequenceChapter::Synchronization && !column.lanes.empty();
-        if (here == SequenceDepth::Summary && isEstablished) columns.back().chapter = SequenceChapter::Election;
+        if (here <= SequenceDepth::Summary && isEstablished) columns.back().chapter = SequenceChapter::Election;
     }
     return columns;
 }
 
 bool areAlike(const SequenceColumn& a, const SequenceColumn& b) {
-    const auto sorted = [](std::vector<ActorId> actors) {
+    // Votes take other ways in each round. Otherwise, the same words for another client are no repeat.
+    const auto partiesOf = [](const SequenceColumn& column) {
+        std::vector<ActorId> actors = column.lanes;
+        for (const SequenceArrow& arrow : column.arrows) {
+            actors.push_back(column.candidate ? ActorId() : arrow.from);
+            actors.push_back(column.candidate ? ActorId() : arrow.to);
+        }
         std::ranges::sort(actors);
         return actors;
     };
     return a.kind == b.kind && a.label == b.label && a.chapter != SequenceChapter::Action &&
-           a.arrows.size() == b.arrows.size() && sorted(a.lanes) == sorted(b.lanes);
+           partiesOf(a) == partiesOf(b);
 }
 
 /// How often the `period` columns from `first` on come again right after themselves.
@@ -117,11 +123,11 @@ std::vector<SequenceColumn> toldColumnsOf(const SequenceStory& story, SequenceDe
     SequenceColumns told;
     SimTime end = story.columns.front().from;
     for (SequenceColumn& column : withRepeatsFolded(columnsAtDepth(story, depth, deepFrom))) {
-        const bool isSummary = depth == SequenceDepth::Summary || column.first <= deepFrom;
-        const SimTime longer = std::max(isSummary ? sec(2) : msec(150), story.together);
+        const bool isSummary = depth <= SequenceDepth::Summary || column.first <= deepFrom;
+        const SimTime longer = std::max(isSummary ? sec(1) : msec(150), story.together);
         // A client that notices something in the middle of a short wait does not cut that wait in two.
         const bool isAside = column.chapter == SequenceChapter::Clients && column.from - end < longer * 2;
-        if (column.from - end >= longer && !isAside)
+        if (column.from - end >= longer && !isAside && depth != SequenceDepth::Outline)
             told.push_back({.kind = SequenceColumn::Kind::Pause,
                             .label = ViewText::tr("%1 later").arg(outageText(column.from - end)),
                             .first = column.first,

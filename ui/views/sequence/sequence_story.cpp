@@ -42,6 +42,30 @@ LaneBands bandsBefore(const ViewInput& in, EventId first) {
     return bands;
 }
 
+/// Actions that follow each other with nothing in between are one experiment.
+EventId startOfActionsAt(const SequenceStory& story, EventId start) {
+    for (auto column = story.columns.rbegin(); column != story.columns.rend(); ++column) {
+        if (column->first >= start) continue;
+        if (column->chapter != SequenceColumn::Chapter::Action || column->first < story.firstAction) break;
+        start = column->first;
+    }
+    return start;
+}
+
+EventId causeOf(const SequenceStory& story) {
+    const auto isFault = [](const SequenceColumn& column) {
+        return column.chapter == SequenceColumn::Chapter::Action &&
+               (column.ink == Ink::Down || column.ink == Ink::DownText);
+    };
+    EventId fault = kNoEvent;
+    for (const SequenceColumn& column : story.columns) {
+        if (column.first < story.start && isFault(column)) fault = column.first;
+        if (column.first < story.start || column.chapter != SequenceColumn::Chapter::Action) continue;
+        return isFault(column) || fault < story.firstAction ? story.start : startOfActionsAt(story, fault);
+    }
+    return story.start;
+}
+
 }  // namespace
 
 SequenceReader::SequenceReader(const ViewInput& in) : m_in(in) {
@@ -234,7 +258,7 @@ void SequenceReader::takeVote(const Event& e) {
     if (!hasArrived || !vote.leader || ActorId(vote.leader) == e.actor) return;
     const QString name = serverWord(vote.leader, m_in.cluster.myIds);
     Column like{.chapter = Chapter::Election, .candidate = vote.leader, .depth = Depth::Brief};
-    if (e.kind == EventKind::LeaderElected) like.label = ViewText::tr("%1 leads").arg(name);
+    if (e.kind == EventKind::LeaderElected) like.label = ViewText::tr("says %1 leads").arg(name);
     else like.label = StageText::tr("vote %1").arg(name) + QStringLiteral(" · ") + zxidWord(vote.zxid);
     if (const auto earlier = m_lastVote.find(e.actor.server()); earlier != m_lastVote.end()) {
         Column& column = m_story.columns[earlier->second];
@@ -302,7 +326,8 @@ void SequenceReader::finish() {
         if (const auto drawn = m_packets.find(static_cast<std::int64_t>(packet.sequence)); drawn != m_packets.end())
             m_story.columns[drawn->second.column].arrows[drawn->second.arrow].fate =
                 packet.held ? Fate::Held : Fate::InFlight;
-    m_story.isDecided = m_in.cluster.subject.verdict != kNoEvent;
+    const bool isLongAgo = !m_story.columns.empty() && m_in.cluster.now - m_story.columns.back().to > sec(1);
+    m_story.isDecided = m_in.cluster.subject.verdict != kNoEvent || isLongAgo;
     const EventId fault = m_in.cluster.experiment;
     m_story.firstAction = std::max<EventId>(0, m_firstAction);
     m_story.start = fault == kNoEvent ? m_story.firstAction : fault;
@@ -318,12 +343,8 @@ void SequenceReader::finish() {
     }
     std::erase_if(m_story.columns,
                   [](const Column& column) { return column.kind == Column::Kind::Fan && column.arrows.empty(); });
-    // Actions that follow each other with nothing in between are one experiment.
-    for (auto column = m_story.columns.rbegin(); column != m_story.columns.rend(); ++column) {
-        if (column->first >= m_story.start) continue;
-        if (column->chapter != Chapter::Action || column->first < m_story.firstAction) break;
-        m_story.start = column->first;
-    }
+    m_story.start = startOfActionsAt(m_story, m_story.start);
+    m_story.cause = causeOf(m_story);
 }
 
 SequenceStory sequenceStoryOf(const ViewInput& in) { return SequenceReader(in).read(); }

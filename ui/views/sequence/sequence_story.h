@@ -15,6 +15,7 @@ struct SequenceArrow {
 
 /// How much a picture tells. A long story is told with less.
 enum class SequenceDepth : std::uint8_t {
+    Outline,  ///< without waits, timeouts and votes
     Summary,  ///< an uneventful call is one arrow, and an election is its outcome
     Brief,    ///< without the ordinary PROPOSALs, ACKs and COMMITs
     Full,
@@ -42,7 +43,7 @@ struct SequenceColumn {
     EventId first = kNoEvent, last = kNoEvent;
     SimTime from = {}, to = {};
     Zxid write = {};                               ///< whose way it is a part of
-    SequenceDepth depth = SequenceDepth::Summary;  ///< the least that tells it
+    SequenceDepth depth = SequenceDepth::Outline;  ///< the least that tells it
     EventId call = kNoEvent;                       ///< that it is the request or the reply of
 };
 
@@ -51,17 +52,19 @@ struct SequenceStory {
     LaneBands bands;
     /// Where the newest experiment begins: at its fault, or at a request that was open then.
     EventId start = 0;
+    /// If it begins with a repair, the fault that this repairs; else `start`.
+    EventId cause = 0;
     /// The first action or call since the ensemble has had a leader.
     EventId firstAction = 0;
     /// Things that are no further apart than this happen together.
     SimTime together;
-    bool isDecided = false;  ///< the newest step has ended an experiment
+    bool isDecided = false;  ///< the newest column is no step of something under way
 };
 
 /// Leaves out pings, retries, votes that did not last, and the requests of traffic and of recipes.
 SequenceStory sequenceStoryOf(const ViewInput& in);
 
-/// Folds what repeats, and adds the pauses. What came before the event `deepFrom` is a summary at any depth.
+/// Folds what repeats, and adds the pauses. What came before the event `deepFrom` is at most a summary.
 std::vector<SequenceColumn> toldColumnsOf(const SequenceStory& story, SequenceDepth depth, EventId deepFrom);
 
 }  // namespace zab

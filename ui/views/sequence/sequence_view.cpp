@@ -67,12 +67,20 @@ void turnToEnd(SequencePage& page, const Canvas& canvas, const Roster& roster) {
 SequencePage sequencePageOf(const Canvas& canvas, const ViewInput& in, const Roster& roster,
                             const SequenceStory& story) {
     SequencePage page;
-    for (const SequenceDepth depth : {SequenceDepth::Full, SequenceDepth::Brief, SequenceDepth::Summary}) {
+    const auto fits = [&](EventId from, SequenceDepth depth) {
         page = {.columns = toldColumnsOf(story, depth, story.start), .depth = depth};
-        const std::size_t first = firstColumnAt(page.columns, story.start);
-        page.isCutOff = !turnTo(page, canvas, roster, first < page.columns.size() ? first : 0);
-        if (!page.isCutOff) break;
-    }
+        const std::size_t first = firstColumnAt(page.columns, from);
+        return turnTo(page, canvas, roster, first < page.columns.size() ? first : 0);
+    };
+    const auto fitsFrom = [&](EventId from) {
+        using enum SequenceDepth;
+        return std::ranges::any_of(std::array{Full, Brief, Summary, Outline}, [&](SequenceDepth depth) {
+            // A file can shrink instead.
+            return (depth != Outline || !in.options.isFile) && fits(from, depth);
+        });
+    };
+    const bool isWhole = fitsFrom(story.cause) || (story.cause != story.start && fitsFrom(story.start));
+    page.isCutOff = !isWhole;
     if (in.options.sequenceStart) {
         page.depth = std::max(page.depth, SequenceDepth::Brief);
         page.columns = toldColumnsOf(story, page.depth, 0);
@@ -130,7 +138,7 @@ void drawSequenceBand(Canvas& canvas, const LaneBand& band, double left, double 
         return canvas.line({{left, y}, {right, y}}, canvas.color(Ink::LineStrong), Edge::Dashed);
     const QColor& ink = canvas.color(band.state == LaneBand::State::Connected ? Ink::OnClient : bandInk(band));
     const bool isQuiet = band.state == LaneBand::State::Following || band.state == LaneBand::State::Connected;
-    Tone tone{mixed(canvas.color(Ink::Surface), ink, isQuiet ? 0.27 : 0.55), {}, {}};
+    Tone tone{mixed(canvas.color(Ink::Surface), ink, isQuiet ? 0.32 : 0.58), {}, {}};
     if (band.frozen) tone = canvas.frozen();
     canvas.box({left, y - kThickness / 2, right - left, kThickness}, tone, Edge::Thin, 0);
 }
@@ -198,6 +206,7 @@ void beginSequencePart(Canvas& canvas, const ViewInput& in, const PlacedColumn& 
     canvas.begin(keyOf("column", column.first, static_cast<std::int64_t>(number)) + column.label,
                  {.kind = HitKind::Moment, .sequence = number, .event = column.last}, bounds);
     canvas.backdrop();
+    if (column.first >= in.trace.size()) canvas.fade();
     if (!canvas.hasWords()) return;
     const QString name = column.kind == ColumnKind::Disk ? ViewText::tr("%1 on disk").arg(column.label) : placed.words;
     canvas.describe(name, sequenceEndsOf(column, in.cluster.myIds));
@@ -269,6 +278,13 @@ QString sequenceChapterName(SequenceColumn::Chapter chapter) {
     }
 }
 
+/// A write or an open election goes on through an action, but no band spans a time in which a leader serves.
+bool endsChapter(const SequenceColumn& last, const SequenceColumn& next) {
+    using enum SequenceColumn::Chapter;
+    if (last.chapter == Synchronization) return next.chapter == Action;
+    return last.chapter == Election && last.icon && std::string_view(last.icon) == "check";
+}
+
 /// An action in between, or what happens to clients, belongs to the chapter around it.
 void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vector<PlacedColumn>& placed) {
     double taken = roster.heading.left() - 0.3;
@@ -278,6 +294,7 @@ void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vecto
         auto last = first;
         for (end = std::next(first); end != placed.end() && !name.isEmpty(); ++end) {
             const SequenceColumn::Chapter next = end->column->chapter;
+            if (endsChapter(*last->column, *end->column)) break;
             if (next == chapter) last = end;
             else if (!sequenceChapterName(next).isEmpty()) break;
         }
@@ -286,13 +303,13 @@ void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vecto
         const double right = end == placed.end() ? last->right + 2 : std::max(last->right, end->left - 0.9);
         const QRectF band(QPointF(std::max(taken + 0.3, first->left - 0.6), roster.heading.top()),
                           QPointF(std::min(right, roster.heading.right()), roster.heading.bottom() - 0.25));
-        if (band.width() < 2.5) continue;
+        const bool isSync = chapter == SequenceColumn::Chapter::Synchronization;
+        const QString brief = isSync ? ViewText::tr("Sync") : name;
+        if (band.width() < canvas.widthOf(brief, kSequenceLabelType) + 0.4) continue;
         taken = band.right();
         canvas.begin(keyOf("chapter", first->column->first, static_cast<int>(chapter)), {}, band);
         canvas.box(band, {canvas.color(Ink::Track), {}, canvas.color(Ink::Text)}, Edge::Thin, band.height() / 2);
-        const bool isSync = chapter == SequenceColumn::Chapter::Synchronization;
-        canvas.text(band.adjusted(0.2, 0, -0.2, 0), {name, isSync ? ViewText::tr("Sync") : QString(), {}},
-                    kSequenceLabelType);
+        canvas.text(band.adjusted(0.15, 0, -0.15, 0), {name, brief}, kSequenceLabelType);
     }
 }
 
@@ -320,7 +337,10 @@ void drawSequenceNotes(Canvas& canvas, const ViewInput& in, const Roster& roster
     const auto hidden = static_cast<int>(page.first) - static_cast<int>(firstColumnAt(page.columns, story.firstAction));
     if (hidden > 0) notes << ViewText::tr("%n earlier steps are not shown.", nullptr, hidden);
     if (page.depth == SequenceDepth::Brief) notes << ViewText::tr("Ordinary PROPOSALs, ACKs and COMMITs are left out.");
-    if (page.depth == SequenceDepth::Summary) notes << ViewText::tr("Ordinary messages are left out.");
+    else if (page.depth == SequenceDepth::Summary) notes << ViewText::tr("Ordinary messages are left out.");
+    else if (page.depth == SequenceDepth::Outline) notes << ViewText::tr("Waits and ordinary messages are left out.");
+    else if (page.first < firstColumnAt(page.columns, story.start) && !in.options.sequenceStart)
+        notes << ViewText::tr("Earlier actions are summed up.");
     if (in.cluster.traffic.isOn) notes << ViewText::tr("The traffic's own writes are left out.");
     canvas.begin(page.isCutOff ? QString(kCutOffKey) : QString());
     if (notes.isEmpty() || !canvas.isBlank(roster.footer.adjusted(0, 0.4, 0, -0.4))) return;
@@ -330,7 +350,8 @@ void drawSequenceNotes(Canvas& canvas, const ViewInput& in, const Roster& roster
 }  // namespace
 
 void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster) {
-    const SequenceStory story = sequenceStoryOf(in);
+    const RunAhead* ahead = in.options.isFile ? nullptr : in.options.ahead.get();
+    const SequenceStory story = sequenceStoryOf(ahead ? ViewInput{*ahead->cluster, ahead->trace, in.options} : in);
     SequencePage page = sequencePageOf(canvas, in, roster, story);
     spreadOut(page.placed, roster.lanes);
     drawHeading(canvas, roster.title.adjusted(0, 0, -4.3, 0), ViewText::tr("Sequence"));

@@ -56,7 +56,7 @@ void fillRecipeMenu(QMenu& menu, Shell& shell, RecipeActs& acts) {
         herd->setCheckable(true);
         herd->setChecked(stage.options().toggled.contains(kHerdToggle));
     }
-    acts.fill(*menu.addMenu(RecipeActs::tr("Its clients")), *recipe, shell.bench.lens.selection().client);
+    acts.fill(*menu.addMenu(RecipeActs::tr("Client actions")), *recipe, shell.bench.lens.selection().client);
 }
 
 void connectLocksView(Shell& shell, RecipeActs& acts) {

@@ -75,7 +75,11 @@ void addEnsemblePower(Shell& shell) {
                        .tip = QT_TRANSLATE_NOOP("Shell", "Restarts the servers one at a time, the leader last"),
                        .menu = {"faults.all"},
                        .isEnabled = any(true)},
-                      [&shell] { restartOneByOne(shell.bench); });
+                      [&shell] {
+                          restartOneByOne(shell.bench);
+                          shell.messages.confirm(QCoreApplication::translate(
+                              "Shell", "The servers will restart one at a time. Click Next or Play to watch."));
+                      });
 
     StageView& stage = shell.part<TwinStages>().stage();
     QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell, isAnyOn = any(true)](const HitTarget& target) {

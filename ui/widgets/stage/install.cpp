@@ -15,9 +15,34 @@
 namespace zab {
 namespace {
 
+/// Without this, a click on an arrow or an outage would erase the rest of the story that it is a part of.
+void keepRunAhead(Shell& shell, StageView& stage) {
+    const auto branch = std::make_shared<int>();
+    QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell, &stage, branch](const HitTarget& target) {
+        const bool goesBack =
+            target.kind == HitKind::Moment || target.kind == HitKind::Chart || target.kind == HitKind::Outage;
+        if (!goesBack || stage.options().ahead) return;
+        *branch = shell.progress().branch.id;
+        stage.set(&StageOptions::ahead,
+                  std::make_shared<const RunAhead>(RunAhead{shell.bench.feed.view(), shell.bench.feed.trace()}));
+    });
+    const auto forget = [&stage] { stage.set(&StageOptions::ahead, nullptr); };
+    QObject::connect(&shell.documents, &Documents::opened, &stage, forget);
+    QObject::connect(&shell, &Shell::refreshed, &stage, [&shell, &stage, branch, forget] {
+        const std::shared_ptr<const RunAhead> ahead = stage.options().ahead;
+        if (!ahead) return;
+        const Trace& trace = shell.bench.feed.trace();
+        const EventId newest = trace.size() - 1;
+        const bool isOnTheWay = newest < 0 || (ahead->trace.has(newest) && ahead->trace.at(newest) == trace.at(newest));
+        const bool isUndone = shell.progress().branch.end < ahead->cluster->now;
+        if (!isOnTheWay || isUndone || shell.progress().branch.id != *branch) forget();
+    });
+}
+
 void connectStage(Shell& shell, TwinStages& stages) {
     StageView& stage = stages.stage();
     StageController& controller = stages.controller();
+    keepRunAhead(shell, stage);
     QObject::connect(&controller, &StageController::inspectorWanted, &shell, [&shell] { shell.show("details"); });
     QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"),
                      &QAction::trigger);

@@ -37,8 +37,10 @@ struct NamedInCommand {
 
 bool namesOneWrite(const Event& e) {
     using enum MessageType;
-    return hasTrait(e.kind, trait::OfWrite) || e.message == Proposal || e.message == Ack || e.message == Commit ||
-           e.message == Inform;
+    // Other events about a packet, such as its being held on a cut link, have no zxid.
+    const bool isPacket = e.kind == EventKind::PacketSent || e.kind == EventKind::PacketDelivered;
+    return hasTrait(e.kind, trait::OfWrite) ||
+           (isPacket && (e.message == Proposal || e.message == Ack || e.message == Commit || e.message == Inform));
 }
 
 }  // namespace

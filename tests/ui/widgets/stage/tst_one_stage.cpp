@@ -125,6 +125,11 @@ private slots:
         show("sequence");
         clickThing(HitKind::Moment, "vote S4");
         QVERIFY(view().servers[0].state == ServerState::Looking && view().servers[0].vote.leader == ServerId{4});
+        clickThing(HitKind::Moment, "leads epoch 2");  // it has stayed in the picture
+        QCOMPARE(view().leader, ServerId{4});
+        clickThing(HitKind::Moment, "vote S4");
+        trigger("undo");
+        QVERIFY(!stage().options().ahead);
     }
 
     void aClickOnTheChartGoesThereAndAnOutageExplainsItself() {
@@ -138,6 +143,8 @@ private slots:
         const auto end = static_cast<double>(view().now.us);
         clickThing(HitKind::Chart, {}, 0.8);
         QCOMPARE(qRound(100 * static_cast<double>(view().now.us) / end), 80);
+        clickThing(HitKind::Chart, {}, 0.9);  // the chart has kept what comes after the first click
+        QCOMPARE(qRound(100 * static_cast<double>(view().now.us) / end), 90);
         clickThing(HitKind::Outage);
         QVERIFY(shell().isShown("details") && running() == 2);
         QTRY_VERIFY2(details().answers().reasonText().contains("quorum"), qPrintable(details().answers().reasonText()));
