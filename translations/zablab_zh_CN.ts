@@ -1309,7 +1309,7 @@
     </message>
     <message>
         <source>A follower starts serving before it has applied the DIFF to its tree.</source>
-        <translation>follower 的树里还没有随 DIFF 而来的事务，就开始服务。</translation>
+        <translation>follower 还没把 DIFF 应用到 znode 树，就开始服务。</translation>
     </message>
     <message>
         <source>A follower adopts the new epoch and acknowledges NEWLEADER before the transactions are on disk.</source>
@@ -1329,7 +1329,7 @@
     </message>
     <message>
         <source>A follower looks for a new leader while a thread from its previous role is still writing to the log.</source>
-        <translation>follower 已在寻找新 leader，上一个角色却还在写日志。</translation>
+        <translation>follower 已在寻找新 leader，上一个角色的线程却还在写日志。</translation>
     </message>
     <message>
         <source>A proposal that TRUNC removed still counts as acknowledged.</source>
@@ -1337,7 +1337,7 @@
     </message>
     <message>
         <source>If a follower&apos;s role ends before UPTODATE, its next vote ignores its latest log entries.</source>
-        <translation>角色在 UPTODATE 之前结束的 follower，投票时不算它刚写入的内容。</translation>
+        <translation>如果 follower 的角色在 UPTODATE 之前结束，它的下一张选票会漏掉最新的日志条目。</translation>
     </message>
     <message>
         <source>A full disk leaves an empty log file, and the server refuses to start.</source>
@@ -1361,7 +1361,7 @@
     </message>
     <message>
         <source>A follower claims to have transactions that it has not received yet.</source>
-        <translation>follower 以为自己已有那些只是预告给它的事务。</translation>
+        <translation>follower 声称自己已有某些事务，其实还没有收到。</translation>
     </message>
     <message>
         <source>A server votes with its tree&apos;s zxid, although its log is further ahead.</source>
@@ -1369,7 +1369,7 @@
     </message>
     <message>
         <source>A snapshot is newer than the packets that follow it.</source>
-        <translation>正在传送的快照里，已经有后面的数据包还不知道的事务。</translation>
+        <translation>快照比紧随其后的数据包更新。</translation>
     </message>
     <message>
         <source>A COMMIT between NEWLEADER and UPTODATE makes synchronization fail.</source>
@@ -5139,10 +5139,6 @@
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>FAQ</source>
-        <translation>常见问题</translation>
-    </message>
-    <message>
         <source>ZooKeeper in slow motion</source>
         <translation>慢镜头看 ZooKeeper</translation>
     </message>
@@ -5254,36 +5250,137 @@
         <source>right answer</source>
         <translation>正确答案</translation>
     </message>
+    <message>
+        <source>Study guide</source>
+        <translation>学习指南</translation>
+    </message>
 </context>
 <context>
-    <name>Faq</name>
+    <name>Fault</name>
     <message>
-        <source>Elections</source>
-        <translation>选举</translation>
+        <source>The request failed with %2, but %1 does not know it.</source>
+        <translation>请求以 %2 失败，但 %1 并不知道。</translation>
     </message>
     <message>
-        <source>Writes and zxids</source>
-        <translation>写入与 zxid</translation>
+        <source>The znode exists, but %1 does not know it.</source>
+        <translation>znode 已经创建，但 %1 并不知道。</translation>
     </message>
     <message>
-        <source>Crashes and recovery</source>
-        <translation>崩溃与恢复</translation>
+        <source>The znode is deleted, but %1 does not know it.</source>
+        <translation>znode 已被删除，但 %1 并不知道。</translation>
     </message>
     <message>
-        <source>Reads and consistency</source>
-        <translation>读取与一致性</translation>
+        <source>The request succeeded, but %1 does not know it.</source>
+        <translation>请求已经成功，但 %1 并不知道。</translation>
     </message>
+    <message>
+        <source>%1&apos;s %2 request</source>
+        <translation>%1 的 %2 请求</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 of %3</source>
+        <translation>%1 对 %3 的 %2 请求</translation>
+    </message>
+    <message>
+        <source>%1 is lost before it reaches %3, and the connection breaks.</source>
+        <translation>%1在到达 %3 之前丢失，连接随之断开。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 is lost.</source>
+        <translation>%1已执行，但应答丢失了。</translation>
+    </message>
+    <message>
+        <source>An injected fault makes %1 fail with %4. No data changes.</source>
+        <translation>注入的故障让 %1以 %4 失败。数据没有变化。</translation>
+    </message>
+    <message>
+        <source>The leader crashes before it can commit %1.</source>
+        <translation>leader 还没提交 %1就崩溃了。</translation>
+    </message>
+    <message>
+        <source>The leader crashes just as %1 reaches %3.</source>
+        <translation>%1刚到达 %3，leader 就崩溃了。</translation>
+    </message>
+    <message>
+        <source>The leader crashes, and the reply to %1 is lost.</source>
+        <translation>leader 崩溃，%1没有收到应答。</translation>
+    </message>
+    <message>
+        <source>%1 is lost. The session will expire before %2 can reconnect.</source>
+        <translation>%1丢失了。%2 重新连上之前，会话就会过期。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 arrives, and then the connection breaks.</source>
+        <translation>%1 的应答到达后，连接随即断开。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 arrives, and then the connection breaks. The session will expire before %2 can reconnect.</source>
+        <translation>%1 的应答到达后，连接随即断开。%2 重新连接之前，会话就会过期。</translation>
+    </message>
+    <message>
+        <source>%1 says that it holds %2, but so does %3.</source>
+        <translation>%1 和 %3 都声称自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>An injected fault makes %1 expire the session of %2. Its ephemeral znodes will be deleted.</source>
+        <translation>注入的故障使 %1 让 %2 的会话过期。它的临时节点将被删除。</translation>
+    </message>
+    <message>
+        <source>request lost</source>
+        <translation>请求丢失</translation>
+    </message>
+    <message>
+        <source>reply lost</source>
+        <translation>应答丢失</translation>
+    </message>
+    <message>
+        <source>request fails</source>
+        <translation>请求失败</translation>
+    </message>
+    <message>
+        <source>leader crashes</source>
+        <translation>leader 崩溃</translation>
+    </message>
+    <message>
+        <source>connection breaks</source>
+        <translation>连接断开</translation>
+    </message>
+</context>
+<context>
+    <name>File</name>
+    <message>
+        <source>It is not a regular file</source>
+        <translation>它不是普通文件</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>This folder already contains %1. Do you want to replace it?</source>
+        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
+    </message>
+    <message>
+        <source>%1 (the newest copy in your downloads)</source>
+        <translation>%1（下载文件夹中最新的一份）</translation>
+    </message>
+</context>
+<context>
+    <name>Fonts</name>
+    <message>
+        <source>No fonts were found, so text cannot be shown. Install the fonts Inter, JetBrains Mono, and DejaVu Sans.</source>
+        <translation>未找到任何字体，无法显示文字。请安装 Inter、JetBrains Mono 和 DejaVu Sans 字体。</translation>
+    </message>
+    <message>
+        <source>Some symbols appear as boxes, because no installed font has them. Install the font DejaVu Sans, then start ZabLab again.</source>
+        <translation>已安装的字体缺少部分符号，这些符号会显示为方框。请安装 DejaVu Sans 字体，然后重新启动 ZabLab。</translation>
+    </message>
+</context>
+<context>
+    <name>Guide</name>
     <message>
         <source>Sessions and ephemeral znodes</source>
         <translation>会话与临时节点</translation>
-    </message>
-    <message>
-        <source>Watches</source>
-        <translation>监听</translation>
-    </message>
-    <message>
-        <source>Locks and recipes</source>
-        <translation>锁与典型应用</translation>
     </message>
     <message>
         <source>Running an ensemble</source>
@@ -5292,18 +5389,6 @@
     <message>
         <source>CAP and service discovery</source>
         <translation>CAP 与服务发现</translation>
-    </message>
-    <message>
-        <source>wrong</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>half true</source>
-        <translation>只对一半</translation>
-    </message>
-    <message>
-        <source>often missed</source>
-        <translation>有时答错</translation>
     </message>
     <message>
         <source>The usual answer is wrong</source>
@@ -5484,10 +5569,6 @@
     <message>
         <source>Does an ephemeral znode vanish as soon as its client is gone?</source>
         <translation>客户端一下线，它的临时节点会马上消失吗？</translation>
-    </message>
-    <message>
-        <source>Only if the client closes its session. Otherwise, the znode stays for the full session timeout, plus up to one tick.</source>
-        <translation>只有客户端主动关闭会话才会。否则它要留到会话超时，最多还要再晚一个 tick。</translation>
     </message>
     <message>
         <source>“Yes, it is deleted when the connection closes.” It is deleted when the session ends, and a session outlives its connection.</source>
@@ -5722,10 +5803,6 @@
         <translation>“一次选举需要 30 到 120 秒。”通常不到 1 秒。只有反复重试时（如长时间分区之后）才会这么久。</translation>
     </message>
     <message>
-        <source>Not automatically. If there is already a leader, the old one becomes a follower. Until it catches up, it loses any election to a server that has followed a newer leader.</source>
-        <translation>不会因为当过 leader 就再当。如果已有 leader，它就跟随。在追上之前，它在选举中会输给任何跟随过后来的 leader 的服务器。</translation>
-    </message>
-    <message>
         <source>If they don&apos;t specify a version, the last write wins. If both send the version they read, the first write wins, and the second fails with BADVERSION.</source>
         <translation>不带版本时，算后到的。如果都带上各自读到的版本，就算先到的，另一个得到 BADVERSION。</translation>
     </message>
@@ -5957,126 +6034,485 @@
         <source>In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted in between. kazoo drops its watches, so set them again.</source>
         <translation>Java 客户端的监听在同一个会话里仍然有效：它会重新注册，一次性监听在 znode 变化过时会被触发。但断线期间创建又删除的 znode，exists 监听不会察觉。kazoo 会丢弃监听，需要重新设置。</translation>
     </message>
-</context>
-<context>
-    <name>Fault</name>
     <message>
-        <source>The request failed with %2, but %1 does not know it.</source>
-        <translation>请求以 %2 失败，但 %1 并不知道。</translation>
+        <source>Distributed locks</source>
+        <translation>分布式锁</translation>
     </message>
     <message>
-        <source>The znode exists, but %1 does not know it.</source>
-        <translation>znode 已经创建，但 %1 并不知道。</translation>
+        <source>Leader election among clients</source>
+        <translation>客户端之间的选举</translation>
     </message>
     <message>
-        <source>The znode is deleted, but %1 does not know it.</source>
-        <translation>znode 已被删除，但 %1 并不知道。</translation>
+        <source>Reads and writes</source>
+        <translation>读请求与写请求</translation>
     </message>
     <message>
-        <source>The request succeeded, but %1 does not know it.</source>
-        <translation>请求已经成功，但 %1 并不知道。</translation>
+        <source>Broadcast</source>
+        <translation>消息广播</translation>
     </message>
     <message>
-        <source>%1&apos;s %2 request</source>
-        <translation>%1 的 %2 请求</translation>
+        <source>Crash recovery</source>
+        <translation>崩溃恢复</translation>
     </message>
     <message>
-        <source>%1&apos;s %2 of %3</source>
-        <translation>%1 对 %3 的 %2 请求</translation>
+        <source>Consistency</source>
+        <translation>数据一致性</translation>
     </message>
     <message>
-        <source>%1 is lost before it reaches %3, and the connection breaks.</source>
-        <translation>%1在到达 %3 之前丢失，连接随之断开。</translation>
+        <source>How servers elect a leader</source>
+        <translation>服务器如何选出 leader</translation>
     </message>
     <message>
-        <source>The reply to %1 is lost.</source>
-        <translation>%1已执行，但应答丢失了。</translation>
+        <source>Watchers</source>
+        <translation>Watcher</translation>
     </message>
     <message>
-        <source>An injected fault makes %1 fail with %4. No data changes.</source>
-        <translation>注入的故障让 %1以 %4 失败。数据没有变化。</translation>
+        <source>Inside a server</source>
+        <translation>服务器内部</translation>
     </message>
     <message>
-        <source>The leader crashes before it can commit %1.</source>
-        <translation>leader 还没提交 %1就崩溃了。</translation>
+        <source>Half right</source>
+        <translation>只对一半</translation>
     </message>
     <message>
-        <source>The leader crashes just as %1 reaches %3.</source>
-        <translation>%1刚到达 %3，leader 就崩溃了。</translation>
+        <source>Right</source>
+        <translation>正确</translation>
     </message>
     <message>
-        <source>The leader crashes, and the reply to %1 is lost.</source>
-        <translation>leader 崩溃，%1没有收到应答。</translation>
+        <source>Wrong</source>
+        <translation>错误</translation>
     </message>
     <message>
-        <source>%1 is lost. The session will expire before %2 can reconnect.</source>
-        <translation>%1丢失了。%2 重新连上之前，会话就会过期。</translation>
+        <source>This claim is only half right.</source>
+        <translation>这个说法只对一半。</translation>
     </message>
     <message>
-        <source>The reply to %1 arrives, and then the connection breaks.</source>
-        <translation>%1 的应答到达后，连接随即断开。</translation>
+        <source>This claim is right.</source>
+        <translation>这个说法是对的。</translation>
     </message>
     <message>
-        <source>The reply to %1 arrives, and then the connection breaks. The session will expire before %2 can reconnect.</source>
-        <translation>%1 的应答到达后，连接随即断开。%2 重新连接之前，会话就会过期。</translation>
+        <source>This claim is wrong.</source>
+        <translation>这个说法是错的。</translation>
     </message>
     <message>
-        <source>%1 says that it holds %2, but so does %3.</source>
-        <translation>%1 和 %3 都声称自己持有 %2。</translation>
+        <source>You can build a distributed lock from ephemeral sequential znodes.</source>
+        <translation>用临时顺序节点可以实现分布式锁。</translation>
     </message>
     <message>
-        <source>An injected fault makes %1 expire the session of %2. Its ephemeral znodes will be deleted.</source>
-        <translation>注入的故障使 %1 让 %2 的会话过期。它的临时节点将被删除。</translation>
+        <source>The sequence numbers put the clients in line. The znodes are ephemeral, so a client whose session ends leaves the line.</source>
+        <translation>编号让客户端排好队。节点是临时的，所以会话结束的客户端会自动离队。</translation>
     </message>
     <message>
-        <source>request lost</source>
-        <translation>请求丢失</translation>
+        <source>Each client that wants the lock creates its own znode under the same parent.</source>
+        <translation>想要锁的每个客户端都在同一个父节点下创建自己的节点。</translation>
     </message>
     <message>
-        <source>reply lost</source>
-        <translation>应答丢失</translation>
+        <source>The servers add the next number to each name, so no two clients get the same place.</source>
+        <translation>服务器给每个名字加上下一个编号，所以不会有两个客户端排在同一个位置。</translation>
     </message>
     <message>
-        <source>request fails</source>
-        <translation>请求失败</translation>
+        <source>The client with the lowest sequence number holds the lock.</source>
+        <translation>编号最小的客户端持有锁。</translation>
     </message>
     <message>
-        <source>leader crashes</source>
-        <translation>leader 崩溃</translation>
+        <source>Waking up is not enough. A client reads the list again, and has the lock only if its number is the lowest.</source>
+        <translation>光被唤醒还不够。客户端要重新读取列表，自己的编号最小才算拿到锁。</translation>
     </message>
     <message>
-        <source>connection breaks</source>
-        <translation>连接断开</translation>
-    </message>
-</context>
-<context>
-    <name>File</name>
-    <message>
-        <source>It is not a regular file</source>
-        <translation>它不是普通文件</translation>
+        <source>When the holder&apos;s znode is deleted, a watch wakes the next client, and there is no herd effect.</source>
+        <translation>持有者的节点被删除后，监听会唤醒下一个客户端，不会出现羊群效应。</translation>
     </message>
     <message>
-        <source>Replace</source>
-        <translation>替换</translation>
+        <source>Each client watches only the znode just before its own, so one deletion notifies one client.</source>
+        <translation>每个客户端只监听排在自己前面的那个节点，所以一次删除只通知一个客户端。</translation>
     </message>
     <message>
-        <source>This folder already contains %1. Do you want to replace it?</source>
-        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
+        <source>Clients can elect a leader among themselves in the same way that they take a lock.</source>
+        <translation>客户端之间可以用与加锁相同的办法选出 leader。</translation>
     </message>
     <message>
-        <source>%1 (the newest copy in your downloads)</source>
-        <translation>%1（下载文件夹中最新的一份）</translation>
-    </message>
-</context>
-<context>
-    <name>Fonts</name>
-    <message>
-        <source>No fonts were found, so text cannot be shown. Install the fonts Inter, JetBrains Mono, and DejaVu Sans.</source>
-        <translation>未找到任何字体，无法显示文字。请安装 Inter、JetBrains Mono 和 DejaVu Sans 字体。</translation>
+        <source>The client with the lowest number leads. This recipe is for applications. ZooKeeper&apos;s own servers elect their leader by voting.</source>
+        <translation>编号最小的客户端当选。这是给应用程序用的办法。ZooKeeper 自己的服务器靠投票选出 leader。</translation>
     </message>
     <message>
-        <source>Some symbols appear as boxes, because no installed font has them. Install the font DejaVu Sans, then start ZabLab again.</source>
-        <translation>已安装的字体缺少部分符号，这些符号会显示为方框。请安装 DejaVu Sans 字体，然后重新启动 ZabLab。</translation>
+        <source>The server that a client is connected to answers its reads by itself.</source>
+        <translation>读请求由客户端所连接的服务器自己处理。</translation>
+    </message>
+    <message>
+        <source>It reads its own tree and asks nobody. That is fast, but the value can be stale.</source>
+        <translation>它只读自己的树，不询问其他服务器。这样很快，但读到的可能是旧值。</translation>
+    </message>
+    <message>
+        <source>A follower forwards each write to the leader.</source>
+        <translation>follower 会把写请求转发给 leader。</translation>
+    </message>
+    <message>
+        <source>Only the leader turns a write into a transaction. The follower replies once it has applied the committed write.</source>
+        <translation>只有 leader 能把写请求变成事务。follower 应用了已提交的写入之后才应答。</translation>
+    </message>
+    <message>
+        <source>The leader broadcasts a write, and it succeeds once more than half of the servers have it.</source>
+        <translation>leader 广播写入，超过半数的服务器写好就算成功。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s own disk counts too. The half is that of all voters, whether they are running or not.</source>
+        <translation>leader 自己的磁盘也算一个。“半数”按全部投票者计算，不管它们是否在运行。</translation>
+    </message>
+    <message>
+        <source>With ZAB, one server leads and the others copy it, which keeps their data consistent.</source>
+        <translation>在 ZAB 中，一台服务器做主，其余服务器照着它复制，数据因此保持一致。</translation>
+    </message>
+    <message>
+        <source>All servers apply the leader&apos;s writes in the same order, though not at the same moment.</source>
+        <translation>所有服务器按相同的顺序应用 leader 的写入，但不一定在同一时刻。</translation>
+    </message>
+    <message>
+        <source>The leader gives each write a globally unique id, its zxid.</source>
+        <translation>leader 给每次写入分配一个全局唯一的编号，即 zxid。</translation>
+    </message>
+    <message>
+        <source>A new leader has a higher epoch, so no zxid is ever assigned twice.</source>
+        <translation>新 leader 的 epoch 更大，所以同一个 zxid 不会分配两次。</translation>
+    </message>
+    <message>
+        <source>The leader keeps a FIFO queue for each follower, and sends its proposals through them.</source>
+        <translation>leader 为每个 follower 准备一个 FIFO 队列，通过它发送提议。</translation>
+    </message>
+    <message>
+        <source>A slow follower holds up only its own queue, and still gets everything in order.</source>
+        <translation>慢的 follower 只会堵住自己的队列，收到的内容仍然完整有序。</translation>
+    </message>
+    <message>
+        <source>A follower writes a proposal to disk, and only then sends its ACK.</source>
+        <translation>follower 先把提议写入磁盘，然后才发送 ACK。</translation>
+    </message>
+    <message>
+        <source>An ACK promises that the write survives a crash, so a slow disk means a late ACK.</source>
+        <translation>ACK 表示这次写入在崩溃后仍然存在，所以磁盘慢，ACK 就来得晚。</translation>
+    </message>
+    <message>
+        <source>With ACKs from more than half of the servers, the leader sends COMMIT and applies the write itself.</source>
+        <translation>收到过半服务器的 ACK 后，leader 发送 COMMIT，同时自己应用这次写入。</translation>
+    </message>
+    <message>
+        <source>At that moment, the followers have the write in their logs, but not yet in their trees.</source>
+        <translation>这时 follower 的日志里已经有这次写入，但树里还没有。</translation>
+    </message>
+    <message>
+        <source>A follower applies a write when the COMMIT for it arrives.</source>
+        <translation>follower 收到 COMMIT 后才应用这次写入。</translation>
+    </message>
+    <message>
+        <source>Until then, its clients read the old value.</source>
+        <translation>在此之前，它的客户端读到的都是旧值。</translation>
+    </message>
+    <message>
+        <source>A leader that loses contact with its quorum gives up, and recovery begins.</source>
+        <translation>leader 与过半服务器失去联系后会退位，集群进入崩溃恢复。</translation>
+    </message>
+    <message>
+        <source>It takes a timeout to notice, so for a while two servers may think that they lead. Only the one with a quorum can commit.</source>
+        <translation>leader 要等到超时才能察觉，所以可能有一段时间两台服务器都以为自己是 leader。只有得到过半支持的那台能提交。</translation>
+    </message>
+    <message>
+        <source>Recovery never loses a write that has been committed.</source>
+        <translation>崩溃恢复不会丢失已提交的写入。</translation>
+    </message>
+    <message>
+        <source>The quorum that committed it and the quorum that elects the next leader share a server, and that server votes for no older history.</source>
+        <translation>提交它的过半服务器与选出下一任 leader 的过半服务器至少有一台相同，而这台服务器不会投给更旧的历史。</translation>
+    </message>
+    <message>
+        <source>A write that recovery has discarded never comes back.</source>
+        <translation>崩溃恢复中被丢弃的写入不会再出现。</translation>
+    </message>
+    <message>
+        <source>A server that still has it must adopt the new leader&apos;s history before it serves clients.</source>
+        <translation>还留着这次写入的服务器，必须先采用新 leader 的历史，才能为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>The election makes sure that the new leader has the newest history.</source>
+        <translation>选举保证新 leader 拥有最新的历史。</translation>
+    </message>
+    <message>
+        <source>It is the newest among the servers that elect it. A server that is down may have a larger zxid, but only for writes that were never committed.</source>
+        <translation>“最新”是在选出它的那些服务器之中比较的。停机的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
+    </message>
+    <message>
+        <source>A zxid has 64 bits: the epoch in the high 32, and a counter in the low 32.</source>
+        <translation>zxid 共 64 位：高 32 位是 epoch，低 32 位是计数器。</translation>
+    </message>
+    <message>
+        <source>ZabLab writes the two parts with a dot between them. So 1.5 is the fifth transaction of epoch 1.</source>
+        <translation>ZabLab 在两部分之间加一个点。所以 1.5 就是 epoch 1 的第 5 个事务。</translation>
+    </message>
+    <message>
+        <source>Each new leader adds 1 to the epoch, and numbers its writes from 0.</source>
+        <translation>每个新 leader 把 epoch 加 1，写入从 0 开始编号。</translation>
+    </message>
+    <message>
+        <source>The counter starts over, but the first write gets 1. Also, a leader that fails early uses up an epoch, so a log can skip epochs.</source>
+        <translation>计数器确实重新开始，但第一次写入的编号是 1。另外，刚当选就失败的 leader 也会用掉一个 epoch，所以日志里的 epoch 可能不连续。</translation>
+    </message>
+    <message>
+        <source>An old leader that restarts is never elected again, because its zxid is always too small.</source>
+        <translation>老 leader 重启后不会再当选，因为它的 zxid 肯定太小。</translation>
+    </message>
+    <message>
+        <source>It loses only while it is behind. With a history as new as anybody&apos;s, it is a candidate like any other, and can win again.</source>
+        <translation>它只在落后时才会输。只要历史不比别人旧，它就是普通的候选者，完全可能再次当选。</translation>
+    </message>
+    <message>
+        <source>A new leader removes the writes that were not committed.</source>
+        <translation>新 leader 会清除尚未提交的写入。</translation>
+    </message>
+    <message>
+        <source>It removes only those that are missing from its own log. The ones in its log get committed, even if no client ever got a reply.</source>
+        <translation>它只清除自己日志里没有的那些。日志里有的都会被提交，即使客户端从未收到应答。</translation>
+    </message>
+    <message>
+        <source>Zxids increase with each write, and that keeps all servers in the same order.</source>
+        <translation>zxid 随每次写入递增，所有服务器因此保持相同的顺序。</translation>
+    </message>
+    <message>
+        <source>A server may lag behind, but it never applies a later write before an earlier one.</source>
+        <translation>服务器可能落后，但绝不会先应用后面的写入，再应用前面的。</translation>
+    </message>
+    <message>
+        <source>Every read returns the data with the largest zxid.</source>
+        <translation>每次读取得到的都是 zxid 最大的数据。</translation>
+    </message>
+    <message>
+        <source>A read gets whatever its own server has applied so far. No zxids are compared, and no other server is asked.</source>
+        <translation>读取得到的是所连接的服务器目前已应用的数据。它既不比较 zxid，也不询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>A client cannot reconnect to a server whose zxid is larger than the client&apos;s.</source>
+        <translation>重连时，如果客户端的 zxid 比服务器的小，连接就会失败。</translation>
+    </message>
+    <message>
+        <source>It is the other way around. A server refuses a client that has seen a larger zxid, because that client would go back in time.</source>
+        <translation>恰好相反。服务器拒绝的是见过更大 zxid 的客户端，否则这个客户端会读到更旧的数据。</translation>
+    </message>
+    <message>
+        <source>In an election, a larger myid is an advantage.</source>
+        <translation>选举中，myid 越大越有优势。</translation>
+    </message>
+    <message>
+        <source>But it only breaks a tie between equal histories, and it never unseats a leader.</source>
+        <translation>但它只在历史相同时决定胜负，也不会让现任 leader 让位。</translation>
+    </message>
+    <message>
+        <source>In an election, a larger zxid is an advantage, because it means newer data.</source>
+        <translation>选举中，zxid 越大数据越新，也就越有优势。</translation>
+    </message>
+    <message>
+        <source>Every server starts in the LOOKING state.</source>
+        <translation>每台服务器启动时都处于 LOOKING 状态。</translation>
+    </message>
+    <message>
+        <source>It stays LOOKING until it has found or elected a leader, and serves no clients until then.</source>
+        <translation>在找到或选出 leader 之前，它一直是 LOOKING，也不为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>A server sends its vote to all others, with the candidate&apos;s myid, zxid and epoch.</source>
+        <translation>服务器把选票发给其他所有服务器，选票中有候选者的 myid、zxid 和 epoch。</translation>
+    </message>
+    <message>
+        <source>It votes for itself first, and sends a new vote whenever it switches. A vote also has the sender&apos;s round and state.</source>
+        <translation>它先投给自己，每次改投都会再发一张选票。选票中还有发送者的轮次和状态。</translation>
+    </message>
+    <message>
+        <source>A server checks that a vote belongs to its own round before counting it.</source>
+        <translation>服务器先检查选票是否属于本轮，然后才计票。</translation>
+    </message>
+    <message>
+        <source>It ignores a vote from an older round. A vote from a newer round makes it join that round and count again.</source>
+        <translation>旧轮次的选票会被忽略。收到新轮次的选票时，它会加入那一轮，重新计票。</translation>
+    </message>
+    <message>
+        <source>The epoch that ranks the candidates is the logical clock, which counts the rounds of voting.</source>
+        <translation>给候选者排名用的 epoch 就是逻辑时钟，也就是投票的次数。</translation>
+    </message>
+    <message>
+        <source>A vote has two epochs. The logical clock (electionEpoch) only groups the votes of a round. Candidates are ranked by the other one (peerEpoch), which is on disk.</source>
+        <translation>选票中有两个 epoch。逻辑时钟（electionEpoch）只用来区分轮次。给候选者排名用的是另一个（peerEpoch），它保存在磁盘上。</translation>
+    </message>
+    <message>
+        <source>Votes are compared by epoch, then by zxid, then by myid, and the larger one wins.</source>
+        <translation>选票依次比较 epoch、zxid 和 myid，较大的胜出。</translation>
+    </message>
+    <message>
+        <source>A later field matters only if the earlier ones are equal. The epoch here is the candidate&apos;s, not the round.</source>
+        <translation>前面的字段相同，才看后面的。这里的 epoch 是候选者的 epoch，不是轮次。</translation>
+    </message>
+    <message>
+        <source>The candidate with more than half of the votes becomes the leader.</source>
+        <translation>得票过半的候选者成为 leader。</translation>
+    </message>
+    <message>
+        <source>Each server counts for itself, and then waits 200 ms in case a better vote arrives.</source>
+        <translation>每台服务器各自计票，过半后再等 200 ms，看有没有更好的选票。</translation>
+    </message>
+    <message>
+        <source>Once the leader is decided, the other servers become its followers.</source>
+        <translation>leader 确定后，其他服务器成为它的 follower。</translation>
+    </message>
+    <message>
+        <source>Nobody serves clients until a quorum has accepted the new epoch and copied the leader&apos;s history.</source>
+        <translation>要等过半服务器接受新的 epoch 并复制了 leader 的历史，集群才开始为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>When the leader crashes, its followers return to LOOKING and vote as they did at startup.</source>
+        <translation>leader 崩溃后，follower 回到 LOOKING 状态，像启动时一样重新投票。</translation>
+    </message>
+    <message>
+        <source>The rules are the same. But now the servers have histories, so epochs and zxids can decide.</source>
+        <translation>规则完全一样。只是这时各台服务器已经有了历史，epoch 和 zxid 可能决定胜负。</translation>
+    </message>
+    <message>
+        <source>A watch has three stages: the client registers it, the server triggers it, and the client calls its watcher.</source>
+        <translation>监听分三步：客户端注册，服务器触发，客户端回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s card shows the three stages for each of its watches.</source>
+        <translation>客户端的卡片上列出了每个监听的这三步。</translation>
+    </message>
+    <message>
+        <source>The watcher that you pass to the client&apos;s constructor is its default for the whole session.</source>
+        <translation>传给客户端构造方法的 Watcher，是整个会话期间的默认 Watcher。</translation>
+    </message>
+    <message>
+        <source>ZKWatchManager keeps it as defaultWatcher. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
+        <translation>ZKWatchManager 把它保存在 defaultWatcher 中。连接状态的变化会通知它，没有指定 Watcher 的监听也会通知它。</translation>
+    </message>
+    <message>
+        <source>getData, exists and getChildren can each set a watch.</source>
+        <translation>getData、exists 和 getChildren 都可以设置监听。</translation>
+    </message>
+    <message>
+        <source>Only exists can watch a znode that does not exist yet. Since 3.6, there is also addWatch.</source>
+        <translation>只有 exists 能监听还不存在的节点。从 3.6 起还可以用 addWatch。</translation>
+    </message>
+    <message>
+        <source>A watch that has fired is removed on both the server and the client, so you have to set it again.</source>
+        <translation>监听触发后，服务器和客户端都会清除它，所以需要重新注册。</translation>
+    </message>
+    <message>
+        <source>That holds for the watches that reads set. A persistent watch from addWatch keeps firing.</source>
+        <translation>读操作设置的监听都是这样。用 addWatch 设置的持久监听则会一直触发。</translation>
+    </message>
+    <message>
+        <source>A notification has only a state, an event type and a path, and no data.</source>
+        <translation>通知中只有状态、事件类型和路径，不带数据。</translation>
+    </message>
+    <message>
+        <source>To learn the new value, the client has to read again.</source>
+        <translation>想知道新的值，客户端必须再读一次。</translation>
+    </message>
+    <message>
+        <source>The client sends only a flag, not its watcher, and the server records just the connection.</source>
+        <translation>客户端只发送一个标志，不发送 Watcher；服务器只记下这个连接。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s list of watches maps each path to connections (ServerCnxn). The watchers stay in the client.</source>
+        <translation>服务器的监听列表记录每个路径对应哪些连接（ServerCnxn）。Watcher 始终留在客户端。</translation>
+    </message>
+    <message>
+        <source>A client has two threads: SendThread talks to the server, and EventThread calls the watchers.</source>
+        <translation>客户端有两个线程：SendThread 与服务器通信，EventThread 回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>Both belong to ClientCnxn. A slow watcher holds up the other callbacks, but not the network.</source>
+        <translation>两者都属于 ClientCnxn。耗时的 Watcher 会拖住其他回调，但不影响网络通信。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s network thread carries the registration of a watch to the server.</source>
+        <translation>监听的注册由客户端的网络线程发给服务器。</translation>
+    </message>
+    <message>
+        <source>It is an ordinary read with the watch flag set. The notification comes back through SendThread too, which passes it to EventThread.</source>
+        <translation>它就是一个带监听标志的普通读请求。通知也由 SendThread 接收，再交给 EventThread。</translation>
+    </message>
+    <message>
+        <source>CAP stands for consistency, availability, and tolerating servers that fail.</source>
+        <translation>CAP 指一致性、可用性和服务容错性。</translation>
+    </message>
+    <message>
+        <source>P is partition tolerance. It is about a network that splits while the servers keep running, and only then must a system choose between C and A.</source>
+        <translation>P 是分区容错性。它说的是服务器还在运行，网络却被分开的情况；只有这时，系统才必须在一致性（C）和可用性（A）之间取舍。</translation>
+    </message>
+    <message>
+        <source>If more than half of the servers are down, ZooKeeper is unavailable.</source>
+        <translation>超过半数的服务器停机后，ZooKeeper 就不可用。</translation>
+    </message>
+    <message>
+        <source>Exactly half is already too many. The rest do not even serve reads, unless read-only mode is on.</source>
+        <translation>正好半数停机也不行。除非开启只读模式，剩下的服务器连读请求也不处理。</translation>
+    </message>
+    <message>
+        <source>Eureka&apos;s clients cache the list, and a stale entry does little harm, because the caller can try another.</source>
+        <translation>Eureka 的客户端会缓存列表；条目过时也无大碍，调用方可以换一个再试。</translation>
+    </message>
+    <message>
+        <source>That works as long as one instance on the list can be reached.</source>
+        <translation>只要列表里还有一个实例连得上，这个办法就有效。</translation>
+    </message>
+    <message>
+        <source>Not automatically. If there is already a leader, the old one becomes a follower. It loses elections while it is behind, but once it has caught up, it can win again.</source>
+        <translation>不会自动恢复。如果已经有 leader，老 leader 会成为 follower。它落后时会输掉选举，但追上进度之后可以再次当选。</translation>
+    </message>
+    <message>
+        <source>“No, its zxid is always too small.” That holds only until it has caught up.</source>
+        <translation>“不会，它的 zxid 肯定太小。”这只在它追上进度之前成立。</translation>
+    </message>
+    <message>
+        <source>Only if the client closes its session. Otherwise, the znode stays until the session expires, which is one timeout after the last contact, plus a tick or so.</source>
+        <translation>只有客户端主动关闭会话时才会。否则节点要等会话过期才消失，也就是最后一次联系之后再过一个超时时间，外加一个 tick 左右。</translation>
+    </message>
+    <message>
+        <source>Which request processors does a write pass through?</source>
+        <translation>一次写入要经过哪些请求处理器？</translation>
+    </message>
+    <message>
+        <source>On the leader, PrepRequestProcessor validates it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor then applies it and replies.</source>
+        <translation>在 leader 上，PrepRequestProcessor 先校验它。SyncRequestProcessor 把它写入日志，同时 CommitProcessor 等待提交。最后由 FinalRequestProcessor 应用并应答。</translation>
+    </message>
+    <message>
+        <source>Does each session expire on its own timer?</source>
+        <translation>每个会话都按自己的定时器过期吗？</translation>
+    </message>
+    <message>
+        <source>No. The leader rounds each deadline up to the next tick, and sessions in the same bucket expire together.</source>
+        <translation>不是。leader 把每个会话的期限向上取整到下一个 tick，同一个桶里的会话一起过期。</translation>
+    </message>
+    <message>
+        <source>What is a fuzzy snapshot, and why is it safe?</source>
+        <translation>什么是模糊快照？它为什么是安全的？</translation>
+    </message>
+    <message>
+        <source>A server keeps applying writes while it takes a snapshot, so the file may contain some later ones. Replaying those does no harm, because a transaction records its result, such as “version 2”.</source>
+        <translation>服务器在生成快照时仍会应用写入，所以快照里可能带有一些更晚的写入。重放它们没有害处，因为事务记录的是结果，例如“版本 2”。</translation>
+    </message>
+    <message>
+        <source>Does every write need its own fsync?</source>
+        <translation>每次写入都需要单独 fsync 吗？</translation>
+    </message>
+    <message>
+        <source>No. The proposals that arrive during one fsync share the next one. This is called group commit.</source>
+        <translation>不需要。一次 fsync 期间到达的提议会共用下一次 fsync。这叫作组提交。</translation>
+    </message>
+    <message>
+        <source>A newer zxid wins over a larger myid. Only the epoch counts for more.</source>
+        <translation>较新的 zxid 胜过较大的 myid。只有 epoch 比它更优先。</translation>
+    </message>
+    <message>
+        <source>For service discovery, availability matters more than consistency, so AP is better than CP.</source>
+        <translation>对服务发现来说，可用性比一致性更重要，所以 AP 胜过 CP。</translation>
+    </message>
+    <message>
+        <source>Often, but not always. A stale list is better than no reply while one of its instances works. Once they are all gone, only a fresh list helps.</source>
+        <translation>常常如此，但不总是。只要旧列表里还有实例可用，它就比没有应答好。这些实例都不在了，就只有最新的列表才有用。</translation>
     </message>
 </context>
 <context>
@@ -10575,10 +11011,6 @@ Screenshots: %1, saved in %2</source>
         <translation>现在 S1 的磁盘每写一次要 2 秒。接下来 C1 创建 /a，它要等多久？</translation>
     </message>
     <message>
-        <source>Just milliseconds. Two of the three disks have the write. That is a quorum, so the write is committed, and C1 has its reply.</source>
-        <translation>只要十几毫秒。三块磁盘中有两块写完就过半了：leader 已提交，C1 得到了应答。</translation>
-    </message>
-    <message>
         <source>S1 now has the write on disk, too. Its late ACK made no difference.</source>
         <translation>现在 S1 也已落盘。它迟到的 ACK 没有改变任何结果。</translation>
     </message>
@@ -12675,10 +13107,6 @@ Screenshots: %1, saved in %2</source>
         <translation>数一数磁盘。leader 自己有没有？</translation>
     </message>
     <message>
-        <source>Just milliseconds. S3, S4, and the leader itself have the write on disk, and three out of five voters is a quorum.</source>
-        <translation>几十毫秒。S3、S4 和 leader 自己都已写入磁盘：五台投票服务器中的三台，已经过半。</translation>
-    </message>
-    <message>
         <source>S1 and S2 now have the write on disk, too. Nobody waited for them.</source>
         <translation>现在 S1 和 S2 也写入了磁盘。谁都没有等它们。</translation>
     </message>
@@ -13824,7 +14252,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Which servers know about C1&apos;s session? Look at the first entry of each log in the Logs view.</source>
-        <translation>哪些服务器知道 C1 的会话？在日志视图中看看每份日志的第一条。</translation>
+        <translation>哪些服务器知道 C1 的会话？在“日志”视图中看看每份日志的第一条。</translation>
     </message>
     <message>
         <source>Point to the line from /here to C1, and to the server that C1 is connected to. Many students confuse a session with a TCP connection.</source>
@@ -14351,10 +14779,6 @@ Screenshots: %1, saved in %2</source>
         <translation>右键单击 S3，把它的 fsync 耗时设为 500 ms，然后单击“写入”。</translation>
     </message>
     <message>
-        <source>A write is committed as soon as any quorum has it on disk. The leader&apos;s own ACK is just one of the ACKs.</source>
-        <translation>任意过半服务器把写入落盘后，它就会提交。leader 自己的 ACK 只是其中之一。</translation>
-    </message>
-    <message>
         <source>One lock, two holders</source>
         <translation>一把锁，两个持有者</translation>
     </message>
@@ -14549,6 +14973,458 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Empty run</source>
         <translation>空白运行</translation>
+    </message>
+    <message>
+        <source>A write is committed once the leader has ACKs from any quorum. The leader&apos;s own ACK is just one of them.</source>
+        <translation>leader 收到任意过半服务器的 ACK 后，写入就会提交。leader 自己的 ACK 只是其中之一。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. The leader has ACKs from two of the three servers, a quorum. So the write commits, and C1 has its reply.</source>
+        <translation>只要十几毫秒。leader 收到了三台服务器中两台的 ACK，已经过半，所以写入提交，C1 也收到了应答。</translation>
+    </message>
+    <message>
+        <source>Is it safe to replay a write that a snapshot already has?</source>
+        <translation>快照里已有的写入，再重放一次安全吗？</translation>
+    </message>
+    <message>
+        <source>S1 runs alone. It started a snapshot at zxid 0.3 but didn&apos;t stop for it: write 0.4 has just raised /a to version 2.</source>
+        <translation>S1 以单机模式运行。它在 zxid 0.3 时开始写快照，但没有为此停下：写入 0.4 刚把 /a 的版本号变成 2。</translation>
+    </message>
+    <message>
+        <source>The snapshot is finished, and it is fuzzy: it is named after 0.3, but it already contains 0.4.</source>
+        <translation>快照写完了。这是一个模糊快照：它以 0.3 命名，却已经包含了 0.4。</translation>
+    </message>
+    <message>
+        <source>Next, S1 restarts, loads the snapshot, and replays 0.4 from its log. What version will /a have?</source>
+        <translation>接下来 S1 重启，加载快照，再从日志重放 0.4。/a 的版本号会是多少？</translation>
+    </message>
+    <message>
+        <source>Version 2</source>
+        <translation>版本号是 2</translation>
+    </message>
+    <message>
+        <source>Version 3</source>
+        <translation>版本号是 3</translation>
+    </message>
+    <message>
+        <source>A write that is replayed takes effect twice.</source>
+        <translation>重放的写入会生效两次。</translation>
+    </message>
+    <message>
+        <source>C1 really sends the same write again</source>
+        <translation>C1 真的把同样的写入又发了一次</translation>
+    </message>
+    <message>
+        <source>Should a log entry record what the client asked for, or what came out?</source>
+        <translation>日志应该记录客户端的请求，还是请求的结果？</translation>
+    </message>
+    <message>
+        <source>/a still has version 2, as C1&apos;s check confirms. A log entry is idempotent: it says “set the version to 2”, not “add 1”.</source>
+        <translation>C1 检查后确认，/a 的版本号仍是 2。日志中的事务是幂等的：它记录的是“把版本号设为 2”，而不是“加 1”。</translation>
+    </message>
+    <message>
+        <source>Does every write need its own fsync?</source>
+        <translation>每次写入都需要单独 fsync 吗？</translation>
+    </message>
+    <message>
+        <source>An fsync takes 100 milliseconds here. C1 has sent one write, and every server has started an fsync for it.</source>
+        <translation>这里一次 fsync 需要 100 毫秒。C1 发出了一次写入，每台服务器都已开始为它执行 fsync。</translation>
+    </message>
+    <message>
+        <source>C1 has sent three more writes without waiting. They arrived too late for the fsync that is already running.</source>
+        <translation>C1 不等应答，又发出三次写入。它们没赶上正在进行的这次 fsync。</translation>
+    </message>
+    <message>
+        <source>After each server&apos;s second fsync, how many of the four writes will be on its disk?</source>
+        <translation>每台服务器完成第二次 fsync 后，四次写入中有几次已经落盘？</translation>
+    </message>
+    <message>
+        <source>Only two</source>
+        <translation>只有两次</translation>
+    </message>
+    <message>
+        <source>Every write needs its own fsync.</source>
+        <translation>每次写入都需要单独 fsync。</translation>
+    </message>
+    <message>
+        <source>All four</source>
+        <translation>四次全部</translation>
+    </message>
+    <message>
+        <source>Does an fsync apply to one log entry or to the whole file?</source>
+        <translation>fsync 针对的是一条日志记录，还是整个文件？</translation>
+    </message>
+    <message>
+        <source>All four are on disk. The second fsync covered 1.3 through 1.5 at once. This is called group commit.</source>
+        <translation>四次写入全部落盘。第二次 fsync 把 1.3 到 1.5 一并写入了磁盘，这就是组提交（group commit）。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. The leader has ACKs from S3, S4, and itself, and three out of five voters is a quorum.</source>
+        <translation>几十毫秒。leader 收到了 S3、S4 和它自己的 ACK：五台投票服务器中的三台，已经过半。</translation>
+    </message>
+    <message>
+        <source>Can an old leader be elected again?</source>
+        <translation>老 leader 还能再次当选吗？</translation>
+    </message>
+    <message>
+        <source>S3 was the leader until it crashed. S2 leads now, and C1 has changed /a in epoch 2.</source>
+        <translation>S3 崩溃前是 leader。现在的 leader 是 S2，C1 在 epoch 2 中修改了 /a。</translation>
+    </message>
+    <message>
+        <source>S3 has restarted as a follower, because there already is a leader. It has caught up: all three logs end at 2.1.</source>
+        <translation>集群已有 leader，所以 S3 重启后成为 follower。它已经追上进度：三份日志的最后一条都是 2.1。</translation>
+    </message>
+    <message>
+        <source>Next, S2 crashes. Who will become the leader?</source>
+        <translation>接下来 S2 崩溃。谁会成为 leader？</translation>
+    </message>
+    <message>
+        <source>S1</source>
+        <translation>S1</translation>
+    </message>
+    <message>
+        <source>An old leader is never elected again.</source>
+        <translation>老 leader 不会再次当选。</translation>
+    </message>
+    <message>
+        <source>S3 misses one more write</source>
+        <translation>S3 又错过了一次写入</translation>
+    </message>
+    <message>
+        <source>Neither of them</source>
+        <translation>谁也当不上</translation>
+    </message>
+    <message>
+        <source>S1 crashes as well</source>
+        <translation>S1 也崩溃了</translation>
+    </message>
+    <message>
+        <source>A vote contains three numbers. Does any of them say who led before?</source>
+        <translation>选票比较三个数。其中有哪个表示谁当过 leader 吗？</translation>
+    </message>
+    <message>
+        <source>S3 leads again. Its epoch and zxid equal S1&apos;s, so its larger id wins. Having led before neither helps nor hurts.</source>
+        <translation>S3 再次成为 leader。它的 epoch 和 zxid 与 S1 相同，于是凭更大的 myid 胜出。是否当过 leader 并不影响选举。</translation>
+    </message>
+    <message>
+        <source>Which request processors does a write pass through?</source>
+        <translation>一次写入要经过哪些请求处理器？</translation>
+    </message>
+    <message>
+        <source>Every step is slow in this run. First, the leader&apos;s PrepRequestProcessor validates C1&apos;s write. Nothing is proposed yet.</source>
+        <translation>这次运行放慢了每个环节。首先，leader 的 PrepRequestProcessor 校验 C1 的写入，此时还没有提议。</translation>
+    </message>
+    <message>
+        <source>Now the write is proposal 1.2. Each server&apos;s SyncRequestProcessor logs it, while CommitProcessor waits for the commit.</source>
+        <translation>写入已成为提议 1.2。各服务器的 SyncRequestProcessor 正把它写入日志，同时 CommitProcessor 在等待提交。</translation>
+    </message>
+    <message>
+        <source>Next, the leader gets a quorum of ACKs and commits 1.2. Is /a in its tree at that moment?</source>
+        <translation>接下来 leader 收到过半的 ACK，提交 1.2。这一刻，它的树里有 /a 吗？</translation>
+    </message>
+    <message>
+        <source>Yes, /a is already there</source>
+        <translation>已经有了</translation>
+    </message>
+    <message>
+        <source>Committing a write and applying it are one step.</source>
+        <translation>提交和应用是同一个步骤。</translation>
+    </message>
+    <message>
+        <source>S3 takes no time to apply a write</source>
+        <translation>S3 应用写入不花时间</translation>
+    </message>
+    <message>
+        <source>No, /a isn&apos;t there yet</source>
+        <translation>还没有</translation>
+    </message>
+    <message>
+        <source>Has any of these three processors changed the tree?</source>
+        <translation>这三个处理器中，有哪个修改过树吗？</translation>
+    </message>
+    <message>
+        <source>/a isn&apos;t in S3&apos;s tree yet. CommitProcessor has passed the write to FinalRequestProcessor, which is still applying it.</source>
+        <translation>S3 的树里还没有 /a。CommitProcessor 已把写入交给 FinalRequestProcessor，后者还在应用它。</translation>
+    </message>
+    <message>
+        <source>FinalRequestProcessor has applied the write and replied to C1. The four steps are: validate, log, await the commit, apply.</source>
+        <translation>FinalRequestProcessor 已应用写入，并向 C1 发出应答。四个环节依次是：校验、写日志、等待提交、应用。</translation>
+    </message>
+    <message>
+        <source>Does each session expire on its own timer?</source>
+        <translation>每个会话都按自己的定时器过期吗？</translation>
+    </message>
+    <message>
+        <source>C1, C2, and C3 own the ephemeral znodes /a, /b, and /c. Each session has a 4-second timeout, and a tick is 2 seconds.</source>
+        <translation>C1、C2、C3 分别拥有临时节点 /a、/b、/c。会话超时都是 4 秒，一个 tick 是 2 秒。</translation>
+    </message>
+    <message>
+        <source>Each will read once more and crash: C1 now, C2 after 1.5 seconds in the same tick, and C3 early in the next tick.</source>
+        <translation>它们将各自再读一次，随即崩溃：C1 就在现在，C2 在 1.5 秒后（仍在同一个 tick 内），C3 在下一个 tick 刚开始时。</translation>
+    </message>
+    <message>
+        <source>When the leader first expires a session, which znodes will be deleted?</source>
+        <translation>leader 第一次让会话过期时，哪些节点会被删除？</translation>
+    </message>
+    <message>
+        <source>Only /a</source>
+        <translation>只有 /a</translation>
+    </message>
+    <message>
+        <source>Each session expires exactly when its timeout ends.</source>
+        <translation>每个会话都在超时的那一刻准时过期。</translation>
+    </message>
+    <message>
+        <source>a tick is only 500 milliseconds</source>
+        <translation>一个 tick 只有 500 毫秒</translation>
+    </message>
+    <message>
+        <source>/a and /b</source>
+        <translation>/a 和 /b</translation>
+    </message>
+    <message>
+        <source>/a, /b, and /c</source>
+        <translation>/a、/b 和 /c</translation>
+    </message>
+    <message>
+        <source>you wait one more tick</source>
+        <translation>再多等一个 tick</translation>
+    </message>
+    <message>
+        <source>A leader may have thousands of sessions. How often does it look for expired ones?</source>
+        <translation>leader 可能管理着成千上万个会话。它多久检查一次是否有会话过期？</translation>
+    </message>
+    <message>
+        <source>/a and /b are deleted together. The leader rounds each deadline up to a tick, so both sessions were in the same bucket.</source>
+        <translation>/a 和 /b 一起被删除。leader 把每个会话的过期时间向上取整到 tick，所以这两个会话落在同一个桶里。</translation>
+    </message>
+    <message>
+        <source>C3 crashed only half a second after C2, but its session was in the next bucket, so /c lasted a whole tick longer.</source>
+        <translation>C3 只比 C2 晚崩溃半秒，但它的会话落在下一个桶里，所以 /c 多保留了整整一个 tick。</translation>
+    </message>
+    <message>
+        <source>Does a watcher travel to the server?</source>
+        <translation>Watcher 会被发送到服务器吗？</translation>
+    </message>
+    <message>
+        <source>C1 reads /a with two watchers, w1 and w2. Its SendThread has sent two getData requests, each with only a watch flag.</source>
+        <translation>C1 分别用 w1 和 w2 两个 Watcher 读取 /a。SendThread 发出了两个 getData 请求，请求里只有监听标志，没有 Watcher。</translation>
+    </message>
+    <message>
+        <source>S1 has just one watch on /a. It stores C1&apos;s connection, the ServerCnxn, and knows nothing about w1 or w2.</source>
+        <translation>S1 在 /a 上只有一个监听。它保存的是 C1 的连接（ServerCnxn），并不知道 w1 和 w2。</translation>
+    </message>
+    <message>
+        <source>Next, C2 changes /a, and S1 sends one notification. Which watchers will be called?</source>
+        <translation>接下来 C2 修改 /a，S1 发出一条通知。哪些 Watcher 会被调用？</translation>
+    </message>
+    <message>
+        <source>Only the first, w1</source>
+        <translation>只有先注册的 w1</translation>
+    </message>
+    <message>
+        <source>Each watcher needs its own notification.</source>
+        <translation>每个 Watcher 都需要一条单独的通知。</translation>
+    </message>
+    <message>
+        <source>C1 never registers w2</source>
+        <translation>C1 没有注册 w2</translation>
+    </message>
+    <message>
+        <source>Only the last, w2</source>
+        <translation>只有后注册的 w2</translation>
+    </message>
+    <message>
+        <source>A new watcher replaces the previous one.</source>
+        <translation>新的 Watcher 会替换之前的那个。</translation>
+    </message>
+    <message>
+        <source>C1 never registers w1</source>
+        <translation>C1 没有注册 w1</translation>
+    </message>
+    <message>
+        <source>Both w1 and w2</source>
+        <translation>w1 和 w2 都会</translation>
+    </message>
+    <message>
+        <source>If the server doesn&apos;t store the watchers, who does?</source>
+        <translation>既然服务器不保存 Watcher，那么是谁在保存？</translation>
+    </message>
+    <message>
+        <source>Both are called, one after the other. C1 keeps its watchers in its own ZKWatchManager and looks them up by path.</source>
+        <translation>两个 Watcher 先后都被调用。C1 把它们保存在自己的 ZKWatchManager 中，收到通知后按路径查找。</translation>
+    </message>
+    <message>
+        <source>C1 has reconnected to another server with the same session. The read that failed is not retried automatically.</source>
+        <translation>C1 已带着原来的会话连上另一台服务器。失败的那次读取不会自动重试。</translation>
+    </message>
+    <message>
+        <source>C2 and C3 waited until C1 was done, too. Now all their znodes are gone, and the three clients leave the barrier together.</source>
+        <translation>C2 和 C3 一直等到 C1 也完成。现在它们的节点都已删除，三个客户端一起离开屏障。</translation>
+    </message>
+    <message>
+        <source>The queue has emptied, and C1&apos;s watcher heard about /c right away. The slow callbacks delayed events but lost none.</source>
+        <translation>队列已经清空，C1 的 Watcher 立刻得知 /c 已创建。慢回调只是推迟了事件，一个也没有丢。</translation>
+    </message>
+    <message>
+        <source>With new sessions, C1 and C2 have registered again. ZooKeeper gives C5 and C6 an up-to-date list once more.</source>
+        <translation>C1 和 C2 用新会话重新注册了。C5 和 C6 又能从 ZooKeeper 得到最新的列表。</translation>
+    </message>
+    <message>
+        <source>C2 has reconnected, and C1 has left the service. C2 was notified and read the list again, so its copy is now empty.</source>
+        <translation>C2 已重新连接，C1 则注销了自己的实例。C2 收到通知后重新读取，它的列表现在是空的。</translation>
+    </message>
+    <message>
+        <source>Epoch 2 has begun, and the counter has started over. The earlier znodes are still there, and C1 has created /e.</source>
+        <translation>epoch 2 已经开始，计数器从头计数。之前的节点都还在，C1 也成功创建了 /e。</translation>
+    </message>
+    <message>
+        <source>S3 has restarted and follows S2. All three servers have the same data, so the full disks cost no committed write.</source>
+        <translation>S3 已重启并跟随 S2。三台服务器的数据一致，磁盘写满没有造成任何已提交的写入丢失。</translation>
+    </message>
+    <message>
+        <source>S1 has caught up without a snapshot. The leader sent a DIFF that began with transactions from its on-disk log.</source>
+        <translation>S1 没用快照就追上了进度。leader 发来的是 DIFF，其中较早的事务读自磁盘上的日志。</translation>
+    </message>
+    <message>
+        <source>The partition has healed, and there is a leader again. The ensemble was unavailable for a while, but /a is still on every server.</source>
+        <translation>网络分区已恢复，集群重新有了 leader。服务中断了一段时间，但每台服务器上的 /a 都还在。</translation>
+    </message>
+    <message>
+        <source>S1 has received the leader&apos;s whole tree with SNAP. All three servers have the same data again.</source>
+        <translation>S1 通过 SNAP 收到了 leader 的整棵树。三台服务器的数据又一致了。</translation>
+    </message>
+    <message>
+        <source>With five servers, the remaining three are still a quorum. S5 still leads and has committed another write.</source>
+        <translation>五台服务器的集群里，剩下的三台仍然过半。S5 仍是 leader，并且又提交了一次写入。</translation>
+    </message>
+    <message>
+        <source>S3 has stepped down and follows S2, the leader of epoch 2. All three servers have the same data.</source>
+        <translation>S3 已退位，转而跟随 epoch 2 的 leader S2。三台服务器的数据一致。</translation>
+    </message>
+    <message>
+        <source>After two crashes and an election, C4 is disconnected again. It is still listed because its session is alive, but it can&apos;t know that.</source>
+        <translation>经过两次崩溃和一次选举，C4 又断开了连接。它的会话还在，所以仍在成员列表里，但它自己无从得知。</translation>
+    </message>
+    <message>
+        <source>S2&apos;s log now ends at 1.2, like the others. The higher epoch won over the longer log, and no committed write was lost.</source>
+        <translation>S2 的日志现在和其他服务器一样，到 1.2 为止。更高的 epoch 胜过了更长的日志，已提交的写入一条也没丢。</translation>
+    </message>
+    <message>
+        <source>C2 got both locks. The chain took 1 notification and 5 packets, but the herd took 7 notifications and 35 packets.</source>
+        <translation>两把锁都交给了 C2。链式监听只用了 1 条通知、5 个数据包，羊群效应却用了 7 条通知、35 个数据包。</translation>
+    </message>
+    <message>
+        <source>C1 deleted the last child of /held, so the new leader, S2, has deleted that container, too. /locks/a stays because it is in use.</source>
+        <translation>C1 删除了 /held 的最后一个子节点，于是新 leader S2 把这个容器也删除了。/locks/a 仍在使用，所以保留。</translation>
+    </message>
+    <message>
+        <source>C4 has the lock. C3&apos;s crash neither blocked the line nor let C4 get ahead of C2.</source>
+        <translation>C4 获得了锁。C3 的崩溃既没有堵住队列，也没有让 C4 插到 C2 前面。</translation>
+    </message>
+    <message>
+        <source>Both clients wrote. The resource accepted C3&apos;s write and then rejected C1&apos;s, because C1&apos;s fencing token is older.</source>
+        <translation>两个客户端都发出了写入。资源接受了 C3 的写入，随后拒绝了 C1 的，因为 C1 的防护令牌更旧。</translation>
+    </message>
+    <message>
+        <source>The extra znode is gone, and C1 has the lock. The UUID let C1 recognize both znodes as its own.</source>
+        <translation>多余的节点已删除，C1 获得了锁。靠着 UUID，C1 认出了两个节点都是自己的。</translation>
+    </message>
+    <message>
+        <source>The resource took C2&apos;s write without checking a token. C1 now knows that it has lost the lock, so it no longer writes.</source>
+        <translation>资源没有检查防护令牌就接受了 C2 的写入。C1 现在知道自己已失去锁，所以不再写入。</translation>
+    </message>
+    <message>
+        <source>C150 to C200 crashed, and their znodes are gone. All the other clients have had their turn at the first lock, which is now free.</source>
+        <translation>C150 到 C200 崩溃了，它们的节点已被删除。其余客户端都已轮流拿到过第一把锁，这把锁现在无人持有。</translation>
+    </message>
+    <message>
+        <source>Twenty seconds later, C2 is still waiting for itself. Its first znode will block the lock for as long as its session lasts.</source>
+        <translation>二十秒过去了，C2 还在等它自己。只要会话不结束，它的第一个节点就会一直堵住这把锁。</translation>
+    </message>
+    <message>
+        <source>C1 has released the lock, and C3 finally has it. Losing its znode cost C3 its place in line, but not its turn.</source>
+        <translation>C1 释放了锁，C3 终于获得了它。节点被删只是让 C3 重新排了一次队。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s writes are done, and all three servers have the same data. Lost packets cost time, but no data.</source>
+        <translation>C1 的写入已经完成，三台服务器的数据一致。丢包只耽误了时间，没有丢失数据。</translation>
+    </message>
+    <message>
+        <source>S1 crashed, and w1 was told of the disconnect and the reconnect. Its child watch survived and has just reported /a/b&apos;s creation.</source>
+        <translation>S1 崩溃后，w1 先后收到了断开和重连的事件。它的子节点监听仍然有效，刚刚因 /a/b 的创建而触发。</translation>
+    </message>
+    <message>
+        <source>With five voters, S3 still leads after two crashes. The price is slower commits, which now wait for the distant servers.</source>
+        <translation>有五台服务器参与投票时，两台崩溃后 S3 仍是 leader。代价是提交变慢了，因为要等远处的服务器。</translation>
+    </message>
+    <message>
+        <source>S3 has replaced its tree with the leader&apos;s snapshot. The uncommitted /b is gone, and /c is on every server.</source>
+        <translation>S3 已用 leader 的快照替换了自己的树。未提交的 /b 不见了，每台服务器上都有 /c。</translation>
+    </message>
+    <message>
+        <source>TRUNC has removed the uncommitted /b from S3&apos;s log. The committed /a is still on every server.</source>
+        <translation>TRUNC 已从 S3 的日志中删除了未提交的 /b。已提交的 /a 仍在每台服务器上。</translation>
+    </message>
+    <message>
+        <source>The links have healed, and S1 follows S3 again. A cut in one direction was enough to keep S1 out of the ensemble.</source>
+        <translation>链路已恢复，S1 重新跟随 S3。只切断一个方向，就足以让 S1 脱离集群。</translation>
+    </message>
+    <message>
+        <source>/tree changed again, but C1 was not notified. Its second attempt to remove the watch failed with NOWATCHER.</source>
+        <translation>/tree 又变了，但 C1 没有收到通知。它再次移除这个监听时，得到了 NOWATCHER。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 have truncated their logs, so /lost is gone for good. /kept was committed, and every server has it.</source>
+        <translation>S4 和 S5 已截断日志，/lost 彻底消失了。/kept 是提交过的，每台服务器上都有。</translation>
+    </message>
+    <message>
+        <source>C2 has read again and now gets the new value, too. Its first read was stale only because it didn&apos;t wait for C1&apos;s write.</source>
+        <translation>C2 再读一次，也得到了新值。它第一次读到旧值，只是因为那次读取不会等待 C1 的写入。</translation>
+    </message>
+    <message>
+        <source>C2 has reconnected and reads x = 2 again. Even when it changes servers, a client never goes back to an older value.</source>
+        <translation>C2 重新连上后，读到的仍是 x = 2。即使更换服务器，客户端也不会退回到更旧的值。</translation>
+    </message>
+    <message>
+        <source>The second task got number 2, although the first had been deleted. A later write with the wrong version failed with BADVERSION.</source>
+        <translation>虽然第一个任务已删除，第二个任务的编号仍是 2。随后一次写入的版本号不对，得到了 BADVERSION。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have thawed, and C1 is connected again. It kept trying the servers on its list until one of them replied.</source>
+        <translation>S1 和 S2 已解冻，C1 重新连上了。它不断轮流尝试列表中的服务器，直到有一台应答。</translation>
+    </message>
+    <message>
+        <source>Both writes succeeded, but S1 and S2 lack /here, and the other three lack /there. The ensemble has split in two.</source>
+        <translation>两次写入都成功了，但 S1 和 S2 没有 /here，另外三台没有 /there。集群已经一分为二。</translation>
+    </message>
+    <message>
+        <source>S1 has caught up with a DIFF of the three writes that it missed. All three servers have the same data again.</source>
+        <translation>S1 通过 DIFF 补上了错过的三次写入。三台服务器的数据又一致了。</translation>
+    </message>
+    <message>
+        <source>S1&apos;s ACK arrived long after the commit, so the leader ignored it. S1 has /a too, and C1 never had to wait for the slow disk.</source>
+        <translation>S1 的 ACK 在提交之后很久才到，leader 直接忽略了它。S1 上也有了 /a，而 C1 始终不必等这块慢磁盘。</translation>
+    </message>
+    <message>
+        <source>The last group is back. S7, S8, and S9 follow S6 despite their larger ids, because the ensemble already has a leader.</source>
+        <translation>最后一组也回来了。S7、S8、S9 的 myid 虽然更大，但集群已有 leader，所以它们都跟随 S6。</translation>
+    </message>
+    <message>
+        <source>S5 leads in epoch 1, and the other four servers follow it. They are synchronized, so the ensemble can serve clients.</source>
+        <translation>S5 是 epoch 1 的 leader，其余四台都跟随它。同步已经完成，集群可以为客户端提供服务了。</translation>
+    </message>
+    <message>
+        <source>/a changed twice more, but C2 got no notification. Its next read returned 4, so it never saw 2 or 3.</source>
+        <translation>/a 又变了两次，C2 却没有收到通知。它再次读取时得到的是 4，从没见过 2 和 3。</translation>
+    </message>
+    <message>
+        <source>C1 has moved back to S1, and its watch moved with it. When C2 deleted /a, S1 sent the notification.</source>
+        <translation>C1 回到了 S1，监听也跟着转移过来。C2 删除 /a 时，通知是 S1 发出的。</translation>
+    </message>
+    <message>
+        <source>The leader expires all silent sessions at once.</source>
+        <translation>leader 会让所有沉默的会话一起过期。</translation>
     </message>
 </context>
 <context>
@@ -16245,7 +17121,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Show these clients&apos; threads in the Tree view, such as C1,C2.</source>
-        <translation>在树视图中显示这些客户端的线程，例如 C1,C2。</translation>
+        <translation>在“znode 树”视图中显示这些客户端的线程，例如 C1,C2。</translation>
     </message>
     <message>
         <source>Open this panel: details, timeline, event, console, plot, property, branches, znodes, recipes, or registries.</source>
@@ -20423,14 +21299,6 @@ Screenshots: %1, saved in %2</source>
         <translation>自由软件，依据 GNU 通用公共许可证第 3 版或更高版本发布。</translation>
     </message>
     <message>
-        <source>FAQ</source>
-        <translation>常见问题</translation>
-    </message>
-    <message>
-        <source>Questions from interviews and forums, each answered with a simulation</source>
-        <translation>来自面试和论坛的问题，每个都用一次运行来回答</translation>
-    </message>
-    <message>
         <source>Search…</source>
         <translation>搜索…</translation>
     </message>
@@ -21257,6 +22125,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The servers will restart one at a time. Click Next or Play to watch.</source>
         <translation>服务器将逐台重启。单击“下一步”或“播放”即可观看。</translation>
+    </message>
+    <message>
+        <source>Study guide</source>
+        <translation>学习指南</translation>
+    </message>
+    <message>
+        <source>Claims from a study note and questions from interviews, each checked in a simulation</source>
+        <translation>学习笔记中的说法和常见面试题，每一条都用模拟来检验</translation>
     </message>
 </context>
 <context>
@@ -23207,10 +24083,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 自己关闭了会话。</translation>
     </message>
     <message>
-        <source>%1 keeps the request in its outgoing queue until it is connected.</source>
-        <translation>连接成功之前，%1 把请求留在发送队列中。</translation>
-    </message>
-    <message>
         <source>%1&apos;s request has not reached %2 yet.</source>
         <translation>%1 的请求还没有到达 %2。</translation>
     </message>
@@ -25002,6 +25874,10 @@ Screenshots: %1, saved in %2</source>
         <source>A committed write is not on %1&apos;s disk yet.</source>
         <translation>有一次已提交的写入在 %1 上还没落盘。</translation>
     </message>
+    <message>
+        <source>%1 keeps the request in its outgoing queue while it tries to connect. If that attempt fails, so does the request.</source>
+        <translation>%1 尝试连接期间，请求留在发送队列里。如果这次连接失败，请求也随之失败。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>
@@ -26296,7 +27172,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The Znodes panel lists all of them.</source>
-        <translation>znode 面板会列出全部。</translation>
+        <translation>“znode 列表”面板会列出全部。</translation>
     </message>
     <message>
         <source>Overview</source>
@@ -26651,7 +27527,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>A real server does not report its queues and ACKs. The Logs view shows how far each one is.</source>
-        <translation>真实的服务器不会报告它的队列和 ACK。日志视图会显示每台服务器的进度。</translation>
+        <translation>真实的服务器不会报告它的队列和 ACK。“日志”视图会显示每台服务器的进度。</translation>
     </message>
     <message>
         <source>This view compares simulated registries, so it cannot show a real ensemble.</source>
@@ -29066,10 +29942,6 @@ A..B 是一个片段，导出图片时是其中各段讲解和书签的分镜图
         <translation>把进度的百分比输出到标准错误</translation>
     </message>
     <message>
-        <source>Write all lessons and the FAQ as a website</source>
-        <translation>把全部课程和常见问题导出为一个网站</translation>
-    </message>
-    <message>
         <source>zab runs ZabLab scenarios from the command line.</source>
         <translation>zab 在命令行中运行 ZabLab 场景。</translation>
     </message>
@@ -29802,6 +30674,14 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
     <message>
         <source>client, closed</source>
         <translation>客户端，已关闭</translation>
+    </message>
+    <message>
+        <source>%1:%2: Warning: the run goes on after its last caption. Add a &apos;say&apos; line that tells how it ends.</source>
+        <translation>%1:%2：警告：最后一段讲解之后，运行还在继续。请加一行 say，说明结局。</translation>
+    </message>
+    <message>
+        <source>Write all lessons and the study guide as a website</source>
+        <translation>把全部课程和学习指南导出为网站</translation>
     </message>
 </context>
 <context>
@@ -30740,7 +31620,7 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
     </message>
     <message>
         <source>Reads and writes</source>
-        <translation>读写与一致性</translation>
+        <translation>读请求与写请求</translation>
     </message>
     <message>
         <source>Sessions, clients, and watches</source>
@@ -31200,10 +32080,6 @@ S%1 多一次写入</translation>
         <translation>全部课程（网站）</translation>
     </message>
     <message>
-        <source>A folder with all of ZabLab&apos;s built-in lessons and the FAQ, ready for any web server.</source>
-        <translation>可放到任何 Web 服务器上的文件夹：ZabLab 自带的全部课程，以及常见问题。</translation>
-    </message>
-    <message>
         <source>Export</source>
         <translation>导出</translation>
     </message>
@@ -31251,68 +32127,9 @@ S%1 多一次写入</translation>
         <source>Lessons you opened earlier are also included if you voted or added a bookmark (M) in them.</source>
         <translation>之前打开的课程，只有投过票或加过书签（M）的才会导出。</translation>
     </message>
-</context>
-<context>
-    <name>zab::FaqPage</name>
     <message>
-        <source>FAQ</source>
-        <translation>常见问题</translation>
-    </message>
-    <message>
-        <source>Search the FAQ</source>
-        <translation>搜索常见问题</translation>
-    </message>
-    <message>
-        <source>Topic</source>
-        <translation>主题</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Common answer</source>
-        <translation>常见的回答</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>答案</translation>
-    </message>
-    <message>
-        <source>See it in a run</source>
-        <translation>在运行中查看</translation>
-    </message>
-    <message>
-        <source>Opens the run at the point that answers the question (Enter)</source>
-        <translation>打开这次运行，停在回答这个问题的时刻（Enter）</translation>
-    </message>
-    <message>
-        <source>Opens the run at the question, before the answer is revealed (Shift+Enter)</source>
-        <translation>打开这次运行，停在提问处，先不揭晓答案（Shift+Enter）</translation>
-    </message>
-    <message>
-        <source>All topics</source>
-        <translation>所有主题</translation>
-    </message>
-    <message>
-        <source>Run: %1</source>
-        <translation>运行：%1</translation>
-    </message>
-    <message>
-        <source>Test yourself</source>
-        <translation>自测一下</translation>
-    </message>
-    <message>
-        <source>Type your question in English or Chinese</source>
-        <translation>用中文或英文输入你的问题</translation>
-    </message>
-    <message>
-        <source>No matching question. Try different words.</source>
-        <translation>没有找到相关的问题，请换个说法试试。</translation>
-    </message>
-    <message>
-        <source>No matches in this topic. Choose “All topics” to see matches elsewhere.</source>
-        <translation>这个主题下没有相关的问题。选择“所有主题”可查看其他主题中的结果。</translation>
+        <source>A folder with all of ZabLab&apos;s built-in lessons and the study guide, ready for any web server.</source>
+        <translation>包含 ZabLab 全部内置课程和学习指南的文件夹，可以放到任何 Web 服务器上。</translation>
     </message>
 </context>
 <context>
@@ -31400,7 +32217,7 @@ S%1 多一次写入</translation>
     <name>zab::GatewayPanel</name>
     <message>
         <source>Real clients have been disconnected. To allow them again, choose Tools &gt; Let real clients connect.</source>
-        <translation>真实客户端已断开。要重新连接，请在“工具”菜单中允许真实客户端连接。</translation>
+        <translation>真实客户端已断开。要重新连接，请选择“工具 › 允许真实客户端连接”。</translation>
     </message>
     <message>
         <source>Connections: %1.</source>
@@ -31531,6 +32348,100 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::GuidePage</name>
+    <message>
+        <source>Right or wrong?</source>
+        <translation>对还是错？</translation>
+    </message>
+    <message>
+        <source>A popular study note says this. Is it right? Choose an answer, and then watch the run that decides it.</source>
+        <translation>一份流传很广的学习笔记是这么说的。对吗？先选一个答案，再看运行结果。</translation>
+    </message>
+    <message>
+        <source>Your answer: %1</source>
+        <translation>你的回答：%1</translation>
+    </message>
+    <message>
+        <source>%1 claims to check, and the questions that interviews ask</source>
+        <translation>%1 条说法等你检验，另有常见面试题</translation>
+    </message>
+    <message>
+        <source>Claims checked: %1 of %2. You got %3 right.</source>
+        <translation>已检验 %1 条（共 %2 条），你答对了 %3 条。</translation>
+    </message>
+    <message>
+        <source>Home</source>
+        <translation>首页</translation>
+    </message>
+    <message>
+        <source>Back to the run</source>
+        <translation>返回运行</translation>
+    </message>
+    <message>
+        <source>Study guide</source>
+        <translation>学习指南</translation>
+    </message>
+    <message>
+        <source>Type a question, or words from your notes, in English or Chinese</source>
+        <translation>输入问题或笔记里的词，中英文均可</translation>
+    </message>
+    <message>
+        <source>Search the study guide</source>
+        <translation>搜索学习指南</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>See it in a run</source>
+        <translation>在运行中查看</translation>
+    </message>
+    <message>
+        <source>Plays the run up to the answer (Enter)</source>
+        <translation>播放运行，直到出现答案（Enter）</translation>
+    </message>
+    <message>
+        <source>Test yourself</source>
+        <translation>自测一下</translation>
+    </message>
+    <message>
+        <source>Opens the run at the question, before the answer is revealed (Shift+Enter)</source>
+        <translation>打开这次运行，停在提问处，先不揭晓答案（Shift+Enter）</translation>
+    </message>
+    <message>
+        <source>Nothing matches. Try different words.</source>
+        <translation>没有找到。请换个说法试试。</translation>
+    </message>
+    <message>
+        <source>Run: %1</source>
+        <translation>运行：%1</translation>
+    </message>
+    <message>
+        <source>often missed</source>
+        <translation>容易答错</translation>
+    </message>
+</context>
+<context>
+    <name>zab::GuideRun</name>
+    <message>
+        <source>Claim: %1</source>
+        <translation>说法：%1</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>Next claim</source>
+        <translation>下一条</translation>
+    </message>
+    <message>
+        <source>Study guide</source>
+        <translation>学习指南</translation>
+    </message>
+</context>
+<context>
     <name>zab::HomePage</name>
     <message>
         <source>Search lessons and questions</source>
@@ -31551,14 +32462,6 @@ S%1 多一次写入</translation>
     <message>
         <source>An election, a write, and a crash in five minutes</source>
         <translation>五分钟看完一次选举、一次写入和一次崩溃</translation>
-    </message>
-    <message>
-        <source>FAQ</source>
-        <translation>常见问题</translation>
-    </message>
-    <message>
-        <source>Each question is answered with a simulation</source>
-        <translation>每个问题都用一次运行来回答</translation>
     </message>
     <message>
         <source>Open a file</source>
@@ -31607,6 +32510,14 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 of %2 won</source>
         <translation>已完成 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Study guide</source>
+        <translation>学习指南</translation>
+    </message>
+    <message>
+        <source>Check your notes and interview answers against a simulation</source>
+        <translation>用模拟检验你的笔记和面试题答案</translation>
     </message>
 </context>
 <context>
@@ -32167,6 +33078,10 @@ S%1 多一次写入</translation>
     <message>
         <source>This link is damaged or out of date: there is no view “%1”.</source>
         <translation>这个链接已损坏或已过时：没有视图“%1”。</translation>
+    </message>
+    <message>
+        <source>This link is damaged or out of date: the study guide has no entry “%1”.</source>
+        <translation>链接已损坏或已过时：学习指南中没有“%1”这一条。</translation>
     </message>
 </context>
 <context>
@@ -33344,6 +34259,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Ask a question, or find a lesson, action, server, znode, or event, in English or Chinese</source>
         <translation>用中文或英文提问，或查找课程、操作、服务器、znode 和事件</translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <translation>说法</translation>
     </message>
 </context>
 <context>

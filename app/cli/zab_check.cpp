@@ -5,6 +5,7 @@
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_check_codes.h"
 #include "engine/core/platform/console.h"
+#include "engine/teaching/lesson_check/ending.h"
 #include "engine/teaching/lesson_check/lesson_check.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
@@ -81,9 +82,26 @@ private:
         const std::optional<Document> document = readDocument(file, problem);
         if (!document) return refuse(problem);
         if (document->damage) return refuse(engineSentence(document->damage->phrase()));
-        for (const SavedFuture& future : document->futures)
-            if (future.fileBranch == 0)
-                tell(checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf));
+        for (const SavedFuture& future : document->futures) {
+            if (future.fileBranch != 0) continue;
+            const LessonCheck check =
+                checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf);
+            tell(check);
+            if (document->isScript && check.challenges == 0) warnOfEnding(file, *future.info.script);
+        }
+    }
+
+    // It is no problem, because such a lesson has always passed.
+    static void warnOfEnding(const QString& file, const Script& script) {
+        const int line = lineAfterLastText(script.others.empty() ? script : script.others.back());
+        if (line == 0) return;
+        platform::ConsoleStream(stderr)
+            << printable(
+                   QCoreApplication::translate(
+                       "zab",
+                       "%1:%2: Warning: the run goes on after its last caption. Add a 'say' line that tells how it ends.")
+                       .arg(file, QString::number(line)))
+            << '\n';
     }
 
     void tell(const LessonCheck& check) {

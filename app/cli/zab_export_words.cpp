@@ -103,7 +103,7 @@ const Syntax<ExportWords>& exportSyntax() {
                  [](auto& o, auto& in) { o.screenHeight = in.integer(200, 8192); }},
                 {"--progress", "", QT_TRANSLATE_NOOP("zab", "Print progress as a percentage to standard error"),
                  [](auto& o, auto&) { o.progress = true; }},
-                {"--all", "", QT_TRANSLATE_NOOP("zab", "Write all lessons and the FAQ as a website"),
+                {"--all", "", QT_TRANSLATE_NOOP("zab", "Write all lessons and the study guide as a website"),
                  [](auto& o, auto&) { o.all = true; }},
             },
         .operand = [](auto& o, auto& in) { takeOnlyFile(o.file, in); },

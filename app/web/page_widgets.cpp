@@ -55,7 +55,7 @@ private:
         window.setGeometry(place);
     }
 
-    /// The manual and the FAQ open runs, which they would hide.
+    /// The manual opens runs, which it would hide.
     void uncoverRun() const {
         for (QWidget* window : QApplication::topLevelWidgets())
             if (window != &m_main && window->windowType() == Qt::Window) window->hide();

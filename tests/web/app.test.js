@@ -213,8 +213,9 @@ inBrowsers((test) => {
         await tab.page.click(">>> .qt-window.has-title .image-button:last-of-type"); // its close button
         await until(async () => !await tab.app("locate", "zab::ManualWindow"));
         await tab.app("trigger", "faq");
-        await tab.click("See it in a run");
-        await until(async () => !await tab.app("locate", "zab::FaqPage"));
+        await tab.click("Half right");
+        await until(async () => !(await tab.state()).isHome);
+        await tab.app("trigger", "lesson.1");
         assert.ok(!visit.server.served.some(({ name }) => name.includes("chinese.ttc")));
         await tab.click("View", "Language", "简体中文");
         await tab.shows("下一步");

@@ -198,7 +198,7 @@ ZAB_CLAUSE(TimeoutCut, (Actor, Setting, Setting), QT_TRANSLATE_NOOP("Verdict", "
 ZAB_CLAUSE(ClosedItself, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 closed its own session."))
 
 // Requests
-ZAB_CLAUSE(RequestQueued, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 keeps the request in its outgoing queue until it is connected."))
+ZAB_CLAUSE(RequestQueued, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 keeps the request in its outgoing queue while it tries to connect. If that attempt fails, so does the request."))
 ZAB_CLAUSE(RequestInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1's request has not reached %2 yet."))
 ZAB_CLAUSE(ReplyInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 has replied, but the reply has not reached %1 yet."))
 ZAB_CLAUSE(AwaitsLeader, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has passed the request to the leader, %2, and must wait for the outcome."))

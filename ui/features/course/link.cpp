@@ -24,21 +24,24 @@ QString withoutLinkEscapes(QString text) {
 }
 
 QRegularExpressionMatch scriptLinkIn(const QString& text) {
-    static const QRegularExpression link(QStringLiteral(R"(#((?:\w+=[\w-]*&){0,8}(?:lesson|challenge)=[^\s#)]*))"));
+    static const QRegularExpression link(
+        QStringLiteral(R"(#((?:\w+=[\w-]*&){0,8}(?:lesson|challenge|guide)=[^\s#)]*))"));
     return link.match(text);
 }
 
 class LinkReader {
     Q_DECLARE_TR_FUNCTIONS(zab::LinkReader)
 public:
-    using Result = std::variant<ScriptLink, SharedMoment, QString>;
-
     explicit LinkReader(QString fragment) {
         static const QRegularExpression endOfSentence(QStringLiteral("[.,;!?\"'>\u3002\uff0c]+$"));
         m_items.setQuery(fragment.remove(endOfSentence));
     }
 
-    [[nodiscard]] Result read() const {
+    [[nodiscard]] LinkTarget read() const {
+        if (m_items.hasQueryItem(QStringLiteral("guide"))) {
+            if (const GuideEntry* entry = guideEntryNamed(item("guide"))) return GuideLink{entry};
+            return tr("This link is damaged or out of date: the study guide has no entry “%1”.").arg(item("guide"));
+        }
         const bool isLesson = m_items.hasQueryItem(QStringLiteral("lesson"));
         const QString name = item(isLesson ? "lesson" : "challenge"), step = item("step");
         const ShippedScript* shipped = find(isLesson, name);
@@ -95,7 +98,7 @@ bool hasLink(const QString& text) {
     return hasMoment(plain) || scriptLinkIn(plain).hasMatch();
 }
 
-std::variant<ScriptLink, SharedMoment, QString> readLink(const QString& text) {
+LinkTarget readLink(const QString& text) {
     const QString plain = withoutLinkEscapes(text);
     if (const auto link = scriptLinkIn(plain); link.hasMatch() && !hasMoment(plain))
         return LinkReader(link.captured(1)).read();

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Links to ZabLab in a browser. Only what follows the '#' counts, so the desktop app opens them too:
-// "#lesson=9&step=3&view=logs", "#challenge=two-leaders", or "#zab1:…" with a share code.
+// "#lesson=9&step=3&view=logs", "#challenge=two-leaders", "#guide=old-leader", or "#zab1:…" with a share code.
 #pragma once
 
 #include "engine/runs/document/moment.h"
+#include "ui/features/course/guide.h"
 
 #include <QString>
 
@@ -15,10 +16,16 @@ struct ScriptLink {
     std::string view;  ///< empty: whichever the run needs
 };
 
+struct GuideLink {
+    const GuideEntry* entry = nullptr;
+};
+
+using LinkTarget = std::variant<ScriptLink, GuideLink, SharedMoment, QString>;
+
 /// The text has a link or a share code, which may be damaged.
 bool hasLink(const QString& text);
 
 /// What the first link or share code in the text opens, or a sentence that says why it opens nothing.
-std::variant<ScriptLink, SharedMoment, QString> readLink(const QString& text);
+LinkTarget readLink(const QString& text);
 
 }  // namespace zab

@@ -41,6 +41,12 @@ QString studyKeyOf(const CourseChallenge& challenge, const char* field) {
     return studyKey(TextIds::idOfScript(challenge.path), field);
 }
 
+constexpr std::array kStoredTruths{"right", "half-right", "wrong"};
+
+QString studyKeyOf(const GuideEntry& claim) {
+    return studyKey(QStringLiteral("guide/") + QLatin1String(claim.id), "said");
+}
+
 /// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
 class StudySettings : public QSettings {
 public:
@@ -133,6 +139,18 @@ int StudyRecord::fewestMoves(const CourseChallenge& challenge) {
 int StudyRecord::challengesWon() {
     return static_cast<int>(
         std::ranges::count_if(courseChallenges(), [](const CourseChallenge& c) { return fewestMoves(c) > 0; }));
+}
+
+void StudyRecord::noteJudged(const GuideEntry& claim, Truth guess) {
+    if (!judgmentOf(claim))
+        StudySettings().store(studyKeyOf(claim), QLatin1String(kStoredTruths.at(static_cast<std::size_t>(guess))));
+}
+
+std::optional<Truth> StudyRecord::judgmentOf(const GuideEntry& claim) {
+    const QString stored = StudySettings().value(studyKeyOf(claim)).toString();
+    for (std::size_t i = 0; i < kStoredTruths.size(); ++i)
+        if (stored == QLatin1String(kStoredTruths.at(i))) return static_cast<Truth>(i);
+    return std::nullopt;
 }
 
 bool StudyRecord::isEmpty() {

@@ -4,6 +4,7 @@
 
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/curriculum.h"
+#include "ui/features/course/guide.h"
 
 #include <QDate>
 
@@ -40,6 +41,10 @@ public:
     /// 0 if it has not been won.
     static int fewestMoves(const CourseChallenge& challenge);
     static int challengesWon();
+    /// What the student has said about a claim of the study guide. The first choice counts.
+    static void noteJudged(const GuideEntry& claim, Truth guess);
+    static std::optional<Truth> judgmentOf(const GuideEntry& claim);
+
     static bool isEmpty();
     static void erase();
 };

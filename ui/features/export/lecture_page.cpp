@@ -2,7 +2,7 @@
 // A lecture as one web page, and all that ships as a site.
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/curriculum.h"
-#include "ui/features/course/faq.h"
+#include "ui/features/course/guide.h"
 #include "ui/features/export/lecture.h"
 #include "ui/features/export/still_pictures.h"
 #include "ui/features/export/web_page.h"
@@ -248,19 +248,23 @@ QString webLink(const QString& text, const QString& target) {
     return webElement("a", text, QStringLiteral("href=\"%1\"").arg(target));
 }
 
-QString faqMarkup(const FaqEntry& entry) {
-    const std::optional<Script> script = faqScript(entry);
-    const FaqPlace place = script ? faqPlaceIn(*script, entry.moment).value_or(FaqPlace()) : FaqPlace();
+QString guideMarkup(const GuideEntry& entry) {
+    const std::optional<Script> script = guideScript(entry);
+    const GuidePlace place = script ? guidePlaceIn(*script, entry.moment).value_or(GuidePlace()) : GuidePlace();
     const QString page = pageOfShipped(entry.path()) + QLatin1String("#text%1");
-    QString out = webElement("p", faqWords(entry.answer));
+    QString out = webElement("p", guideWords(entry.answer));
+    if (entry.truth)
+        out.prepend(QStringLiteral("<p>%1</p>")
+                        .arg(webElement("b", truthSentence(*entry.truth),
+                                        entry.truth == Truth::Right ? QString() : webClass("wrong"))));
     if (entry.verdict != UsualAnswer::Unremarkable)
         out += QStringLiteral("<p>%1<br>%2</p>")
-                   .arg(webElement("b", faqVerdictHeading(entry.verdict), webClass("wrong")),
-                        asXmlText(faqWords(entry.usual)));
+                   .arg(webElement("b", usualAnswerHeading(entry.verdict), webClass("wrong")),
+                        asXmlText(guideWords(entry.usual)));
     const QString predict =
         place.question > 0 ? QStringLiteral(" · ") + webLink(ExportText::tr("Test yourself"), page.arg(place.question))
                            : QString();
-    return webDetails(faqWords(entry.question),
+    return webDetails(guideWords(entry.question),
                       out + QStringLiteral("<p>%1%2</p>")
                                 .arg(webLink(ExportText::tr("See it in a run"), page.arg(place.answer)), predict),
                       "faq") +
@@ -286,11 +290,11 @@ WebBody indexBody() {
                    .arg(webLink(ExportText::tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)),
                                 pageOfShipped(lesson.path)));
     }
-    out += webElement("h2", ExportText::tr("FAQ"));
-    FaqTopic last = FaqTopic::Count_;
-    for (const FaqEntry& entry : faqEntries()) {
-        if (std::exchange(last, entry.topic) != entry.topic) out += webElement("h3", faqTopicTitle(entry.topic));
-        out += faqMarkup(entry);
+    out += webElement("h2", ExportText::tr("Study guide"));
+    GuideTopic last = GuideTopic::Count_;
+    for (const GuideEntry& entry : guideEntries()) {
+        if (std::exchange(last, entry.topic) != entry.topic) out += webElement("h3", guideTopicTitle(entry.topic));
+        out += guideMarkup(entry);
     }
     return {ExportText::tr("ZooKeeper in slow motion"), QStringLiteral("<main class=\"index\">%1</main>\n").arg(out)};
 }
@@ -316,7 +320,7 @@ std::map<QString, QByteArray> lectureSite(const QString& language, Language& tex
     std::vector<const ShippedScript*> wanted;
     for (const ShippedScript& each : shippedScripts())
         if (each.name.starts_with("lessons/") ||
-            std::ranges::any_of(faqEntries(), [&](const FaqEntry& entry) { return each.name == entry.run; }))
+            std::ranges::any_of(guideEntries(), [&](const GuideEntry& entry) { return each.name == entry.run; }))
             wanted.push_back(&each);
     std::map<QString, QByteArray> pages{{QStringLiteral("index.html"), webPage(indexBody, {}, language, false, texts)}};
     for (std::size_t i = 0; i < wanted.size(); ++i) {

@@ -10,7 +10,7 @@ namespace {
 
 // Names in braces are inks and icons.
 constexpr const char* kSheet = R"(
-QMainWindow, QSplitter::handle, zab--HomePage, QWidget#homeContent { background: {window}; }
+QMainWindow, QSplitter::handle, zab--HomePage, zab--GuidePage, QWidget#homeContent { background: {window}; }
 QMenuBar { background: {surface}; padding: 0 6px; }
 QMenuBar::item { padding: 5px 12px; border-radius: 6px; background: transparent; }
 QMenuBar::item:selected { background: {raised}; }

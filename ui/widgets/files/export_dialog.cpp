@@ -54,7 +54,7 @@ constexpr ExportKind kExportKinds[] = {
      "markdown"},
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "All lessons as a website"),
      QT_TRANSLATE_NOOP("zab::ExportDialog",
-                       "A folder with all of ZabLab's built-in lessons and the FAQ, ready for any web server."),
+                       "A folder with all of ZabLab's built-in lessons and the study guide, ready for any web server."),
      "html"},
 };
 

@@ -4,6 +4,7 @@
 #include "engine/core/platform/browser.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/link.h"
+#include "ui/widgets/guide/guide_page.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QClipboard>
@@ -71,7 +72,9 @@ bool ShareCodes::open(const QString& text) {
         emit documents.failed(*problem);
         return false;
     }
-    if (const auto* link = std::get_if<ScriptLink>(&read)) {
+    if (const auto* guide = std::get_if<GuideLink>(&read)) {
+        m_shell.part<GuidePage>().open(guide->entry);
+    } else if (const auto* link = std::get_if<ScriptLink>(&read)) {
         documents.open(link->path);
         if (link->step > 0) m_shell.bench.client.ask(SeekToCaption{link->step});
         ViewState view;

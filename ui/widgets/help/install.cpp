@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Search, the FAQ, the reference and the key list.
-#include "ui/widgets/help/faq_page.h"
+// Search, the reference and the key list.
 #include "ui/widgets/help/legend_dialog.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
@@ -74,14 +73,6 @@ void openManual(Shell& shell, const char* page, const QString& section = {}) {
 
 void installHelp(Shell& shell) {
     Actions& actions = shell.actions;
-    auto* faq = new FaqPage(shell.bench, shell.documents, shell.window);
-    actions.add(
-        {.id = "faq",
-         .label = QT_TRANSLATE_NOOP("Shell", "FAQ"),
-         .tip = QT_TRANSLATE_NOOP("Shell", "Questions from interviews and forums, each answered with a simulation"),
-         .keys = "F4",
-         .menu = {"lessons", 40}},
-        [faq] { faq->open(); });
     actions.add({.id = "search",
                  .label = QT_TRANSLATE_NOOP("Shell", "Search…"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Finds lessons, questions, actions, servers, znodes, and events"),

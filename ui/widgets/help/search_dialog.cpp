@@ -4,7 +4,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/help/faq_page.h"
+#include "ui/widgets/guide/guide_page.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
@@ -150,12 +150,20 @@ void SearchDialog::search() {
     m_byName = 0;
     addServerMenus();
     const SearchWords words(m_input->text(), m_bench.appearance.language());
+    // Whoever types one word that the study guide knows wants to learn about it, rather than find a command.
+    const QString typed = m_input->text().trimmed();
+    const bool isTopic = !words.empty() && !typed.contains(u' ') && !findInGuide(typed).empty();
     std::vector<const Entry*> byText;
     std::set<const Entry*> listed;
     for (const Entry& entry : m_entries) {
         const QString name = QStringList{entry.kind, entry.text, entry.key}.join(QLatin1Char('\n'));
         const bool byName = words.empty() ? entry.kind == tr("Lesson") : words.areIn(name);
         if (!byName && (words.empty() || !words.areIn(name + QLatin1Char('\n') + entry.more))) continue;
+        const bool isNamedInFull = typed.size() > 3 && entry.text.endsWith(u' ' + typed, Qt::CaseInsensitive);
+        if (byName && isTopic && entry.kind == tr("Action") && !isNamedInFull) {
+            byText.push_back(&entry);
+            continue;
+        }
         // "lesson split brain" names a kind, so that kind comes before the questions.
         if (byName || !words.areIn(entry.text + QLatin1Char('\n') + entry.more)) {
             list(entry, byName);
@@ -177,10 +185,15 @@ void SearchDialog::search() {
 }
 
 void SearchDialog::listQuestions() {
-    auto* page = m_shell.window.findChild<FaqPage*>();
+    auto* page = m_shell.window.findChild<GuidePage*>();
     if (!page) return;
-    for (const FaqEntry* asked : findFaq(m_input->text()))
-        list({tr("Question"), faqWords(asked->question), {}, {}, [page, asked] { page->open(asked); }}, false);
+    for (const GuideEntry* asked : findInGuide(m_input->text()))
+        list({asked->truth ? tr("Claim") : tr("Question"),
+              guideWords(asked->question),
+              {},
+              {},
+              [page, asked] { page->open(asked); }},
+             false);
 }
 
 std::vector<const SearchDialog::Entry*> SearchDialog::rankedLessons() {

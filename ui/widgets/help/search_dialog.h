@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One search over the FAQ, lessons, scenarios, exhibits, actions, servers, clients, znodes and events. With nothing
-// typed it lists the lessons.
+// One search over the study guide, lessons, scenarios, exhibits, actions, servers, clients, znodes and events. With
+// nothing typed it lists the lessons.
 #pragma once
 
 #include "ui/features/search/search_index.h"

@@ -38,7 +38,7 @@ HomePage::HomePage(Shell& shell)
       m_sandboxTitle(homeLabel("homeHeading")),
       m_status(homeLabel("homeStatus")),
       m_lessonsTitle(homeLabel("homeHeading")),
-      m_done(homeLabel("soft")),
+      m_done(new FrameButton),
       m_resume(new FrameButton),
       m_search(new FrameButton),
       m_continue(new FrameButton),
@@ -130,7 +130,7 @@ QLayout* HomePage::makeWays() {
     column->setSpacing(12);
     column->addWidget(m_tour = cardFor("lesson.0"));
     column->addWidget(m_challenges = cardFor("challenge.continue"));
-    column->addWidget(m_faq = cardFor("faq"));
+    column->addWidget(m_guide = cardFor("faq"));
     column->addWidget(m_open = cardFor("file.open"));
     m_recent->setObjectName(QStringLiteral("recent"));
     m_recent->setMenu(&m_shell.actions.menu("file.recent"));
@@ -141,12 +141,15 @@ QLayout* HomePage::makeWays() {
 QLayout* HomePage::makeLessonsHead() {
     m_continue->setObjectName(QStringLiteral("continue"));
     connect(m_continue, &QToolButton::clicked, this, [this] {
-        if (const CourseLesson* next = m_lessons.toContinue()) m_lessons.open(next->number);
+        if (const CourseLesson* next = m_lessons.nextUnfinished()) m_lessons.open(next->number);
     });
+    m_done->setObjectName(QStringLiteral("done"));
+    connect(m_done, &QToolButton::clicked, &m_shell.actions.action("study.progress"), &QAction::trigger);
     connect(m_studies, &QCheckBox::clicked, &m_shell.actions.action("study"), &QAction::trigger);
     auto* row = new QHBoxLayout;
     row->addWidget(m_lessonsTitle);
-    row->addWidget(m_done, 1);
+    row->addWidget(m_done);
+    row->addStretch();
     row->addWidget(m_studies);
     row->addWidget(m_continue);
     m_stackedOnPhones.push_back(row);
@@ -205,7 +208,7 @@ void HomePage::stack(int em) {
     m_picture->setMinimumHeight(window.isUpright ? 15 * em : 0);
     m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isPhone ? 19 * em : 0);
     m_motto->setVisible(!window.isPhone);
-    for (HomeCard* card : {m_tour, m_challenges, m_faq, m_open}) card->setMinimumHeight(window.isPhone ? 7 * em : 0);
+    for (HomeCard* card : {m_tour, m_challenges, m_guide, m_open}) card->setMinimumHeight(window.isPhone ? 7 * em : 0);
     m_status->setMinimumHeight(window.isPhone ? 5 * em : 0);
 }
 
@@ -224,7 +227,7 @@ void HomePage::refresh() {
     const int won = StudyRecord::challengesWon();
     m_challenges->setTexts(tr("Challenges"), won == 0 ? tr("Here is an ensemble. Can you break it?")
                                                       : tr("%1 of %2 won").arg(won).arg(courseChallenges().size()));
-    m_faq->setTexts(tr("FAQ"), tr("Each question is answered with a simulation"));
+    m_guide->setTexts(tr("Study guide"), tr("Check your notes and interview answers against a simulation"));
     m_open->setTexts(tr("Open a file"), tr("A lecture, server logs, or a zoo.cfg"));
     m_recent->setText(tr("Recent files"));
     m_recent->setVisible(!m_shell.documents.recentFiles().isEmpty());
@@ -239,15 +242,16 @@ void HomePage::showLessons() {
         return done == 0 ? tr("%1 lessons").arg(all)
                          : (done == all ? tr("%1 of %2 done ✓") : tr("%1 of %2 done")).arg(done).arg(all);
     };
-    const CourseLesson* next = m_lessons.toContinue();
+    const CourseLesson* next = m_lessons.nextUnfinished();
     const bool hasBegun =
         std::ranges::any_of(courseLessons(), [this](const CourseLesson& l) { return m_lessons.isFinished(l); });
     m_lessonsTitle->setText(tr("Lessons"));
-    m_done->setText(hasBegun ? doneText([](const CourseLesson&) { return true; }) : QString());
+    m_done->setText(doneText([](const CourseLesson&) { return true; }));
+    m_done->setToolTip(m_shell.actions.action("study.progress").toolTip());
+    m_done->setVisible(hasBegun);
     m_continue->setVisible(next != nullptr);
     if (next)
-        m_continue->setText((hasBegun || next->number > 1 ? tr("Continue with lesson %1") : tr("Start with lesson %1"))
-                                .arg(next->number));
+        m_continue->setText((hasBegun ? tr("Continue with lesson %1") : tr("Start with lesson %1")).arg(next->number));
     const QAction& study = m_shell.actions.action("study");
     m_studies->setText(study.text());
     m_studies->setToolTip(study.toolTip());

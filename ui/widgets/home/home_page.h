@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What opens without a file: a running ensemble, the tour, the FAQ, files, and the lessons by topic.
+// What opens without a file: a running ensemble, the tour, the study guide, files, and the lessons by topic.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -50,10 +50,10 @@ private:
     Shell& m_shell;
     LessonMenus& m_lessons;
     LivePicture* m_picture;
-    QLabel *m_motto, *m_sandboxTitle, *m_status, *m_lessonsTitle, *m_done;
-    FrameButton *m_resume, *m_search, *m_continue, *m_recent;
+    QLabel *m_motto, *m_sandboxTitle, *m_status, *m_lessonsTitle;
+    FrameButton *m_done, *m_resume, *m_search, *m_continue, *m_recent;
     QCheckBox* m_studies;
-    HomeCard *m_tour = nullptr, *m_challenges = nullptr, *m_faq = nullptr, *m_open = nullptr;
+    HomeCard *m_tour = nullptr, *m_challenges = nullptr, *m_guide = nullptr, *m_open = nullptr;
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;
     QBoxLayout* m_stackedUpright = nullptr;

@@ -14,6 +14,7 @@ void installHome(Shell& shell) {
             shell.messages.withdraw("run");
             shell.messages.expire(UserMessage::Until::NextRequest);
             shell.mode.set(&WindowState::presents, false);
+            shell.mode.set(&WindowState::isGuide, false);
             shell.mode.set(&WindowState::isHome, true);
         });
     shell.actions.add(

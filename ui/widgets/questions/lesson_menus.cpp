@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/lesson_menus.h"
 
+#include "engine/teaching/lesson_check/ending.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
@@ -33,6 +34,7 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
                        .menu = {"lessons", 31}},
                       [this] { (new StudyMap(m_shell.bench.appearance, m_study, m_shell.window))->open(); });
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
+        m_seenTexts.clear();
         if (const CourseLesson* lesson = courseLessonOf(name.toStdString())) m_last = lesson->number;
         if (name == QFileInfo(m_shell.documents.lessons().front().path).fileName()) m_last = 0;
     });
@@ -101,18 +103,18 @@ const CourseLesson* LessonMenus::nextUnfinished(int after) const {
     return nullptr;
 }
 
-const CourseLesson* LessonMenus::toContinue() const {
-    if (m_last > 0) return nextUnfinished(m_last - 1);
-    return nextUnfinished(m_finished.empty() ? 0 : *m_finished.rbegin());
-}
-
 void LessonMenus::followRun() {
     const Progress& progress = m_shell.progress();
     const WindowState& state = m_shell.mode.state();
     const bool hasEnded = !m_shell.isOpening() && state.followsLesson && progress.branch.id == BranchInfo::kLesson &&
-                          progress.beat == progress.beats && !progress.comparison;
+                          progress.beat == progress.beats && !progress.comparison &&
+                          (progress.nextBeat.empty() || !lineAfterLastText(*progress.branch.script));
     const CourseLesson* lesson = hasEnded ? courseLessonOf(progress.branch.script->file) : nullptr;
-    if (std::exchange(m_ended, lesson) != lesson && lesson && !isFinished(*lesson)) {
+    if (!m_shell.isOpening() && state.followsLesson) m_seenTexts.insert(progress.beat);
+    // Whoever drags the slider to the end has skipped the questions.
+    const auto wasSeen = [this](const CourseLesson::Asked& question) { return m_seenTexts.contains(question.place); };
+    if (std::exchange(m_ended, lesson) != lesson && lesson && !isFinished(*lesson) &&
+        std::ranges::all_of(lesson->questions, wasSeen)) {
         StudyRecord::noteFinished(*lesson);
         readRecord();
     }

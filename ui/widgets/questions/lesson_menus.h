@@ -24,8 +24,6 @@ public:
     bool isFinished(const CourseLesson& lesson) const { return m_finished.contains(lesson.number); }
     /// The first unfinished lesson after this number, else the first unfinished one; nullptr if all are finished.
     const CourseLesson* nextUnfinished(int after = 0) const;
-    /// The lesson that was left unfinished last, else the one after the last finished one; nullptr if all are finished.
-    const CourseLesson* toContinue() const;
     /// At its first caption. 0 is the introduction.
     void open(int number);
     /// Next lesson and Previous lesson follow these numbers while one of them is open. None: all lessons.
@@ -45,6 +43,7 @@ private:
 
     Shell& m_shell;
     StudyMode& m_study;
+    std::set<int> m_seenTexts;  ///< of the lesson that is open
     std::set<int> m_finished;
     const CourseLesson* m_ended = nullptr;  ///< the lesson at whose end the run is
     std::vector<int> m_order;

@@ -13,6 +13,7 @@ void installChallenges(Shell& shell);
 void installClassroom(Shell& shell);
 void installElectionControls(Shell& shell);
 void installFiles(Shell& shell);
+void installGuide(Shell& shell);
 void installHelp(Shell& shell);
 void installHome(Shell& shell);
 void installHunt(Shell& shell);

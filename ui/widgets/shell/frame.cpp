@@ -182,6 +182,8 @@ const PanelSpec* Frame::panel(const std::string& id) const {
 
 void Frame::setHome(QWidget* home) { layout()->addWidget(m_home = home); }
 
+void Frame::setGuide(QWidget* guide) { layout()->addWidget(m_guide = guide); }
+
 void Frame::setCaptionBar(QWidget* bar) {
     bar->setProperty("keyboardPart", true);
     m_column->insertWidget(m_column->indexOf(m_presenterSlot), bar);
@@ -217,6 +219,7 @@ void Frame::addButtons() {
 
 void Frame::focusView() {
     QWidget* shown = m_mode.layout().home ? m_home : m_views->currentWidget();
+    if (m_mode.layout().guide) shown = m_guide;
     if (shown) shown->setFocus();
 }
 
@@ -235,7 +238,8 @@ void Frame::refresh() {
 void Frame::apply(const WindowLayout& layout) {
     const std::optional<WindowLayout> before = std::exchange(m_applied, layout);
     const QWidget* focus = m_window.focusWidget();
-    if (m_home) m_home->setVisible(layout.home);
+    if (m_home) m_home->setVisible(layout.home && !layout.guide);
+    if (m_guide) m_guide->setVisible(layout.guide);
     m_runPage->setVisible(!layout.home);
     m_window.menuBar()->setVisible(layout.menuBar);
     m_topBar->setVisible(layout.topBar);

@@ -32,6 +32,7 @@ public:
     /// nullptr for an unknown id.
     const PanelSpec* panel(const std::string& id) const;
     void setHome(QWidget* home);
+    void setGuide(QWidget* guide);
     void setCaptionBar(QWidget* bar);
     /// Above the view. It hides itself.
     void setGoalBar(QWidget* bar);
@@ -82,7 +83,7 @@ private:
     QBoxLayout *m_waysOut = nullptr, *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
     QWidget *m_runPage, *m_strip, *m_presenterSlot;
     QWidget *m_topBar = nullptr, *m_presentingControls = nullptr, *m_bottomDrawer = nullptr;
-    QWidget* m_home = nullptr;
+    QWidget *m_home = nullptr, *m_guide = nullptr;
     QSplitter *m_across, *m_down;
     MessageOverlay* m_overlay;
 };

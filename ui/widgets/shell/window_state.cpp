@@ -19,7 +19,8 @@ int frameTextPixels(const WindowState& state) {
 WindowLayout layoutFor(const WindowState& state) {
     WindowLayout layout;
     layout.textPixels = frameTextPixels(state);
-    layout.home = state.isHome && !state.presents;
+    layout.guide = state.isHome && state.isGuide;
+    layout.home = layout.guide || (state.isHome && !state.presents);
     layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
     layout.isPhone = state.size.width() < 43 * layout.textPixels;
     layout.fullScreen = state.presents;

@@ -17,7 +17,8 @@ struct WindowState {
         OwnScreen,  ///< a window of its own
     };
 
-    bool isHome = false;
+    bool isHome = false;   ///< a page is shown instead of the run: Home, or the study guide
+    bool isGuide = false;  ///< that page is the study guide
     bool presents = false;
     Presenter presenter = Presenter::Off;
     bool wantsToStudy = false;  ///< the user's setting; see studies()
@@ -36,9 +37,9 @@ struct WindowState {
 };
 
 struct WindowLayout {
-    bool home = false, fullScreen = false;
-    bool isUpright = false;  ///< what is usually side by side is stacked
-    bool isPhone = false;    ///< controls that are not needed for a lesson are left out
+    bool home = false, guide = false, fullScreen = false;  ///< `guide` implies `home`
+    bool isUpright = false;                                ///< what is usually side by side is stacked
+    bool isPhone = false;                                  ///< controls that are not needed for a lesson are left out
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;

@@ -35,6 +35,7 @@ constexpr void (*kFeatures[])(Shell&) = {
     forSimulator<installAuthoring>,
     forSimulator<installBranches>,
     installQuestions,
+    installGuide,
     forSimulator<installSandbox>,
     installChallenges,
     installFiles,

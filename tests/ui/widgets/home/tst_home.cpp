@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Home: a live ensemble, and the shortest way from there through what ZooKeeper does.
 #include "tests/ui/widgets/window_fixture.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/home/live_picture.h"
 
 using namespace zab;
@@ -122,10 +123,26 @@ private slots:
         QCOMPARE(progress().branch.id, sandbox);
     }
 
-    void continueLeadsToTheLessonThatWasLeft() {
+    void continueLeadsToTheFirstUnfinishedLessonAndSkippingFinishesNothing() {
+        StudyRecord::erase();
         trigger("lesson.16");
+        m_window->client().playScript();
+        rest();
         click("home");
-        QCOMPARE(button("continue")->text(), "Continue with lesson 16");
+        QCOMPARE(button("continue")->text(), "Start with lesson 1");
+        for (const char* lesson : {"lesson.1", "lesson.16"}) {
+            trigger(lesson);
+            while (progress().beat < progress().beats) {
+                m_window->client().nextBeat();
+                rest();
+            }
+        }
+        click("home");
+        QCOMPARE(button("continue")->text(), "Continue with lesson 2");
+        QCOMPARE(button("done")->text(), "2 of 20 done");
+        click("done");
+        QVERIFY(m_window->findChild<StudyMap*>());
+        StudyRecord::erase();
     }
 
     void theHintToDrawAPartitionStaysBehind() {
@@ -213,3 +230,4 @@ private:
 
 QTEST_MAIN(TestHome)
 #include "tst_home.moc"
+#include "ui/widgets/questions/study_map.h"

@@ -1,32 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every question that people ask has its moment in a run that holds, and the page leads there in both languages.
+// Every claim and question of the study guide has its moment in a run that holds, and the page leads there in both
+// languages.
 #include "engine/teaching/questions/trial.h"
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/widgets/help/faq_page.h"
+#include "ui/features/course/study_record.h"
+#include "ui/widgets/files/share_codes.h"
+#include "ui/widgets/guide/guide_page.h"
 #include "ui/widgets/help/search_dialog.h"
 
-#include <QComboBox>
 #include <QDir>
-#include <QPushButton>
 #include <QTextBrowser>
 #include <QtTest>
 
 using namespace zab;
 
-class TestFaq : public WindowFixture {
+class TestGuide : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void cleanup() { dropWindow(); }
 
     void everyRunHoldsAndHasItsMoment() {
-        QVERIFY(faqEntries().size() >= 43);
-        QVERIFY(std::ranges::is_sorted(faqEntries(), {}, &FaqEntry::topic));
+        QCOMPARE(guideClaims().size(), 47U);
+        QVERIFY(std::ranges::is_sorted(guideEntries(), {}, &GuideEntry::topic));
         QSet<QString> played;
-        for (const FaqEntry& entry : faqEntries()) {
-            const std::optional<Script> script = faqScript(entry);
+        for (const GuideEntry& entry : guideEntries()) {
+            const std::optional<Script> script = guideScript(entry);
             if (!script) QFAIL(entry.run);
-            QVERIFY2(faqPlaceIn(*script, entry.moment), entry.question);
+            QVERIFY2(guidePlaceIn(*script, entry.moment), entry.question);
             QCOMPARE(QString(entry.usual).isEmpty(), entry.verdict == UsualAnswer::Unremarkable);
             if (played.contains(entry.path())) continue;
             played << entry.path();
@@ -41,9 +42,9 @@ private slots:
     }
 
     void itsOwnRunsAskWithOptionsAndEveryTryWorks() {
-        for (const FaqEntry& entry : faqEntries()) {
+        for (const GuideEntry& entry : guideEntries()) {
             if (!entry.path().startsWith(":/questions/")) continue;
-            PlayedRun run(faqScript(entry).value_or(Script()));
+            PlayedRun run(guideScript(entry).value_or(Script()));
             const std::vector<Question> questions = questionsAhead(run);
             QVERIFY2(!questions.empty() && run.player.play(), entry.run);
             for (const Question& question : questions) {
@@ -59,11 +60,11 @@ private slots:
         const auto script = std::get<Script>(parseScript(
             "servers 1\nsay \"1\"\nask \"2\"\nsay \"3\"\nsay \"4\"\nask \"5\"\noption \"a\" holds leader\noption \"b\" holds otherwise\nsay \"6\"\nreveal \"7\"\nask \"8\"\n",
             "x"));
-        const auto place = [&](FaqMoment::Kind kind, int number) {
-            const FaqPlace found = faqPlaceIn(script, {kind, number}).value_or(FaqPlace{-1, -1});
+        const auto place = [&](GuideMoment::Kind kind, int number) {
+            const GuidePlace found = guidePlaceIn(script, {kind, number}).value_or(GuidePlace{-1, -1});
             return QPoint(found.question, found.answer);
         };
-        using enum FaqMoment::Kind;
+        using enum GuideMoment::Kind;
         QCOMPARE(place(Answer, 1), QPoint(2, 3));  // not the reveal of the next question
         QCOMPARE(place(Answer, 2), QPoint(5, 7));
         QCOMPARE(place(Answer, 3), QPoint(-1, -1));
@@ -80,65 +81,77 @@ private slots:
             field()->setText(inEnglish ? "持有锁的客户端挂了，锁马上释放吗"
                                        : "is the lock free at once if its holder dies?");
             QVERIFY(answer().contains(inEnglish ? "The usual answer is wrong" : "常见的回答是错的"));
-            QCOMPARE(list()->currentItem()->text(1), inEnglish ? "wrong" : "错误");
+            QCOMPARE(list()->currentItem()->text(1), inEnglish ? "often missed" : "容易答错");
             QTest::keyClick(field(), Qt::Key_Return);
-            rest();
+            watch();
             QVERIFY2(caption().contains(inEnglish ? "C1's znode lasts" : "只要 C1 的会话还在"), qPrintable(caption()));
             QVERIFY(m_page->isHidden());
-            QTRY_VERIFY(m_window->isActiveWindow());
         }
         QVERIFY(progress().branch.id != BranchInfo::kLesson);  // that waits for L
     }
 
-    void everyQuestionOpensAtItsMoment() {
+    void everyEntryPlaysFromBeforeItsEventToItsAnswer() {
         begin();
-        for (const FaqEntry& entry : faqEntries()) {
-            const Script script = faqScript(entry).value_or(Script());
-            QStringList texts;
-            for (const Statement& statement : script.statements)
-                if (const Say* text = textOf(statement)) texts << QString::fromStdString(text->text);
+        for (const GuideEntry& entry : guideEntries()) {
+            const Script script = guideScript(entry).value_or(Script());
+            const GuidePlace place = guidePlaceIn(script, entry.moment).value_or(GuidePlace());
+            QVERIFY2(place.start < place.answer, entry.id);
             m_page->open(&entry);
-            m_page->findChild<QPushButton*>("show")->click();
-            rest();
-            QVERIFY2(caption().contains(texts.at(faqPlaceIn(script, entry.moment).value_or(FaqPlace()).answer - 1)),
-                     entry.question);
+            pageButton(entry.truth ? "guess0" : "guideShow")->click();
+            watch();
+            QVERIFY2(progress().beat == place.answer, entry.id);
+            QVERIFY2(!entry.truth || message("guide").contains(entry.answer), entry.id);
         }
+    }
+
+    void aClaimKeepsItsVerdictUntilItIsJudgedAndThenRemembersTheFirstChoice() {
+        begin();
+        const GuideEntry& claim = *guideEntryNamed("old-leader-never");
+        QVERIFY(part<ShareCodes>().open("https://example.org/lab/#guide=old-leader-never"));
+        QVERIFY(m_page->isVisible() && m_page->chosen() == &claim);
+        QVERIFY(!answer().contains("can win again") && !pageButton("guideShow")->isVisible());
+        pageButton("guess0")->click();
+        watch();
+        QVERIFY2(caption().startsWith("S3 leads again") && message("guide").contains("This claim is wrong."),
+                 qPrintable(caption()));
+        shell().messages.takeOffer("guide", 0);
+        QCOMPARE(m_page->chosen()->id, "uncommitted-cleared");
+        m_page->open(&claim);
+        QVERIFY(answer().contains("Your answer: Right") && list()->currentItem()->font(0).strikeOut());
+        StudyRecord::noteJudged(claim, Truth::Wrong);
+        QCOMPARE(StudyRecord::judgmentOf(claim), Truth::Right);
+        QVERIFY(!part<ShareCodes>().open("#guide=nothing"));
     }
 
     void predictingStopsAtTheQuestion() {
         begin();
         QVERIFY(openByKey());
-        auto* predict = m_page->findChild<QPushButton*>("predict");
         field()->setText("observer stand in");  // its scenario asks nothing
-        QVERIFY(m_page->chosen() && !predict->isEnabled());
+        QVERIFY(m_page->chosen() && !pageButton("guidePredict")->isVisible());
         QTest::keyClick(field(), Qt::Key_Return, Qt::ShiftModifier);
         QVERIFY(m_page->isVisible());
         field()->setText("BADVERSION");
-        QVERIFY(predict->isEnabled());
+        QVERIFY(pageButton("guidePredict")->isVisible());
         QTest::keyClick(list(), Qt::Key_Return, Qt::ShiftModifier);
         rest();
         QVERIFY(caption().contains("What will the count be?"));
         QVERIFY(progress().asking.value_or(Asking{{}, Asking::Stage::Revealed}).stage == Asking::Stage::Open);
     }
 
-    void topicsKeysAndNothingFound() {
+    void keysAndNothingFound() {
         begin();
         QVERIFY(!field());  // nothing is built before it is wanted
         QVERIFY(openByKey());
-        for (const FaqEntry& entry : faqEntries()) {  // past the headings
+        for (const GuideEntry& entry : guideEntries()) {  // past the headings
             QCOMPARE(m_page->chosen(), &entry);
             QTest::keyClick(field(), Qt::Key_Down);
         }
         m_look.setLanguage("zh_CN");
-        QCOMPARE(m_page->chosen(), &faqEntries().back());
-        QVERIFY(answer().contains("全部停机"));
+        QCOMPARE(m_page->chosen(), &guideEntries().back());
+        QVERIFY(answer().contains("组提交"));
         m_look.setLanguage("en");
-        m_page->findChild<QComboBox*>()->setCurrentText("Watches");
-        QCOMPARE(m_page->chosen()->topic, FaqTopic::Watches);
-        field()->setText("Eureka");
-        QVERIFY(answer().startsWith("No matches in this topic"));
         field()->setText("<b>zebra");
-        QCOMPARE(answer(), "No matching question. Try different words.");
+        QCOMPARE(answer(), "Nothing matches. Try different words.");
         QTest::keyClick(field(), Qt::Key_Return);
         QVERIFY(m_page->isVisible() && !m_page->chosen());
         QTest::keyClick(field(), Qt::Key_Escape);
@@ -156,7 +169,7 @@ private slots:
             QVERIFY(openByKey());
             const auto* text = m_page->findChild<QTextBrowser*>();
             QVERIFY(QFontInfo(text->font()).pixelSize() * 40 >= m_window->height());
-            for (const FaqEntry& entry : faqEntries()) {
+            for (const GuideEntry& entry : guideEntries()) {
                 m_page->open(&entry);
                 QVERIFY2(text->document()->size().height() <= text->viewport()->height(), entry.question);
             }
@@ -185,6 +198,14 @@ private slots:
         QCOMPARE(m_page->chosen()->id, "odd-number");
     }
 
+    void theSearchOfTheWindowRanksTeachingAboveCommands() {
+        begin();
+        trigger("search");
+        part<SearchDialog>().findChild<QLineEdit*>()->setText("CAP");
+        const auto* rows = part<SearchDialog>().findChild<QTreeWidget*>();
+        QVERIFY(rows->topLevelItem(0)->text(0) != "Action");
+    }
+
 private:
     static QString problemsOfTries(const PlayedRun& run, const Question& question) {
         std::string problems;
@@ -199,23 +220,29 @@ private:
         }
         return QString::fromStdString(problems);
     }
+    void watch() {
+        for (int texts = 0; texts < 8; ++texts) rest();
+    }
+    QAbstractButton* pageButton(const char* name) const { return m_page->findChild<QAbstractButton*>(name); }
     void begin() {
+        StudyRecord::erase();
         makeWindow();
         playAtFullSpeed();
-        m_page = &part<FaqPage>();
+        m_page = &part<GuidePage>();
     }
     bool openByKey() {
         m_window->activateWindow();
         if (!QTest::qWaitFor([this] { return QApplication::activeWindow() == m_window.get(); })) return false;
         QTest::keyClick(m_window.get(), Qt::Key_F4);
-        return m_page->isVisible() && QTest::qWaitForWindowActive(m_page);
+        rest();
+        return m_page->isVisible();
     }
     QLineEdit* field() const { return m_page->findChild<QLineEdit*>(); }
     QTreeWidget* list() const { return m_page->findChild<QTreeWidget*>(); }
     QString answer() const { return m_page->findChild<QTextBrowser*>()->toPlainText(); }
 
-    FaqPage* m_page = nullptr;
+    GuidePage* m_page = nullptr;
 };
 
-QTEST_MAIN(TestFaq)
-#include "tst_faq.moc"
+QTEST_MAIN(TestGuide)
+#include "tst_guide.moc"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A question in a student's own words finds its FAQ entry, and nonsense finds nothing.
-#include "ui/features/course/faq.h"
+#include "ui/features/course/guide.h"
 #include "ui/features/search/search_terms.h"
 
 #include <QFile>
@@ -11,7 +11,7 @@
 
 using namespace zab;
 
-class TestFaqSearch : public QObject {
+class TestGuideSearch : public QObject {
     Q_OBJECT
 
 private slots:
@@ -44,9 +44,9 @@ private slots:
     void everyEntryHasItsOwnIdAndIsFoundByItsQuestion() {
         QTranslator chinese;
         QVERIFY(chinese.load(":/i18n/zablab_zh_CN.qm"));
-        for (const FaqEntry& entry : faqEntries()) {
+        for (const GuideEntry& entry : guideEntries()) {
             QCOMPARE(idsNamed(entry.id), QStringList{entry.id});
-            for (const QString& typed : {QString(entry.question), chinese.translate("Faq", entry.question)})
+            for (const QString& typed : {QString(entry.question), chinese.translate("Guide", entry.question)})
                 QVERIFY2(idsFound(typed).mid(0, 3).contains(entry.id), qUtf8Printable(typed));
         }
     }
@@ -73,6 +73,23 @@ private slots:
     }
     void aTermOrItsBeginningFindsItsEntryFirst() { QTEST(idsFound(QTest::currentDataTag()).value(0), "id"); }
 
+    void theWordsOfTheNoteFindTheirClaim_data() {
+        QTest::addColumn<QString>("id");
+        const std::pair<const char*, const char*> rows[] = {{"ClientCnxn", "client-threads"},
+                                                            {"ServerCnxn", "server-keeps-connection"},
+                                                            {"ZKWatchManager", "default-watcher"},
+                                                            {"已经被处理的消息不能丢", "committed-kept"},
+                                                            {"leader失去过半的follower", "leader-steps-down"},
+                                                            {"老leader重启后不会被选为leader", "old-leader-never"},
+                                                            {"服务容错性", "cap-letters"}};
+        for (const auto& [typed, id] : rows) QTest::newRow(typed) << id;
+    }
+    void theWordsOfTheNoteFindTheirClaim() {
+        QFETCH(QString, id);
+        const QStringList found = idsFound(QTest::currentDataTag());
+        QVERIFY2(found.mid(0, 2).contains(id), qPrintable(found.join(' ')));
+    }
+
     void punctuationIsNoPartOfATerm() {
         QStringList words;
         for (const SearchTerm& term : searchTermsOf("苹果。香蕉、西瓜 · plum·pear")) words << term.word;
@@ -87,23 +104,23 @@ private slots:
     }
 
     void weakMatchesAreLeftOut() {
-        QCOMPARE(idsFound("what is the herd effect in zookeeper"), QStringList{"herd-effect"});
-        QCOMPARE(findFaq(" ").size(), faqEntries().size());
+        QCOMPARE(idsFound("what is the herd effect in zookeeper"), QStringList({"herd-effect", "lock-handover"}));
+        QCOMPARE(findInGuide(" ").size(), guideEntries().size());
     }
 
 private:
     static QStringList idsFound(const QString& typed) {
         QStringList ids;
-        for (const FaqEntry* entry : findFaq(typed)) ids << entry->id;
+        for (const GuideEntry* entry : findInGuide(typed)) ids << entry->id;
         return ids;
     }
     static QStringList idsNamed(const QString& idOrRun) {
         QStringList ids;
-        for (const FaqEntry& entry : faqEntries())
+        for (const GuideEntry& entry : guideEntries())
             if (idOrRun == entry.id || idOrRun == entry.run) ids << entry.id;
         return ids;
     }
 };
 
-QTEST_GUILESS_MAIN(TestFaqSearch)
-#include "tst_faq_search.moc"
+QTEST_GUILESS_MAIN(TestGuideSearch)
+#include "tst_guide_search.moc"

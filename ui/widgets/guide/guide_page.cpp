@@ -1,0 +1,326 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/guide/guide_page.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/features/course/study_record.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/guide/guide_run.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QBoxLayout>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QTextBrowser>
+#include <QTreeWidget>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+/// nullptr for the heading of a topic.
+const GuideEntry* guideEntryOf(const QTreeWidgetItem* row) {
+    const QVariant index = row ? row->data(0, Qt::UserRole) : QVariant();
+    return index.isValid() ? &guideEntries()[index.toUInt()] : nullptr;
+}
+
+QColor truthColor(Truth truth, const Theme& theme) {
+    if (truth == Truth::HalfRight) return theme.color(Ink::LookingText);
+    return theme.color(truth == Truth::Right ? Ink::LeadingText : Ink::DownText);
+}
+
+/// A wrong claim is crossed out once it has been judged, as the student would do in the note.
+QTreeWidgetItem* guideRow(const GuideEntry& entry, const Theme& theme) {
+    auto* row = new QTreeWidgetItem(QStringList{guideWords(entry.question)});
+    row->setData(0, Qt::UserRole, static_cast<uint>(&entry - guideEntries().data()));
+    row->setToolTip(0, QStringLiteral("<p>%1</p>").arg(row->text(0).toHtmlEscaped()));
+    row->setForeground(1, theme.color(Ink::TextSoft));
+    if (!entry.truth) {
+        if (entry.verdict != UsualAnswer::Unremarkable) row->setText(1, GuidePage::tr("often missed"));
+    } else if (!StudyRecord::judgmentOf(entry)) {
+        row->setText(1, GuidePage::tr("Right or wrong?"));
+    } else {
+        row->setText(1, truthWord(*entry.truth));
+        row->setForeground(1, truthColor(*entry.truth, theme));
+        QFont font;
+        font.setStrikeOut(entry.truth == Truth::Wrong);
+        row->setFont(0, font);
+    }
+    row->setData(0, Qt::AccessibleDescriptionRole, row->text(1));
+    return row;
+}
+
+QTreeWidgetItem* guideHeading(GuideTopic topic, const Theme& theme) {
+    auto* row = new QTreeWidgetItem(QStringList{guideTopicTitle(topic)});
+    row->setFlags(Qt::NoItemFlags);  // the arrow keys pass it
+    QFont bold;
+    bold.setBold(true);
+    row->setFont(0, bold);
+    row->setForeground(0, theme.color(Ink::Accent));
+    return row;
+}
+
+QString guideEntryHtml(const GuideEntry& entry, const QString& run, const Theme& theme) {
+    const auto paragraph = [](const QString& text, const QColor& color, const char* form) {
+        return QStringLiteral("<p style='color: %1'>%2</p>")
+            .arg(color.name(), QString::fromLatin1(form).arg(text.toHtmlEscaped()));
+    };
+    const QColor &plain = theme.color(Ink::Text), &soft = theme.color(Ink::TextSoft);
+    QString html = paragraph(guideTopicTitle(entry.topic), soft, "%1") +
+                   paragraph(guideWords(entry.question), plain, "<big><b>%1</b></big>");
+    if (entry.truth) {
+        const std::optional<Truth> said = StudyRecord::judgmentOf(entry);
+        if (!said)
+            return html +
+                   paragraph(
+                       GuidePage::tr(
+                           "A popular study note says this. Is it right? Choose an answer, and then watch the run that decides it."),
+                       soft, "%1");
+        html += paragraph(truthSentence(*entry.truth), truthColor(*entry.truth, theme), "<big><b>%1</b></big>");
+        html += paragraph(guideWords(entry.answer), plain, "<big>%1</big>");
+        html += paragraph(GuidePage::tr("Your answer: %1").arg(truthWord(*said)), soft, "%1");
+    } else {
+        html += paragraph(guideWords(entry.answer), plain, "<big>%1</big>");
+    }
+    if (entry.verdict != UsualAnswer::Unremarkable)
+        html += paragraph(usualAnswerHeading(entry.verdict), theme.color(Ink::DownText), "<b>%1</b>") +
+                paragraph(guideWords(entry.usual), plain, "%1");
+    return html + paragraph(run, soft, "%1");
+}
+
+QString judgedClaimsText() {
+    int all = 0, judged = 0, right = 0;
+    for (const GuideEntry& claim : guideClaims()) {
+        const std::optional<Truth> said = StudyRecord::judgmentOf(claim);
+        ++all;
+        if (said) ++judged;
+        if (said == claim.truth) ++right;
+    }
+    if (judged == 0) return GuidePage::tr("%1 claims to check, and the questions that interviews ask").arg(all);
+    return GuidePage::tr("Claims checked: %1 of %2. You got %3 right.").arg(judged).arg(all).arg(right);
+}
+
+}  // namespace
+
+GuidePage::GuidePage(Shell& shell) : m_shell(shell), m_run(new GuideRun(shell, this)) {
+    setProperty("keyboardPart", true);
+    connect(m_run, &GuideRun::entryWanted, this, &GuidePage::open);
+    connect(&shell.bench.appearance, &Appearance::themeChanged, this, &GuidePage::dress);
+    connect(&shell.bench.appearance, &Appearance::languageChanged, this, &GuidePage::dress);
+    connect(&shell.mode, &WindowMode::changed, this, [this] {
+        if (m_shell.mode.layout().guide) dress();
+    });
+}
+
+void GuidePage::build() {
+    m_back = new FrameButton;
+    m_back->setObjectName(QStringLiteral("guideBack"));
+    m_title = new QLabel;
+    m_title->setObjectName(QStringLiteral("guideTitle"));
+    m_count = new ElidedLabel;
+    m_count->setObjectName(QStringLiteral("soft"));
+    m_count->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_search = new QLineEdit;
+    m_search->setMaxLength(200);
+    m_search->setClearButtonEnabled(true);
+    m_search->installEventFilter(this);
+    setFocusProxy(m_search);
+    m_list = new QTreeWidget;
+    m_list->setColumnCount(2);
+    m_list->setHeaderHidden(true);
+    m_list->setRootIsDecorated(false);
+    m_list->setUniformRowHeights(true);
+    m_list->setAllColumnsShowFocus(true);
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+
+    auto* head = new QHBoxLayout;
+    head->setSpacing(14);
+    head->addWidget(m_back);
+    head->addWidget(m_title);
+    head->addWidget(m_count, 1);
+    auto* finding = new QVBoxLayout;
+    finding->addWidget(m_search);
+    finding->addWidget(m_list);
+    m_body = new QHBoxLayout;
+    m_body->setSpacing(14);
+    m_body->addLayout(finding, 3);
+    m_body->addWidget(makeEntryCard(), 2);
+    auto* column = new QVBoxLayout(this);
+    column->setSpacing(12);
+    column->addLayout(head);
+    column->addLayout(m_body, 1);
+    connectParts();
+}
+
+QWidget* GuidePage::makeEntryCard() {
+    m_answer = new QTextBrowser;
+    m_answer->setFrameShape(QFrame::NoFrame);
+    m_answer->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
+    auto* buttons = new QHBoxLayout;
+    for (const Truth guess : {Truth::Right, Truth::HalfRight, Truth::Wrong}) {
+        FrameButton* button = m_guesses.emplace_back(new FrameButton);
+        button->setObjectName(QStringLiteral("guess%1").arg(static_cast<int>(guess)));
+        connect(button, &QToolButton::clicked, this, [this, guess] { judge(guess); });
+        buttons->addWidget(button->asPrimary()->withWidth(6));
+    }
+    buttons->addWidget(m_show = (new FrameButton)->asPrimary());
+    buttons->addWidget(m_predict = new FrameButton);
+    buttons->addStretch();
+    m_show->setObjectName(QStringLiteral("guideShow"));
+    m_predict->setObjectName(QStringLiteral("guidePredict"));
+    auto* card = new QFrame;
+    card->setObjectName(QStringLiteral("surface"));
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(16, 14, 16, 16);
+    column->addWidget(m_answer);
+    column->addLayout(buttons);
+    return card;
+}
+
+void GuidePage::connectParts() {
+    connect(m_back, &QToolButton::clicked, this, &GuidePage::leave);
+    connect(m_search, &QLineEdit::textChanged, this, [this] { fill(nullptr); });
+    connect(m_list, &QTreeWidget::currentItemChanged, this,
+            [this](const QTreeWidgetItem* row) { choose(guideEntryOf(row)); });
+    connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {
+        if (guideEntryOf(row) && !isOpenClaim()) m_run->play(*m_chosen);
+    });
+    connect(m_show, &QToolButton::clicked, this, [this] { m_run->play(*m_chosen); });
+    connect(m_predict, &QToolButton::clicked, this, [this] { m_run->stopAtQuestion(*m_chosen); });
+}
+
+void GuidePage::dress() {
+    if (!m_search) return;
+    const WindowLayout& window = m_shell.mode.layout();
+    const int em = window.fullScreen ? window.textPixels : window.textPixels * 15 / 14;
+    const QString sheet = QStringLiteral(
+                              "* { font-size: %1px; } QLabel#guideTitle { font-size: %2px; font-weight: 700; }"
+                              "QTreeView::item { padding: 4px 8px; } QLineEdit { padding: 7px; }"
+                              "QTextBrowser { border: 0; }")
+                              .arg(em)
+                              .arg(em * 8 / 5);
+    if (sheet != styleSheet()) setStyleSheet(sheet);
+    layout()->setContentsMargins(window.isPhone ? QMargins(8, 8, 8, 8) : QMargins(24, 14, 24, 20));
+    m_body->setDirection(window.isUpright ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_body->setStretch(0, window.isUpright || window.fullScreen ? 2 : 3);
+    m_back->setText(m_isFromHome ? tr("Home") : tr("Back to the run"));
+    m_title->setText(tr("Study guide"));
+    m_count->setText(judgedClaimsText());
+    m_search->setPlaceholderText(tr("Type a question, or words from your notes, in English or Chinese"));
+    m_search->setAccessibleName(tr("Search the study guide"));
+    m_list->setAccessibleName(m_title->text());
+    m_answer->setAccessibleName(tr("Answer"));
+    for (std::size_t i = 0; i < m_guesses.size(); ++i) m_guesses[i]->setText(truthWord(static_cast<Truth>(i)));
+    m_show->setText(tr("See it in a run"));
+    m_show->setToolTip(tr("Plays the run up to the answer (Enter)"));
+    m_predict->setText(tr("Test yourself"));
+    m_predict->setToolTip(tr("Opens the run at the question, before the answer is revealed (Shift+Enter)"));
+    fill(m_chosen);
+}
+
+void GuidePage::open(const GuideEntry* entry) {
+    if (!m_search) {
+        build();
+        const auto isOpen = [](const GuideEntry& one) { return one.truth && !StudyRecord::judgmentOf(one); };
+        if (const auto first = std::ranges::find_if(guideEntries(), isOpen); first != guideEntries().end())
+            m_chosen = &*first;
+    }
+    if (!m_shell.mode.layout().guide) m_isFromHome = m_shell.mode.layout().home;
+    if (entry) {
+        m_search->clear();
+        m_chosen = entry;
+    }
+    m_shell.bench.client.post(Pause{});
+    m_shell.messages.withdraw("run");
+    m_shell.mode.set(&WindowState::isGuide, true);
+    m_shell.mode.set(&WindowState::isHome, true);
+    dress();
+    layout()->activate();
+    m_list->scrollToItem(m_list->currentItem(), QAbstractItemView::PositionAtCenter);
+    m_search->setFocus();
+    m_search->selectAll();
+}
+
+void GuidePage::leave() {
+    m_shell.mode.set(&WindowState::isHome, m_isFromHome);
+    m_shell.mode.set(&WindowState::isGuide, false);
+    m_shell.frame.focusView();
+}
+
+void GuidePage::fill(const GuideEntry* wanted) {
+    const Theme& theme = m_shell.bench.appearance.theme();
+    const bool isInOrder = m_search->text().trimmed().isEmpty();
+    m_list->clear();
+    QTreeWidgetItem* current = nullptr;
+    GuideTopic last = GuideTopic::Count_;
+    for (const GuideEntry* entry : findInGuide(m_search->text())) {
+        if (isInOrder && entry->topic != last) m_list->addTopLevelItem(guideHeading(entry->topic, theme));
+        last = entry->topic;
+        QTreeWidgetItem* row = guideRow(*entry, theme);
+        m_list->addTopLevelItem(row);
+        if (!current || entry == wanted) current = row;
+    }
+    if (current) return m_list->setCurrentItem(current);
+    choose(nullptr);
+    m_answer->setPlainText(tr("Nothing matches. Try different words."));
+}
+
+bool GuidePage::isOpenClaim() const { return m_chosen && m_chosen->truth && !StudyRecord::judgmentOf(*m_chosen); }
+
+void GuidePage::choose(const GuideEntry* entry) {
+    m_chosen = entry;
+    const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
+    const GuidePlace place = script ? guidePlaceIn(*script, entry->moment).value_or(GuidePlace()) : GuidePlace();
+    for (FrameButton* guess : m_guesses) guess->setVisible(isOpenClaim());
+    m_show->setVisible(script && !isOpenClaim());
+    m_predict->setVisible(place.question > 0 && !entry->truth);
+    if (!script) return m_answer->clear();
+    const QString run = tr("Run: %1").arg(QCoreApplication::translate("Lesson", script->title.c_str()));
+    m_answer->setHtml(guideEntryHtml(*entry, run, m_shell.bench.appearance.theme()));
+    m_answer->setAccessibleDescription(m_answer->toPlainText());
+}
+
+void GuidePage::judge(Truth guess) {
+    StudyRecord::noteJudged(*m_chosen, guess);
+    m_run->play(*m_chosen);
+}
+
+// The window's plain keys step through the run, which is not on screen.
+bool GuidePage::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto* key = static_cast<QKeyEvent*>(event);
+        const bool isFunctionKey = key->key() >= Qt::Key_F1 && key->key() <= Qt::Key_F12;
+        if (!isFunctionKey &&
+            !key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier)) {
+            event->accept();
+            return true;
+        }
+    }
+    return QFrame::event(event);
+}
+
+void GuidePage::keyPressEvent(QKeyEvent* event) {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (event->key() == Qt::Key_Escape) return leave();
+    if (!isEnter || !m_chosen) return QFrame::keyPressEvent(event);
+    if (auto* button = qobject_cast<FrameButton*>(focusWidget())) return button->click();
+    if (isOpenClaim()) return m_guesses.front()->setFocus();
+    if (event->modifiers().testFlag(Qt::ShiftModifier)) m_run->stopAtQuestion(*m_chosen);
+    else m_run->play(*m_chosen);
+}
+
+/// The arrow keys move in the list while one types.
+bool GuidePage::eventFilter(QObject* watched, QEvent* event) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (key != Qt::Key_Up && key != Qt::Key_Down && key != Qt::Key_PageUp && key != Qt::Key_PageDown)
+        return QFrame::eventFilter(watched, event);
+    QCoreApplication::sendEvent(m_list, event);
+    return true;
+}
+
+}  // namespace zab

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The study guide as a page of the window: a searchable list, and the chosen claim or question.
+#pragma once
+
+#include "ui/features/course/guide.h"
+
+#include <QFrame>
+
+class QBoxLayout;
+class QLabel;
+class QLineEdit;
+class QTextBrowser;
+class QTreeWidget;
+
+namespace zab {
+
+class FrameButton;
+class GuideRun;
+class Shell;
+
+/// It keeps its search and its entry while it is hidden. Enter plays the run, and Shift+Enter stops at its question.
+class GuidePage : public QFrame {
+    Q_OBJECT
+
+public:
+    /// The parts are made when the page is first opened.
+    explicit GuidePage(Shell& shell);
+
+    /// With `entry`, one of guideEntries(), at that one; else as it was left, or at the first claim that is open.
+    void open(const GuideEntry* entry = nullptr);
+    /// nullptr if the search has found nothing.
+    const GuideEntry* chosen() const { return m_chosen; }
+
+protected:
+    bool event(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void build();
+    QWidget* makeEntryCard();
+    void connectParts();
+    /// Texts, colors and sizes, for the present language, theme and window.
+    void dress();
+    /// Lists what the search finds, at `wanted` if that is among it, else at the first.
+    void fill(const GuideEntry* wanted);
+    void choose(const GuideEntry* entry);
+    /// A claim shows its verdict only once the student has judged it.
+    bool isOpenClaim() const;
+    void judge(Truth guess);
+    void leave();
+
+    Shell& m_shell;
+    GuideRun* m_run;
+    QLabel *m_title = nullptr, *m_count = nullptr;
+    QLineEdit* m_search = nullptr;
+    QTreeWidget* m_list = nullptr;
+    QTextBrowser* m_answer = nullptr;
+    QBoxLayout* m_body = nullptr;
+    FrameButton *m_back = nullptr, *m_show = nullptr, *m_predict = nullptr;
+    std::vector<FrameButton*> m_guesses;  ///< by Truth
+    const GuideEntry* m_chosen = nullptr;
+    bool m_isFromHome = false;
+};
+
+}  // namespace zab

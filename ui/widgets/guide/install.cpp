@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The study guide.
+#include "ui/widgets/guide/guide_page.h"
+#include "ui/widgets/shell/features.h"
+
+namespace zab {
+
+void installGuide(Shell& shell) {
+    auto* page = new GuidePage(shell);
+    shell.frame.setGuide(page);
+    shell.actions.add(
+        {.id = "faq",
+         .label = QT_TRANSLATE_NOOP("Shell", "Study guide"),
+         .tip = QT_TRANSLATE_NOOP(
+             "Shell", "Claims from a study note and questions from interviews, each checked in a simulation"),
+         .keys = "F4",
+         .menu = {"lessons", 40}},
+        [page] { page->open(); });
+}
+
+}  // namespace zab
