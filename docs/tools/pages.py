@@ -4,6 +4,7 @@ import os
 import re
 import subprocess
 from pathlib import Path
+from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
 # The command that makes the image on the next line.
@@ -15,6 +16,13 @@ PRINTED = re.compile(r"^(?P<head><!-- print: (?P<command>[^\n]*?) -->\n)(?P<text
 def all_pages() -> list[Path]:
     guides = [page for folder in ("app", "engine", "ui") for page in (ROOT / folder).rglob("README.md")]
     return sorted([*ROOT.glob("*.md"), *guides]) + sorted((ROOT / "docs").rglob("*.md"))
+
+
+def app_texts() -> list[tuple[str, str]]:
+    """Each text of the app in English and in Chinese. A text can occur several times, with different translations."""
+    return [(message.findtext("source", ""), "".join(translation.itertext()).strip())
+            for message in ElementTree.parse(ROOT / "translations/zablab_zh_CN.ts").iter("message")
+            for translation in message.iter("translation") if translation.get("type") not in ("vanished", "obsolete")]
 
 
 def shell(command: str, build: Path, folder: Path = ROOT, out: Path | None = None) -> subprocess.CompletedProcess[str]:
