@@ -107,7 +107,7 @@ inline Moments randomMoments() {
     return moments;
 }
 
-/// Every caption of the lessons and the FAQ; with ZAB_ALL=1 also of the scenarios and exhibits.
+/// Every caption of the lessons and the study guide; with ZAB_ALL=1 also of the scenarios and exhibits.
 inline Moments lessonMoments() {
     Moments moments;
     if (qEnvironmentVariableIsSet("ZAB_LAB") || qEnvironmentVariableIsSet("ZAB_SEED")) return randomMoments();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A question in a student's own words finds its FAQ entry, and nonsense finds nothing.
+// A question in a student's own words finds its entry of the study guide, and nonsense finds nothing.
 #include "ui/features/course/guide.h"
 #include "ui/features/search/search_terms.h"
 
