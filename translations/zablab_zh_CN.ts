@@ -6104,7 +6104,7 @@
     </message>
     <message>
         <source>Each client that wants the lock creates its own znode under the same parent.</source>
-        <translation>想要锁的每个客户端都在同一个父节点下创建自己的节点。</translation>
+        <translation>每个要加锁的客户端都在同一个父节点下创建自己的节点。</translation>
     </message>
     <message>
         <source>The servers add the next number to each name, so no two clients get the same place.</source>
@@ -6140,7 +6140,7 @@
     </message>
     <message>
         <source>It reads its own tree and asks nobody. That is fast, but the value can be stale.</source>
-        <translation>它只读自己的树，不询问其他服务器。这样很快，但读到的可能是旧值。</translation>
+        <translation>它直接读取本地的数据树，不询问其他服务器。这样很快，但可能读到旧值。</translation>
     </message>
     <message>
         <source>A follower forwards each write to the leader.</source>
@@ -6152,7 +6152,7 @@
     </message>
     <message>
         <source>The leader broadcasts a write, and it succeeds once more than half of the servers have it.</source>
-        <translation>leader 广播写入，超过半数的服务器写好就算成功。</translation>
+        <translation>leader 广播事务，超过半数的服务器写入成功，这次写入就算成功。</translation>
     </message>
     <message>
         <source>The leader&apos;s own disk counts too. The half is that of all voters, whether they are running or not.</source>
@@ -6160,7 +6160,7 @@
     </message>
     <message>
         <source>With ZAB, one server leads and the others copy it, which keeps their data consistent.</source>
-        <translation>在 ZAB 中，一台服务器做主，其余服务器照着它复制，数据因此保持一致。</translation>
+        <translation>ZAB 采用主备模式：leader 为主，其余服务器复制它的数据，从而保持一致。</translation>
     </message>
     <message>
         <source>All servers apply the leader&apos;s writes in the same order, though not at the same moment.</source>
@@ -6188,7 +6188,7 @@
     </message>
     <message>
         <source>An ACK promises that the write survives a crash, so a slow disk means a late ACK.</source>
-        <translation>ACK 表示这次写入在崩溃后仍然存在，所以磁盘慢，ACK 就来得晚。</translation>
+        <translation>发出 ACK 就是保证即使崩溃也不会丢失这次写入，所以磁盘越慢，ACK 越晚。</translation>
     </message>
     <message>
         <source>With ACKs from more than half of the servers, the leader sends COMMIT and applies the write itself.</source>
@@ -6211,16 +6211,12 @@
         <translation>leader 与过半服务器失去联系后会退位，集群进入崩溃恢复。</translation>
     </message>
     <message>
-        <source>It takes a timeout to notice, so for a while two servers may think that they lead. Only the one with a quorum can commit.</source>
-        <translation>leader 要等到超时才能察觉，所以可能有一段时间两台服务器都以为自己是 leader。只有得到过半支持的那台能提交。</translation>
-    </message>
-    <message>
         <source>Recovery never loses a write that has been committed.</source>
         <translation>崩溃恢复不会丢失已提交的写入。</translation>
     </message>
     <message>
         <source>The quorum that committed it and the quorum that elects the next leader share a server, and that server votes for no older history.</source>
-        <translation>提交它的过半服务器与选出下一任 leader 的过半服务器至少有一台相同，而这台服务器不会投给更旧的历史。</translation>
+        <translation>提交写入和选出新 leader 都需要过半服务器，两者必有交集；交集中的服务器不会投票给数据比自己旧的候选者。</translation>
     </message>
     <message>
         <source>A write that recovery has discarded never comes back.</source>
@@ -6235,10 +6231,6 @@
         <translation>选举保证新 leader 拥有最新的历史。</translation>
     </message>
     <message>
-        <source>It is the newest among the servers that elect it. A server that is down may have a larger zxid, but only for writes that were never committed.</source>
-        <translation>“最新”是在选出它的那些服务器之中比较的。停机的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
-    </message>
-    <message>
         <source>A zxid has 64 bits: the epoch in the high 32, and a counter in the low 32.</source>
         <translation>zxid 共 64 位：高 32 位是 epoch，低 32 位是计数器。</translation>
     </message>
@@ -6247,16 +6239,8 @@
         <translation>ZabLab 在两部分之间加一个点。所以 1.5 就是 epoch 1 的第 5 个事务。</translation>
     </message>
     <message>
-        <source>Each new leader adds 1 to the epoch, and numbers its writes from 0.</source>
-        <translation>每个新 leader 把 epoch 加 1，写入从 0 开始编号。</translation>
-    </message>
-    <message>
-        <source>The counter starts over, but the first write gets 1. Also, a leader that fails early uses up an epoch, so a log can skip epochs.</source>
-        <translation>计数器确实重新开始，但第一次写入的编号是 1。另外，刚当选就失败的 leader 也会用掉一个 epoch，所以日志里的 epoch 可能不连续。</translation>
-    </message>
-    <message>
         <source>An old leader that restarts is never elected again, because its zxid is always too small.</source>
-        <translation>老 leader 重启后不会再当选，因为它的 zxid 肯定太小。</translation>
+        <translation>旧 leader 重启后不会再当选，因为它的 zxid 肯定太小。</translation>
     </message>
     <message>
         <source>It loses only while it is behind. With a history as new as anybody&apos;s, it is a candidate like any other, and can win again.</source>
@@ -6265,10 +6249,6 @@
     <message>
         <source>A new leader removes the writes that were not committed.</source>
         <translation>新 leader 会清除尚未提交的写入。</translation>
-    </message>
-    <message>
-        <source>It removes only those that are missing from its own log. The ones in its log get committed, even if no client ever got a reply.</source>
-        <translation>它只清除自己日志里没有的那些。日志里有的都会被提交，即使客户端从未收到应答。</translation>
     </message>
     <message>
         <source>Zxids increase with each write, and that keeps all servers in the same order.</source>
@@ -6327,16 +6307,8 @@
         <translation>服务器先检查选票是否属于本轮，然后才计票。</translation>
     </message>
     <message>
-        <source>It ignores a vote from an older round. A vote from a newer round makes it join that round and count again.</source>
-        <translation>旧轮次的选票会被忽略。收到新轮次的选票时，它会加入那一轮，重新计票。</translation>
-    </message>
-    <message>
         <source>The epoch that ranks the candidates is the logical clock, which counts the rounds of voting.</source>
-        <translation>给候选者排名用的 epoch 就是逻辑时钟，也就是投票的次数。</translation>
-    </message>
-    <message>
-        <source>A vote has two epochs. The logical clock (electionEpoch) only groups the votes of a round. Candidates are ranked by the other one (peerEpoch), which is on disk.</source>
-        <translation>选票中有两个 epoch。逻辑时钟（electionEpoch）只用来区分轮次。给候选者排名用的是另一个（peerEpoch），它保存在磁盘上。</translation>
+        <translation>选票 PK 时比较的 epoch 就是逻辑时钟，即投票的轮次。</translation>
     </message>
     <message>
         <source>Votes are compared by epoch, then by zxid, then by myid, and the larger one wins.</source>
@@ -6357,10 +6329,6 @@
     <message>
         <source>Once the leader is decided, the other servers become its followers.</source>
         <translation>leader 确定后，其他服务器成为它的 follower。</translation>
-    </message>
-    <message>
-        <source>Nobody serves clients until a quorum has accepted the new epoch and copied the leader&apos;s history.</source>
-        <translation>要等过半服务器接受新的 epoch 并复制了 leader 的历史，集群才开始为客户端提供服务。</translation>
     </message>
     <message>
         <source>When the leader crashes, its followers return to LOOKING and vote as they did at startup.</source>
@@ -6460,7 +6428,7 @@
     </message>
     <message>
         <source>Not automatically. If there is already a leader, the old one becomes a follower. It loses elections while it is behind, but once it has caught up, it can win again.</source>
-        <translation>不会自动恢复。如果已经有 leader，老 leader 会成为 follower。它落后时会输掉选举，但追上进度之后可以再次当选。</translation>
+        <translation>不会自动恢复。如果已经有 leader，旧 leader 会成为 follower。它落后时会输掉选举，但追上进度之后可以再次当选。</translation>
     </message>
     <message>
         <source>“No, its zxid is always too small.” That holds only until it has caught up.</source>
@@ -6512,7 +6480,39 @@
     </message>
     <message>
         <source>Often, but not always. A stale list is better than no reply while one of its instances works. Once they are all gone, only a fresh list helps.</source>
-        <translation>常常如此，但不总是。只要旧列表里还有实例可用，它就比没有应答好。这些实例都不在了，就只有最新的列表才有用。</translation>
+        <translation>通常如此，但并非绝对。只要旧列表里还有可用的实例，就比没有应答好；如果全部下线，就只能靠最新的列表。</translation>
+    </message>
+    <message>
+        <source>“Newest” means the highest epoch, and then the largest zxid, among the servers that elect it. Another server may have a larger zxid, but only from writes that were never committed.</source>
+        <translation>“最新”是指在选出它的服务器之中，epoch 最大，其次 zxid 最大。别的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
+    </message>
+    <message>
+        <source>With each new leader, the epoch goes up by exactly 1, and the counter is reset to 0.</source>
+        <translation>每选出一个新 leader，epoch 正好加 1，计数器重置为 0。</translation>
+    </message>
+    <message>
+        <source>The counter does start over, and the first write then gets 1. But a leader that fails early uses up an epoch, so the epoch can go up by more than 1.</source>
+        <translation>计数器确实会重置，之后的第一次写入是 1。但刚当选就失败的 leader 也会用掉一个 epoch，所以 epoch 可能不止加 1。</translation>
+    </message>
+    <message>
+        <source>It commits all writes in its own log, even if no client ever got a reply. Only the writes that it lacks are removed, from the servers that have them.</source>
+        <translation>新 leader 日志里已有的写入都会提交，即使客户端从未收到应答。它没有的写入，才会从其他服务器上清除。</translation>
+    </message>
+    <message>
+        <source>It ignores a vote from an older round, and joins a newer round. Replies from servers that are no longer LOOKING count too, which is how a newcomer finds the leader.</source>
+        <translation>旧轮次的选票会被忽略；遇到更新的轮次，它就加入那一轮。已经不是 LOOKING 的服务器发来的应答也有用，新加入的服务器正是靠它们找到 leader。</translation>
+    </message>
+    <message>
+        <source>A vote has two epochs. The logical clock (electionEpoch) goes up once per attempt, and only groups the votes. Candidates are ranked by the other one (peerEpoch), which is on disk.</source>
+        <translation>选票中有两个 epoch。逻辑时钟（electionEpoch）每发起一轮选举加 1，只用来区分轮次。给候选者排名用的是另一个（peerEpoch），它保存在磁盘上。</translation>
+    </message>
+    <message>
+        <source>Observers become OBSERVING instead. Nobody serves clients until a quorum has accepted the new epoch and copied the leader&apos;s history.</source>
+        <translation>observer 则进入 OBSERVING 状态。要等过半服务器接受新的 epoch 并复制了 leader 的历史，集群才开始为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>The leader counts itself, so with five servers it needs two followers. It takes a timeout to notice that they are gone, and until then it can commit nothing.</source>
+        <translation>leader 自己也算一票，所以五台服务器时它需要两个 follower。它要等到超时才能察觉联系中断，在此期间无法提交任何写入。</translation>
     </message>
 </context>
 <context>
@@ -15064,7 +15064,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Can an old leader be elected again?</source>
-        <translation>老 leader 还能再次当选吗？</translation>
+        <translation>旧 leader 还能再次当选吗？</translation>
     </message>
     <message>
         <source>S3 was the leader until it crashed. S2 leads now, and C1 has changed /a in epoch 2.</source>
@@ -15084,7 +15084,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>An old leader is never elected again.</source>
-        <translation>老 leader 不会再次当选。</translation>
+        <translation>旧 leader 不会再次当选。</translation>
     </message>
     <message>
         <source>S3 misses one more write</source>
@@ -32421,6 +32421,10 @@ S%1 多一次写入</translation>
         <source>often missed</source>
         <translation>容易答错</translation>
     </message>
+    <message>
+        <source>%1 (missed)</source>
+        <translation>%1（答错）</translation>
+    </message>
 </context>
 <context>
     <name>zab::GuideRun</name>
@@ -32439,6 +32443,14 @@ S%1 多一次写入</translation>
     <message>
         <source>Study guide</source>
         <translation>学习指南</translation>
+    </message>
+    <message>
+        <source>You got it.</source>
+        <translation>答对了。</translation>
+    </message>
+    <message>
+        <source>Not quite.</source>
+        <translation>没答对。</translation>
     </message>
 </context>
 <context>

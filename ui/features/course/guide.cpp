@@ -124,6 +124,11 @@ std::optional<GuidePlace> guidePlaceIn(const Script& script, GuideMoment moment)
     for (int at = 1; at < place.answer; ++at)
         if (texts[static_cast<std::size_t>(at - 1)] == Say::Kind::Question) place.question = at;
     place.start = moment.kind == GuideMoment::Kind::Answer ? place.question : place.answer - 1;
+    // The sentence before a question tells what the question is about.
+    const bool hasSetup = place.start == place.question && place.start > 1 &&
+                          texts[static_cast<std::size_t>(place.start - 2)] == Say::Kind::Sentence;
+    if (hasSetup) --place.start;
+    if (moment.from > 0) place.start = moment.from;
     return place;
 }
 

@@ -43,6 +43,7 @@ struct GuideMoment {
         LastText,
     } kind = Kind::LastText;
     int number = 0;  ///< from 1
+    int from = 0;    ///< the text to play from, if the event begins earlier than usual
 };
 
 /// Its texts are English; guideWords() translates them.
@@ -62,8 +63,8 @@ struct GuideEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the
     QString path() const { return QStringLiteral(":/%1.lab").arg(QLatin1String(run)); }
 };
 
-constexpr GuideMoment guideAnswerTo(int question) { return {GuideMoment::Kind::Answer, question}; }
-constexpr GuideMoment guideText(int number) { return {GuideMoment::Kind::Text, number}; }
+constexpr GuideMoment guideAnswerTo(int question, int from = 0) { return {GuideMoment::Kind::Answer, question, from}; }
+constexpr GuideMoment guideText(int number, int from = 0) { return {GuideMoment::Kind::Text, number, from}; }
 
 /// The two tables. Everything else reads guideEntries().
 std::span<const GuideEntry> guideClaims();
@@ -91,7 +92,7 @@ std::vector<const GuideEntry*> findInGuide(const QString& typed);
 struct GuidePlace {
     int answer = 0;
     int question = 0;  ///< the last ask before the answer; 0 if there is none
-    int start = 0;     ///< where to play from: the question that it answers, or else the text before it
+    int start = 0;     ///< where to play from: the text before it, or before the question that it answers
 };
 /// Nothing if the script has no such moment. O(statements).
 std::optional<GuidePlace> guidePlaceIn(const Script& script, GuideMoment moment);

@@ -43,7 +43,9 @@ QTreeWidgetItem* guideRow(const GuideEntry& entry, const Theme& theme) {
     } else if (!StudyRecord::judgmentOf(entry)) {
         row->setText(1, GuidePage::tr("Right or wrong?"));
     } else {
-        row->setText(1, truthWord(*entry.truth));
+        const bool wasMissed = StudyRecord::judgmentOf(entry) != entry.truth;
+        row->setText(1,
+                     wasMissed ? GuidePage::tr("%1 (missed)").arg(truthWord(*entry.truth)) : truthWord(*entry.truth));
         row->setForeground(1, truthColor(*entry.truth, theme));
         QFont font;
         font.setStrikeOut(entry.truth == Truth::Wrong);
@@ -176,7 +178,6 @@ QWidget* GuidePage::makeEntryCard() {
     auto* card = new QFrame;
     card->setObjectName(QStringLiteral("surface"));
     auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(16, 14, 16, 16);
     column->addWidget(m_answer);
     column->addLayout(buttons);
     return card;
@@ -208,6 +209,9 @@ void GuidePage::dress() {
     layout()->setContentsMargins(window.isPhone ? QMargins(8, 8, 8, 8) : QMargins(24, 14, 24, 20));
     m_body->setDirection(window.isUpright ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_body->setStretch(0, window.isUpright || window.fullScreen ? 2 : 3);
+    // The window's messages appear at the bottom, where they would cover the buttons.
+    m_answer->parentWidget()->layout()->setContentsMargins(16, 14, 16,
+                                                           window.isUpright || window.fullScreen ? 16 : 7 * em);
     m_back->setText(m_isFromHome ? tr("Home") : tr("Back to the run"));
     m_title->setText(tr("Study guide"));
     m_count->setText(judgedClaimsText());

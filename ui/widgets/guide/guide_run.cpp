@@ -25,7 +25,9 @@ const GuideEntry* nextOpenClaim(const GuideEntry& after) {
 
 GuideRun::GuideRun(Shell& shell, QObject* parent) : QObject(parent), m_shell(shell) {
     connect(&shell, &Shell::refreshed, this, &GuideRun::follow);
-    connect(&shell.bench.client, &LabClient::runOpened, this, [this] { m_entry = nullptr; });
+    connect(&shell.documents, &Documents::opened, this, [this] { m_entry = nullptr; });
+    m_reading.setSingleShot(true);
+    connect(&m_reading, &QTimer::timeout, this, &GuideRun::playOn);
 }
 
 bool GuideRun::open(const GuideEntry& entry, int GuidePlace::*text) {
@@ -39,44 +41,53 @@ bool GuideRun::open(const GuideEntry& entry, int GuidePlace::*text) {
     for (int i = 0; i < (*place).*text; ++i) m_shell.bench.client.nextBeat();
     m_entry = &entry;
     m_place = *place;
-    m_branch.reset();
+    m_reading.stop();
     m_playedFrom = place->answer;
     m_shell.frame.focusView();
     return true;
 }
 
 void GuideRun::play(const GuideEntry& entry) {
-    if (!open(entry, &GuidePlace::start)) return;
-    m_playedFrom = m_place.start;
-    m_shell.bench.client.ask(Play{.toText = true});
+    if (open(entry, &GuidePlace::start)) m_playedFrom = m_place.start - 1;
 }
 
 void GuideRun::stopAtQuestion(const GuideEntry& entry) { open(entry, &GuidePlace::question); }
 
 void GuideRun::follow() {
+    constexpr int kReadingMs = 4000;
     const Progress& progress = m_shell.progress();
-    if (m_entry && m_shell.isOpening()) return;
-    if (m_entry && !m_branch) m_branch = progress.branch.id;
-    if (!m_entry || m_branch != progress.branch.id || m_shell.mode.state().isHome)
-        return m_shell.messages.withdraw(kGuideMessage);
-    // Play stops at each text on the way. A pause by the student is at no new text, so it lasts.
-    if (!progress.playing && progress.beat > m_playedFrom && progress.beat < m_place.answer) {
-        m_playedFrom = progress.beat;
-        m_shell.bench.client.post(Play{.toText = true});
-    }
-    if (progress.beat >= m_place.answer) m_playedFrom = m_place.answer;
+    if (m_entry && (m_shell.isOpening() || m_shell.bench.feed.waits())) return;
+    // An action of the student's makes another branch of the same script.
+    const bool isShown =
+        m_entry && progress.branch.script &&
+        QString::fromStdString(progress.branch.script->file).endsWith(m_entry->path().section(u'/', -1));
+    if (!isShown || m_shell.mode.state().isHome) return m_shell.messages.withdraw(kGuideMessage);
     tell(progress.beat >= m_place.answer);
+    if (progress.beat >= m_place.answer) m_playedFrom = m_place.answer;
+    // Play stops at each text on the way. A pause by the student is at no new text, so it lasts.
+    if (progress.playing || progress.beat <= m_playedFrom || progress.beat >= m_place.answer) return;
+    m_playedFrom = progress.beat;
+    m_readingAt = m_shell.bench.feed.view()->step;
+    if (progress.beat > 0 && m_shell.actions.action("speed.readingPauses").isChecked()) m_reading.start(kReadingMs);
+    else playOn();
+}
+
+// A student who has stepped or acted meanwhile has taken over.
+void GuideRun::playOn() {
+    const bool isUntouched =
+        m_entry && m_shell.bench.feed.view()->step == m_readingAt && m_shell.progress().beat == m_playedFrom;
+    if (isUntouched && !m_shell.mode.state().isHome) m_shell.bench.client.ask(Play{.toText = true});
 }
 
 void GuideRun::tell(bool isAnswered) {
     const GuideEntry* entry = m_entry;
     UserMessage message{.owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true};
-    if (entry->truth) {
-        message.text = tr("Claim: %1").arg(message.text);
-        if (isAnswered)
-            message.text = paragraphText(
-                {tr("“%1”").arg(guideWords(entry->question)), truthSentence(*entry->truth), guideWords(entry->answer)});
-        if (const GuideEntry* next = isAnswered ? nextOpenClaim(*entry) : nullptr)
+    if (entry->truth) message.text = tr("Claim: %1").arg(message.text);
+    if (entry->truth && isAnswered) {
+        const bool wasRight = StudyRecord::judgmentOf(*entry) == entry->truth;
+        message.text = paragraphText({wasRight ? tr("You got it.") : tr("Not quite."), truthSentence(*entry->truth),
+                                      tr("“%1”").arg(guideWords(entry->question)), guideWords(entry->answer)});
+        if (const GuideEntry* next = nextOpenClaim(*entry))
             message.offers.push_back({tr("Next claim"), [this, next] { emit entryWanted(next); }});
     }
     message.offers.push_back({tr("Study guide"), [this, entry] { emit entryWanted(entry); }});

@@ -5,6 +5,7 @@
 #include "ui/features/course/guide.h"
 
 #include <QObject>
+#include <QTimer>
 
 namespace zab {
 
@@ -28,13 +29,15 @@ private:
     /// False if the entry has no such text.
     bool open(const GuideEntry& entry, int GuidePlace::*text);
     void follow();
+    void playOn();
     void tell(bool isAnswered);
 
     Shell& m_shell;
     const GuideEntry* m_entry = nullptr;
     GuidePlace m_place;
-    std::optional<int> m_branch;  ///< known once the run has opened
-    int m_playedFrom = 0;         ///< the text at which it has last been told to play
+    int m_playedFrom = 0;          ///< the newest text from which it has played on, or is about to
+    QTimer m_reading;              ///< until that text has been read
+    std::int64_t m_readingAt = 0;  ///< the step of that text
 };
 
 }  // namespace zab

@@ -150,9 +150,12 @@ void SearchDialog::search() {
     m_byName = 0;
     addServerMenus();
     const SearchWords words(m_input->text(), m_bench.appearance.language());
-    // Whoever types one word that the study guide knows wants to learn about it, rather than find a command.
+    // Whoever types one word that the study guide asks about wants to learn about it, rather than find a command.
     const QString typed = m_input->text().trimmed();
-    const bool isTopic = !words.empty() && !typed.contains(u' ') && !findInGuide(typed).empty();
+    const auto isAboutIt = [&typed](const GuideEntry& entry) {
+        return guideWords(entry.question).contains(typed, Qt::CaseInsensitive);
+    };
+    const bool isTopic = !words.empty() && !typed.contains(u' ') && std::ranges::any_of(guideEntries(), isAboutIt);
     std::vector<const Entry*> byText;
     std::set<const Entry*> listed;
     for (const Entry& entry : m_entries) {

@@ -123,6 +123,22 @@ private slots:
         QVERIFY(!part<ShareCodes>().open("#guide=nothing"));
     }
 
+    void aRunWaitsAtItsSetupAndKeepsItsVerdictAfterAnAction() {
+        begin();
+        run().setReadingPauses(true);
+        m_page->open(guideEntryNamed("old-leader-never"));
+        pageButton("guess2")->click();
+        rest();
+        QVERIFY2(caption().startsWith("S3 has restarted") && message("guide").startsWith("Claim:"),
+                 qPrintable(caption()));
+        run().setReadingPauses(false);
+        trigger("write");
+        trigger("undo");
+        for (int texts = 0; texts < 2; ++texts) m_window->client().nextBeat();
+        watch();
+        QVERIFY2(message("guide").startsWith("You got it. This claim is wrong."), qPrintable(message("guide")));
+    }
+
     void predictingStopsAtTheQuestion() {
         begin();
         QVERIFY(openByKey());

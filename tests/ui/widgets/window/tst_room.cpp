@@ -297,12 +297,17 @@ void TestRoom::theNumberOfAZnodeIsSeen() {
 }
 
 void TestRoom::theCaptionIsNotOld() {
-    QVERIFY(openScenario("server-list.lab", 5));
+    // Without its closing caption, the run goes on after the last one.
+    QFile file(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/server-list.lab"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QByteArray script = file.readAll();
+    script.truncate(script.lastIndexOf("\nsay ") + 1);
+    QVERIFY(open(script, 5));
     const QString told = caption();
     QVERIFY2(told.contains(QLatin1String("S2 took over from S3.")), qPrintable(told));
     const EventId end = m_window->feed().trace().size();
     // Asked for all at once, as above, or one by one.
-    QVERIFY(openScenario("server-list.lab", 0));
+    QVERIFY(open(script, 0));
     for (int i = 0; i < 5; ++i) {
         m_window->client().nextBeat();
         rest();
