@@ -11,10 +11,12 @@
 #include "ui/words/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
 
+#include <QBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -30,16 +32,30 @@ constexpr int kMostAnswersPerBatch = 20;   ///< a client under load answers thou
 constexpr int kLongestPaste = 1 << 20;
 constexpr int kLongestOutput = 20'000;     ///< characters; a znode's megabyte would take seconds to lay out
 
+QStringList consoleLinesOf(QString text) {
+    static const QRegularExpression lineEnds(QStringLiteral("[\\n\\r\\v\\f\\x{85}\\x{2028}\\x{2029}]+"));
+    QStringList lines;
+    for (const std::string& line : zkcli::commandLines(text.replace(lineEnds, QStringLiteral("\n")).toStdString())) lines << QString::fromStdString(line);
+    return lines;
+}
+
 }  // namespace
 
-ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(parent), m_bench(bench), m_zkCli(bench), m_output(new QPlainTextEdit), m_input(new QLineEdit), m_reason(new QLabel) {
+ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(parent), m_bench(bench), m_zkCli(bench), m_output(new QPlainTextEdit), m_input(new QLineEdit), m_step(new QPushButton), m_reason(new QLabel) {
     m_output->setReadOnly(true);
     m_output->setMaximumBlockCount(kMostLines);
     m_output->setFrameShape(QFrame::NoFrame);
     m_output->setMinimumHeight(40);
     m_output->setFocusPolicy(Qt::ClickFocus);
     column()->addWidget(m_output, 1);
-    column()->addWidget(m_input);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_input, 1);
+    row->addWidget(m_step);
+    column()->addLayout(row);
+    m_step->setObjectName(QStringLiteral("nextLine"));
+    m_step->setFocusPolicy(Qt::NoFocus);
+    connect(m_step, &QPushButton::clicked, this, &ConsolePanel::enterNextLine);
+    connect(m_input, &QLineEdit::textChanged, this, &ConsolePanel::showStepButton);
     column()->addWidget(m_reason);
     m_reason->setObjectName(QStringLiteral("problem"));
     m_reason->setTextFormat(Qt::PlainText);
@@ -83,18 +99,38 @@ QString ConsolePanel::transcript() const { return m_output->toPlainText(); }
 QString ConsolePanel::reason() const { return m_reason->isHidden() ? QString() : m_reason->text(); }
 
 void ConsolePanel::enter(const QString& text) {
-    static const QRegularExpression lineEnds(QStringLiteral("[\\n\\r\\v\\f\\x{85}\\x{2028}\\x{2029}]+"));
     m_input->clear();
     // It stands once: below the line while that is mended, in the log from then on.
     if (const QString before = reason(); !before.isEmpty()) print(before, Tone::Problem);
     m_reason->hide();
-    for (const std::string& line : zkcli::commandLines(QString(text).replace(lineEnds, QStringLiteral("\n")).toStdString()))
-        m_waiting << QString::fromStdString(line);
+    m_waiting << consoleLinesOf(text);
     m_hurries = m_waiting.size() > 1;
     if (m_zkCli.isBusy()) m_zkCli.hurry();
     if (m_running && !m_waiting.isEmpty()) print(tr("Queued until the 'run' command finishes: %1").arg(text.simplified()), Tone::Answer);
     enterWaiting();
 }
+
+void ConsolePanel::enterNextLine() {
+    QStringList lines = consoleLinesOf(m_input->text());
+    if (lines.isEmpty()) return;
+    enter(lines.takeFirst());
+    // A line that is refused has come back into the input.
+    if (!m_input->text().isEmpty()) lines.prepend(m_input->text());
+    m_input->setText(lines.join(QLatin1Char('\n')));
+    m_input->setCursorPosition(0);
+    m_isStepping = !lines.isEmpty();
+    showStepButton();
+}
+
+void ConsolePanel::showStepButton() {
+    const qsizetype lines = consoleLinesOf(m_input->text()).size();
+    m_isStepping = m_isStepping && lines > 0;
+    m_step->setText(tr("Run one line") + QStringLiteral(" (%1)").arg(lines));
+    m_step->setVisible(lines > 1 || m_isStepping);
+}
+
+/// Nobody has asked about what happens while the console is closed.
+bool ConsolePanel::listens() const { return isVisible() || isBusy() || !m_given.isEmpty() || !m_asked.isEmpty(); }
 
 void ConsolePanel::enterWaiting() {
     while (!m_running && !m_zkCli.isBusy() && !m_waiting.isEmpty()) {
@@ -230,6 +266,7 @@ void ConsolePanel::print(const QString& text, Tone tone) {
 }
 
 void ConsolePanel::onNotice(const Notice& notice) {
+    if (!listens()) return;
     const QString text = placedSentence(notice.text);
     switch (notice.kind) {
         case Notice::Kind::Refused:
@@ -266,7 +303,7 @@ void ConsolePanel::printNewEvents() {
     int printed = 0, left = 0;
     for (EventId id = first; id < end; ++id) {
         const Event& e = trace.at(id);
-        if (m_zkCli.observe(e) || !hasTrait(e.kind, trait::Answer)) continue;
+        if (m_zkCli.observe(e) || !hasTrait(e.kind, trait::Answer) || !listens()) continue;
         if (printed == kMostAnswersPerBatch) {
             ++left;
             continue;
@@ -294,6 +331,10 @@ bool ConsolePanel::eventFilter(QObject* watched, QEvent* event) {
             complete();
             return true;
         }
+        if ((key == Qt::Key_Return || key == Qt::Key_Enter) && static_cast<QKeyEvent*>(event)->modifiers().testFlag(Qt::ShiftModifier)) {
+            enterNextLine();
+            return true;
+        }
         if (key == Qt::Key_Up || key == Qt::Key_Down) {
             recall(key == Qt::Key_Up ? -1 : 1);
             return true;
@@ -306,6 +347,8 @@ void ConsolePanel::retranslate() {
     m_input->setPlaceholderText(tr("Enter a command such as 'ls /' or 'crash S3', or type 'help'"));
     m_input->setAccessibleName(tr("Console input"));
     m_output->setAccessibleName(tr("Console output"));
+    m_step->setToolTip(tr("Runs the first line slowly enough to watch (Shift+Enter). Enter runs all lines."));
+    showStepButton();
 }
 
 }  // namespace zab

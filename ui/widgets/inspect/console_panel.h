@@ -13,6 +13,7 @@
 class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
+class QPushButton;
 
 namespace zab {
 
@@ -40,6 +41,9 @@ private:
         QString source;         ///< the line as the lab gives it back
         bool expects = false;   ///< an expectation; else a step
     };
+    void enterNextLine();
+    void showStepButton();
+    bool listens() const;
     void enterWaiting();
     void returnWaiting();
     void onBatch();
@@ -61,6 +65,8 @@ private:
     ZkCliDriver m_zkCli;
     QPlainTextEdit* m_output;
     QLineEdit* m_input;
+    QPushButton* m_step;    ///< shown while the input has several lines
+    bool m_isStepping = false;   ///< so the last line keeps its button
     QLabel* m_reason;       ///< why the line in the input is refused
     QStringList m_given;   ///< commands that the engine has not answered yet
     QStringList m_waiting;   ///< lines that have not begun

@@ -6,6 +6,7 @@
 #include <QClipboard>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QPushButton>
 
 using namespace zab;
 
@@ -50,6 +51,31 @@ private slots:
         finish();
         expect(
             "Node does not exist: /menu\nC1> get\nget [-s] [-w] path\nC1> create /menu 饺子\nCreated /menu\nC1> get /menu\n饺子");
+    }
+    void aPasteCanBeSteppedThrough() {
+        QGuiApplication::clipboard()->setText(
+            "[zk: h:2181(CONNECTED) 0] create /a\nCreated /a\n[zk: h:2181(CONNECTED) 1] create /b\n"
+            "[zk: h:2181(CONNECTED) 2] create /c\n");
+        press(Qt::Key_V, Qt::ControlModifier);
+        auto* step = console().findChild<QPushButton*>("nextLine");
+        QVERIFY(step->isVisible() && step->text().endsWith("(3)"));
+        step->click();
+        finish();
+        QVERIFY(console().transcript().endsWith("Created /a"));
+        press(Qt::Key_Return, Qt::ShiftModifier);
+        finish();
+        QVERIFY(console().transcript().endsWith("Created /b") && step->isVisible());
+        step->click();
+        finish();
+        QVERIFY(console().transcript().endsWith("Created /c") && !step->isVisible());
+    }
+    void itHasNothingFromWhileItWasClosed() {
+        shell().hide("console");
+        trigger("lesson.14");
+        shell().bench.client.playScript();
+        rest();
+        showView("console");
+        QCOMPARE(console().transcript(), "");
     }
     void selectedOutputIsCopiedInsteadOfAShareCode() {
         enter("ls /");
