@@ -3,6 +3,7 @@
 
 #include "engine/teaching/explain/deciding_actions.h"
 #include "ui/bridge/sliced_job.h"
+#include "ui/widgets/challenges/win_drawer.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
@@ -61,6 +62,7 @@ GoalBar::GoalBar(Shell& shell)
     m_hint = addButton(shell.actions.action("challenge.hint"));
     m_impossible = addButton(shell.actions.action("challenge.impossible"));
     m_disable = addButton(shell.actions.action("challenge.disable"))->asPrimary();
+    m_why = addButton(shell.actions.action("challenge.why"));
     m_share = addButton(shell.actions.action("share.copy"));
     m_next = addButton(shell.actions.action("challenge.next"))->asPrimary();
     addButton(shell.actions.action("run.restart"));
@@ -92,6 +94,12 @@ void GoalBar::addActions() {
          .tip = QT_TRANSLATE_NOOP("Shell", "Some challenges cannot be won. Click here if you think that this is one."),
          .isEnabled = isOpen},
         [this] { showNote(Note::AboutImpossible); });
+    m_shell.actions.add({.id = "challenge.why",
+                         .label = QT_TRANSLATE_NOOP("Shell", "Why?"),
+                         .tip = QT_TRANSLATE_NOOP("Shell", "Explains your win from your own run"),
+                         .isEnabled = [this] { return m_shell.progress().attempt && m_shell.progress().attempt->win; },
+                         .isSearchable = false},
+                        [this] { m_shell.show(WinDrawer::kId); });
     m_shell.actions.add({.id = "challenge.disable",
                          .label = QT_TRANSLATE_NOOP("Shell", "Try without this rule"),
                          .isEnabled = [this] { return offersToDisableRule(); },
@@ -124,9 +132,7 @@ void GoalBar::refresh() {
             .arg(layout.textPixels * 9 / 7);
     if (sheet != styleSheet()) setStyleSheet(sheet);
     const Attempt before = std::exchange(m_attempt, m_shell.progress().attempt.value_or(Attempt()));
-    const bool isPastWin = m_attempt.win && m_shell.bench.feed.view()->step > m_attempt.win->step;
-    seekDecidingMoves();
-    if (std::exchange(m_isPastWin, isPastWin) == isPastWin && m_attempt == before) return;
+    if (m_attempt == before) return;
     const bool isNew = m_attempt.challenge != before.challenge;
     if (isNew) m_note = Note::None, m_hintsShown = 0;
     showAttempt();
@@ -135,34 +141,24 @@ void GoalBar::refresh() {
                                   QTextDocumentFragment::fromHtml(m_text->text()).toPlainText());
 }
 
-void GoalBar::seekDecidingMoves() {
-    const auto& run = m_shell.bench.feed.copyOfRun();
-    if (m_attempt.win == m_triedWin) return;
-    m_job.cancel();
-    m_triedWin = run ? m_attempt.win : nullptr;
-    if (!m_triedWin) return;
-    m_reasons = m_triedWin->answers;
-    startSlices(m_job, withDecidingMoves(*run, m_attempt.startStep, m_triedWin->step, m_reasons), m_reasons,
-                [this](const std::vector<Answer>& corrected) {
-                    m_reasons = corrected;
-                    showAttempt();
-                });
-}
-
 void GoalBar::showAttempt() {
     setVisible(m_attempt.challenge != nullptr);
     if (!m_attempt.challenge) return;
     const Challenge& challenge = *m_attempt.challenge;
     const bool isWon = m_attempt.win != nullptr;
     const QString goal = textForGoalBar(lessonText(challenge.goal.text));
-    m_goal->setText(isWon ? tr("✓ You won: %1").arg(goal) : goal);
+    m_goal->setText(isWon ? tr("✓ You won.") : goal);
     m_moves->setText(challenge.mostMoves > 0 ? tr("Moves: %1 of %2").arg(m_attempt.moves).arg(challenge.mostMoves)
                                              : tr("Moves: %1").arg(m_attempt.moves));
-    m_text->setText(isWon ? winText() : statusText() + noteText());
+    const QString remember =
+        challenge.remember.empty() ? QString() : goalBarLine(tr("Remember:"), lessonText(challenge.remember));
+    m_text->setText(isWon ? remember : statusText() + noteText());
+    m_text->setVisible(!m_text->text().isEmpty());
     setStyleProperty(*this, "won", isWon);
     m_hint->setVisible(!isWon && !challenge.hints.empty());
     m_impossible->setVisible(!isWon && !challenge.isRuleDisabled && !offersToDisableRule());
     m_disable->setVisible(offersToDisableRule());
+    m_why->setVisible(isWon);
     m_share->setVisible(isWon);
     m_next->setVisible(isWon);
 }
@@ -198,30 +194,6 @@ QString GoalBar::noteText() const {
         return goalBarLine(tr("Keep trying."), tr("Its author has not marked this challenge as impossible."));
     return goalBarLine(tr("Keep trying."),
                        tr("This challenge comes with a %1-move solution.").arg(challenge.solutionMoves()));
-}
-
-QString GoalBar::winText() const {
-    constexpr std::size_t kMostMovesShown = 8;
-    const Win& win = *m_attempt.win;
-    const Challenge& challenge = *m_attempt.challenge;
-    const Trace& trace = m_shell.bench.feed.trace();
-    const MyIds& ids = trace.myIds();
-    QStringList moves;
-    if (win.moves.size() > kMostMovesShown) moves << QChar(0x2026);
-    for (const Command& move : std::span(win.moves).last(std::min(win.moves.size(), kMostMovesShown)))
-        moves << actionWords(std::make_shared<const Command>(move), formatCommand(move, ids), ids);
-    QString text = goalBarLine(tr("Your moves:"), moves.join(QStringLiteral(" → ")));
-    if (challenge.isRuleDisabled)
-        text += goalBarLine(tr("Without the rule:"),
-                            QCoreApplication::translate("Seal", sealInfo(challenge.impossible->rule).broken));
-    if (m_isPastWin) text += goalBarLine({}, tr("The run has moved on. This is how things were when you won:"));
-    for (const Phrase& detail : win.details) text += goalBarLine(tr("What happened:"), engineSentence(ids.in(detail)));
-    for (const Answer& answer : m_attempt.win == m_triedWin ? m_reasons : win.answers) {
-        QStringList facts;
-        for (const Fact& fact : answer.facts) facts << AnswerWords::of(fact, trace);
-        text += goalBarLine(AnswerWords::of(answer.question, trace), facts.join(u' '));
-    }
-    return challenge.remember.empty() ? text : text + goalBarLine(tr("Remember:"), lessonText(challenge.remember));
 }
 
 }  // namespace zab

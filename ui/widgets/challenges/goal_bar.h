@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bar above the view during a challenge: the goal, the moves, hints, and in the end why the user has won.
+// The bar above the view during a challenge: the goal, the moves, hints, and in the end what to remember.
 #pragma once
 
-#include "engine/runtime/host/job.h"
 #include "engine/script/language/attempt.h"
 
 #include <QFrame>
@@ -25,22 +24,17 @@ private:
     void addActions();
     void refresh();
     void showAttempt();
-    void seekDecidingMoves();
     void showNote(Note note);
-    /// These three return rich text.
+    /// These two return rich text.
     QString statusText() const;
     QString noteText() const;
-    QString winText() const;
     bool offersToDisableRule() const;
 
     Shell& m_shell;
     QLabel *m_goal, *m_moves, *m_text;
-    FrameButton *m_hint = nullptr, *m_impossible = nullptr, *m_disable = nullptr, *m_share = nullptr, *m_next = nullptr;
-    Attempt m_attempt;                      ///< as shown; without a challenge while the bar is hidden
-    std::shared_ptr<const Win> m_triedWin;  ///< the one that m_job is for
-    std::vector<Answer> m_reasons;          ///< of that win; corrected once the deciding moves are known
-    Job m_job{this};
-    bool m_isPastWin = false;
+    FrameButton *m_hint = nullptr, *m_impossible = nullptr, *m_disable = nullptr, *m_why = nullptr, *m_share = nullptr,
+                *m_next = nullptr;
+    Attempt m_attempt;  ///< as shown; without a challenge while the bar is hidden
     Note m_note = Note::None;
     std::size_t m_hintsShown = 0;
 };

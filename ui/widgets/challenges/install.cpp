@@ -2,6 +2,7 @@
 // Challenges: the sandbox with a goal, and with only the actions that the challenge allows.
 #include "ui/widgets/challenges/challenge_menu.h"
 #include "ui/widgets/challenges/goal_bar.h"
+#include "ui/widgets/challenges/win_drawer.h"
 #include "ui/widgets/shell/features.h"
 
 namespace zab {
@@ -52,6 +53,7 @@ void forbidOtherMoves(Shell& shell) {
 
 void installChallenges(Shell& shell) {
     new ChallengeMenu(shell);
+    new WinDrawer(shell);
     shell.frame.setGoalBar(new GoalBar(shell));
     for (const auto& [id, kind] : kMovesOfActions) shell.actions.action(id);  // a wrong id stops the program
     QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, &shell, [&shell] { forbidOtherMoves(shell); });

@@ -7,6 +7,7 @@
 
 #include <QClipboard>
 #include <QLabel>
+#include <QTextBrowser>
 #include <QTextDocumentFragment>
 
 using namespace zab;
@@ -37,6 +38,13 @@ class TestChallengeFlow : public LectureFixture {
     QString shown(const char* label) const {
         return QTextDocumentFragment::fromHtml(m_window->findChild<QLabel*>(label)->text()).toPlainText();
     }
+    QString explanation() const { return part<WinDrawer>().findChild<QTextBrowser*>()->toPlainText(); }
+    bool takesTwoLines() const {
+        return std::ranges::all_of(std::array{"goal", "goalText"}, [this](const char* name) {
+            const auto* label = m_window->findChild<QLabel*>(name);
+            return label->heightForWidth(label->width()) < 2 * label->fontMetrics().height();
+        });
+    }
     bool hasWon() const { return progress().attempt && progress().attempt->win; }
     static const CourseChallenge& challenge(const QString& name) {
         return *std::ranges::find_if(courseChallenges(),
@@ -64,10 +72,15 @@ private slots:
         perform("play");
         QVERIFY(shown("goal").contains("You won"));
         QCOMPARE(progress().attempt->win->step, view().step);
-        for (const char* words : {"S3 crashed", "Why is S2 the leader?", "Remember:"})
-            QVERIFY2(shown("goalText").contains(words), words);
+        QVERIFY(shown("goalText").startsWith("Remember:") && shell().isShown(WinDrawer::kId));
+        for (const char* words : {"S3 crashed", "Why is S2 the leader?"})
+            QVERIFY2(explanation().contains(words), words);
+        shell().hide(WinDrawer::kId);
+        perform("challenge.why");
+        QVERIFY(shell().isShown(WinDrawer::kId));
         perform("home, challenge.continue");
         QCOMPARE(shell().documents.title(), "Stop all writes");
+        QVERIFY(!shell().isShown(WinDrawer::kId));
     }
 
     void theLastHintWins_data() {
@@ -97,6 +110,7 @@ private slots:
     void theLastHintWins() {
         QFETCH(QString, clicks);
         open(QTest::currentDataTag());
+        QVERIFY2(takesTwoLines(), qPrintable(shown("goalText")));
         if (progress().attempt->challenge->isImpossible()) {
             perform(clicks);
             QVERIFY(!hasWon());
@@ -106,6 +120,7 @@ private slots:
         }
         perform(clicks);
         QVERIFY2(hasWon(), qPrintable(caption()));
+        QVERIFY2(takesTwoLines(), qPrintable(shown("goalText")));
         QCOMPARE(StudyRecord::fewestMoves(challenge(QTest::currentDataTag())),
                  progress().attempt->challenge->solutionMoves());
     }
@@ -159,10 +174,10 @@ private slots:
     void aWinNamesTheFaultThatDecidedIt() {
         open("snap");
         perform("power S1, S1: Files on disk > Delete all, power S1, play");
-        QVERIFY(shown("goalText").contains("S1 lost the data on its disk"));
+        QVERIFY(explanation().contains("S1 lost the data on its disk"));
         open("stop-writes");
         perform("S1: Cut S1 off, S2: Cut S2 off");
-        QVERIFY2(shown("goalText").contains("S2's link to S3"), qPrintable(shown("goalText")));
+        QVERIFY2(explanation().contains("S2's link to S3"), qPrintable(explanation()));
     }
 
     // Only replaying shows that the first crash mattered: without it, S2 has the write too, and wins.
@@ -175,8 +190,7 @@ private slots:
                    std::get<ServerSet>(fact.clause.values.front()).has(ServerId{2});
         };
         QVERIFY(std::ranges::none_of(progress().attempt->win->answers.front().facts, namesS2));
-        QTRY_VERIFY2_WITH_TIMEOUT(shown("goalText").contains("S2 crashed. S3 crashed."), qPrintable(shown("goalText")),
-                                  5000);
+        QTRY_VERIFY2_WITH_TIMEOUT(explanation().contains("S2 crashed. S3 crashed."), qPrintable(explanation()), 5000);
     }
 
     void outcomesOfOneKindAreToldInOrder() {
@@ -218,3 +232,4 @@ private slots:
 
 QTEST_MAIN(TestChallengeFlow)
 #include "tst_challenge_flow.moc"
+#include "ui/widgets/challenges/win_drawer.h"
