@@ -5,8 +5,8 @@
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_check_codes.h"
 #include "engine/core/platform/console.h"
-#include "engine/teaching/lesson_check/ending.h"
 #include "engine/teaching/lesson_check/lesson_check.h"
+#include "engine/teaching/lesson_check/pace.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/text_ids.h"
@@ -87,21 +87,28 @@ private:
             const LessonCheck check =
                 checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf);
             tell(check);
-            if (document->isScript && check.challenges == 0) warnOfEnding(file, *future.info.script);
+            if (document->isScript && check.challenges == 0) warnOfPace(file, *future.info.script);
         }
     }
 
-    // It is no problem, because such a lesson has always passed.
-    static void warnOfEnding(const QString& file, const Script& script) {
-        const int line = lineAfterLastText(script.others.empty() ? script : script.others.back());
-        if (line == 0) return;
-        platform::ConsoleStream(stderr)
-            << printable(
-                   QCoreApplication::translate(
-                       "zab",
-                       "%1:%2: Warning: the run goes on after its last caption. Add a 'say' line that tells how it ends.")
-                       .arg(file, QString::number(line)))
-            << '\n';
+    // These are no problems, because such a lesson has always passed.
+    static void warnOfPace(const QString& file, const Script& script) {
+        const auto warn = [&file](int line, const QString& what) {
+            platform::ConsoleStream(stderr)
+                << printable(
+                       QCoreApplication::translate("zab", "%1:%2: Warning: %3").arg(file, QString::number(line), what))
+                << '\n';
+        };
+        for (const int line : linesOfLateTexts(script))
+            warn(
+                line,
+                QCoreApplication::translate(
+                    "zab",
+                    "Next takes more than %1 presses to reach this caption. Add a 'say' line on the way, or choose a 'view' that shows fewer steps.")
+                    .arg(kMostPressesWithoutText));
+        if (const int line = lineAfterLastText(script.others.empty() ? script : script.others.back()))
+            warn(line, QCoreApplication::translate(
+                           "zab", "the run goes on after its last caption. Add a 'say' line that tells how it ends."));
     }
 
     void tell(const LessonCheck& check) {

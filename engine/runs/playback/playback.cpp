@@ -241,7 +241,7 @@ void Playback::toViolation(std::optional<Property> wanted) {
 void Playback::next(std::optional<StepSize> size) {
     const std::optional<Asking> at = asking();
     if (at && at->stage != Asking::Stage::Revealed && isPlaying()) nextCaption(false);
-    else if (at && at->stage == Asking::Stage::Open) play(true);
+    else if (at && at->stage == Asking::Stage::Open) play(false);
     else if (size) stepForward(*size);
     else nextCaption(true);
 }

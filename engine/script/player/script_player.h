@@ -163,6 +163,7 @@ private:
     std::int64_t textBefore(std::int64_t step) const;
     Unit settle();
     bool commandFollows() const;
+    bool actsBeforeNextText() const;
     bool sentenceFollows() const;
     Unit restAtText(Unit text);
 

@@ -3,6 +3,8 @@
 #include "engine/core/base/one_of.h"
 #include "engine/script/player/script_player.h"
 #include "engine/simulator/lab/step_topics.h"
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/cases.h"
 
 #include <algorithm>
 #include <utility>
@@ -20,25 +22,62 @@ bool endsPlay(Unit unit) { return unit == Unit::Ended || unit == Unit::Failed ||
 
 bool nothingComes(Lab ahead, StepSize size) { return !ahead.stepForward(isTracked(size) ? size : StepSize::Event); }
 
-/// Whether a lesson that has chosen this view stops at that step.
-bool isShownIn(ViewKind view, const StepSubject& step, const Command* command) {
+/// Whether a lesson that has chosen this view stops at a step about that.
+bool isShownIn(ViewKind view, const StepSubject& step) {
     using enum StepTopic;
     const auto isAny = [&step](std::initializer_list<StepTopic> topics) {
         return std::ranges::count(topics, step.topic) > 0;
     };
-    if (step.topic == Alarm) return true;
-    if (step.topic == Action) return view != ViewKind::Election || !std::get_if<ConnectClient>(command);
     switch (view) {
         case ViewKind::Election: return step.isOfElection;
         case ViewKind::Writes:
             return isAny({Serve, Read, Proposed, FirstReceived, Received, Acked, Committed, Applied, Reply});
-        case ViewKind::Logs: return isAny({Wait, Synchronize, CatchUp, Serve, Proposed, Committed});
-        case ViewKind::Tree:
-            return isAny({Serve, Expiry, SessionEnd, Committed, WatchFired, Notified, Callback, Reply});
+        case ViewKind::Logs: return isAny({Synchronize, CatchUp, Serve, Proposed, Committed});
+        case ViewKind::Tree: return isAny({Serve, Expiry, SessionEnd, WatchFired, Notified, Callback});
         case ViewKind::Locks: return isAny({Expiry, Recipe, WatchFired});
         case ViewKind::Cap: return isAny({Notice, Serve});
-        default: return isAny({Notice, Wait, Join, Serve, Expiry, Committed, Reply});
+        default: return isAny({Notice, Join, Serve, Expiry, Committed});
     }
+}
+
+/// Every request goes through these steps in the same way.
+bool isStepOfRequest(StepTopic topic) {
+    return topic == StepTopic::Committed || (topic >= StepTopic::Reply && topic <= StepTopic::Applied);
+}
+
+bool isFailedReply(const StepSubject& step, const Trace& trace) {
+    if (step.topic != StepTopic::Reply || !trace.has(step.event)) return false;
+    const Event& reply = trace.at(step.event);
+    return reply.kind == EventKind::ClientReply && fields::Call{reply}.error() != ErrorCode::Ok;
+}
+
+/// The second time shows that it repeats. Each violation is of another property.
+bool isRepeated(const StepSubject& step, const Trace& trace) {
+    const bool isViolation = trace.has(step.event) && trace.at(step.event).kind == EventKind::Violation;
+    return step.repeats >= 2 && !isViolation;
+}
+
+bool startsWrite(const Command& command) {
+    const auto* call = std::get_if<ClientCall>(&command);
+    return call ? isWrite(call->request.op()) : isOneOf<StartRecipe, ClientLoad>(command);
+}
+
+/// Whether more than one write has begun since the first caption. What comes before that only sets the stage.
+bool isPastFirstWrite(const Lab& lab) {
+    int writes = 0;
+    bool hasBegun = false;
+    for (const LoggedCommand& logged : lab.commands()) {
+        if (logged.step >= lab.step() || (hasBegun && writes > 1)) break;
+        if (std::holds_alternative<Say>(logged.command) && !std::exchange(hasBegun, true)) writes = 0;
+        if (startsWrite(logged.command)) ++writes;
+    }
+    return writes > 1;
+}
+
+/// A fault is worth a look of its own. Any other line only prepares what the next stop shows.
+bool breaksSomething(const Command& command) {
+    return verdicts::isFaultOrRepair(command) && !verdicts::isRepair(command) &&
+           !isOneOf<SetFsync, SetLink, SetClock, SetProcessorTime, SetCallbackTime, ChangeZooCfg>(command);
 }
 
 }  // namespace
@@ -97,16 +136,38 @@ bool ScriptPlayer::commandFollows() const {
     return next != all.end() && std::holds_alternative<Command>(next->what) && !textOf(*next);
 }
 
+/// The script does more than start servers before its next text, so that text is about something later.
+bool ScriptPlayer::actsBeforeNextText() const {
+    const auto isDone = [this](const Mark& mark) { return mark.step < m_lab->step(); };
+    const auto& all = m_script->statements;
+    const auto done = std::min(std::ranges::partition_point(m_marks, isDone) - m_marks.begin(), std::ssize(all));
+    const auto next = std::find_if(all.begin() + done, all.end(), [](const Statement& statement) {
+        const auto* command = std::get_if<Command>(&statement.what);
+        return command && !std::holds_alternative<StartServers>(*command);
+    });
+    return next != all.end() && !textOf(*next);
+}
+
 bool ScriptPlayer::isAtStop(StepSize size) const {
     if (!m_lab->isAtStepEnd(size)) return false;
     if (!stopsAtKeyMoments(size) || !narrates()) return true;
     const StepSubject& step = m_lab->subject();
     if (step.end != m_lab->step()) return false;  // only a verdict, and a lesson draws its own conclusions
-    const std::optional<ViewKind> view = chosenView();
+    if (isRepeated(step, m_lab->trace())) return false;
+    if (step.topic == StepTopic::Alarm) return true;
     const LoggedCommand* last = commandAt(m_lab->step() - 1);
-    const bool isFault = last && isOneOf<CrashServer, CrashClient, Partition, CutLink, HealAll>(last->command);
-    if (step.topic == StepTopic::Action && !isFault && commandFollows()) return false;
-    return !view || isShownIn(*view, step, last ? &last->command : nullptr);
+    if (step.topic == StepTopic::Action && last) {
+        if (isOneOf<CrashServer, CrashClient, Partition, CutLink>(last->command)) return true;
+        const bool isFirstWrite = startsWrite(last->command) && !isPastFirstWrite(*m_lab);
+        return !commandFollows() && (textAt(last->step) || breaksSomething(last->command) || isFirstWrite);
+    }
+    const std::optional<ViewKind> view = chosenView();
+    const bool setsStage = (step.isOfStartUp && view != ViewKind::Election) ||
+                           (isStepOfRequest(step.topic) && saysDone() == 0 && view != ViewKind::Writes);
+    if (setsStage && actsBeforeNextText()) return false;
+    if (isFailedReply(step, m_lab->trace())) return view != ViewKind::Election && view != ViewKind::Cap;
+    if (step.topic == StepTopic::Connection || (isStepOfRequest(step.topic) && isPastFirstWrite(*m_lab))) return false;
+    return !view || step.topic == StepTopic::Action || isShownIn(*view, step);
 }
 
 Unit ScriptPlayer::restAtText(Unit text) {

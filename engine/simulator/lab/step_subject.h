@@ -45,6 +45,8 @@ struct StepSubject {
     bool isOfElection = false;  ///< this step is the stage that `election` names
     bool isDetail = false;      ///< one vote, packet or event, because the user has chosen such small steps
     bool isOver = false;        ///< the picture no longer shows the event, so nothing is highlighted
+    bool isOfStartUp = false;   ///< of the first election, before the step in which the servers start to serve
+    int repeats = 0;            ///< steps like this one since the last caption, fault or repair
     std::optional<ViewKind> viewOfVerdict = {};  ///< shows the verdict's subject, if `view` does not
 
     ViewKind shownView() const { return verdict == kNoEvent ? view : viewOfVerdict.value_or(view); }

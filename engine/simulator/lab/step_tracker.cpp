@@ -3,6 +3,7 @@
 
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/cases.h"
 #include "engine/simulator/verdicts/clauses.h"
 #include "engine/simulator/verdicts/countdown.h"
 #include "engine/simulator/world/world.h"
@@ -25,7 +26,7 @@ bool hasLoggedWrite(const World& world) {
 /// The views that show everything in such a run.
 std::optional<ViewKind> viewOfWholeRun(const World& world) {
     if (world.traffic().isOn) return ViewKind::All;
-    return world.scenario().eureka.on ? std::optional(ViewKind::Cap) : std::nullopt;
+    return world.hasEureka() ? std::optional(ViewKind::Cap) : std::nullopt;
 }
 
 }  // namespace
@@ -41,6 +42,7 @@ void StepTracker::observe(const Input& in) {
         m_subject.view = viewOfWholeRun(in.world).value_or(ViewKind::Overview);
         m_subject.isOver = true;
     }
+    if (std::get_if<Say>(in.command) || (in.command && verdicts::isFaultOrRepair(*in.command))) m_repeats.clear();
     if (std::get_if<Say>(in.command)) {
         tellOpenGroups();
         m_subject.isOver = true;
@@ -59,6 +61,7 @@ void StepTracker::observe(const Input& in) {
         if (worth != Worth::OfLoad || isElecting() || !in.world.leader()) continue;
         if (!in.world.traffic().isOn && m_subject.topic == StepTopic::Action) m_subject.view = ViewKind::Writes;
         m_ofLoad = {part.topic, id, {part.actor}, in.first, in.step, kNoEvent, m_subject.view, m_subject.election};
+        m_ofLoad.repeats = m_repeats[{part.topic, e.kind}]++;
         m_lastEnd = in.step;
     }
     if (!m_groups.empty()) endDueGroup(in);
@@ -143,6 +146,9 @@ void StepTracker::endStep(const Group& group, const Input& in) {
                  .view = viewOfWholeRun(in.world).value_or(viewOf(group, in)),
                  .election = m_subject.election,
                  .isOfElection = electionStageOf(group.part.topic).has_value()};
+    m_subject.isOfStartUp = m_isStartUp && m_subject.isOfElection && m_subject.topic != StepTopic::Serve &&
+                            m_subject.topic != StepTopic::Stall;
+    m_subject.repeats = m_repeats[{group.part.topic, group.event.kind}]++;
     std::ranges::sort(m_subject.actors, {}, [](ActorId actor) { return std::abs(actor.value); });
     if (group.part.topic == StepTopic::WatchFired && m_subject.view == ViewKind::Tree) m_callView = ViewKind::Tree;
     if (m_subject.isOfElection || group.part.topic == StepTopic::Expiry) m_isSettled = false;

@@ -6,6 +6,7 @@
 #include "engine/simulator/trace/verdict.h"
 
 #include <array>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -88,7 +89,8 @@ private:
 
     std::set<std::tuple<StepTopic, ActorId, std::int64_t>> m_told;  ///< since the last action
     std::set<ClientId> m_callers;                                   ///< they wait for a call that the user has made
-    std::vector<Zxid> m_asked;                                      ///< such writes, until they commit
+    std::map<std::pair<StepTopic, EventKind>, int> m_repeats;
+    std::vector<Zxid> m_asked;  ///< such writes, until they commit
     Write m_write;
     ViewKind m_callView = ViewKind::Writes;
     std::array<int, kMaxServers + 1> m_attempts{};  ///< by server: how often it has gone LOOKING since it last served

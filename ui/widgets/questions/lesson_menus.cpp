@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/lesson_menus.h"
 
-#include "engine/teaching/lesson_check/ending.h"
+#include "engine/teaching/lesson_check/pace.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"

@@ -62,6 +62,16 @@ class TestPlayback : public QObject {
     Q_OBJECT
 
 private slots:
+    void showMePlaysPastCaptionsToTheAnswer() {
+        std::string script = kWhoLeads;
+        Deck deck(script.insert(script.find("run 1s"), "run 5ms\nsay \"On the way\"\n"));
+        deck.playback.nextCaption(false);
+        deck.branches.answerQuestions([] { return false; });
+        deck.playback.next(StepSize::Milestone);
+        deck.pass(60'000);
+        QVERIFY(deck.isAt(Asking::Stage::Revealed) && !deck.playback.isPlaying());
+    }
+
     void theUsersPaceReturnsAfterAGoal() {
         Deck deck("servers 3\nstart all\nrun until leader\nC1 connect S1 timeout 6s\nrun 1s\nC1 crash\n");
         deck.playback.playScript();
