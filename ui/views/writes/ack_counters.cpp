@@ -122,8 +122,9 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
     drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0, title);
     if (counters.empty() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
         canvas.paragraph(note,
-                         in.cluster.clients.empty() ? ViewText::tr("Click Write to watch the ACKs come in.")
-                                                    : ViewText::tr("No write is waiting for ACKs."),
+                         in.cluster.clients.empty() && leader->canCommit
+                             ? ViewText::tr("Click Write to watch the ACKs come in.")
+                             : ViewText::tr("No write is waiting for ACKs."),
                          {TextSize::Small});
     QRectF head(panel.left() + 0.35, roster.columnHeads.top(), inside / static_cast<double>(columns) - 0.2,
                 roster.columnHeads.height());

@@ -2,6 +2,7 @@
 #include "ui/widgets/sandbox/ensemble_power.h"
 
 #include "engine/script/language/script.h"
+#include "engine/simulator/lab/view_voting.h"
 #include "ui/views/kit/parts.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -24,6 +25,16 @@ void turnAllOn(const Workbench& bench) {
     for (const ServerView& server : bench.feed.view()->servers)
         if (!isRunning(server)) start.servers.push_back(server.id);
     bench.client.execute(start);
+}
+
+/// Whether the others are a quorum while any one of the running servers is down.
+bool survivesOneMoreDown(const ClusterView& view) {
+    return std::ranges::all_of(view.servers, [&view](const ServerView& stopped) {
+        ServerIds others;
+        for (const ServerView& server : view.servers)
+            if (server.id != stopped.id) others.push_back(server.id);
+        return quorumOfSide(view, others).exists;
+    });
 }
 
 // It is carried out at once and then rewound, so Next, Back and Play go through it like through any other past.
@@ -70,16 +81,23 @@ void addEnsemblePower(Shell& shell) {
                        .menu = {"faults.all"},
                        .isEnabled = any(false)},
                       [&shell] { turnAllOn(shell.bench); });
-    shell.actions.add({.id = kRollingRestart,
-                       .label = QT_TRANSLATE_NOOP("Shell", "Rolling restart"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Restarts the servers one at a time, the leader last"),
-                       .menu = {"faults.all"},
-                       .isEnabled = any(true)},
-                      [&shell] {
-                          restartOneByOne(shell.bench);
-                          shell.messages.confirm(QCoreApplication::translate(
-                              "Shell", "The servers will restart one at a time. Click Next or Play to watch."));
-                      });
+    shell.actions.add(
+        {.id = kRollingRestart,
+         .label = QT_TRANSLATE_NOOP("Shell", "Rolling restart"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Restarts the servers one at a time, the leader last"),
+         .menu = {"faults.all"},
+         .isEnabled = any(true)},
+        [&shell] {
+            const bool keepsQuorum = survivesOneMoreDown(*shell.bench.feed.view());
+            restartOneByOne(shell.bench);
+            shell.messages.confirm(
+                keepsQuorum
+                    ? QCoreApplication::translate(
+                          "Shell", "The servers will restart one at a time. Click Next or Play to watch.")
+                    : QCoreApplication::translate(
+                          "Shell",
+                          "The servers will restart one at a time, but no server can be spared, so the quorum will be lost. Click Next or Play to watch."));
+        });
 
     StageView& stage = shell.part<TwinStages>().stage();
     QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell, isAnyOn = any(true)](const HitTarget& target) {
