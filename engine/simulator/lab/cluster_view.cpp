@@ -256,7 +256,7 @@ std::string callText(const Request& r) {
 void showCalls(std::vector<ClientCallView>& shown, const std::deque<Client::Call>& calls) {
     for (const Client::Call& c : calls) {
         if (shown.size() == ClientView::kMostShown) return;
-        shown.push_back({c.body->xid, std::string(opName(c.body->request.op())), c.body->request.path(), c.manner.async});
+        shown.push_back({c.body->xid, std::string(opName(c.body->request.op())), c.body->request.path(), c.manner.async, c.body->request.watch()});
     }
 }
 

@@ -175,6 +175,7 @@ struct ClientCallView {
     std::int32_t xid = 0;
     std::string op, path;               ///< op as opName() has it
     bool async = false;                 ///< its reply goes to a callback
+    bool watch = false;                 ///< it carries the flag that sets a watch
 };
 /// An event for a client's watchers: "NodeDataChanged /a", "None SyncConnected"; or an asynchronous reply: "getData /a".
 struct ClientEventView {

@@ -147,7 +147,7 @@ void drawSendThread(Canvas& canvas, const ClientView& client, const QRectF& box,
                 {keyOf("call", client.id.value, call.xid > 0 ? call.xid : -std::ssize(cells)),
                  {.kind = HitKind::ClientCall, .sequence = static_cast<std::uint32_t>(call.xid), .client = client.id},
                  QString::fromStdString(call.op),
-                 shortPathWord(call.path),
+                 shortPathWord(call.path) + (call.watch ? QStringLiteral(" watch=true") : QString()),
                  isSent ? ViewText::tr("sent, waiting for a reply") : ViewText::tr("not sent yet"),
                  toneOf(canvas, MessageType::ClientRequest),
                  isSent ? Edge::Thin : Edge::Dashed});
