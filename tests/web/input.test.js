@@ -55,6 +55,27 @@ inBrowsers((test) => {
         assert.equal(await tab.page.evaluate(() => document.activeElement.inputMode), "none"); // no keyboard pops up
     });
 
+    for (const [width, height] of [[390, 780], [820, 1100]]) {
+        test(`Home, a lesson and its question work by touch at ${width}x${height}`, async (visit) => {
+            const tab = await visit.open("", { viewport: { width, height, hasTouch: true, isMobile: true } });
+            const placeOnScreen = async (name) => {
+                const [x, y] = await tab.place(name);
+                assert.ok(x > 0 && x < width && y > 0 && y < height, `${name} is at ${x}, ${y}`);
+                return [x, y];
+            };
+            const tap = async (name) => tab.page.touchscreen.tap(...await placeOnScreen(name));
+            await tab.hurry();
+            await tap("Take the tour");
+            await tab.shows("Which one will become the leader?");
+            for (const option of ["option1", "option2", "option3"]) await placeOnScreen(option);
+            await tap("option2");
+            await tap("run.next");
+            await tab.until((state) => state.caption.includes("S5 is the leader"));
+            await tap("home");
+            await tab.until((state) => state.isHome);
+        });
+    }
+
     test("an input method writes Chinese", async (visit) => {
         const tab = await visit.open("#lesson=1");
         await tab.press("Control+f");
