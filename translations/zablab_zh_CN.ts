@@ -844,6 +844,14 @@
         <source>%1 was cut off from all servers.</source>
         <translation>%1 与所有服务器的链路被切断了。</translation>
     </message>
+    <message>
+        <source>A Eureka server started beside each running ZooKeeper server.</source>
+        <translation>每台运行中的 ZooKeeper 服务器旁都启动了一台 Eureka 服务器。</translation>
+    </message>
+    <message>
+        <source>Eureka added</source>
+        <translation>已加入 Eureka</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonWords</name>
@@ -4545,6 +4553,10 @@
         <source>Nothing else will change on its own. Crash a server, or have a client write something.</source>
         <translation>不会再有变化了。可以让一台服务器崩溃，或者让客户端写入数据。</translation>
     </message>
+    <message>
+        <source>This run already has Eureka.</source>
+        <translation>本次运行中已经有 Eureka 了。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -6947,7 +6959,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>What happened</source>
-        <translation>事情经过</translation>
+        <translation>发生了什么</translation>
     </message>
     <message>
         <source>Observers, which do not vote or count toward a quorum: %1.</source>
@@ -9715,10 +9727,6 @@ Screenshots: %1, saved in %2</source>
         <translation>C1 离开并删除了这个 znode。C4 监听着它，于是重新创建：现在它是 C4 自己的了。</translation>
     </message>
     <message>
-        <source>Both registries list all instances, and every consumer is looking up the service. Now choose which servers to cut off.</source>
-        <translation>两个注册中心都知道全部实例，每个消费者都在查找这个服务。现在请选择切断哪些服务器。</translation>
-    </message>
-    <message>
         <source>Why a follower applies a transaction only on COMMIT</source>
         <translation>为什么 follower 只在 COMMIT 到来时才应用事务</translation>
     </message>
@@ -11831,10 +11839,6 @@ Screenshots: %1, saved in %2</source>
         <translation>C1 释放锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁将依次经过全部两百个客户端。</translation>
     </message>
     <message>
-        <source>ZooKeeper vs. Eureka: choose your own partition</source>
-        <translation>ZooKeeper 与 Eureka：自己选择网络分区</translation>
-    </message>
-    <message>
         <source>The write survived because it had already reached S4, the new leader. All C1 knows is that its connection dropped.</source>
         <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
     </message>
@@ -13619,10 +13623,6 @@ Screenshots: %1, saved in %2</source>
         <translation>等锁的客户端都监听持有者。</translation>
     </message>
     <message>
-        <source>To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
-        <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
-    </message>
-    <message>
         <source>Have the class read the four sequence numbers aloud. Students who know notifyAll will expect all three to wake up. Ask what would happen with a thousand clients.</source>
         <translation>让同学们念出四个编号。熟悉 notifyAll 的人会选“全都读”：问问他们，如果有一千个客户端会怎样。</translation>
     </message>
@@ -13833,10 +13833,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The SendThread is free, so C1 gets its reply right away. C1 sees the new value of /b even before its watcher is notified.</source>
         <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
-    </message>
-    <message>
-        <source>That&apos;s CAP. In a partition, ZooKeeper keeps writes consistent by stopping the minority (CP). Eureka stays available (AP).</source>
-        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 保证写入一致（C），少数派很快停止服务，属于 CP；Eureka 保持可用（A），属于 AP。</translation>
     </message>
     <message>
         <source>There is no leader. S4 and S5 have 2 votes and need 3. They can&apos;t tell whether the other three are down or just cut off.</source>
@@ -14271,24 +14267,12 @@ Screenshots: %1, saved in %2</source>
         <translation>第二轮。C2 有了新会话，两位顾客现在每 2 秒向两个注册中心各查找一次。</translation>
     </message>
     <message>
-        <source>The partition is back. At S1&apos;s site, Eureka wins: its stale list still leads C2 to shop1, while ZooKeeper doesn&apos;t reply.</source>
-        <translation>同样的网络分区。在 S1 的机房 Eureka 胜出：过时的列表仍让 C2 找到 shop1。ZooKeeper 没有给 C2 应答。</translation>
-    </message>
-    <message>
         <source>shop3 has crashed, and shop5 has opened. Here, ZooKeeper wins: it sends C4 to shop5. Eureka lists only shops C4 can&apos;t reach.</source>
         <translation>shop3 崩溃了，shop5 开张了。这边 ZooKeeper 胜出：它让 C4 找到 shop5。按 Eureka 的列表，C4 一个也调不通。</translation>
     </message>
     <message>
         <source>To be fair, C4 will learn about shop5 from Eureka within seconds. With Eureka&apos;s default intervals, that would take up to a minute.</source>
         <translation>公平地说：几秒之内 C4 就会从 Eureka 得到 shop5。按 Eureka 的默认间隔，这最多要一分钟。</translation>
-    </message>
-    <message>
-        <source>All links are back. Eureka always replied, but with stale lists. ZooKeeper was right more often, but left C2 without a reply.</source>
-        <translation>网络已恢复。Eureka 每次都应答，但列表过时。ZooKeeper 正确的次数更多，却让 C2 得不到应答。</translation>
-    </message>
-    <message>
-        <source>Point to the bars. ZooKeeper&apos;s lists are also stale until a session expires. Ask whether a stale reply or no reply is worse, first for finding a shop and then for a lock.</source>
-        <translation>指着条形图。会话过期之前，ZooKeeper 的列表同样过时。问一问：找商店时哪种更糟？用锁时呢？</translation>
     </message>
     <message>
         <source>Yes, all five including its own</source>
@@ -15425,6 +15409,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The leader expires all silent sessions at once.</source>
         <translation>leader 会让所有沉默的会话一起过期。</translation>
+    </message>
+    <message>
+        <source>That&apos;s CAP. Partitions happen (P), so ZooKeeper&apos;s minority gives up availability (A), and Eureka gives up consistency (C).</source>
+        <translation>这就是 CAP：分区容错性（P）不能不要，于是 ZooKeeper 的少数一侧放弃可用性（A），Eureka 放弃一致性（C）。</translation>
+    </message>
+    <message>
+        <source>That is why ZooKeeper is called CP, and Eureka AP. To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
+        <translation>所以人们说 ZooKeeper 是 CP，Eureka 是 AP。公平地说，ZooKeeper 的客户端也可以缓存列表，Curator 就是这样做的。那样它总有列表可用，但同样可能过时。</translation>
+    </message>
+    <message>
+        <source>Point to the bars. ZooKeeper&apos;s majority lists a dead shop until its session expires, but its servers agree on that. Ask whether an old reply or no reply is worse, first for finding a shop and then for a lock.</source>
+        <translation>指向统计条。ZooKeeper 的多数一侧在会话过期之前仍会列出已宕机的商店，但各服务器对此是一致的。问问学生：旧的应答和没有应答哪个更糟？先以找商店为例，再以锁为例。</translation>
+    </message>
+    <message>
+        <source>The partition is back. S1&apos;s ZooKeeper served old reads until it noticed, and then stopped. Eureka still leads C2 to shop1.</source>
+        <translation>再次分区。S1 上的 ZooKeeper 察觉之前返回旧数据，察觉之后不再应答。Eureka 的旧列表仍让 C2 找到 shop1。</translation>
+    </message>
+    <message>
+        <source>All links are back. Eureka always replied, but its servers disagreed. ZooKeeper&apos;s majority agreed, but C2 got no reply.</source>
+        <translation>链路全部恢复。Eureka 始终有应答，但各服务器不一致。ZooKeeper 的多数一侧始终一致，但 C2 得不到应答。</translation>
     </message>
 </context>
 <context>
@@ -22134,6 +22138,18 @@ Screenshots: %1, saved in %2</source>
         <source>Claims from a study note and questions from interviews, each checked in a simulation</source>
         <translation>学习笔记中的说法和常见面试题，每一条都用模拟来检验</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Explains your win from your own run</source>
+        <translation>根据你自己的运行解释获胜的原因</translation>
+    </message>
+    <message>
+        <source>The servers will restart one at a time, but no server can be spared, so the quorum will be lost. Click Next or Play to watch.</source>
+        <translation>服务器将逐台重启，但现在一台也不能少，所以重启期间将无法过半。单击“下一步”或“播放”即可观看。</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -25607,14 +25623,6 @@ Screenshots: %1, saved in %2</source>
         <translation>服务器报告自身出错，但没有给出细节。</translation>
     </message>
     <message>
-        <source>Lookups that got a list from %1: %2 of %3.</source>
-        <translation>在 %3 次查找中，有 %2 次从 %1 得到了列表。</translation>
-    </message>
-    <message>
-        <source>Lists from %1 that were out of date: %2 of %3.</source>
-        <translation>%1 返回的 %3 份列表中，有 %2 份已经过时。</translation>
-    </message>
-    <message>
         <source>What is unusual about %1?</source>
         <translation>%1 有什么异常？</translation>
     </message>
@@ -25787,14 +25795,6 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么 %1 什么也不做？</translation>
     </message>
     <message>
-        <source>How is the availability of %1 measured?</source>
-        <translation>%1 的可用性是怎么算出来的？</translation>
-    </message>
-    <message>
-        <source>How is the staleness of %1 measured?</source>
-        <translation>%1 的过时率是怎么算出来的？</translation>
-    </message>
-    <message>
         <source>Where does the Eureka list on %1 come from?</source>
         <translation>%1 上 Eureka 的列表从何而来？</translation>
     </message>
@@ -25877,6 +25877,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 keeps the request in its outgoing queue while it tries to connect. If that attempt fails, so does the request.</source>
         <translation>%1 尝试连接期间，请求留在发送队列里。如果这次连接失败，请求也随之失败。</translation>
+    </message>
+    <message>
+        <source>Correct lists: %1.</source>
+        <translation>正确的列表：%1 次。</translation>
+    </message>
+    <message>
+        <source>Lists that the servers agreed on, but with a dead or unreachable instance: %1. That is still consistent, because an instance stays until its session or lease expires.</source>
+        <translation>各服务器一致、但含有已宕机或不可达实例的列表：%1 次。这不违反一致性，因为实例要到会话或租约过期才会被移除。</translation>
+    </message>
+    <message>
+        <source>Lists that the servers agreed on, but without an instance that had not registered: %1.</source>
+        <translation>各服务器一致、但缺少尚未注册的实例的列表：%1 次。</translation>
+    </message>
+    <message>
+        <source>Possibly old lists: %1. Their source was cut off, so it would not have heard of a change.</source>
+        <translation>可能过时的列表：%1 次。列表的来源已被隔离，即使有变化也无从得知。</translation>
+    </message>
+    <message>
+        <source>Old copies of a list that the servers had already changed: %1.</source>
+        <translation>服务器上已经更新、客户端却仍在使用的旧缓存：%1 次。</translation>
+    </message>
+    <message>
+        <source>Lists on which the servers disagreed: %1. That gives up consistency (C).</source>
+        <translation>各服务器不一致的列表：%1 次。这就放弃了一致性（C）。</translation>
+    </message>
+    <message>
+        <source>Lookups without a reply: %1. That gives up availability (A).</source>
+        <translation>没有得到应答的查找：%1 次。这就放弃了可用性（A）。</translation>
+    </message>
+    <message>
+        <source>What does this part of the bar for %1 count?</source>
+        <translation>%1 统计条的这一段表示什么？</translation>
     </message>
 </context>
 <context>
@@ -25995,14 +26027,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>each instance has an ephemeral znode</source>
         <translation>每个实例有一个临时节点</translation>
-    </message>
-    <message>
-        <source>Fresh list</source>
-        <translation>列表正确</translation>
-    </message>
-    <message>
-        <source>Stale list</source>
-        <translation>列表过时</translation>
     </message>
     <message>
         <source>No reply</source>
@@ -26145,40 +26169,12 @@ Screenshots: %1, saved in %2</source>
         <translation>自我保护：%2 台中 %1 台开启</translation>
     </message>
     <message>
-        <source>none yet</source>
-        <translation>暂无</translation>
-    </message>
-    <message>
-        <source>During the partition</source>
-        <translation>网络分区期间</translation>
-    </message>
-    <message>
-        <source>During the whole run</source>
-        <translation>整个运行期间</translation>
-    </message>
-    <message>
         <source>healed after %1</source>
         <translation>%1 后恢复</translation>
     </message>
     <message>
         <source>%1 so far</source>
         <translation>已持续 %1</translation>
-    </message>
-    <message>
-        <source>Availability</source>
-        <translation>可用率</translation>
-    </message>
-    <message>
-        <source>%1 of %2 answered</source>
-        <translation>%2 次中应答 %1 次</translation>
-    </message>
-    <message>
-        <source>Staleness</source>
-        <translation>过时率</translation>
-    </message>
-    <message>
-        <source>%1 of %2 lists stale</source>
-        <translation>%2 份中 %1 份过时</translation>
     </message>
     <message>
         <source>clients ask a server every time</source>
@@ -26191,10 +26187,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>updated by watches</source>
         <translation>靠监听更新</translation>
-    </message>
-    <message>
-        <source>partition</source>
-        <translation>网络分区</translation>
     </message>
     <message numerus="yes">
         <source>%n servers</source>
@@ -27280,10 +27272,6 @@ Screenshots: %1, saved in %2</source>
         <translation>本次运行没有 Eureka。第 18 课将它与 ZooKeeper 对比。</translation>
     </message>
     <message>
-        <source>New run with Eureka</source>
-        <translation>新建带 Eureka 的运行</translation>
-    </message>
-    <message>
         <source>servers list different instances</source>
         <translation>各服务器列出的实例不一致</translation>
     </message>
@@ -28326,6 +28314,154 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Waits and ordinary messages are left out.</source>
         <translation>已省略等待和常规消息。</translation>
+    </message>
+    <message>
+        <source>gives up availability (A)</source>
+        <translation>放弃可用性（A）</translation>
+    </message>
+    <message>
+        <source>gives up A</source>
+        <translation>放弃 A</translation>
+    </message>
+    <message>
+        <source>gives up consistency (C)</source>
+        <translation>放弃一致性（C）</translation>
+    </message>
+    <message>
+        <source>gives up C</source>
+        <translation>放弃 C</translation>
+    </message>
+    <message>
+        <source>consistent (C) and available (A)</source>
+        <translation>既一致（C）又可用（A）</translation>
+    </message>
+    <message>
+        <source>keeps C and A</source>
+        <translation>保持 C 和 A</translation>
+    </message>
+    <message>
+        <source>serves reads until it notices</source>
+        <translation>察觉分区之前仍提供读服务</translation>
+    </message>
+    <message>
+        <source>still serves reads</source>
+        <translation>仍提供读服务</translation>
+    </message>
+    <message>
+        <source>Correct list</source>
+        <translation>列表正确</translation>
+    </message>
+    <message>
+        <source>Correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>Listed until its lease expires</source>
+        <translation>租约过期前仍在列表中</translation>
+    </message>
+    <message>
+        <source>Listed until its session expires</source>
+        <translation>会话过期前仍在列表中</translation>
+    </message>
+    <message>
+        <source>Not expired</source>
+        <translation>尚未过期</translation>
+    </message>
+    <message>
+        <source>An instance has not registered</source>
+        <translation>有实例尚未注册</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Possibly old list</source>
+        <translation>列表可能已过时</translation>
+    </message>
+    <message>
+        <source>Possibly old</source>
+        <translation>可能过时</translation>
+    </message>
+    <message>
+        <source>possibly old</source>
+        <translation>可能过时</translation>
+    </message>
+    <message>
+        <source>Old copy of the list</source>
+        <translation>缓存的列表已过时</translation>
+    </message>
+    <message>
+        <source>Old list</source>
+        <translation>列表已过时</translation>
+    </message>
+    <message>
+        <source>old copy</source>
+        <translation>缓存已过时</translation>
+    </message>
+    <message>
+        <source>Old list: the servers disagree</source>
+        <translation>列表已过时：服务器之间不一致</translation>
+    </message>
+    <message>
+        <source>old: servers disagree</source>
+        <translation>过时：服务器不一致</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>没有应答</translation>
+    </message>
+    <message>
+        <source>on no side</source>
+        <translation>不属于任何一侧</translation>
+    </message>
+    <message>
+        <source>all clients</source>
+        <translation>所有客户端</translation>
+    </message>
+    <message>
+        <source>side of %1</source>
+        <translation>%1 一侧</translation>
+    </message>
+    <message>
+        <source>Replies during the partition</source>
+        <translation>分区期间的应答</translation>
+    </message>
+    <message>
+        <source>Replies so far</source>
+        <translation>到目前为止的应答</translation>
+    </message>
+    <message>
+        <source>C: consistency · A: availability · P: partition tolerance</source>
+        <translation>C：一致性 · A：可用性 · P：分区容错性</translation>
+    </message>
+    <message>
+        <source>Add Eureka to this run</source>
+        <translation>给本次运行加入 Eureka</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>partition (P)</source>
+        <translation>网络分区（P）</translation>
+    </message>
+    <message>
+        <source>agreed, lost instance not expired</source>
+        <translation>一致，失联的实例尚未过期</translation>
+    </message>
+    <message>
+        <source>agreed, instance not registered</source>
+        <translation>一致，有实例尚未注册</translation>
     </message>
 </context>
 <context>
@@ -30676,12 +30812,20 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
         <translation>客户端，已关闭</translation>
     </message>
     <message>
-        <source>%1:%2: Warning: the run goes on after its last caption. Add a &apos;say&apos; line that tells how it ends.</source>
-        <translation>%1:%2：警告：最后一段讲解之后，运行还在继续。请加一行 say，说明结局。</translation>
-    </message>
-    <message>
         <source>Write all lessons and the study guide as a website</source>
         <translation>把全部课程和学习指南导出为网站</translation>
+    </message>
+    <message>
+        <source>%1:%2: Warning: %3</source>
+        <translation>%1:%2：警告：%3</translation>
+    </message>
+    <message>
+        <source>Next takes more than %1 presses to reach this caption. Add a &apos;say&apos; line on the way, or choose a &apos;view&apos; that shows fewer steps.</source>
+        <translation>要按“下一步”超过 %1 次才能到达这段讲解。请在中途加一行 say，或用 view 选一个步骤较少的视图。</translation>
+    </message>
+    <message>
+        <source>the run goes on after its last caption. Add a &apos;say&apos; line that tells how it ends.</source>
+        <translation>最后一段讲解之后，运行还在继续。请加一行 say，说明结局。</translation>
     </message>
 </context>
 <context>
@@ -31173,10 +31317,6 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
         <source>Look up every</source>
         <translation>查找间隔</translation>
     </message>
-    <message>
-        <source>New run with %1 servers</source>
-        <translation>新建 %1 台服务器的运行</translation>
-    </message>
 </context>
 <context>
     <name>zab::CaptionBar</name>
@@ -31424,6 +31564,14 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
     <message>
         <source>Enter a command such as &apos;ls /&apos; or &apos;crash S3&apos;, or type &apos;help&apos;</source>
         <translation>输入命令，例如 ls / 或 crash S3；输入“help”查看更多</translation>
+    </message>
+    <message>
+        <source>Runs the first line slowly enough to watch (Shift+Enter). Enter runs all lines.</source>
+        <translation>以便于观察的速度运行第一行（Shift+Enter）。按 Enter 运行所有行。</translation>
+    </message>
+    <message>
+        <source>Run one line</source>
+        <translation>运行一行</translation>
     </message>
 </context>
 <context>
@@ -32267,10 +32415,6 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::GoalBar</name>
     <message>
-        <source>✓ You won: %1</source>
-        <translation>✓ 挑战成功：%1</translation>
-    </message>
-    <message>
         <source>Moves: %1 of %2</source>
         <translation>步数：%1 / %2</translation>
     </message>
@@ -32319,18 +32463,6 @@ S%1 多一次写入</translation>
         <translation>作者没有把这个挑战标为无法完成。</translation>
     </message>
     <message>
-        <source>Your moves:</source>
-        <translation>你的做法：</translation>
-    </message>
-    <message>
-        <source>Without the rule:</source>
-        <translation>没有这条规则时：</translation>
-    </message>
-    <message>
-        <source>What happened:</source>
-        <translation>发生了什么：</translation>
-    </message>
-    <message>
         <source>Remember:</source>
         <translation>记住：</translation>
     </message>
@@ -32343,8 +32475,8 @@ S%1 多一次写入</translation>
         <translation>这个挑战附有一个 %1 步的解法。</translation>
     </message>
     <message>
-        <source>The run has moved on. This is how things were when you won:</source>
-        <translation>运行已经继续。以下是你成功那一刻的情况：</translation>
+        <source>✓ You won.</source>
+        <translation>✓ 你赢了！</translation>
     </message>
 </context>
 <context>
@@ -35053,6 +35185,33 @@ S%1 多一次写入</translation>
     <message>
         <source>The znodes that have been read so far. Expand one to read its children.</source>
         <translation>这些是目前已读取的 znode。展开一个即可读取它的子节点。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::WinDrawer</name>
+    <message>
+        <source>Why you won</source>
+        <translation>获胜的原因</translation>
+    </message>
+    <message>
+        <source>Your moves</source>
+        <translation>你的操作</translation>
+    </message>
+    <message>
+        <source>Without the rule</source>
+        <translation>没有这条规则时</translation>
+    </message>
+    <message>
+        <source>The run has moved on</source>
+        <translation>运行已经继续</translation>
+    </message>
+    <message>
+        <source>This is how things were when you won.</source>
+        <translation>下面是你获胜时的情况。</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
     </message>
 </context>
 <context>

@@ -20,7 +20,7 @@ Stage::Stage(const Script& script) : m_script(script), m_lab(settled(script.scen
     for (const Statement& s : m_script.statements) {
         const auto* command = std::get_if<Command>(&s.what);
         if (!command || !m_problem.empty()) continue;
-        const bool recipe = std::holds_alternative<StartRecipe>(*command) || std::holds_alternative<StandAt>(*command) || std::holds_alternative<LookupService>(*command);
+        const bool recipe = std::holds_alternative<StartRecipe>(*command) || std::holds_alternative<StandAt>(*command) || std::holds_alternative<StartEureka>(*command) || std::holds_alternative<LookupService>(*command);
         const bool frozen = std::holds_alternative<FreezeServer>(*command) || std::holds_alternative<FreezeClient>(*command);
         const auto* cut = std::get_if<CutLink>(command);
         const bool offline = cut && (cut->a.isClient() || cut->b.isClient());

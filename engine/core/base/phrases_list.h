@@ -9,6 +9,7 @@ ZAB_PHRASE(noSuchServer, 2, QT_TRANSLATE_NOOP("Engine", "There is no server %1; 
 ZAB_PHRASE(runsAlready, 1, QT_TRANSLATE_NOOP("Engine", "%1 is already running."))
 ZAB_PHRASE(isNotRunning, 1, QT_TRANSLATE_NOOP("Engine", "%1 is not running."))
 ZAB_PHRASE(isFrozen, 1, QT_TRANSLATE_NOOP("Engine", "%1 is frozen."))
+ZAB_PHRASE(eurekaRunsAlready, 0, QT_TRANSLATE_NOOP("Engine", "This run already has Eureka."))
 ZAB_PHRASE(isFrozenAlready, 1, QT_TRANSLATE_NOOP("Engine", "%1 is already frozen."))
 ZAB_PHRASE(isNotFrozen, 1, QT_TRANSLATE_NOOP("Engine", "%1 is not frozen."))
 ZAB_PHRASE(usesItsFiles, 1, QT_TRANSLATE_NOOP("Engine", "%1 is running and its files are in use; crash it first."))

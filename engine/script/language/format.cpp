@@ -117,6 +117,7 @@ struct Formatter {
         return clientsName(c.client, c.last) + " use " + pathText(c.path) + (c.data.empty() ? "" : " " + quoted(c.data)) + (c.fenced ? "" : " unfenced") +
                (c.careless ? " careless" : "");
     }
+    std::string operator()(const StartEureka&) const { return "start eureka"; }
     std::string operator()(const StandAt& c) const { return name(c.client) + " at " + (c.server ? name(c.server) : "nowhere"); }
     std::string operator()(const LookupService& c) const {
         return name(c.client) + " lookup " + pathText(c.path) + (c.every.us < 0 ? "" : " every " + timeText(c.every));

@@ -236,7 +236,8 @@ Statement::What parseStatement(LineReader& line) {
     if (line.acceptWord("step")) return parseStep(line);
     if (std::optional<Statement::What> ofLesson = parseLessonLine(line)) return std::move(*ofLesson);
     if (std::optional<Cue> ofChallenge = parseChallengeLine(line)) return std::move(*ofChallenge);
-    if (line.acceptWord("start")) return Command(StartServers{line.servers()});
+    if (line.acceptWord("start"))
+ return line.acceptWord("eureka") ? Command(StartEureka{}) : Command(StartServers{line.servers()});
     if (line.acceptWord("crash")) return parseCrash(line);
     if (line.acceptWord("freeze")) return parseFreeze(line, true);
     if (line.acceptWord("thaw")) return parseFreeze(line, false);

@@ -5,7 +5,6 @@
 #include "engine/core/base/event.h"
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -14,6 +13,17 @@
 namespace zab {
 
 enum class LookupOutcome : std::uint8_t { Fresh, Stale, Refused, Count_ };
+
+/// The outcome, with the cause of a stale list. Only the last four give up consistency or availability.
+enum class LookupKind : std::uint8_t {
+    Fresh,
+    NotExpired,     ///< the servers agree on a list with an instance that is dead or unreachable
+    NotRegistered,  ///< the servers agree on a list that lacks an instance
+    CutOff,         ///< nobody knows better yet, but its source would not hear of a change
+    OldCopy,        ///< the servers agree on another list by now
+    Disputed,       ///< the servers have different lists
+    Refused,
+};
 
 /// An instance that an answer named, or should have named.
 struct JudgedInstance {
@@ -27,6 +37,7 @@ struct LookupAnswer {
     std::int64_t lookup = 0;  ///< the client's number for it
     SimTime time;
     LookupOutcome outcome{};
+    LookupKind kind{};
     RuleId rule{};  ///< where the list came from, or why there was none
     /// By address; null if refused. Shared, because every checkpoint and every view has a copy of the answer.
     std::shared_ptr<const std::vector<JudgedInstance>> instances;
@@ -35,21 +46,40 @@ struct LookupAnswer {
     std::string reached;  ///< the instance that replied
 };
 
-struct LookupCounts {
-    std::int64_t fresh = 0, stale = 0, refused = 0;
-    std::int64_t answered() const { return fresh + stale; }
-    std::int64_t asked() const { return fresh + stale + refused; }
+/// What one registry told the clients on one side.
+struct LookupTally {
+    struct Count {
+        LookupKind kind{};
+        std::int64_t lookups = 0;
+    };
+    std::uint32_t side = 0;  ///< a bit for each of its servers; 0 without a partition, and for clients beside no server
+    std::int32_t registry = 0;
+    std::vector<Count> counts = {};  ///< in the order in which the kinds first occurred
+    LookupKind newest{};
+
+    std::int64_t lookups() const;
+};
+
+/// One count of a tally.
+struct LookupShare {
+    std::uint32_t side = 0;
+    std::uint8_t registry = 0;
+    LookupKind kind{};
+
+    /// For a click target, which holds only numbers.
+    std::uint64_t packed() const;
+    static LookupShare unpacked(std::uint64_t number);
+    bool operator==(const LookupShare&) const = default;
 };
 
 /// The lookups of the latest partition, or of the whole run if it has had none.
 struct LookupScore {
     std::optional<SimTime> partitioned, healed;
-    std::map<std::int32_t, LookupCounts> counts;  ///< by Registry
+    std::vector<LookupTally> tallies;
 
-    LookupCounts of(std::int32_t registry) const {
-        const auto found = counts.find(registry);
-        return found == counts.end() ? LookupCounts() : found->second;
-    }
+    void count(std::uint32_t side, std::int32_t registry, LookupKind kind);
+    /// nullptr if there was no such lookup.
+    const LookupTally* of(std::uint32_t side, std::int32_t registry) const;
 };
 
 }  // namespace zab

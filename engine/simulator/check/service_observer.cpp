@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/check/service_observer.h"
 
+#include "engine/simulator/check/stale_lists.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ ServiceObserver::Stand ServiceObserver::stand(ClientId c) const {
     return s == m_stands.end() ? Stand{} : s->second;
 }
 
-void ServiceObserver::observe(const Event& e, std::string_view text, std::optional<Event>& judged) {
+void ServiceObserver::observe(const Event& e, std::string_view text, const World& world, std::optional<Event>& judged) {
     const ClientId client = e.actor.client();
     switch (e.kind) {
         case EventKind::LinkCut:
@@ -50,8 +51,8 @@ void ServiceObserver::observe(const Event& e, std::string_view text, std::option
             ++m_lookups;
             m_running[{client, e.args[0]}] = static_cast<std::int32_t>(e.args[1]);
             return;
-        case EventKind::LookupAnswered: answered(e, text, judged.emplace()); return;
-        case EventKind::LookupRefused: push(e, sample(e, LookupOutcome::Refused)); return;
+        case EventKind::LookupAnswered: answered(e, text, world, judged.emplace()); return;
+        case EventKind::LookupRefused: push(e, sample(e, LookupOutcome::Refused), LookupKind::Refused); return;
         case EventKind::InstanceCalled: called(e, text); return;
         case EventKind::LookupDone: {
             called(e, text);
@@ -136,21 +137,19 @@ LookupSample ServiceObserver::sample(const Event& e, LookupOutcome outcome) cons
     return s;
 }
 
-void ServiceObserver::push(const Event& e, LookupSample s, std::vector<JudgedInstance> instances) {
+void ServiceObserver::push(const Event& e, LookupSample s, LookupKind kind, std::vector<JudgedInstance> instances) {
     m_running.erase({s.client, e.args[0]});
     s.done = s.done || s.outcome == LookupOutcome::Refused;
     m_last[{s.client, s.registry}] = m_samples.end();
     if (!s.done) m_open[{s.client, e.args[0]}] = m_samples.end();
     m_samples.push(s);
-    LookupAnswer& answer = m_answers[{s.client, s.registry}] = {e.args[0], e.time, s.outcome, e.rule, {}, 0, s.done, {}};
+    LookupAnswer& answer = m_answers[{s.client, s.registry}] = {e.args[0], e.time, s.outcome, kind, e.rule, {}, 0, s.done, {}};
     if (s.outcome != LookupOutcome::Refused)
         answer.instances = std::make_shared<const std::vector<JudgedInstance>>(std::move(instances));
-    if (m_score.healed) return;
-    LookupCounts& counts = m_score.counts[s.registry];
-    ++(s.outcome == LookupOutcome::Fresh ? counts.fresh : s.outcome == LookupOutcome::Stale ? counts.stale : counts.refused);
+    if (!m_score.healed) m_score.count(m_score.partitioned ? s.side : 0, s.registry, kind);
 }
 
-void ServiceObserver::answered(const Event& e, std::string_view text, Event& judged) {
+void ServiceObserver::answered(const Event& e, std::string_view text, const World& world, Event& judged) {
     const auto w = words(text);
     const ClientId client = e.actor.client();
     std::int64_t wrong = 0, missing = 0, right = 0;
@@ -186,7 +185,8 @@ void ServiceObserver::answered(const Event& e, std::string_view text, Event& jud
     judged.rule = fresh ? RuleId::LookupFresh : RuleId::LookupStale;
     if (fresh) judged.args = {e.args[0], right};
     else judged.args = {e.args[0], s.age.us, wrong, missing};
-    push(e, s, std::move(list));
+    const LookupKind kind = fresh ? LookupKind::Fresh : whyStale(world, {client, static_cast<Registry>(s.registry), std::string(w.front()), list}, sides());
+    push(e, s, kind, std::move(list));
 }
 
 const LookupAnswer* ServiceObserver::lastAnswer(ClientId client, std::int32_t registry) const {

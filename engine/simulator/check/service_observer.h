@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Knows the truth about services, which no registry does, and judges every lookup by it. Reads the trace alone.
+// Knows the truth about services, which no registry does, and judges every lookup by it. It reads the trace, and asks the world only why a list was stale.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -15,6 +15,8 @@
 #include <vector>
 
 namespace zab {
+
+class World;
 
 std::string_view outcomeName(LookupOutcome o);   ///< "fresh"
 
@@ -36,7 +38,7 @@ public:
     explicit ServiceObserver(int servers = 0);
 
     /// `text`: of the event. If the event is an answer, `judged` is set to what is to be noted about it: rule and operands.
-    void observe(const Event& e, std::string_view text, std::optional<Event>& judged);
+    void observe(const Event& e, std::string_view text, const World& world, std::optional<Event>& judged);
 
     const RecentLog<LookupSample>& samples() const { return m_samples; }
     /// The newest one of that client and registry; nullptr if there is none.
@@ -76,9 +78,9 @@ private:
     std::pair<bool, SimTime> reachable(const Instance& instance, ClientId from) const;
     void linked(const Event& e);
     void provided(const Event& e, std::string_view text);
-    void answered(const Event& e, std::string_view text, Event& judged);
+    void answered(const Event& e, std::string_view text, const World& world, Event& judged);
     LookupSample sample(const Event& e, LookupOutcome outcome) const;
-    void push(const Event& e, LookupSample s, std::vector<JudgedInstance> instances = {});
+    void push(const Event& e, LookupSample s, LookupKind kind, std::vector<JudgedInstance> instances = {});
     void called(const Event& e, std::string_view text);
     void notePartition(SimTime now);
 

@@ -3,9 +3,8 @@
 #include "engine/simulator/lab/cap_view.h"
 
 #include "engine/simulator/check/service_observer.h"
+#include "engine/simulator/check/stale_lists.h"
 #include "engine/simulator/world/world.h"
-#include "engine/zookeeper/client/recipes/caches.h"
-#include "engine/zookeeper/tree/paths.h"
 
 #include <algorithm>
 
@@ -34,14 +33,8 @@ CapServerView serverView(const World& world, ServerId id, const std::vector<std:
     }
     const Server& server = world.host(id).server;
     v.zooKeeper = world.host(id).life == Life::Up && server.replica().serving();
-    for (const std::string& path : paths) {
-        const Znode* parent = server.tree().find(path);
-        if (!parent) continue;
-        for (const std::string& child : server.tree().children(path)) {
-            const Znode* z = server.tree().find(joinPath(path, child));
-            if (z) v.znodes.push_back(addressIn(z->data).empty() ? z->data : addressIn(z->data));
-        }
-    }
+    for (const std::string& path : paths)
+        for (std::string& address : instancesIn(server.tree(), path)) v.znodes.push_back(std::move(address));
     return v;
 }
 
@@ -76,7 +69,7 @@ bool takesPart(const World& world, const CapClientView& c) {
 
 CapView buildCap(const World& world, const ServiceObserver& observer) {
     CapView v;
-    v.eureka = world.scenario().eureka.on;
+    v.eureka = world.hasEureka();
     v.any = observer.sawAny();
     const bool stands = std::any_of(world.clients().begin(), world.clients().end(), [](const auto& c) { return static_cast<bool>(c->atWhenHealed.value_or(c->at)); });
     if (!v.eureka && !v.any && !stands) return v;

@@ -112,7 +112,7 @@ void Lab::check(EventId first) {
 // What the observer says of an answer stands in the trace behind it, like a violation.
 void Lab::judge(Event e) {
     std::optional<Event> judged;
-    m_services.observe(e, e.text < 0 ? std::string_view() : std::string_view(m_trace.text(e.text)), judged);
+    m_services.observe(e, e.text < 0 ? std::string_view() : std::string_view(m_trace.text(e.text)), m_world, judged);
     if (!judged) return;
     judged->text = e.text;
     m_trace.append(*judged, m_world.now(), e.id);

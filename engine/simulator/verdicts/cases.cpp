@@ -73,8 +73,8 @@ struct CaseOpener {
             return FaultCase(h);
         } else {
             static_assert(kIsAmong<C, CopyDisk, SetClock, SetProcessorTime, ClientLoad, SetCallbackTime, StandAt,
-                                   RefuseConnections, DelayClient, RequestFault, Say, Demand, DeliverNext, DeliverInput,
-                                   PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
+                                   StartEureka, RefuseConnections, DelayClient, RequestFault, Say, Demand, DeliverNext,
+                                   DeliverInput, PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
             return MaybeCase();
         }
     }
@@ -92,7 +92,7 @@ bool isAction(const Command& command) {
 bool isFaultOrRepair(const Command& command) {
     const auto onlyUses = []<class C>(const C&) {
         return kIsAmong<C, ClientCall, ConnectClient, SetTraffic, StartRecipe, LeaveRecipe, UseResource, LookupService,
-                        ClientLoad, StandAt, CopyDisk, ClaimLock>;
+                        ClientLoad, StandAt, StartEureka, CopyDisk, ClaimLock>;
     };
     return isAction(command) && !std::visit(onlyUses, command);
 }

@@ -262,8 +262,13 @@ ZAB_CLAUSE(HoldsLeases, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "Each inst
 ZAB_CLAUSE(EurekaIsDown, (Actor), QT_TRANSLATE_NOOP("Verdict", "Eureka is not running on %1."))
 ZAB_CLAUSE(LeaseLeft, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "Eureka on %1 keeps the lease of %2 for at least %3 more."))
 ZAB_CLAUSE(SelfPreserving, (Actor), QT_TRANSLATE_NOOP("Verdict", "Eureka on %1 is in self-preservation, so it evicts nothing."))
-ZAB_CLAUSE(LookupsAnswered, (Text, Number, Number), QT_TRANSLATE_NOOP("Verdict", "Lookups that got a list from %1: %2 of %3."))
-ZAB_CLAUSE(LookupsStale, (Text, Number, Number), QT_TRANSLATE_NOOP("Verdict", "Lists from %1 that were out of date: %2 of %3."))
+ZAB_CLAUSE(ListsFresh, (Number), QT_TRANSLATE_NOOP("Verdict", "Correct lists: %1."))
+ZAB_CLAUSE(ListsNotExpired, (Number), QT_TRANSLATE_NOOP("Verdict", "Lists that the servers agreed on, but with a dead or unreachable instance: %1. That is still consistent, because an instance stays until its session or lease expires."))
+ZAB_CLAUSE(ListsNotRegistered, (Number), QT_TRANSLATE_NOOP("Verdict", "Lists that the servers agreed on, but without an instance that had not registered: %1."))
+ZAB_CLAUSE(ListsCutOff, (Number), QT_TRANSLATE_NOOP("Verdict", "Possibly old lists: %1. Their source was cut off, so it would not have heard of a change."))
+ZAB_CLAUSE(ListsOldCopy, (Number), QT_TRANSLATE_NOOP("Verdict", "Old copies of a list that the servers had already changed: %1."))
+ZAB_CLAUSE(ListsDisputed, (Number), QT_TRANSLATE_NOOP("Verdict", "Lists on which the servers disagreed: %1. That gives up consistency (C)."))
+ZAB_CLAUSE(ListsRefused, (Number), QT_TRANSLATE_NOOP("Verdict", "Lookups without a reply: %1. That gives up availability (A)."))
 
 // Links and messages
 ZAB_CLAUSE(CarriesWrites, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 leads %2, so this link carries the writes and the pings between them."))

@@ -119,6 +119,8 @@ struct LeaveRecipe { ClientId client; RecipeEnd end{}; std::string path; ClientI
 /// careless: the program does not listen to the state of its connection.
 struct UseResource { ClientId client; std::string path, data; bool fenced = true, careless = false; ClientId last{}; bool operator==(const UseResource&) const = default; };
 // Services: who provides one plays a recipe, and registers with Eureka as well
+/// Starts a Eureka server beside each running server, in a run that has none. Providers register with it.
+struct StartEureka { bool operator==(const StartEureka&) const = default; };
 struct StandAt { ClientId client; ServerId server; bool operator==(const StandAt&) const = default; };   ///< beside it: cut off with it; 0 = nowhere
 /// One lookup now (every = -1), or one each time that long has passed (0 ends it).
 struct LookupService { ClientId client; std::string path; SimTime every{-1}; bool operator==(const LookupService&) const = default; };
@@ -137,7 +139,7 @@ using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTi
                                 SetLink, DropPacket, DuplicatePacket, DeliverNext, DelayPacket, DeliverInput, DropInput, DuplicateInput, PassTime, ConnectClient,
                                 ClientCall, CloseClient, CrashClient, ClientLoad, SetCallbackTime, FreezeClient, StartRecipe, LeaveRecipe, UseResource, StandAt,
                                 LookupService, Demand, Say, RealOpen, RealSend, RealHangUp, SetProcessorTime, ExpireSession, DisconnectSession, RefuseConnections,
-                                DelayClient, RequestFault, ClaimLock, SetTraffic>;
+                                DelayClient, RequestFault, ClaimLock, SetTraffic, StartEureka>;
 
 /// Any of them. To copy, to compare and to destroy one is compiled once, in command.cpp: it is a third of what a test would have to compile.
 struct Command : AnyCommand {

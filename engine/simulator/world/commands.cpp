@@ -36,6 +36,17 @@ public:
         }
         return {};
     }
+    Phrase operator()(const StartEureka&) {
+        if (m_w.hasEureka()) return say::eurekaRunsAlready;
+        // A frozen machine can start nothing, and would be left without Eureka after it thaws.
+        for (const MemberConfig& member : m_w.config().members)
+            if (life(member.id) == Life::Frozen) return say::isFrozen(member.id);
+        for (const auto& host : m_w.clients())
+            if (const ServiceHost* service = m_w.service(host->client.id()); host->frozen && service && !service->provided.empty()) return say::isFrozen(host->client.id());
+        begin();
+        m_w.addEureka(m_trace, m_command);
+        return {};
+    }
     Phrase operator()(const CrashServer& c) {
         if (auto why = notRunning(c.server); !why.empty()) return why;
         begin();

@@ -33,6 +33,34 @@ std::vector<Registry> World::registries(ClientId client, const std::string& path
 
 // --- Eureka's servers -------------------------------------------------------------------------------------------------------
 
+void World::installEureka() {
+    for (int i = 1; i <= config().serverCount(); ++i) {
+        EurekaHost h;
+        h.server = EurekaServer(ServerId{i}, config().serverCount(), scenario().seed);
+        m_eureka.emplace_back(std::move(h));
+    }
+}
+
+void World::addEureka(Trace& trace, EventId cause) {
+    installEureka();
+    for (const MemberConfig& member : config().members)
+        if (host(member.id).life == Life::Up) startEureka(member.id, trace, cause);
+    for (ClientId client{1}; client.value <= std::ssize(m_services); ++client.value) {
+        if (service(client)->provided.empty()) continue;
+        m_effects.begin(client);
+        m_input = cause;
+        ServiceHost& h = editService(client);
+        for (const auto& [path, instance] : h.provided) registerWithEureka(h, path, instance);
+        carry(client, trace);
+    }
+}
+
+void World::registerWithEureka(ServiceHost& provider, const std::string& path, const std::string& instance) {
+    provider.discovery.start(m_now, m_effects);
+    provider.discovery.provide(m_now, eurekaApp(path), instance, m_effects);
+    provider.discovery.schedule(scenario().eureka, m_effects);
+}
+
 void World::startEureka(ServerId server, Trace& trace, EventId cause) {
     if (m_eureka.empty() || eureka(server)->up) return;
     EurekaHost& h = m_eureka[static_cast<std::size_t>(server.value - 1)].edit();
@@ -71,11 +99,7 @@ void World::provideService(ClientId client, const RecipeOptions& options, EventI
     std::erase_if(h.provided, [&](const auto& p) { return p.first == path; });
     h.provided.emplace_back(path, instance);
     m_effects.noteText(EventKind::ServiceProvided, path + " " + instance);
-    if (!m_eureka.empty()) {
-        h.discovery.start(m_now, m_effects);
-        h.discovery.provide(m_now, eurekaApp(path), instance, m_effects);
-        h.discovery.schedule(scenario().eureka, m_effects);
-    }
+    if (hasEureka()) registerWithEureka(h, path, instance);
     carry(client, trace);
 }
 

@@ -29,11 +29,7 @@ World::World(const Scenario& scenario) : m_config(std::make_shared<Scenario>(sce
         line.duplicatePpm = scenario.network.duplicatePpm;
         m_lines.emplace_back(std::move(line));
     }
-    for (int i = 1; scenario.eureka.on && i <= n; ++i) {
-        EurekaHost h;
-        h.server = EurekaServer(ServerId{i}, n, scenario.seed);
-        m_eureka.emplace_back(std::move(h));
-    }
+    if (scenario.eureka.on) installEureka();
 }
 
 Host& World::editHost(ServerId s) { return m_hosts[static_cast<std::size_t>(s.value - 1)].edit(); }

@@ -176,6 +176,7 @@ public:
     /// The input that `name` means, of those that may come next; nullptr if there is none. O(pending²) at worst.
     const PendingInput* find(const InputName& name) const;
     /// Nothing without Eureka. `service`: nullptr for a client that has nothing to do with services.
+    bool hasEureka() const { return !m_eureka.empty(); }
     const EurekaHost* eureka(ServerId s) const { return m_eureka.empty() ? nullptr : &*m_eureka[static_cast<std::size_t>(s.value - 1)]; }
     const ServiceHost* service(ClientId c) const;
     /// About how many queue entries and watches a copy that goes on by itself duplicates. O(servers² + clients + connections).
@@ -229,6 +230,9 @@ private:
     void leaveHealedSides(Trace& trace, EventId cause);
     // Services (services.cpp)
     ServiceHost& editService(ClientId c);
+    void installEureka();
+    void addEureka(Trace& trace, EventId cause);
+    void registerWithEureka(ServiceHost& provider, const std::string& path, const std::string& instance);
     void startEureka(ServerId server, Trace& trace, EventId cause);
     void endEureka(ServerId server, bool vanishes, Trace& trace, EventId cause);
     void provideService(ClientId client, const RecipeOptions& options, EventId cause, Trace& trace);

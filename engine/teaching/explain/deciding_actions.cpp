@@ -201,10 +201,9 @@ bool isSameQuestion(Clause a, const Clause& b) {
 
 /// These are asked about the faults that are in force, or about something that any run has.
 bool needsNoTrial(const Answer& answer) {
-    constexpr std::array kQuestions{WhatIsUnusual,   WhyNoSlowWrites, WhyStillServing, WhyDown,      WhyFrozen,
-                                    WhyLink,         WhyCut,          WhyConnected,    WhyValue,     WhyZxid,
-                                    WhyTimeout,      WhyNumbered,     WhyRead,         WhySucceeded, WhyHappened,
-                                    WhyAvailability, WhyStaleness};
+    constexpr std::array kQuestions{WhatIsUnusual, WhyNoSlowWrites, WhyStillServing, WhyDown,   WhyFrozen,  WhyLink,
+                                    WhyCut,        WhyConnected,    WhyValue,        WhyZxid,   WhyTimeout, WhyNumbered,
+                                    WhyRead,       WhySucceeded,    WhyHappened,     WhyLookups};
     return std::ranges::count(kQuestions, answer.question.id) > 0 || answer.facts.front().clause.id == NoWatch;
 }
 

@@ -178,8 +178,7 @@ Answers answersAbout(const Inquiry& q, const Subject& subject) {
                      : Answers();
         case Kind::Eureka: return s ? aboutEureka(q, s) : Answers();
         case Kind::Snapshot: return s ? aboutSnapshot(q, s) + aboutServer(q, s) : Answers();
-        case Kind::Availability:
-        case Kind::Staleness: return aboutScore(q, subject.path, subject.kind == Kind::Staleness);
+        case Kind::Lookups: return aboutScore(q, subject.lookups);
         case Kind::Event: return aboutEvent(q, subject.event);
     }
     return {};

@@ -2,6 +2,7 @@
 // Why something in a run is as it is, and why it is not otherwise. Values without words: ui/words/text says them.
 #pragma once
 
+#include "engine/simulator/check/lookup_record.h"
 #include "engine/simulator/trace/verdict.h"
 
 #include <string>
@@ -17,18 +18,17 @@ struct Subject {
         Ensemble,
         Server,
         Client,
-        Reply,         ///< the last one that the client got; `path`: from which registry, if it is that of a lookup
-        Link,          ///< between `actor` and `other`
-        Vote,          ///< that of `other` in the ballot box of `actor`
-        Write,         ///< `actor`: in whose log, if any; `other`: whose ACK, if any
-        Znode,         ///< `actor`: in whose tree; none means the most advanced one
-        Waiter,        ///< the client's part in the recipe at `path`
-        Watch,         ///< the client's, on `path` or in the recipe there
-        Eureka,        ///< the one beside the server `actor`
-        Snapshot,      ///< the one on the disk of `actor`, or on its way there
-        Availability,  ///< of the registry that `path` names
-        Staleness,     ///< likewise
-        Event,         ///< also a message, by its PacketSent event
+        Reply,     ///< the last one that the client got; `path`: from which registry, if it is that of a lookup
+        Link,      ///< between `actor` and `other`
+        Vote,      ///< that of `other` in the ballot box of `actor`
+        Write,     ///< `actor`: in whose log, if any; `other`: whose ACK, if any
+        Znode,     ///< `actor`: in whose tree; none means the most advanced one
+        Waiter,    ///< the client's part in the recipe at `path`
+        Watch,     ///< the client's, on `path` or in the recipe there
+        Eureka,    ///< the one beside the server `actor`
+        Snapshot,  ///< the one on the disk of `actor`, or on its way there
+        Lookups,   ///< those that `lookups` counts
+        Event,     ///< also a message, by its PacketSent event
     };
     Kind kind = Kind::Ensemble;
     ActorId actor = {};
@@ -36,6 +36,7 @@ struct Subject {
     Zxid zxid = {};
     std::string path = {};
     EventId event = kNoEvent;
+    LookupShare lookups = {};
     bool operator==(const Subject&) const = default;
 };
 

@@ -135,7 +135,7 @@ bool isOfRecipe(const Client& client, std::string_view path);
 Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path);
 /// `first`: the name of the registry whose answer comes first. Without it, those that went wrong do.
 Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first = {});
-Answers aboutScore(const Inquiry& q, std::string_view registry, bool isOfStaleness);
+Answers aboutScore(const Inquiry& q, LookupShare share);
 Answers aboutEureka(const Inquiry& q, ServerId s);
 
 // messages.cpp

@@ -122,6 +122,20 @@ Facts whyStillListed(const Inquiry& q, Registry registry, const std::string& add
     return server->selfPreserving ? gone + fact(SelfPreserving, server->id) : gone;
 }
 
+Facts factOfLookups(const LookupTally::Count& count) {
+    const auto lookups = static_cast<int>(count.lookups);
+    switch (count.kind) {
+        case LookupKind::Fresh: return fact(ListsFresh, lookups);
+        case LookupKind::NotExpired: return fact(ListsNotExpired, lookups);
+        case LookupKind::NotRegistered: return fact(ListsNotRegistered, lookups);
+        case LookupKind::CutOff: return fact(ListsCutOff, lookups);
+        case LookupKind::OldCopy: return fact(ListsOldCopy, lookups);
+        case LookupKind::Disputed: return fact(ListsDisputed, lookups);
+        case LookupKind::Refused: return fact(ListsRefused, lookups);
+    }
+    return {};
+}
+
 Facts whyLookupEnded(const Inquiry& q, ClientId c, Registry registry, const LookupAnswer& answer) {
     const auto ofLookup = [&](const Event& e) { return fields::Lookup{e}.number() == answer.lookup; };
     const Event* e = q.trace.newest({{K::LookupAnswered, K::LookupRefused}, c}, ofLookup);
@@ -204,29 +218,12 @@ Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first) {
     return answers;
 }
 
-Answers aboutScore(const Inquiry& q, std::string_view registry, bool isOfStaleness) {
-    constexpr std::array kRegistries{Registry::Eureka, Registry::ZooKeeperCache, Registry::ZooKeeper};
-    const auto* named = std::ranges::find(kRegistries, registry, registryName);
-    if (named == kRegistries.end()) return {};
-    const auto number = static_cast<std::int32_t>(*named);
-    const std::string title(registryTitle(*named));
-    const LookupCounts counts = q.lab.view().cap.score.of(number);
-    const auto isOfRegistry = [&](const Event& e) {
-        const Event* started = q.last(K::LookupStarted, e.actor, &e, [&](const Event& one) {
-            return fields::Lookup{one}.number() == fields::Lookup{e}.number();
-        });
-        return started && fields::Lookup{*started}.registry() == number;
-    };
-    const auto isStale = [&](const Event& e) { return e.rule == RuleId::LookupStale && isOfRegistry(e); };
-    Facts facts =
-        isOfStaleness
-            ? fact(LookupsStale, title, static_cast<int>(counts.stale), static_cast<int>(counts.answered()))
-            : fact(LookupsAnswered, title, static_cast<int>(counts.answered()), static_cast<int>(counts.asked()));
-    const Event* newest = nullptr;
-    if (isOfStaleness && counts.stale > 0) newest = q.last(K::LookupJudged, {}, nullptr, isStale);
-    if (!isOfStaleness && counts.refused > 0) newest = q.last(K::LookupRefused, {}, nullptr, isOfRegistry);
-    if (newest) facts += q.faultsBefore(*newest, newest->actor, q.all, nullptr).first() + decided(newest);
-    return q.answer(clauseOf(isOfStaleness ? WhyStaleness : WhyAvailability, title), facts);
+Answers aboutScore(const Inquiry& q, LookupShare share) {
+    const LookupTally* tally = q.lab.services().score().of(share.side, share.registry);
+    const LookupTally::Count* count = tally ? findBy(tally->counts, share.kind, &LookupTally::Count::kind) : nullptr;
+    if (!count) return {};
+    const std::string registry(registryTitle(static_cast<Registry>(share.registry)));
+    return q.answer(clauseOf(WhyLookups, registry), factOfLookups(*count));
 }
 
 Answers aboutEureka(const Inquiry& q, ServerId s) {

@@ -76,7 +76,7 @@ class TestCapView : public ViewFixture {
     /// What the trace says, without the observer's bookkeeping.
     struct Told {
         std::map<std::pair<int, Registry>, QStringList> last;  ///< the verdict, and then the instances
-        std::map<Registry, LookupCounts> counts;
+        std::map<std::pair<Registry, LookupOutcome>, int> counts;
     };
     static Told toldIn(const tests::Moment& moment) {
         Told told;
@@ -91,14 +91,12 @@ class TestCapView : public ViewFixture {
             if (e.kind != EventKind::LookupJudged && e.kind != EventKind::LookupRefused) continue;
             const Registry registry = registries.at({client, fields::Lookup{e}.number()});
             const bool isRefused = e.kind == EventKind::LookupRefused, isFresh = e.rule == RuleId::LookupFresh;
-            QStringList& last = told.last[{client, registry}] = {isRefused ? "No reply"
-                                                                 : isFresh ? "Fresh list"
-                                                                           : "Stale list"};
+            LookupOutcome outcome = isFresh ? LookupOutcome::Fresh : LookupOutcome::Stale;
+            if (isRefused) outcome = LookupOutcome::Refused;
+            QStringList& last = told.last[{client, registry}] = {QString::number(static_cast<int>(outcome))};
             if (!isRefused)
                 last << QString::fromStdString(moment.trace.text(moment.trace.at(e.cause).text)).split(u' ').mid(1);
-            LookupCounts& counts = told.counts[registry];
-            if (!period.healed || e.time < *period.healed)
-                ++(isRefused ? counts.refused : isFresh ? counts.fresh : counts.stale);
+            if (!period.healed || e.time < *period.healed) ++told.counts[{registry, outcome}];
         }
         return told;
     }
@@ -107,14 +105,18 @@ class TestCapView : public ViewFixture {
         return scene.find(
             {.kind = HitKind::Answer, .client = ClientId{client}, .path = std::string(registryName(registry))});
     }
-    static const ShapeGroup& barIn(const StageScene& scene, const char* name, Registry registry) {
-        return *std::ranges::find(scene.things,
-                                  QStringLiteral("%1 %2 0").arg(QLatin1String(name)).arg(static_cast<int>(registry)),
-                                  &ShapeGroup::key);
+    static LookupOutcome outcomeTold(const QString& words) {
+        if (words.startsWith(u"correct", Qt::CaseInsensitive)) return LookupOutcome::Fresh;
+        return words.startsWith(u"no reply", Qt::CaseInsensitive) ? LookupOutcome::Refused : LookupOutcome::Stale;
     }
-    /// How much of its track is filled.
-    static double shareOf(const ShapeGroup& bar) {
-        return bar.shapes.at(2).rect.width() / bar.shapes.at(1).rect.width();
+    /// The words of a bar's parts, without their counts.
+    static QStringList barIn(const StageScene& scene, std::uint32_t side, Registry registry) {
+        QStringList parts;
+        for (const ShapeGroup* part : thingsOf(scene, HitKind::Lookups))
+            if (const LookupShare share = LookupShare::unpacked(part->target.sequence);
+                share.side == side && static_cast<Registry>(share.registry) == registry)
+                parts << part->state.section(QStringLiteral(" ×"), 0, 0);
+        return parts;
     }
 
     const tests::Moments m_lesson = momentsOfFile("lessons/18-consistent-or-available");
@@ -137,7 +139,7 @@ private slots:
                 const ShapeGroup* answer = answerIn(scene, asker.first, asker.second);
                 if (!answer) continue;
                 ++answers;
-                QVERIFY2(textOf(*answer).contains(words.front()), whereIs(moment));
+                QVERIFY2(static_cast<int>(outcomeTold(answer->state)) == words.front().toInt(), whereIs(moment));
                 QStringList listed;
                 for (const QString& line : answer->state.split(u'\n'))
                     if (line.startsWith(u"host") && !line.endsWith(u"not listed")) listed << line.section(u' ', 0, 0);
@@ -150,19 +152,15 @@ private slots:
     void theBarsCountTheLookupsOfThePartition() {
         for (const tests::Moment& moment : m_random) {
             const StageScene scene = sceneOf(ViewKind::Cap, moment);
-            for (const auto& [registry, counts] : toldIn(moment).counts) {
-                if (registry == Registry::ZooKeeperCache || counts.answered() == 0) continue;
-                const ShapeGroup &availability = barIn(scene, "availability", registry),
-                                 &staleness = barIn(scene, "staleness", registry);
-                QVERIFY2(textOf(availability)
-                             .endsWith(QString(" %1 of %2 answered").arg(counts.answered()).arg(counts.asked())),
-                         whereIs(moment));
-                QVERIFY2(textOf(staleness).endsWith(
-                             QString(" %1 of %2 lists stale").arg(counts.stale).arg(counts.answered())),
-                         whereIs(moment));
-                QCOMPARE(shareOf(availability),
-                         static_cast<double>(counts.answered()) / static_cast<double>(counts.asked()));
-            }
+            std::set<std::uint32_t> sides;
+            for (const LookupTally& tally : moment.cluster.cap.score.tallies) sides.insert(tally.side);
+            if (sides.size() > 3) continue;  // only the latest sides have a row
+            std::map<std::pair<Registry, LookupOutcome>, int> shown, told = toldIn(moment).counts;
+            for (const ShapeGroup* part : thingsOf(scene, HitKind::Lookups))
+                shown[{static_cast<Registry>(LookupShare::unpacked(part->target.sequence).registry),
+                       outcomeTold(part->state)}] += part->state.section(u'×', 1).toInt();
+            std::erase_if(told, [](const auto& one) { return one.first.first == Registry::ZooKeeperCache; });
+            QVERIFY2(shown == told, whereIs(moment));
         }
     }
 
@@ -191,8 +189,16 @@ private slots:
     void inTheLessonEachRegistryWinsAndLoses() {
         const StageScene last = sceneOf(ViewKind::Cap, m_lesson.back());
         QVERIFY(textOf(last).contains(u"healed after"));
-        for (const char* bar : {"availability", "staleness"})
-            QVERIFY(shareOf(barIn(last, bar, Registry::Eureka)) > shareOf(barIn(last, bar, Registry::ZooKeeper)) + 0.2);
+        QCOMPARE(barIn(last, 0b001, Registry::ZooKeeper),
+                 QStringList({"possibly old", "old: servers disagree", "no reply"}));
+        QCOMPARE(barIn(last, 0b110, Registry::ZooKeeper),
+                 QStringList({"agreed, lost instance not expired", "correct"}));
+        QCOMPARE(barIn(last, 0b001, Registry::Eureka), QStringList({"possibly old", "old: servers disagree"}));
+        const QString split = textOf(sceneOf(ViewKind::Cap, m_lesson.at(m_lesson.size() - 2)));
+        for (const char* words : {"gives up availability (A)", "consistent (C) and available (A)",
+                                  "gives up consistency (C)", "P: partition tolerance"})
+            QVERIFY2(split.contains(QLatin1String(words)), words);
+        QVERIFY(!textOf(sceneOf(ViewKind::Cap, m_lesson.at(2))).contains(u"gives up"));  // the first question is open
         QVERIFY(std::ranges::any_of(m_lesson, [](const tests::Moment& moment) {
             const StageScene scene = sceneOf(ViewKind::Cap, moment);
             const auto says = [&](int client, Registry registry, const char* words) {
@@ -203,16 +209,17 @@ private slots:
         }));
     }
 
-    void eurekaServersShowWhatTheyListWhileTheyDisagree() {
+    void serversShowWhatTheyList() {
         const auto cardOf = [](const StageScene& scene, int server) {
             return textOf(*scene.find({HitKind::Eureka, ServerId{server}}));
         };
         const StageScene agreed = sceneOf(ViewKind::Cap, m_lesson.front());
-        QCOMPARE(cardOf(agreed, 1), "S1 2 leases");
+        QCOMPARE(cardOf(agreed, 1), "S1 shop1 shop3 2 leases");
         QVERIFY(!textOf(agreed).contains(u"different instances"));
         const StageScene split = sceneOf(ViewKind::Cap, m_lesson.at(m_lesson.size() - 2));  // shop5 has opened
         QCOMPARE(cardOf(split, 1), "S1 shop1 shop3 2 leases");
         QCOMPARE(cardOf(split, 3), "S3 shop1 shop3 shop5 3 leases");
+        QVERIFY(textOf(*split.find({HitKind::Server, ServerId{2}})).endsWith(u" shop5"));
         QVERIFY(textOf(split).contains(u"servers list different instances"));
     }
 

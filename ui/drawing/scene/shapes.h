@@ -55,7 +55,7 @@ enum class HitKind {
     Eureka, ///< the Eureka server beside a ZooKeeper server
     Snapshot,   ///< in a server's log
     Badge,   ///< the standing condition; `client`: whom it is about, if it is about one; `sequence` 1: about its last reply
-    Availability, Staleness,   ///< a bar of the registry that `path` names
+    Lookups,   ///< a part of a registry's bar; `sequence` is a packed LookupShare
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
     Watch,   ///< the band of a client's watch on a znode

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/cap/cap_looks.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -11,18 +12,6 @@ namespace {
 using CapVerdict = JudgedInstance::Verdict;
 constexpr double kCapChipMargin = 0.4, kCapChipGap = 0.35;
 constexpr Type kCapAddressType{TextSize::Small, FontRole::MonoStrong}, kCapMistakeType{TextSize::Small};
-
-struct CapLook {
-    QString word;
-    const char* icon;
-    Ink ink, textInk;
-};
-
-CapLook capLookOf(LookupOutcome outcome) {
-    if (outcome == LookupOutcome::Fresh) return {ViewText::tr("Fresh list"), "check", Ink::Leading, Ink::LeadingText};
-    if (outcome == LookupOutcome::Stale) return {ViewText::tr("Stale list"), "warning", Ink::Looking, Ink::LookingText};
-    return {ViewText::tr("No reply"), "close", Ink::Down, Ink::DownText};
-}
 
 QString capMistakeWord(CapVerdict verdict) {
     if (verdict == CapVerdict::Gone) return ViewText::tr("gone");
@@ -55,8 +44,8 @@ bool isCapAnswerInFocus(const ViewInput& in, const CapClient& client, const Look
            in.focus->kind <= EventKind::LookupDone && fields::Lookup{*in.focus}.number() == answer.lookup;
 }
 
-QString capAnswerSentence(const LookupAnswer& answer, const QStringList& remarks) {
-    QStringList lines{capLookOf(answer.outcome).word};
+QString capAnswerSentence(const LookupAnswer& answer, const CapLook& look, const QStringList& remarks) {
+    QStringList lines{look.title};
     if (!answer.instances) lines << capRefusalWord(answer.rule);
     for (std::size_t i = 0; answer.instances && i < answer.instances->size(); ++i) {
         const JudgedInstance& instance = answer.instances->at(i);
@@ -132,13 +121,14 @@ void drawCapList(Canvas& canvas, const std::vector<JudgedInstance>& instances, Q
 }
 
 /// Returns the rest of the line.
-QRectF drawCapVerdict(Canvas& canvas, const QRectF& line, const CapLook& look, bool isOld, bool isCopyRow) {
+QRectF drawCapVerdict(Canvas& canvas, const QRectF& line, const QString& title, const CapLook& look, bool isOld,
+                      bool isCopyRow) {
     const QColor soft = canvas.color(Ink::TextSoft);
     canvas.icon({line.left() + 0.55, line.center().y()}, 1.1, look.icon, isOld ? soft : canvas.color(look.textInk));
     const QRectF rest = line.adjusted(1.5, 0, 0, 0);
-    const double used =
-        canvas.text(rest, {isCopyRow ? ViewText::tr("Cached: %1").arg(look.word) : look.word, look.word},
-                    {TextSize::Body, FontRole::Strong, Qt::AlignLeft, isOld ? soft : QColor()});
+    const QString cached = ViewText::tr("Cached: %1");
+    const double used = canvas.text(rest, {isCopyRow ? cached.arg(look.shortTitle) : title, look.shortTitle, {}},
+                                    {TextSize::Body, FontRole::Strong, Qt::AlignLeft, isOld ? soft : QColor()});
     return rest.adjusted(used + 0.7, 0, 0, 0);
 }
 
@@ -182,13 +172,15 @@ void drawCapAnswer(Canvas& canvas, const ViewInput& in, const CapClient& client,
     const SimTime age = in.cluster.now - answer->time;
     const QString ago = isOld || age >= sec(3) ? ViewText::tr("%1 ago").arg(capSecondsWord(age)) : QString();
     const QString call = capCallWord(*answer, *client.process);
-    if (canvas.hasWords()) canvas.describe(name, capAnswerSentence(*answer, {call, ago}));
-    const CapLook look = capLookOf(answer->outcome);
+    const CapLook look = capLookOf(answer->kind, registry);
+    if (canvas.hasWords()) canvas.describe(name, capAnswerSentence(*answer, look, {call, ago}));
     const Tone tone = isOld ? canvas.plain() : canvas.tinted(look.ink);
     const Edge edge = isOld ? Edge::Dashed : Edge::Normal;
     canvas.box(cell, tone, isCapAnswerInFocus(in, client, *answer) ? Edge::Bold : edge);
     const QRectF line = isLow ? room : lineOf(room, cell.height() < 3.8 ? 0 : 0.1, 1.4);
-    QRectF rest = drawCapVerdict(canvas, line, look, isOld, client.hasCopyRow && registry == Registry::ZooKeeperCache);
+    // A low cell has the list on the same line.
+    QRectF rest = drawCapVerdict(canvas, line, isLow ? look.shortTitle : look.title, look, isOld,
+                                 client.hasCopyRow && registry == Registry::ZooKeeperCache);
     const Type remark{TextSize::Small, FontRole::Body, Qt::AlignRight, isOld ? canvas.color(Ink::TextSoft) : QColor()};
     if (isOld || !isLow) {
         const QString both = ago.isEmpty() || call.isEmpty() ? ago + call : ViewText::tr("%1, %2").arg(call, ago);

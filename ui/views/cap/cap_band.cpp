@@ -18,6 +18,27 @@ bool isEurekaInFocus(const ViewInput& in) {
     return in.focus && (isOfEureka(*in.focus) || in.focus->message >= MessageType::EurekaRegister);
 }
 
+/// What the latest reply on this side says about the trade. Before there is one, that is left to the questions.
+void drawCapTrade(Canvas& canvas, const ViewInput& in, const CapSide& side, Registry registry, bool hasQuorum,
+                  const QRectF& room) {
+    std::uint32_t servers = 0;
+    for (const ServerView* server : side.servers) servers |= 1U << (server->id.value - 1);
+    const CapView& cap = in.cluster.cap;
+    const LookupTally* tally =
+        cap.sides.size() > 1 ? cap.score.of(servers, static_cast<std::int32_t>(registry)) : nullptr;
+    if (!tally || servers == 0) return;
+    const auto write = [&](const QString& words, const QString& brief, Ink ink) {
+        canvas.text(room, {words, brief, {}}, {TextSize::Body, FontRole::Strong, Qt::AlignRight, canvas.color(ink)});
+    };
+    if (tally->newest == LookupKind::Refused)
+        write(ViewText::tr("gives up availability (A)"), ViewText::tr("gives up A"), Ink::DownText);
+    else if (registry == Registry::Eureka || (registry == Registry::ZooKeeperCache && !hasQuorum))
+        write(ViewText::tr("gives up consistency (C)"), ViewText::tr("gives up C"), Ink::LookingText);
+    else if (hasQuorum)
+        write(ViewText::tr("consistent (C) and available (A)"), ViewText::tr("keeps C and A"), Ink::LeadingText);
+    else write(ViewText::tr("serves reads until it notices"), ViewText::tr("still serves reads"), Ink::LookingText);
+}
+
 void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const std::vector<const ServerView*>& servers = band.side->servers;
     ServerIds ids;
@@ -37,12 +58,15 @@ void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     type.font = FontRole::Strong;
     if (servers.empty()) canvas.text(band.label, {ViewText::tr("These clients can reach all sides")}, type);
     const QString quorum = hasQuorum ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum");
-    if (isCounted) canvas.text(label.zooKeeper, {quorum.arg(side.up).arg(side.voters)}, type);
-    canvas.text(label.rival, {selfPreservationWord(in.cluster.cap, servers), {}}, type);
+    const double left = isCounted ? canvas.text(label.zooKeeper, {quorum.arg(side.up).arg(side.voters)}, type) : 0;
+    const double right = canvas.text(label.rival, {selfPreservationWord(in.cluster.cap, servers), {}}, type);
+    drawCapTrade(canvas, in, *band.side, Registry::ZooKeeper, hasQuorum, label.zooKeeper.adjusted(left + 0.6, 0, 0, 0));
+    drawCapTrade(canvas, in, *band.side, capRivalOf(in.cluster.cap), hasQuorum,
+                 label.rival.adjusted(right + 0.6, 0, 0, 0));
 }
 
 void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& server, const QRectF& card,
-                    bool showsListing) {
+                    const CapListings* listings) {
     const QString id = serverWord(server.id, in.cluster.myIds);
     canvas.begin(keyOf("eureka", server.id.value), {HitKind::Eureka, server.id}, card);
     if (canvas.hasWords())
@@ -65,7 +89,7 @@ void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& se
     }
     const QRectF row = isTall ? lineOf(card, 2, std::min(1.5, card.height() - 2.2), 0.45)
                               : QRectF(rest.left(), card.center().y() - 0.7, card.right() - 0.3 - rest.left(), 1.4);
-    const bool isListed = showsListing && drawEurekaListing(canvas, in.cluster.cap, server, row);
+    const bool isListed = listings && listings->draw(canvas, server.id, row);
     if (isListed && !isTall) return;
     canvas.text(isTall && !isListed ? lineOf(head, 2, 1.1) : rest, {state, {}}, {TextSize::Small, FontRole::Strong});
 }
@@ -76,12 +100,17 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
     shown.resize(cards.size());
     const auto leader = std::ranges::find(side.servers, in.cluster.leader, &ServerView::id);
     if (leader != side.servers.end() && std::ranges::count(shown, *leader) == 0) shown.back() = *leader;
-    const bool disagree = eurekaServersDisagree(in.cluster.cap);
+    const CapListings ofZooKeeper(in.cluster.cap, Registry::ZooKeeper), ofEureka(in.cluster.cap, Registry::Eureka);
+    // A low card has room for its list or its state, and the list matters only while it is disputed.
+    const bool showsEurekaLists = ofEureka.disagree() || (!cards.empty() && cards.front().height() >= 3.4);
     for (std::size_t i = 0; i < cards.size(); ++i) {
         QRectF forCountdown;
         const auto drawService = [&](const QRectF& room) {
             forCountdown = room;
             if (room.height() < 1 || shown[i]->life != ServerLife::Up || shownCountdown(in, shown[i]->id)) return;
+            if (room.height() >= 1.2 &&
+                ofZooKeeper.draw(canvas, shown[i]->id, lineOf(room, 0, std::min(1.4, room.height()))))
+                return;
             canvas.text(lineOf(room, 0, 1.1),
                         {shown[i]->serving ? ViewText::tr("serving") : ViewText::tr("not serving"), {}},
                         {TextSize::Small});
@@ -90,7 +119,7 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
         drawCountdownOn(canvas, in, shown[i]->id, cards[i], forCountdown);
         if (const CapServerView* eureka = eurekaAt(in.cluster.cap, shown[i]->id))
             drawEurekaCard(canvas, in, *eureka, cards[i].translated(head.rival.left() - head.zooKeeper.left(), 0),
-                           disagree);
+                           showsEurekaLists ? &ofEureka : nullptr);
     }
     return cards.size();
 }

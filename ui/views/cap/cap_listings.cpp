@@ -7,29 +7,6 @@ namespace {
 constexpr double kListingMargin = 0.25, kListingGap = 0.2;
 constexpr Type kListingType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
 
-/// CapServerView::leases is in this order.
-auto leaseOrderOf(const CapLeaseView& lease) { return std::tie(lease.app, lease.instance); }
-
-bool isListedEverywhere(const CapView& cap, const CapLeaseView& lease) {
-    return std::ranges::all_of(cap.servers, [&lease](const CapServerView& server) {
-        return !server.eureka || std::ranges::binary_search(server.leases, leaseOrderOf(lease), {}, leaseOrderOf);
-    });
-}
-
-/// ":80" if all instances have that port, which then tells none from another.
-std::string_view commonPortOf(const CapView& cap) {
-    std::string_view port;
-    for (const CapServerView& server : cap.servers)
-        for (const CapLeaseView& lease : server.leases) {
-            const std::size_t colon = lease.instance.rfind(':');
-            if (colon == 0 || colon == std::string::npos) return {};
-            const std::string_view own = std::string_view(lease.instance).substr(colon);
-            if (!port.empty() && own != port) return {};
-            port = own;
-        }
-    return port;
-}
-
 struct ListingChip {
     QString name;
     bool isDisputed;
@@ -44,21 +21,44 @@ std::size_t listingChipsThatFit(const std::vector<ListingChip>& chips, double wi
 
 }  // namespace
 
-bool eurekaServersDisagree(const CapView& cap) {
-    const auto first = std::ranges::find_if(cap.servers, &CapServerView::eureka);
-    return std::ranges::any_of(cap.servers, [&first](const CapServerView& server) {
-        return server.eureka && !std::ranges::equal(server.leases, first->leases, {}, leaseOrderOf, leaseOrderOf);
-    });
+CapListings::CapListings(const CapView& cap, Registry registry) {
+    for (const CapServerView& server : cap.servers) {
+        if (!(registry == Registry::Eureka ? server.eureka : server.zooKeeper)) continue;
+        std::vector<std::string_view>& list = m_lists[server.id];
+        if (registry == Registry::Eureka)
+            for (const CapLeaseView& lease : server.leases) list.emplace_back(lease.instance);
+        else list.assign(server.znodes.begin(), server.znodes.end());
+        std::ranges::sort(list);
+    }
 }
 
-bool drawEurekaListing(Canvas& canvas, const CapView& cap, const CapServerView& server, QRectF row) {
-    const auto port = commonPortOf(cap).size();
+bool CapListings::disagree() const {
+    return std::ranges::any_of(m_lists, [this](const auto& one) { return one.second != m_lists.begin()->second; });
+}
+
+std::string_view CapListings::commonPort() const {
+    std::string_view port;
+    for (const auto& [server, list] : m_lists)
+        for (const std::string_view instance : list) {
+            const std::size_t colon = instance.rfind(':');
+            if (colon == 0 || colon == std::string_view::npos) return {};
+            if (!port.empty() && instance.substr(colon) != port) return {};
+            port = instance.substr(colon);
+        }
+    return port;
+}
+
+bool CapListings::draw(Canvas& canvas, ServerId server, QRectF row) const {
+    const auto own = m_lists.find(server);
+    if (own == m_lists.end()) return false;
+    const std::size_t port = commonPort().size();
     std::vector<ListingChip> chips;
-    chips.reserve(server.leases.size());
-    for (const CapLeaseView& lease : server.leases) {
-        const QString name = QString::fromStdString(lease.instance.substr(0, lease.instance.size() - port));
-        chips.push_back(
-            {name, !isListedEverywhere(cap, lease), canvas.widthOf(name, kListingType) + 2 * kListingMargin});
+    chips.reserve(own->second.size());
+    for (const std::string_view instance : own->second) {
+        const QString name = QString::fromUtf8(instance.data(), static_cast<qsizetype>(instance.size() - port));
+        const bool isDisputed = std::ranges::any_of(
+            m_lists, [instance](const auto& other) { return !std::ranges::binary_search(other.second, instance); });
+        chips.push_back({name, isDisputed, canvas.widthOf(name, kListingType) + 2 * kListingMargin});
     }
     const auto moreWord = [](std::size_t count) { return QStringLiteral("+%1").arg(count); };
     std::size_t shown = listingChipsThatFit(chips, row.width());

@@ -2,72 +2,120 @@
 #include "ui/views/cap/cap_score.h"
 
 #include "ui/views/cap/cap_answers.h"
+#include "ui/views/cap/cap_facts.h"
+#include "ui/views/cap/cap_layout.h"
+#include "ui/views/cap/cap_looks.h"
+#include "ui/words/text/stage_words.h"
+
+#include <bit>
+#include <numeric>
 
 namespace zab {
 namespace {
 
-struct CapBar {
-    QString key, name;
-    Ink ink;
-    std::int64_t part, whole;
-    QString counted;  ///< with %1 and %2 for them
-};
+constexpr Type kCapBarType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+constexpr double kCapBarMargin = 0.35, kCapBarGap = 0.12;
 
-/// Only none is 0%, and only all is 100%.
-QString capPercentWord(const CapBar& bar) {
-    const std::int64_t rounded = (200 * bar.part + bar.whole) / (2 * bar.whole);
-    return QString::number(std::clamp<std::int64_t>(rounded, bar.part > 0 ? 1 : 0, bar.part < bar.whole ? 99 : 100)) +
-           u'%';
+QString capCountWord(const LookupTally::Count& count, const CapLook& look) {
+    return QStringLiteral("%1 ×%2").arg(look.counted).arg(count.lookups);
 }
 
-void drawCapBar(Canvas& canvas, const CapBar& bar, const HitTarget& target, const QRectF& line, double nameWidth) {
-    const bool isWide = line.width() >= 30;
-    const double percentWidth = 3.2, countWidth = isWide ? 10.5 : 0;
-    const QString counted = bar.whole > 0 ? bar.counted.arg(bar.part).arg(bar.whole) : ViewText::tr("none yet");
-    canvas.begin(bar.key, target, line);
-    canvas.describe(bar.name, counted);
-    canvas.text(line, {bar.name}, {isWide ? TextSize::Body : TextSize::Small});
-    QRectF track = line.adjusted(nameWidth + 0.7, 0.2, -percentWidth - countWidth - 0.3, -0.2);
-    const QRectF percent(track.right() + 0.3, line.top(), percentWidth, line.height());
-    canvas.box(track, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.25);
-    track.setWidth(track.width() * static_cast<double>(bar.part) /
-                   static_cast<double>(std::max<std::int64_t>(1, bar.whole)));
-    canvas.box(track, {canvas.color(bar.ink), {}, {}}, Edge::Thin, std::min(0.25, track.width() / 2));
-    canvas.text(percent, {bar.whole > 0 ? capPercentWord(bar) : QStringLiteral("–")},
-                {TextSize::Body, FontRole::Strong, Qt::AlignRight});
-    canvas.text({percent.right() + 0.6, line.top(), countWidth - 0.6, line.height()}, {counted, {}}, softType(canvas));
+/// Each part is wide enough for its words, or else for its number. The rest of the room is shared by the counts.
+std::vector<double> capPartWidths(const Canvas& canvas, const LookupTally& tally, double width) {
+    const auto sumOf = [](const std::vector<double>& all) { return std::accumulate(all.begin(), all.end(), 0.0); };
+    const auto roomFor = [&canvas](const QString& text) {
+        return canvas.widthOf(text, kCapBarType) + 2 * kCapBarMargin + kCapBarGap;
+    };
+    std::vector<double> widths;
+    widths.reserve(tally.counts.size());
+    for (const LookupTally::Count& count : tally.counts) widths.push_back(roomFor(QString::number(count.lookups)));
+    if (sumOf(widths) > width) std::ranges::fill(widths, 0);
+    for (std::size_t i = widths.size(); i-- > 0;) {
+        const LookupTally::Count& count = tally.counts[i];
+        const double wanted =
+            roomFor(capCountWord(count, capLookOf(count.kind, static_cast<Registry>(tally.registry))));
+        if (sumOf(widths) - widths[i] + wanted <= width) widths[i] = wanted;
+    }
+    const double perLookup = (width - sumOf(widths)) / static_cast<double>(tally.lookups());
+    for (std::size_t i = 0; i < widths.size(); ++i)
+        widths[i] += perLookup * static_cast<double>(tally.counts[i].lookups);
+    return widths;
+}
+
+void drawCapBar(Canvas& canvas, const LookupScore& score, std::uint32_t side, Registry registry, const QRectF& bar) {
+    const LookupTally* tally = score.of(side, static_cast<std::int32_t>(registry));
+    if (!tally) {
+        canvas.begin(keyOf("no lookups", side, static_cast<int>(registry)));
+        canvas.box(bar, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.25);
+        return;
+    }
+    const std::vector<double> widths = capPartWidths(canvas, *tally, bar.width() + kCapBarGap);
+    double left = bar.left();
+    for (std::size_t i = 0; i < widths.size(); ++i) {
+        const LookupTally::Count& count = tally->counts[i];
+        const CapLook look = capLookOf(count.kind, registry);
+        const std::uint64_t share = LookupShare{side, static_cast<std::uint8_t>(registry), count.kind}.packed();
+        const QRectF part(left, bar.top(), std::max(0.05, widths[i] - kCapBarGap), bar.height());
+        canvas.begin(keyOf("lookups", static_cast<std::int64_t>(share)), {.kind = HitKind::Lookups, .sequence = share},
+                     part);
+        canvas.describe(capRegistryName(registry), capCountWord(count, look));
+        canvas.box(part, look.isPale ? canvas.tinted(look.ink) : canvas.solid(look.ink, look.onInk), Edge::Thin,
+                   std::min(0.25, part.width() / 2));
+        canvas.text(part, {capCountWord(count, look), QString::number(count.lookups), {}}, kCapBarType);
+        left += widths[i];
+    }
+}
+
+void drawCapSideName(Canvas& canvas, const ViewInput& in, std::uint32_t side, const QRectF& room) {
+    QStringList names;
+    for (const ServerView& server : in.cluster.servers)
+        if ((side & (1U << (server.id.value - 1))) != 0) names << serverWord(server.id, in.cluster.myIds);
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    canvas.begin(keyOf("side name", side));
+    if (names.isEmpty()) {
+        canvas.text(room,
+                    {in.cluster.cap.score.partitioned ? ViewText::tr("on no side") : ViewText::tr("all clients"), {}},
+                    type);
+        return;
+    }
+    const QString all = names.join(u' '), brief = QStringLiteral("%1 +%2").arg(names.front()).arg(names.size() - 1);
+    canvas.text(room, {ViewText::tr("side of %1").arg(all), all, brief, {}}, type);
 }
 
 }  // namespace
+
+std::vector<std::uint32_t> capScoreRows(const LookupScore& score) {
+    constexpr std::size_t kMostRows = 3;
+    std::vector<std::uint32_t> sides;
+    for (auto tally = score.tallies.rbegin(); tally != score.tallies.rend() && sides.size() < kMostRows; ++tally)
+        if (std::ranges::count(sides, tally->side) == 0) sides.push_back(tally->side);
+    std::ranges::sort(sides, {}, [](std::uint32_t side) { return std::pair(std::countr_zero(side), side); });
+    return sides;
+}
 
 void drawCapPeriod(Canvas& canvas, const ViewInput& in, const QRectF& line, const QString& hidden) {
     const LookupScore& score = in.cluster.cap.score;
     const Type type{line.height() < 1.5 ? TextSize::Small : TextSize::Body, FontRole::Strong};
     canvas.begin(keyOf("cap period"));
     const double used = canvas.text(
-        line, {score.partitioned ? ViewText::tr("During the partition") : ViewText::tr("During the whole run")}, type);
+        line, {score.partitioned ? ViewText::tr("Replies during the partition") : ViewText::tr("Replies so far")},
+        type);
     QRectF rest = line.adjusted(used + 0.7, 0, 0, 0);
-    rest.adjust(0, 0, -canvas.text(rest, {hidden}, softType(canvas, TextSize::Small, Qt::AlignRight)) - 1, 0);
+    const QString key = ViewText::tr("C: consistency · A: availability · P: partition tolerance");
+    const Type remark = softType(canvas, TextSize::Small, Qt::AlignRight);
+    rest.setRight(rest.right() - 1 -
+                  (hidden.isEmpty() ? canvas.text(rest, {key, {}}, remark) : canvas.text(rest, {hidden}, remark)));
     if (!score.partitioned) return;
     const QString length = capSecondsWord(score.healed.value_or(in.cluster.now) - *score.partitioned);
     canvas.text(rest, {(score.healed ? ViewText::tr("healed after %1") : ViewText::tr("%1 so far")).arg(length), {}},
                 softType(canvas));
 }
 
-void drawCapBars(Canvas& canvas, const ViewInput& in, Registry registry, const QRectF& area) {
-    const auto number = static_cast<std::int32_t>(registry);
-    const LookupCounts counts = in.cluster.cap.score.of(number);
-    const CapBar availability{
-        keyOf("availability", number),    ViewText::tr("Availability"), Ink::Leading, counts.answered(), counts.asked(),
-        ViewText::tr("%1 of %2 answered")};
-    const CapBar staleness{keyOf("staleness", number), ViewText::tr("Staleness"),           Ink::Looking, counts.stale,
-                           counts.answered(),          ViewText::tr("%1 of %2 lists stale")};
-    const double nameWidth = std::max(canvas.widthOf(availability.name), canvas.widthOf(staleness.name));
-    const std::string name(registryName(registry));
-    drawCapBar(canvas, availability, {.kind = HitKind::Availability, .path = name}, lineOf(area, 0, area.height() / 2),
-               nameWidth);
-    drawCapBar(canvas, staleness, {.kind = HitKind::Staleness, .path = name},
-               lineOf(area, area.height() / 2, area.height() / 2), nameWidth);
+void drawCapScoreRow(Canvas& canvas, const ViewInput& in, std::uint32_t side, const QRectF& row) {
+    const CapColumns columns = capColumnsOf(row.adjusted(0, 0.08, 0, -0.08));
+    drawCapBar(canvas, in.cluster.cap.score, side, Registry::ZooKeeper, columns.zooKeeper);
+    drawCapSideName(canvas, in, side, columns.clients);
+    drawCapBar(canvas, in.cluster.cap.score, side, capRivalOf(in.cluster.cap), columns.rival);
 }
 
 }  // namespace zab

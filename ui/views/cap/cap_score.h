@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The result of the contest: an availability bar and a staleness bar for each registry.
+// The count of the replies: a row for each side of the partition, with a bar for each registry.
 #pragma once
 
 #include "ui/views/kit/parts.h"
 
 namespace zab {
 
-/// Which lookups the bars count.
+/// The sides that have a row, from the top. See LookupTally::side.
+std::vector<std::uint32_t> capScoreRows(const LookupScore& score);
+/// Which lookups the bars count, and what C, A and P stand for.
 void drawCapPeriod(Canvas& canvas, const ViewInput& in, const QRectF& line, const QString& hidden);
-void drawCapBars(Canvas& canvas, const ViewInput& in, Registry registry, const QRectF& area);
+void drawCapScoreRow(Canvas& canvas, const ViewInput& in, std::uint32_t side, const QRectF& row);
 
 }  // namespace zab

@@ -10,6 +10,19 @@
 namespace zab {
 namespace {
 
+/// At the top of `room`. Returns false if the run takes no such command.
+bool drawAddEureka(Canvas& canvas, const ViewInput& in, const QRectF& room) {
+    if (!in.options.powerButtons || in.options.attempt || in.cluster.isReal()) return false;
+    const QString label = ViewText::tr("Add Eureka to this run");
+    const Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter};
+    const QRectF button = lineOf(room, 0, 2.6, (room.width() - canvas.widthOf(label, type)) / 2 - 1.4);
+    canvas.begin(QLatin1String(kAddEureka), {.kind = HitKind::Button, .path = kAddEureka}, button);
+    canvas.describe(label);
+    canvas.box(button, canvas.solid(Ink::Text, Ink::Surface), Edge::Thin, 0.45);
+    canvas.text(button, {label}, type);
+    return true;
+}
+
 void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& whole) {
     const Roster roster = rosterOf(canvas, in, whole, true);
     const QRectF area = roster.body();
@@ -20,33 +33,43 @@ void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& whole)
         canvas.paragraph(lineOf(area, top, 6, 2),
                          ViewText::tr("This run has no Eureka servers. Lesson 18 compares Eureka with ZooKeeper."),
                          softType(canvas, TextSize::Large, Qt::AlignHCenter));
-    if (!in.options.powerButtons) return;
-    const QString label = ViewText::tr("New run with Eureka");
-    const Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter};
-    const QRectF button = lineOf(area, top + used + 1, 2.6, (area.width() - canvas.widthOf(label, type)) / 2 - 1.4);
-    canvas.begin(QLatin1String(kNewEurekaRun), {.kind = HitKind::Button, .path = kNewEurekaRun}, button);
-    canvas.describe(label);
-    canvas.box(button, canvas.solid(Ink::Text, Ink::Surface), Edge::Thin, 0.45);
-    canvas.text(button, {label}, type);
+    drawAddEureka(canvas, in, area.adjusted(0, top + used + 1, 0, 0));
+}
+
+/// Cuts off the first servers, as many as leave the others a majority, or heals all links. Returns its width.
+double drawCapPartitionButton(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    const std::vector<ServerView>& servers = in.cluster.servers;
+    const bool isSplit = in.cluster.cap.sides.size() > 1;
+    const QString label = isSplit ? ViewText::tr("Heal") : ViewText::tr("Partition");
+    const double width = canvas.widthOf(label, {TextSize::Small, FontRole::Strong}) + 1.4;
+    if (!in.options.powerButtons || in.options.attempt || servers.size() < 3 || line.width() < width + 9) return 0;
+    Partition partition{{{}, {}}};
+    for (std::size_t i = 0; i < servers.size(); ++i)
+        partition.sides[2 * (i + 1) < servers.size() ? 0 : 1].push_back(servers[i].id);
+    drawButton(canvas, in, line.adjusted(line.width() - width, 0, 0, 0), QLatin1String(kCapPartition), label,
+               isSplit ? Command(HealAll{}) : Command(std::move(partition)));
+    return width + 0.5;
 }
 
 /// The remarks say how a client asks. What a registry does in a partition is left to the run, and to the questions.
 void drawCapHeadings(Canvas& canvas, const ViewInput& in, const QRectF& line, bool namesSelfPreservation) {
     const CapView& cap = in.cluster.cap;
     const CapColumns columns = capColumnsOf(line.adjusted(0.7, 0, -0.7, 0));
-    drawHeading(canvas, columns.zooKeeper, capRegistryName(Registry::ZooKeeper),
-                ViewText::tr("clients ask a server every time"));
+    const auto forButton = [](const QRectF& room) { return lineOf(room, (room.height() - 1.5) / 2, 1.5); };
+    const double button = drawCapPartitionButton(canvas, in, forButton(columns.zooKeeper));
+    const QString disagree = ViewText::tr("servers list different instances");
+    const bool isZooKeeperSplit = cap.sides.size() > 1 && CapListings(cap, Registry::ZooKeeper).disagree();
+    drawHeading(canvas, columns.zooKeeper.adjusted(0, 0, -button, 0), capRegistryName(Registry::ZooKeeper),
+                isZooKeeperSplit ? disagree : ViewText::tr("clients ask a server every time"));
     std::vector<const ServerView*> servers;
     servers.reserve(in.cluster.servers.size());
     for (const ServerView& server : in.cluster.servers) servers.push_back(&server);
     QString remark = cap.eureka ? ViewText::tr("clients keep a copy of the list") : ViewText::tr("updated by watches");
-    if (eurekaServersDisagree(cap)) remark = ViewText::tr("servers list different instances");
+    if (CapListings(cap, Registry::Eureka).disagree()) remark = disagree;
     if (cap.eureka && namesSelfPreservation) remark = selfPreservationWord(cap, servers);
     drawHeading(canvas, columns.rival, capRegistryName(capRivalOf(cap)), remark);
     QRectF middle = columns.clients;
-    const QRectF forButton = lineOf(middle, (middle.height() - 1.5) / 2, 1.5);
-    if (cap.eureka)
-        middle.setRight(middle.right() - drawMenuButton(canvas, in, forButton, kCapMenu, ViewText::tr("Clients")));
+    middle.setRight(middle.right() - drawMenuButton(canvas, in, forButton(middle), kCapMenu, ViewText::tr("Clients")));
     canvas.begin({});
     if (cap.paths.size() == 1 && middle.width() > 10)
         canvas.userText(middle, QString::fromStdString(cap.paths.front()),
@@ -58,7 +81,7 @@ void drawCapCut(Canvas& canvas, const CapBand& above, const CapBand& below) {
     const QColor color = canvas.color(Ink::DownText);
     const double y = gap.center().y();
     canvas.begin(keyOf("cap cut", below.side->servers.front()->id.value));
-    const double used = canvas.text(gap, {gap.height() > 1.1 ? ViewText::tr("partition") : QString()},
+    const double used = canvas.text(gap, {gap.height() > 1.1 ? ViewText::tr("partition (P)") : QString()},
                                     {TextSize::Small, FontRole::Strong, Qt::AlignHCenter, color});
     const double opening = used > 0 ? used / 2 + 0.6 : 0;
     canvas.line({QPointF(gap.left(), y), QPointF(gap.center().x() - opening, y)}, color, Edge::Dashed);
@@ -80,7 +103,8 @@ void drawCapAdvice(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const CapView& cap = in.cluster.cap;
     const CapColumns head = capColumnsOf(band.head);
     canvas.begin({});
-    if (!cap.eureka && head.rival.height() >= 3.9 && head.rival.width() >= 15)
+    if (cap.eureka || head.rival.height() < 3.9 || head.rival.width() < 18) return;
+    if (!drawAddEureka(canvas, in, head.rival.adjusted(0, 0.7, 0, 0)))
         canvas.paragraph(head.rival.adjusted(0.2, 0, 0, 0),
                          ViewText::tr("This run has no Eureka servers. Lesson 18 compares Eureka with ZooKeeper."),
                          softType(canvas));
@@ -92,7 +116,9 @@ void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const CapView& cap = in.cluster.cap;
     if (!hasRegistries(in.cluster)) return drawCapInvitation(canvas, in, area);
     const bool isLow = area.height() < 24;
-    const double heading = isLow ? 1.7 : kHeadingHeight, period = isLow ? 1.2 : 1.6, bars = isLow ? 2.5 : 3.2;
+    const double heading = isLow ? 1.7 : kHeadingHeight, period = isLow ? 1.2 : 1.6, bar = isLow ? 1.3 : 1.6;
+    const std::vector<std::uint32_t> rows = capScoreRows(cap.score);
+    const double bars = bar * std::max(2.0, static_cast<double>(rows.size()));
     const QRectF score = lineOf(area, area.height() - period - bars + 0.3, period + bars, 0.7);
     const std::vector<CapSide> sides = capSidesOf(in.cluster);
     const std::vector<CapBand> bands = capBandsOf(sides, area.adjusted(0, heading, 0, -score.height()));
@@ -110,9 +136,8 @@ void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area) {
         return;
     }
     drawCapPeriod(canvas, in, lineOf(score, 0, period), capHiddenWord(in.cluster, drawn));
-    const double half = score.width() / 2 - 1;
-    drawCapBars(canvas, in, Registry::ZooKeeper, {score.left(), score.top() + period, half, bars});
-    drawCapBars(canvas, in, capRivalOf(cap), {score.right() - half, score.top() + period, half, bars});
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        drawCapScoreRow(canvas, in, rows[i], lineOf(score, period + bar * static_cast<double>(i), bar));
 }
 
 }  // namespace zab

@@ -6,8 +6,10 @@
 
 namespace zab {
 
-/// The HitTarget::path of the button that asks the window for a run with Eureka.
-inline constexpr const char* kNewEurekaRun = "new run with Eureka";
+/// The HitTarget::path of the button that asks the window to add Eureka to the run.
+inline constexpr const char* kAddEureka = "add Eureka";
+/// The path of its button that partitions or heals the network.
+inline constexpr const char* kCapPartition = "cap partition";
 
 /// The path of its button for the providers and consumers.
 inline constexpr const char* kCapMenu = "cap menu";

@@ -43,8 +43,8 @@ Subject subjectOf(const Selection& selection, const HitTarget& part) {
                     .actor = selection.client,
                     .path = selection.path};
         default:
-            if (part.kind != HitKind::Availability && part.kind != HitKind::Staleness) return {};
-            return {.kind = part.kind == HitKind::Staleness ? Kind::Staleness : Kind::Availability, .path = part.path};
+            if (part.kind != HitKind::Lookups) return {};
+            return {.kind = Kind::Lookups, .lookups = LookupShare::unpacked(part.sequence)};
     }
 }
 

@@ -15,7 +15,7 @@ constexpr int kMostCapClients = 200;
 /// Who provides the service and who looks it up, oldest first.
 struct CapParties {
     std::vector<ClientId> providers, consumers;
-    std::string path = "/services/orders";
+    std::string path = "/services/shop";
     SimTime every = sec(1);
     ClientId next{1};  ///< no client has this id yet
 };
@@ -33,20 +33,35 @@ CapParties capPartiesOf(const ClusterView& view) {
     return parties;
 }
 
-void addCapClient(const Workbench& bench, bool provides) {
-    const CapParties parties = capPartiesOf(*bench.feed.view());
-    const ClientId client = parties.next;
-    const auto others = static_cast<int>((provides ? parties.providers : parties.consumers).size());
-    const ServerId at = capPlace(others, static_cast<int>(bench.feed.view()->servers.size()));
+/// They stand at both ends of the row of servers in turn, so that some are on either side of any partition.
+ServerId capPlace(int others, int servers) {
+    const int fromEnd = others / 2 % servers;
+    return ServerId{others % 2 == 0 ? fromEnd + 1 : servers - fromEnd};
+}
+
+void addCapParty(const Workbench& bench, CapParties& parties, bool provides) {
+    const ClientId client{parties.next.value++};
+    std::vector<ClientId>& same = provides ? parties.providers : parties.consumers;
+    const ServerId at = capPlace(static_cast<int>(same.size()), static_cast<int>(bench.feed.view()->servers.size()));
+    same.push_back(client);
     bench.client.execute(StandAt{client, at});
     bench.client.execute(ConnectClient{client, at, {}});
-    if (!provides) return bench.client.execute(LookupService{client, parties.path, parties.every});
+    if (!provides) {
+        // Its first lookup would otherwise fail, because it has no session yet.
+        bench.client.runAtOnce(std::get<Statement>(parseLine("run 100ms", bench.client.scenario())));
+        return bench.client.execute(LookupService{client, parties.path, parties.every});
+    }
     RecipeOptions options;
     options.kind = RecipeKind::Service;
     options.role = RecipeRole::Provide;
     options.path = parties.path;
-    options.data = "host" + std::to_string(client.value) + ":80";
+    options.data = "shop" + std::to_string(client.value) + ":80";
     bench.client.execute(StartRecipe{client, options, {}});
+}
+
+void addCapClient(const Workbench& bench, bool provides) {
+    CapParties parties = capPartiesOf(*bench.feed.view());
+    addCapParty(bench, parties, provides);
 }
 
 /// The newest one ends that role. If it has no other, it closes its session and leaves its place.
@@ -89,21 +104,23 @@ void fillCapMenu(QMenu& menu, Shell& shell) {
         entry->setCheckable(true);
         entry->setChecked(every == parties.every);
     }
-    menu.addSeparator();
-    // A new run has as many clients as this one, or else one on each side.
-    const auto kept = [](const std::vector<ClientId>& all) {
-        return all.empty() ? 2 : std::min(static_cast<int>(all.size()), kMostCapClients / 2);
-    };
-    for (const int servers : {3, 5, 7})
-        menu.addAction(CapMenu::tr("New run with %1 servers").arg(servers), &shell,
-                       [&shell, setup = CapSetup{servers, kept(parties.providers), kept(parties.consumers),
-                                                 parties.every}] { openCapRun(shell, setup); });
 }
 
-void openCapRun(Shell& shell, const CapSetup& setup) {
-    shell.documents.open(std::get<Script>(parseScript(capScript(setup), "bench.lab")));
-    shell.bench.client.nextBeat();
-    shell.show("cap");
+// Eureka serves a cached list for 30 seconds, so the consumers come once that list has the providers.
+void addEureka(const Workbench& bench) {
+    CapParties parties = capPartiesOf(*bench.feed.view());
+    const auto run = [&bench](const char* line) {
+        bench.client.runAtOnce(std::get<Statement>(parseLine(line, bench.client.scenario())));
+    };
+    bench.client.pause();
+    bench.client.execute(StartEureka{});
+    for (const bool provides : {true, false}) {
+        run(provides ? "run 1s" : "run 32s");
+        if (!(provides ? parties.providers : parties.consumers).empty()) continue;
+        for (int end = 0; end < 2 && parties.next.value <= kMostCapClients; ++end)
+            addCapParty(bench, parties, provides);
+    }
+    run("run 2500ms");
 }
 
 }  // namespace zab

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The menu of the CAP view: its providers and consumers, how often they look up, and new runs of other sizes.
+// The menu of the CAP view: its providers and consumers, and how often they look up.
 #pragma once
-
-#include "ui/widgets/recipes/cap_setup.h"
 
 #include <QCoreApplication>
 
@@ -11,13 +9,14 @@ class QMenu;
 namespace zab {
 
 class Shell;
+struct Workbench;
 
 struct CapMenu {
     Q_DECLARE_TR_FUNCTIONS(zab::CapMenu)
 };
 
 void fillCapMenu(QMenu& menu, Shell& shell);
-/// Opens it, and plays it until both registries know every instance.
-void openCapRun(Shell& shell, const CapSetup& setup);
+/// Starts Eureka in the run, and gives it a provider and a consumer at each end, unless it has some.
+void addEureka(const Workbench& bench);
 
 }  // namespace zab

@@ -138,7 +138,7 @@ void addCapView(Shell& shell) {
         if (target.kind == HitKind::Menu && target.path == kCapMenu) fillCapMenu(*menu, shell);
     });
     QObject::connect(&stage, &StageView::buttonPressed, &shell, [&shell](const HitTarget& target) {
-        if (target.path == kNewEurekaRun) openCapRun(shell, {});
+        if (target.path == kAddEureka) addEureka(shell.bench);
     });
 }
 

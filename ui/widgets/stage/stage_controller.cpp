@@ -133,8 +133,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::Outage:
         case HitKind::Toggle:
         case HitKind::Button:
-        case HitKind::Availability:
-        case HitKind::Staleness:
+        case HitKind::Lookups:
         case HitKind::Stage: return {};
         case HitKind::Badge: return t.client ? Selection::ofClient(t.client) : Selection();
         case HitKind::Power: return t.client ? Selection::ofClient(t.client) : Selection::ofServer(t.server);

@@ -65,8 +65,7 @@ void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
         case HitKind::Eureka:
         case HitKind::Snapshot:
         case HitKind::Badge:
-        case HitKind::Availability:
-        case HitKind::Staleness:
+        case HitKind::Lookups:
         case HitKind::Property:
         case HitKind::Variant: return;   // of everybody
         default: break;

@@ -279,6 +279,9 @@ struct Sentence {
         return CommandText::tr("%1 tries to use the resource protected by the lock on %2.")
             .arg(clientRangeText(c.client, c.last), QString::fromStdString(c.path));
     }
+    QString operator()(const StartEureka&) const {
+        return CommandText::tr("A Eureka server started beside each running ZooKeeper server.");
+    }
     QString operator()(const LookupService& c) const {
         return (c.every.us == 0 ? CommandText::tr("%1 stops looking up %2.") : CommandText::tr("%1 looks up %2."))
             .arg(actorText(c.client), QString::fromStdString(c.path));
@@ -430,6 +433,7 @@ struct UserAction {
     QString operator()(const SetTraffic& c) const {
         return c.isOn ? CommandText::tr("traffic started") : CommandText::tr("traffic stopped");
     }
+    QString operator()(const StartEureka&) const { return CommandText::tr("Eureka added"); }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
     QString operator()(const DropPacket&) const { return CommandText::tr("packet dropped"); }
     QString operator()(const DelayPacket&) const { return CommandText::tr("packet delayed"); }

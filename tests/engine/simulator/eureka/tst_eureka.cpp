@@ -251,6 +251,42 @@ private slots:
         QCOMPARE(with.world().events(), without.world().events());
     }
 
+    void eurekaJoinsARunThatIsUnderWay() {
+        const std::string before = "servers 3\nstart all\nrun until leader\nC1 connect S1\nC2 connect S3\nrun 1s\nC1 provide /s \"a:1\"\ncrash S2\nrun 1s\n";
+        Lab lab = played(before + "start eureka\nrun 35s\nexpect eureka S1 S3 \"a:1\"\nC2 lookup /s\nrun 1s\nexpect C2 lookup eureka fresh\n"
+                                  "start S2\nrun 5s\nexpect eureka all \"a:1\"\n");
+        QVERIFY(!lab.execute(StartEureka{}).empty());
+        const Lab without = played(before);
+        lab.seek(without.step());
+        QVERIFY(!lab.view().cap.eureka);
+        QCOMPARE(lab.trace().digest(), without.trace().digest());
+        QVERIFY(!played(before + "freeze S1\n").execute(StartEureka{}).empty());
+    }
+
+    void aStaleListHasACause_data() {
+        QTest::addColumn<QString>("lines");
+        QTest::addColumn<Registry>("registry");
+        QTest::addColumn<LookupKind>("kind");
+        QTest::newRow("a session has yet to expire") << "C1 crash\nrun 1s" << Registry::ZooKeeper << LookupKind::NotExpired;
+        QTest::newRow("a lease has yet to expire") << "C1 crash\nrun 20s" << Registry::Eureka << LookupKind::NotExpired;
+        QTest::newRow("the session has expired") << "C1 crash\nrun 7s" << Registry::ZooKeeper << LookupKind::Fresh;
+        QTest::newRow("the majority waits for an expiry") << "C1 at S2\ncut S2\nrun 1s" << Registry::ZooKeeper << LookupKind::NotExpired;
+        QTest::newRow("the minority has not noticed") << "cut S1\nrun 1s" << Registry::ZooKeeper << LookupKind::CutOff;
+        QTest::newRow("the minority misses a write") << "cut S1\nC1 close\nrun 1s" << Registry::ZooKeeper << LookupKind::Disputed;
+        QTest::newRow("the minority has noticed") << "cut S1\nrun 15s" << Registry::ZooKeeper << LookupKind::Refused;
+        QTest::newRow("Eureka goes on") << "cut S1\nrun 15s" << Registry::Eureka << LookupKind::CutOff;
+        QTest::newRow("Eureka's sides differ") << "cut S1\nC1 close\nrun 2s" << Registry::Eureka << LookupKind::Disputed;
+        QTest::newRow("only the client is behind") << "C1 close\nrun 2s" << Registry::Eureka << LookupKind::OldCopy;
+    }
+    void aStaleListHasACause() {
+        QFETCH(QString, lines);
+        QFETCH(Registry, registry);
+        QFETCH(LookupKind, kind);
+        const Lab lab = played("servers 3\nsession-timeout 4s\neureka\nstart all\nrun 1s\nC1 at S3\nC1 connect S3\nC2 at S1\nC2 connect S1\nrun 1s\n"
+                               "C1 provide /s \"a:1\"\nrun 35s\nC2 lookup /s\nrun 1s\nexpect C2 lookup eureka fresh\n" + lines.toStdString() + "\nC2 lookup /s\nrun 100ms\n");
+        QCOMPARE(lab.services().lastAnswer(ClientId{2}, static_cast<std::int32_t>(registry))->kind, kind);
+    }
+
     void judgementsSurviveStepsBack() {
         Lab lab = played(
             "servers 3\neureka\nset eurekaFetch 1s\nset eurekaCache 1s\nstart all\nrun until leader\nC1 at S1\nC1 connect S1\nC2 at S3\nC2 connect S3\nrun until quiet\n"
@@ -265,8 +301,7 @@ private slots:
         QCOMPARE(lab.trace().digest(), digest);
         const CapView cap = lab.view().cap;
         QCOMPARE(cap.sides.size(), std::size_t{2});
-        const LookupCounts eureka = cap.score.of(static_cast<std::int32_t>(Registry::Eureka));
-        QVERIFY(eureka.stale > 0 && eureka.refused == 0);
+        QCOMPARE(cap.score.of(0b110, static_cast<std::int32_t>(Registry::Eureka))->newest, LookupKind::CutOff);
         const LookupSample* last = lab.services().last(ClientId{2}, static_cast<std::int32_t>(Registry::Eureka));
         QVERIFY(last->age <= sec(2) && last->age > sec(1));
         QCOMPARE(cap.servers.size(), std::size_t{3});

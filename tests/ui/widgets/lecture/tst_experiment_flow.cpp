@@ -149,8 +149,10 @@ private slots:
         shell().bench.client.playScript();
         shell().show("cap");
         rest();
-        clickFirst(HitKind::Staleness, [](const ShapeGroup& one) { return one.target.path == "eureka"; });
-        QVERIFY2(reason().startsWith("How is the staleness of Eureka measured? Lists from Eureka"),
+        clickFirst(HitKind::Lookups, [](const ShapeGroup& one) {
+            return LookupShare::unpacked(one.target.sequence).kind == LookupKind::NotExpired;
+        });
+        QVERIFY2(reason().contains("the bar for ZooKeeper") && reason().contains("That is still consistent"),
                  qPrintable(reason()));
     }
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Clients menu of the CAP view, and what the details drawer says about a service.
-#include "tests/ui/widgets/window_fixture.h"
+#include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/views/cap/cap_view.h"
 #include "ui/widgets/recipes/cap_menu.h"
 #include "ui/words/details/inspection.h"
@@ -9,7 +9,7 @@
 
 using namespace zab;
 
-class TestCapMenu : public WindowFixture {
+class TestCapMenu : public LectureFixture {
     Q_OBJECT
 
     void choose(const QString& text) {
@@ -33,8 +33,11 @@ class TestCapMenu : public WindowFixture {
 
 private slots:
     void init() {
-        makeWindow();
-        openCapRun(shell(), {});
+        openSandbox();
+        for (const char* line : {"C1 connect S1", "run 1s", "C1 create /mine", "run 1s"}) pass(line);
+        shell().show("cap");
+        rest();
+        clickOn({.kind = HitKind::Button, .path = kAddEureka});
         rest();
     }
     void cleanup() { dropWindow(); }
@@ -59,13 +62,27 @@ private slots:
         QCOMPARE(consumers(), 2);
     }
 
-    void anotherSizeIsANewRunWithAsManyClients() {
-        choose("Add a consumer");
-        choose("New run with 7 servers");
-        QCOMPARE(view().servers.size(), 7U);
-        QCOMPARE(consumers(), 3);
+    void eurekaJoinsTheUsersOwnRun() {
+        QVERIFY(view().servers[0].tree.find("/mine"));
+        QCOMPARE(consumers(), 2);
         for (const CapServerView& server : view().cap.servers)
             QVERIFY(server.leases.size() == 2 && server.znodes.size() == 2);
+        for (const LookupTally& tally : view().cap.score.tallies)
+            QVERIFY(tally.counts.size() == 1 && tally.newest == LookupKind::Fresh);
+    }
+
+    void oneClickShowsTheTrade() {
+        clickOn({.kind = HitKind::Button, .path = kCapPartition});
+        pass("run 30s");
+        const auto newest = [this](std::uint32_t side, Registry registry) {
+            return view().cap.score.of(side, static_cast<std::int32_t>(registry))->newest;
+        };
+        QCOMPARE(newest(0b00011, Registry::ZooKeeper), LookupKind::Refused);
+        QCOMPARE(newest(0b11100, Registry::ZooKeeper), LookupKind::Fresh);
+        QCOMPARE(newest(0b00011, Registry::Eureka), LookupKind::CutOff);
+        clickOn({.kind = HitKind::Button, .path = kCapPartition});
+        rest();
+        QCOMPARE(view().cap.sides.size(), 1U);
     }
 
     void theDrawerTellsWhatEachOneKnows() {
@@ -76,7 +93,7 @@ private slots:
         const QString instance = QString::fromStdString(view().cap.servers[0].znodes[0]);
         QVERIFY(wordsAbout(Selection::ofServer(ServerId{1})).contains("Instances with a znode: " + instance));
         const QString consumer = wordsAbout(Selection::ofClient(view().cap.clients.back().id));
-        QVERIFY2(consumer.contains("Looks up every: 1 s") && consumer.contains("Eureka's list: orders1:80"),
+        QVERIFY2(consumer.contains("Looks up every: 1 s") && consumer.contains("Eureka's list: shop2:80"),
                  qPrintable(consumer));
     }
 

@@ -28,7 +28,6 @@ private slots:
     void theFormSaysWhatIsWrong();
     void theDeadStandInLine();
     void theFirstRecipeComesToTheFront();
-    void theEmptyCapViewStartsARunWithEureka();
 
 private:
     RecipeForm* openForm();
@@ -193,16 +192,6 @@ void TestContestFlow::theFirstRecipeComesToTheFront() {
     for (int i = 0; i < 2; ++i) m_window->client().nextBeat();
     rest();
     QVERIFY(stage().kinds() == std::vector{ViewKind::Locks});
-}
-
-void TestContestFlow::theEmptyCapViewStartsARunWithEureka() {
-    open("lock-dead-waiter.lab", 1);
-    shell().show("cap");
-    rest();
-    QVERIFY(!view().cap.eureka);
-    clickShape(HitKind::Button, 0);
-    QVERIFY(view().cap.eureka && view().cap.any && shell().isShown("cap"));
-    QVERIFY(!shape(HitKind::Button, 0));
 }
 
 QTEST_MAIN(TestContestFlow)
