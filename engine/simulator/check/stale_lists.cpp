@@ -37,12 +37,13 @@ std::vector<Addresses> zooKeeperLists(const World& world, ServerId replier, cons
     return lists;
 }
 
-std::vector<Addresses> eurekaLists(const World& world, const std::string& path) {
+/// That of the server which the client asks comes first.
+std::vector<Addresses> eurekaLists(const World& world, ServerId asked, const std::string& path) {
     std::vector<Addresses> lists;
     for (const MemberConfig& member : world.config().members) {
         const EurekaHost* host = world.eureka(member.id);
         if (!host || !host->up) continue;
-        Addresses& list = lists.emplace_back();
+        Addresses& list = *lists.emplace(member.id == asked ? lists.begin() : lists.end());
         const auto& apps = host->server.registry().apps();
         if (const auto app = apps.find(eurekaApp(path)); app != apps.end())
             for (const auto& [instance, lease] : app->second) list.insert(instance);
@@ -75,10 +76,9 @@ LookupKind whyStale(const World& world, const StaleList& list, const std::vector
     const bool isEureka = list.registry == Registry::Eureka;
     const ServerId server = host.client.state() == Client::State::Connected ? host.client.server() : ServerId();
     const std::vector<Addresses> lists =
-        isEureka ? eurekaLists(world, list.path)
+        isEureka ? eurekaLists(world, world.service(list.client)->discovery.server(), list.path)
                  : zooKeeperLists(world, list.registry == Registry::ZooKeeper ? server : ServerId(), list.path);
     if (lists.empty()) return LookupKind::CutOff;
-    if (std::ranges::adjacent_find(lists, std::not_equal_to()) != lists.end()) return LookupKind::Disputed;
 
     Addresses named;
     bool namesLostInstance = false;
@@ -87,7 +87,9 @@ LookupKind whyStale(const World& world, const StaleList& list, const std::vector
         named.insert(instance.address);
         namesLostInstance = namesLostInstance || instance.verdict != JudgedInstance::Verdict::Right;
     }
-    if (named != lists.front()) return LookupKind::OldCopy;
+    const bool disagree = std::ranges::adjacent_find(lists, std::not_equal_to()) != lists.end();
+    if (named != lists.front() && (isEureka || !disagree)) return LookupKind::OldCopy;
+    if (disagree) return LookupKind::Disputed;
 
     // Any Eureka server takes registrations, so each side of a partition can miss some.
     const bool hearsOfChanges = isEureka ? sides.size() == 1 : server && isOnSideWithQuorum(world, server, sides);

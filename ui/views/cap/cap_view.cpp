@@ -40,7 +40,7 @@ void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& whole)
 double drawCapPartitionButton(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const std::vector<ServerView>& servers = in.cluster.servers;
     const bool isSplit = in.cluster.cap.sides.size() > 1;
-    const QString label = isSplit ? ViewText::tr("Heal") : ViewText::tr("Partition");
+    const QString label = isSplit ? ViewText::tr("Heal") : ViewText::tr("Cut off a minority");
     const double width = canvas.widthOf(label, {TextSize::Small, FontRole::Strong}) + 1.4;
     if (!in.options.powerButtons || in.options.attempt || servers.size() < 3 || line.width() < width + 9) return 0;
     Partition partition{{{}, {}}};

@@ -72,12 +72,25 @@ QString whyNotCompared(const ViewInput& in) {
         .arg(fields::Vote{*handled}.round());
 }
 
+/// By the time of an answer, the servers have the new epoch. Beside the compared votes, that would seem to have lost.
+void enterHistoriesOfRound(ElectionRace& race, const ViewInput& in, const VoteComparison& comparison) {
+    std::set<ServerId> entered;
+    const auto enter = [&](const Event& e) {
+        const ServerId server = e.actor.server();
+        if (e.rule == RuleId::RoundBegins && race.candidates[server].has && entered.insert(server).second)
+            race.candidates[server].has = voteOfEvent(e);
+    };
+    for (EventId id = comparison.event; id >= in.oldestEvent(); --id) enter(in.trace.at(id));
+    for (EventId id = comparison.event; id < in.trace.size(); ++id) enter(in.trace.at(id));
+}
+
 /// The two votes that one server has compared. False if the step is about no such thing.
 bool enterComparison(ElectionRace& race, const ViewInput& in) {
     const std::optional<VoteComparison> comparison = shownComparison(in);
     if (!comparison) return false;
     std::vector votes{comparison->own, comparison->received};
     if (comparison->receivedWins) std::swap(votes[0], votes[1]);
+    if (!in.options.evidence.empty() && !in.cluster.isReal()) enterHistoriesOfRound(race, in, *comparison);
     enterRivals(race, in, votes, comparison->decides);
     markDecidingField(race, votes, comparison->decides);
     race.decision = comparison->event;
