@@ -26,3 +26,11 @@ ZAB_PHRASE(zkCliSpelling, 1, QT_TRANSLATE_NOOP("Engine", "The real zkCli accepts
 ZAB_PHRASE(zkCliTtlNeedsSetting, 0,
            QT_TRANSLATE_NOOP("Engine", "A real server accepts a TTL only with zookeeper.extendedTypesEnabled=true."))
 ZAB_PHRASE(zkCliVersion, 0, QT_TRANSLATE_NOOP("Engine", "This console follows the zkCli of ZooKeeper 3.8."))
+ZAB_PHRASE(
+    zkCliIgnoresOption, 1,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "The console ignores zkCli's option %1. For another timeout or a read-only client, enter a line such as 'C2 connect timeout 30s read-only'."))
+ZAB_PHRASE(zkCliLacksFlag, 1,
+           QT_TRANSLATE_NOOP("Engine",
+                             "zkCli has had '%1' since 3.8.5, but the console reads and writes data only as text."))

@@ -124,7 +124,13 @@ void readLs(Arguments& a) {
 
 void readLs2(Arguments& a) { a.call({OpCode::GetChildren2, a.path(), a.watches()}); }
 
+void refuseBinaryData(const Arguments& a, const std::string& command) {
+    for (const char flag : {'b', 'x'})
+        if (a.has(flag)) throw Mistake{say::zkCliLacksFlag(command + " -" + flag)};
+}
+
 void readGet(Arguments& a) {
+    refuseBinaryData(a, "get");
     a.warnOfOldForm("get path [watch]", "get [-s] [-w] path");
     a.call({OpCode::GetData, a.path(), a.watches()});
 }
@@ -134,7 +140,10 @@ void readStat(Arguments& a) {
     a.call({OpCode::Exists, a.path(), a.watches()});
 }
 
-void readSet(Arguments& a) { a.call(ops::SetData{.path = a.path(), .data = a.word(1), .version = a.version(2)}); }
+void readSet(Arguments& a) {
+    refuseBinaryData(a, "set");
+    a.call(ops::SetData{.path = a.path(), .data = a.word(1), .version = a.version(2)});
+}
 
 void readDelete(Arguments& a) {
     a.warnOfOldForm("delete path [version]", "delete [-v version] path");
@@ -187,8 +196,8 @@ struct Syntax {
 constexpr Syntax kSyntax[] = {
     {"ls [-s] [-w] [-R] path", "swR", readLs},
     {"create [-s] [-e] [-c] [-t ttl] path [data] [acl]", "sect:", readCreate},
-    {"get [-s] [-w] path", "sw", readGet},
-    {"set [-s] [-v version] path data", "sv:", readSet},
+    {"get [-s] [-w] path", "swbx", readGet},
+    {"set [-s] [-v version] path data", "sv:b", readSet},
     {"stat [-w] path", "w", readStat},
     {"delete [-v version] path", "v:", readDelete},
     {"deleteall path [-b batch size]", "b:", readDeleteAll},
@@ -285,6 +294,8 @@ std::optional<Invocation> parseInvocation(std::string_view line) {
     } else if (startsZkCli(words)) {
         result.kind = Kind::Start;
         if (const auto flag = std::ranges::find(words, "-server"); words.end() - flag > 1) result.argument = flag[1];
+        for (const std::string& word : words)
+            if (word == "-r" || word == "-timeout") result.remarks.emplace_back(say::zkCliIgnoresOption(word));
     } else if (hasPrompt(line)) {
         result.remarks.emplace_back("Command not found: " + words.front());
     } else {

@@ -20,6 +20,7 @@
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
+#include <QValidator>
 
 #include <algorithm>
 #include <utility>
@@ -29,8 +30,15 @@ namespace {
 
 constexpr int kMostLines = 2000;
 constexpr int kMostAnswersPerBatch = 20;   ///< a client under load answers thousands of times a second
-constexpr int kLongestPaste = 1 << 20;
+constexpr int kLongestPaste = 100'000;     ///< characters; the input lays them all out in one line
 constexpr int kLongestOutput = 20'000;     ///< characters; a znode's megabyte would take seconds to lay out
+
+/// Refuses a long paste as a whole. Cut short, its last command would be another one.
+class PasteLimit : public QValidator {
+public:
+    using QValidator::QValidator;
+    State validate(QString& text, int&) const override { return text.size() > kLongestPaste ? Invalid : Acceptable; }
+};
 
 QStringList consoleLinesOf(QString text) {
     static const QRegularExpression lineEnds(QStringLiteral("[\\n\\r\\v\\f\\x{85}\\x{2028}\\x{2029}]+"));
@@ -62,7 +70,12 @@ ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(paren
     m_reason->setWordWrap(true);
     m_reason->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_reason->hide();
-    m_input->setMaxLength(kLongestPaste);
+    m_input->setMaxLength(kLongestPaste + 1);
+    m_input->setValidator(new PasteLimit(m_input));
+    connect(m_input, &QLineEdit::inputRejected, this, [this] {
+        m_reason->setText(tr("The console takes at most %1 characters at a time.").arg(QLocale().toString(kLongestPaste)));
+        m_reason->show();
+    });
     m_input->installEventFilter(this);
     connect(m_input, &QLineEdit::returnPressed, this, [this] {
         enter(m_input->text());
@@ -198,6 +211,8 @@ bool ConsolePanel::enterLine(const QString& line) {
 
 bool ConsolePanel::enterZkCli(const zkcli::Invocation& invocation, const QString& line) {
     const Progress& progress = m_bench.feed.progress();
+    static const QRegularExpression fullWidth(QStringLiteral("\\s[\u201c\u2018\uff0f]"));
+    if (line.contains(fullWidth)) print(tr("Full-width quotes and slashes are ordinary characters to zkCli. Switch your input method to English to type them."), Tone::Note);
     QStringList problems;
     if (!progress.can.takesCommands || progress.broken || m_bench.feed.view()->servers.empty()) {
         problems << tr("zkCli commands need a simulated run. Open the sandbox first.");
@@ -333,6 +348,11 @@ bool ConsolePanel::eventFilter(QObject* watched, QEvent* event) {
         }
         if ((key == Qt::Key_Return || key == Qt::Key_Enter) && static_cast<QKeyEvent*>(event)->modifiers().testFlag(Qt::ShiftModifier)) {
             enterNextLine();
+            return true;
+        }
+        if (key == Qt::Key_Escape && isBusy()) {
+            m_bench.client.cancel();
+            returnWaiting();
             return true;
         }
         if (key == Qt::Key_Up || key == Qt::Key_Down) {

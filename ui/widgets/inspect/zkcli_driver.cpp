@@ -84,7 +84,11 @@ bool ZkCliDriver::observe(const Event& e) {
     const ClusterView& view = *m_bench.feed.view();
     const bool isReported = m_terminal.observe(e, m_bench.feed.trace(), view);
     flush();
-    return isReported || view.traffic.has(e.actor.client());  // its replies would scroll the output away
+    // The replies of traffic and of repeated lookups would scroll the output away.
+    const auto repeatsLookups = [&e](const CapClientView& one) {
+        return one.id == e.actor.client() && one.every.us > 0;
+    };
+    return isReported || view.traffic.has(e.actor.client()) || std::ranges::any_of(view.cap.clients, repeatsLookups);
 }
 
 void ZkCliDriver::onBatch() {

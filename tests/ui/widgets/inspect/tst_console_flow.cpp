@@ -69,6 +69,29 @@ private slots:
         finish();
         QVERIFY(console().transcript().endsWith("Created /c") && !step->isVisible());
     }
+    void aPasteBeyondTheLimitIsRefusedWhole() {
+        QGuiApplication::clipboard()->setText("create /big " + QString(2'000'000, u'x'));
+        press(Qt::Key_V, Qt::ControlModifier);
+        QVERIFY(console().input()->text().isEmpty() && console().reason().contains("at most"));
+    }
+    void escapeAlwaysStopsAPaste() {
+        QStringList lines;
+        for (int i = 0; i < 300; ++i) lines << QStringLiteral("create /n%1").arg(i);
+        console().enter(lines.join(u'\n'));
+        QVERIFY(QTest::qWaitFor([this] { return console().transcript().contains("Created /n1"); }, tests::kHangMs));
+        press(Qt::Key_Escape);
+        finish();
+        QVERIFY(console().input()->text().endsWith("create /n299") &&
+                !console().transcript().contains("Created /n299"));
+    }
+    void whatTheConsoleLacksOrTakesLiterallyIsNamed() {
+        enter("zkCli.sh -timeout 5000");
+        expect("ignores zkCli's option -timeout");
+        enter("create /a “x”");
+        expect("Full-width quotes");
+        enter("get -x /a");
+        QVERIFY2(console().reason().contains("since 3.8.5"), qPrintable(console().reason()));
+    }
     void itHasNothingFromWhileItWasClosed() {
         shell().hide("console");
         trigger("lesson.14");
