@@ -158,7 +158,7 @@ private:
     void noteCommand();
     static void notePath(BranchInfo& info, const Command* command);
     static void loadActions(Branch& branch, const SavedFuture& saved);
-    void cutOff(Branch& branch);
+    void cutOff(Branch& branch, const TakenAction& undone);
     bool returnToParent(const Branch& branch);
     static void keepPastActions(Branch& branch);
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);

@@ -123,11 +123,14 @@ void Branches::loadActions(Branch& branch, const SavedFuture& saved) {
     branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(found));
 }
 
-/// The branch ends where its run is now.
-void Branches::cutOff(Branch& branch) {
+/// The branch ends where its run is now, and its script goes on without the undone action.
+void Branches::cutOff(Branch& branch, const TakenAction& undone) {
     auto& [lab, player] = *branch.run;
-    if (branch.hasActionsInScript) player.leave();
-    else player.forgetFuture();
+    const std::vector<Statement> rest =
+        branch.hasActionsInScript ? player.statementsAfter(undone.last.step) : std::vector<Statement>();
+    if (!branch.hasActionsInScript) player.forgetFuture();
+    else if (rest.empty()) player.leave();
+    else player.goOnWith(rest);
     keepPastActions(branch);
     branch.written.clear();
     BranchInfo& info = branch.info;
@@ -184,7 +187,7 @@ void Branches::undo() {
             pinned.info.id = m_nextId++;
             pinned.info.kept = true;
         }
-        cutOff(branch);
+        cutOff(branch, action);
     } else if (branch.info.kept || hasOtherWork) {
         branch.info.kept = true;
         branch.run = std::make_unique<PlayedRun>(*asItWas.run);

@@ -27,6 +27,13 @@ bool isOfOneScript(const BranchInfo& a, const BranchInfo& b) {
            std::ranges::equal(a.script->statements, b.script->statements, {}, &Statement::source, &Statement::source);
 }
 
+/// The first branch of the tree that has that branch; none if it is gone.
+std::optional<int> rootOfBranch(const std::vector<BranchInfo>& all, int id) {
+    const auto branch = std::ranges::find(all, id, &BranchInfo::id);
+    if (branch == all.end()) return std::nullopt;
+    return rootOfBranch(all, branch->parent).value_or(id);
+}
+
 std::vector<recording::Entry> entriesOfItems(const std::vector<LessonDraft::Item>& items) {
     std::vector<recording::Entry> entries;
     entries.reserve(items.size());
@@ -104,7 +111,7 @@ void LessonDraft::setFollowing(bool on) {
 
 void LessonDraft::startAnew() {
     m_reading.cancel(), m_reviewing.cancel();
-    m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_recordedRun.reset();
+    m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_savedText.clear(), m_recordedRun.reset();
     m_home = {};
     m_edits = m_savedEdits = 0;
     m_reviews = false;
@@ -116,7 +123,11 @@ LessonDraft::Shown LessonDraft::shown() const {
     const BranchInfo& branch = m_bench.feed.progress().branch;
     if (m_home.script && branch.script && branch.script->file == kDraftOnTrial && m_home.script->file != kDraftOnTrial)
         return Shown::Trial;
-    return m_edits == 0 || isOfOneScript(branch, m_home) ? Shown::ItsRun : Shown::AnotherRun;
+    // Start over keeps the script, but begins a tree of its own without the user's actions.
+    const std::vector<BranchInfo>& all = m_bench.feed.progress().branches;
+    const std::optional<int> ownRoot = rootOfBranch(all, m_home.id);
+    const bool isOfItsTree = !ownRoot || ownRoot == rootOfBranch(all, branch.id);
+    return m_edits == 0 || (isOfOneScript(branch, m_home) && isOfItsTree) ? Shown::ItsRun : Shown::AnotherRun;
 }
 
 recording::Moment LessonDraft::present() const {
@@ -313,6 +324,7 @@ void LessonDraft::comeBack() {
     auto parsed = parseScript(m_document, m_home.script->file);  // the lab has let it go since
     if (auto* script = std::get_if<Script>(&parsed)) {
         m_home.script = std::make_shared<const Script>(*script);
+        m_home.id = BranchInfo::kNone;
         m_documents.openBeside(std::move(*script), shown() == Shown::Trial);
         m_bench.client.playScript();
     }
@@ -354,6 +366,7 @@ void LessonDraft::write(const QString& path) {
         return;
     }
     m_savedEdits = m_edits;
+    m_savedText = m_text;
     emit changed();
     emit saved(path);
 }

@@ -54,7 +54,7 @@ public:
     recording::Moment present() const;
     /// The verdicts are those of the texts and the run as they are now.
     bool isSettled() const;
-    bool hasUnsavedWork() const { return m_edits != m_savedEdits; }
+    bool hasUnsavedWork() const { return m_edits != m_savedEdits || (!m_savedText.empty() && m_text != m_savedText); }
     bool isSaving() const { return !m_saveTo.isEmpty(); }
     bool canUndo() const { return !m_undone.empty(); }
 
@@ -101,7 +101,7 @@ private:
 
     Workbench m_bench;
     Documents& m_documents;
-    std::string m_title, m_document, m_text;
+    std::string m_title, m_document, m_text, m_savedText;
     std::vector<Item> m_items, m_undone;
     std::shared_ptr<const recording::RecordedRun> m_recordedRun;
     BranchInfo m_home;  ///< as it was when its document was asked for

@@ -84,7 +84,7 @@ void DocumentActions::openByDialog() {
     if constexpr (platform::kIsBrowser) return void(platform::page::call("chooseFiles"));
     auto* dialog = new QFileDialog(&m_window, tr("Open a file"), QFileInfo(m_documents.recentFiles().value(0)).path());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setNameFilters({tr("All supported files (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch)"),
+    dialog->setNameFilters({tr("All supported files (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch *.zabprogress)"),
                             tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"),
                             tr("ZooKeeper logs (*.log *.log.* *.out *.txt *.json *.gz)"),
                             tr("Saved watches (*.zabwatch)"), tr("All files (*)")});

@@ -92,6 +92,24 @@ private slots:
         QCOMPARE(m_branches->shown().lab.trace().digest(), without.lab.trace().digest());
     }
 
+    void aReopenedScriptContinuesAfterUndo() {
+        for (const SimTime played : {msec(100), sec(2)}) {  // the script's crash is still to come, or has been played
+            m_branches = std::make_unique<Branches>();
+            m_branches->open(scriptOf("servers 5\nstart all\nrun 2s\ncrash S5\nrun 3s\ncrash S4\nrun 1s\n"));
+            wait(sec(1));
+            toggle(1);
+            wait(msec(100));
+            toggle(2);
+            wait(played);
+            reopen(saved());
+            m_branches->undo();
+            reopen(saved());
+            QVERIFY(m_branches->shown().player.play());
+            QVERIFY(!isUp(1) && isUp(2) && !isUp(4) && !isUp(5));
+            QCOMPARE(m_branches->shown().lab.world().now(), sec(6));
+        }
+    }
+
     void undoingWhatLiesAheadDoesNotMoveTime() {
         openSandbox();
         const QString before = state();

@@ -104,6 +104,20 @@ private slots:
                  qPrintable(field<QLabel>("verdict")->text()));
     }
 
+    void startOverLeavesTheDraftWithItsRun() {
+        askAboutTheCrash();
+        const QTemporaryDir folder;
+        saveAs(folder.filePath("crash.lab"));
+        const std::string saved = m_recorder->draft().text();
+        trigger("run.restart");
+        restWithDraft();
+        QCOMPARE(m_recorder->draft().shown(), LessonDraft::Shown::AnotherRun);
+        QVERIFY(m_recorder->draft().text() == saved && !m_recorder->hasUnsavedWork());
+        use("back");
+        type("crash S1");
+        restWithDraft();
+        QVERIFY(m_recorder->draft().text() != saved && m_recorder->hasUnsavedWork());
+    }
     void sheTriesItAndComesBack() {
         askAboutTheCrash();
         const std::uint64_t hers = m_window->feed().trace().digest();
