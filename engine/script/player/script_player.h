@@ -126,6 +126,8 @@ public:
     void leave();
     /// The same, and these statements come instead. O(statements of the script).
     void goOnWith(const std::vector<Statement>& statements);
+    /// What is left to do after that step, by time and not by step: the commands that were played, and the lines that were not. Empty if none is a command.
+    std::vector<Statement> statementsAfter(std::int64_t step) const;
     /// The furthest step that has been played.
     std::int64_t frontier() const { return m_frontier; }
     SimTime frontierTime() const { return std::max(m_frontierTime, m_lab->world().now()); }

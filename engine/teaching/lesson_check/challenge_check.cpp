@@ -30,6 +30,13 @@ struct ChallengeRun : PlayedRun {
         while (!attempt().win && !isTooLong() && lab.stepInput(end)) {}
         return attempt().win != nullptr;
     }
+    /// Gives up at the limit.
+    Phrase carryOut(const Statement& statement) {
+        const Slices<Phrase> next = player.carryOutNowInSlices(statement);
+        while (!isTooLong())
+            if (std::optional<Phrase> why = next()) return std::move(*why);
+        return say::runIsTooLongToCheck(kMostCheckedSteps);
+    }
     ScriptError errorAt(int line, Phrase why) const { return {player.script().file, line, 1, std::move(why)}; }
     ScriptError errorAtGoal(Phrase why) const { return errorAt(attempt().challenge->line, std::move(why)); }
 };
@@ -51,7 +58,7 @@ std::optional<ScriptError> problemOfSolution(const Script& script) {
     for (const Statement& statement : challenge->solution) {
         if (run.attempt().win) return std::nullopt;
         const auto* command = std::get_if<Command>(&statement.what);
-        Phrase why = command ? run.player.execute(*command) : run.player.carryOutNow(statement);
+        Phrase why = command ? run.player.execute(*command) : run.carryOut(statement);
         const bool wasDown = statement.ifRunning && command && refusalOfMove(run.lab, *command).empty();
         if (!why.empty() && !wasDown && !run.attempt().win) return run.errorAt(statement.line, std::move(why));
     }

@@ -73,6 +73,7 @@ public:
     }
 
     LessonCheck check(const ChineseOf& chineseOf) {
+        if (!playsSetup(m_branches.front())) return std::move(m_result);
         for (const Script& branch : m_branches)
             play(m_runs.emplace_back(branch), m_judges.emplace_back(branch.scenario));
         for (std::size_t i = 0; i < m_branches.size(); ++i) addRefuted(m_branches[i], m_judges[i]);
@@ -117,6 +118,16 @@ private:
         const auto place = std::find_if(first, end, [&](const auto& p) { return line == 0 || p.second.first == line; });
         const auto [row, column] = place == end ? std::pair(std::max(line, 1), 1) : place->second;
         add(row, ScriptError{m_file, row, column, what}.phrase(), branch);
+    }
+
+    /// A challenge's setup has a limit, which playing its statements one by one would not notice.
+    bool playsSetup(const Script& script) {
+        PlayedRun run(script);
+        run.lab.keepNewest();
+        if (run.player.playSetup() || !run.player.isBadInput()) return true;
+        add(0, run.player.problem());
+        m_result.isBadInput = true;
+        return false;
     }
 
     void play(PlayedRun& run, ClaimJudge& judge) {
