@@ -76,7 +76,7 @@ public:
 private:
     static void line(const QString& text) { platform::ConsoleStream(stdout) << printable(text) << '\n'; }
 
-    int reportUnfinished(const std::vector<Grade>& grades) const {
+    static int reportUnfinished(const std::vector<Grade>& grades) {
         const auto notGraded = std::ranges::count(grades, Grade::Verdict::NotGraded, &Grade::verdict);
         const auto sampled = std::ranges::count(grades, Grade::Verdict::Sampled, &Grade::verdict);
         if (notGraded + sampled > 0)
@@ -85,9 +85,8 @@ private:
                        .arg(notGraded)
                        .arg(sampled)
                 << '\n';
-        // A table's exit code says whether the work is done, not who passed. A lecturer may ask for a sample of faults.
-        const bool wantsSample = m_options.sweep.only || m_options.sweep.mostRuns < SweepOptions().mostRuns;
-        return notGraded > 0 || (sampled > 0 && !wantsSample) ? kGradingIncomplete : kAllGood;
+        // A table's exit code says whether the work is done, not who passed.
+        return notGraded + sampled > 0 ? kGradingIncomplete : kAllGood;
     }
 
     bool prepare(AssignmentGrader& grader, const Assignment& assignment) {

@@ -122,7 +122,7 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
         .operand = [](auto& o, auto& in) { o.m_options.operands << in.word(); },
         .notes = QT_TRANSLATE_NOOP("zab",
                                    "Grading runs the solution's code with your rights. Exit code: 0 if it passes or\n"
-                                   "the table is written, 1 if it fails, 3 if the grading is incomplete.\n"
+                                   "the table is complete, 1 if it fails, 3 if the grading is incomplete.\n"
                                    "See docs/assignments.md for more."),
     };
     return syntax;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/zab_check_codes.h"
 
+#include "app/cli/code_list.h"
 #include "app/cli/common/zab_files.h"
+#include "app/testing/assignments/grade_table.h"
 #include "engine/core/platform/console.h"
 #include "engine/script/language/challenge.h"
-#include "engine/script/language/spelling.h"
 #include "engine/teaching/lesson_check/challenge_check.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/challenges.h"
@@ -12,7 +13,6 @@
 #include "ui/words/text/engine_text.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 namespace zab {
 namespace {
@@ -38,34 +38,36 @@ public:
     }
 
     int check(const QString& file, const QString& text) {
-        static const QRegularExpression lineEnd(QStringLiteral("\r\n|[\r\n]"));
         if (!hasMoment(text)) return badInput(tr("'%1' has no share codes. Share codes start with 'zab1:'.").arg(file));
-        int number = 0;
-        for (const QString& line : text.split(lineEnd)) checkLine(++number, line);
-        platform::ConsoleStream(stdout) << tr("Won: %1 of %2.").arg(m_won).arg(m_rows) << '\n';
-        return m_won == m_rows ? kAllGood : kExpectationFailed;
+        for (const HandedInCodes& record : readCodeList(text)) {
+            if (record.codes.isEmpty()) addRow(record, {tr("not checked"), {}, tr("this line has no share code")});
+            for (const QString& code : record.codes) addRow(record, resultOf(code));
+        }
+        const auto won = std::ranges::count_if(m_attempts, [](const auto& attempt) { return attempt.second; });
+        platform::ConsoleStream(stdout) << tr("Won: %1 of %2.").arg(won).arg(m_attempts.size()) << '\n';
+        return m_areAllWins ? kAllGood : kExpectationFailed;
     }
 
 private:
-    void checkLine(int number, const QString& line) {
-        static const QRegularExpression code(QStringLiteral("zab1[:\uff1a] *[-\\w]*"),
-                                             QRegularExpression::CaseInsensitiveOption);
-        static const QRegularExpression separator(QStringLiteral("[,;:\"\uff0c\uff1a]"));
-        if (line.startsWith(u'#') && !hasMoment(line)) return;
-        const QString name = QString(line).remove(code).replace(separator, QStringLiteral(" ")).simplified();
-        const auto print = [&](const QStringList& result) {
-            ++m_rows;
-            QStringList cells{QString::number(number), printable(name)};
-            for (const QString& cell : result) cells << printable(cell);
-            platform::ConsoleStream(stdout) << cells.join(u'\t') << '\n';
-        };
-        if (!hasMoment(line) && !name.isEmpty()) print({tr("not checked"), {}, tr("this line has no share code")});
-        for (const QRegularExpressionMatch& match : code.globalMatch(line))
-            print(resultOf(line.mid(match.capturedStart())));
+    struct Result {
+        QString word, challenge, details;
+        bool isWin = false;
+    };
+
+    void addRow(const HandedInCodes& record, const Result& result) {
+        QStringList cells{QString::number(record.line)};
+        for (const QString& cell : {record.student, result.word, result.challenge, result.details})
+            cells << guardedForSpreadsheet(printable(cell));
+        platform::ConsoleStream(stdout) << cells.join(u'\t') << '\n';
+        // Nothing shows that two rows without a name, or two codes that cannot be read, are the same.
+        const QString student = record.student.isEmpty() ? u'\n' + QString::number(record.line) : record.student;
+        const QString challenge =
+            result.challenge.isEmpty() ? u'\n' + QString::number(m_attempts.size()) : result.challenge;
+        m_attempts[{student, challenge}] |= result.isWin;
+        m_areAllWins = m_areAllWins && result.isWin;
     }
 
-    /// The result, the challenge and the details.
-    QStringList resultOf(const QString& code) {
+    Result resultOf(const QString& code) {
         const auto read = readMoment(code);
         const auto* moment = std::get_if<SharedMoment>(&read);
         if (!moment) return {tr("not checked"), {}, engineSentence(std::get<Phrase>(read))};
@@ -73,13 +75,14 @@ private:
         const QString title = lessonText(moment->runs.at(moment->shown).script().title);
         if (!check.problem.empty())
             return {check.isChecked ? tr("not won") : tr("not checked"), title, engineSentence(check.problem)};
-        ++m_won;
         return {tr("won"), title,
-                (check.isRuleDisabled ? tr("moves: %1, with the rule disabled") : tr("moves: %1")).arg(check.moves)};
+                (check.isRuleDisabled ? tr("moves: %1, with the rule disabled") : tr("moves: %1")).arg(check.moves),
+                true};
     }
 
     std::vector<Script> m_challenges;
-    int m_rows = 0, m_won = 0;
+    std::map<std::pair<QString, QString>, bool> m_attempts;  ///< whether a student has won a challenge
+    bool m_areAllWins = true;
 };
 
 }  // namespace
@@ -87,10 +90,8 @@ private:
 int checkCodes(const QString& list, const QStringList& challengeFiles) {
     CodeChecker checker;
     QString problem = checker.readChallenges(challengeFiles);
-    const std::optional<std::string> bytes = problem.isEmpty() ? readLabFile(list, problem) : std::nullopt;
-    if (!bytes) return badInput(problem);
-    std::string converted;
-    return checker.check(list, fromStd(script::asUtf8(*bytes, converted)));
+    const std::optional<std::string> text = problem.isEmpty() ? readTextFile(list, problem) : std::nullopt;
+    return text ? checker.check(list, fromStd(*text)) : badInput(problem);
 }
 
 }  // namespace zab

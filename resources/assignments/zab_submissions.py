@@ -27,6 +27,7 @@ _MOST_COPIED = 64 * MEGABYTE
 _PYTHON = re.compile(r"\.py(\.txt)?$", re.I)  # Notepad adds .txt
 _DEFINITION = re.compile(rb"\bdef \w+\(.*:")
 _SCAFFOLDING = re.compile(r"(test_.*|.*_test|tests?|conftest|setup|__init__)\.py", re.I)
+_DRAFT = re.compile(r"(?<![a-z])(old|draft|backup|bak|copy|starter|scratch|tmp)(?![a-z])|备份|草稿", re.I)
 _CLUTTER = re.compile(r"__MACOSX|__pycache__|site-packages|Thumbs\.db|desktop\.ini|\.(_.*|git|github|hg|svn|idea|vs"
                       r"|vscode|history|venv|tox|\w*cache|ipynb_checkpoints|Trash.*)")
 # NAME_ID_assignsubmission_PLUGIN is a folder, or the start of a file's name.
@@ -186,10 +187,12 @@ def may_be_code(entry: Entry, wanted: str) -> bool:
     return False
 
 
-def rivals_of(named: File, files: list[File], wanted: str, may_be_class: bool) -> list[File]:
+def rivals_of(named: File, files: list[File], wanted: str, may_be_class: bool, is_in_class: bool) -> list[File]:
     """Files with other names that may be the real solution, or that of another student."""
     if len(named.folders) < 2 and not may_be_class:
-        return []
+        return [one for one in independent_of(named, files) if is_in_class and not _DRAFT.search(one.entry.name)
+                and Path(wanted).stem.lower() not in one.entry.name.lower()
+                and definitions(one.entry) & definitions(named.entry)]
     return [one for one in independent_of(named, files) if definitions(one.entry) & definitions(named.entry)
             or (named.folders and named.folders[-1] not in one.folders
                 and (may_be_class or Path(wanted).stem.lower() in one.entry.name.lower()))]
@@ -204,6 +207,10 @@ def only_one(top: Entry, best: list[File], code: list[File], troubles: list[Trou
         raise troubles[0]  # the solution may be in the part that could not be read
     if any(one.entry.read(_MOST_CODE) != best[0].entry.read(_MOST_CODE) for one in best[1:]):
         raise Trouble("several", *(one.entry.shown for one in best))
+    # Two students of a section may hand in the same bytes, each in a folder of their own.
+    folders = {one.folders for one in best if len(one.folders) > 1 and not _DRAFT.search(one.folders[-1].name)}
+    if len({one[:-1] for one in folders}) < len(folders):
+        raise Trouble("class", top.shown)
 
 
 def choose_java(top: Entry, files: list[File], troubles: list[Trouble], wanted: Wanted) -> File | None:
@@ -232,11 +239,13 @@ def java_beside(solution: File, whole_class: list[Entry], wanted: str) -> list[F
     return [File((), one) for one in uploads]
 
 
-def choose(top: Entry, files: list[File], troubles: list[Trouble], names: Wanted, may_be_class: bool) -> File:
+def choose(top: Entry, files: list[File], troubles: list[Trouble], names: Wanted, class_size: int) -> File:
+    """`class_size` is 0 if the submission is graded by itself."""
     wanted = names.python
     code = [one for one in files if _PYTHON.search(one.entry.name)]
     named = [one for one in code if has_name(one.entry.name, wanted)]
-    best = list(dict.fromkeys(named + rivals_of(named[0], code, wanted, may_be_class))) if named else code
+    rivals = rivals_of(named[0], code, wanted, class_size == 1, class_size > 0) if named else code
+    best = list(dict.fromkeys(named + rivals))
     only_one(top, best, code, troubles)
     for _, entry in files if best and not named else []:  # the only Python file may be a notebook's test or module
         is_likely = entry.name.lower().endswith(".ipynb") or Path(entry.name).stem.lower() == Path(wanted).stem.lower()
@@ -322,7 +331,7 @@ def row_of(top: Entry, whole_class: list[Entry], wanted: Wanted, scratch: str) -
                 raise Trouble("several", *(one.entry.shown for one in here))
             solution = next(iter(here), None)
         solution = (solution or choose_java(top, files, troubles, wanted)
-                    or choose(top, files, troubles, wanted, len(whole_class) == 1))
+                    or choose(top, files, troubles, wanted, len(whole_class)))
         path: Path | None
         if java.JAVA.search(solution.entry.name):
             sources = files + java_beside(solution, whole_class, wanted.java)

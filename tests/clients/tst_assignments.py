@@ -129,7 +129,7 @@ class Lecturers(AssignmentCase):
             (folder / "class" / path).parent.mkdir(parents=True, exist_ok=True)
             (folder / "class" / path).write_text(text)
         done = assignment(folder, "grade", "class", "--assignment", "lock", "--csv", "grades.csv", "--budget", 1)
-        self.expect(done, 0, "The grades are in grades.csv")
+        self.expect(done, 3, "The grades are in grades.csv")
         self.assertTrue((folder / "grades.csv").read_bytes().startswith(b"\xef\xbb\xbf"))
         rows = table_rows(folder / "grades.csv")
         self.assertEqual([(row["Student"], row["Result"], row["Runs passed"], row["Runs"]) for row in rows], [

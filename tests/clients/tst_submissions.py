@@ -86,6 +86,11 @@ class Packaging(CourseCase):
         self.expect_table(0, {"王五": "^passed", "赵六": "ran 赵.*line 3", "Müller": "ran m", "Bob.PY": "ran b",
                               "Cy": "ran c", ".Dot": "ran d"})
 
+    def test_a_section_does_not_pass_as_one_student(self):
+        self.write("class", {"A/hello.py": RIGHT, "A/Fay.py": RIGHT + saying("f"), "B/Cy/hello.py": RIGHT, "B/Dee/hello.py": RIGHT,
+                             "Eve/hello.py": RIGHT, "Eve/old.py": RIGHT + saying("e")})
+        self.expect_table(INCOMPLETE, {"A": "^not graded.*Fay", "B": "^not graded.*several students", "Eve": "^passed"})
+
     def test_a_moodle_export_packed_or_not(self):
         files = {
             "Ann Lee_1_assignsubmission_file_/hello (1).py": saying("a"),
@@ -185,7 +190,7 @@ class Packaging(CourseCase):
     def test_an_unclear_submission_is_not_graded(self):
         self.write("class", {
             "Eve/backup/hello.py": "", "Eve/final/hello.py": RIGHT,
-            "same/a/hello.py": saying("s"), "same/b/hello.py": saying("s"),
+            "same/final/hello.py": saying("s"), "same/backup/hello.py": saying("s"),
             "cut.zip": zipped({"hello.py": RIGHT})[:50],
             "rar/hw.rar": "Rar!", "rar/test.py": "",
             "large.zip": zipped({"hello.py": " " * 17 * 2**20}),
@@ -260,7 +265,7 @@ run(story)
 class OwnAssignments(CourseCase):
     def test_a_manifest_is_read_or_its_mistake_is_named(self):
         for manifest, code, text in [(MANIFEST.encode("utf-16"), 0, "问候"), (MANIFEST.encode("utf-8-sig"), 0, "问候"),
-                                     (MANIFEST.encode("gbk"), 2, "Line 1 of .* is not UTF-8"),
+                                     (MANIFEST.encode("gbk"), 0, "问候"),
                                      (MANIFEST.replace("}", ",}"), 2, "not valid JSON near line 2, column 2[01]")]:
             self.write("hello", {"assignment.json": manifest})
             self.expect(assignment(self.course, "start", "hello", self.folder()), code, text)

@@ -2,11 +2,11 @@
 #include "app/testing/assignments/assignment.h"
 
 #include "engine/core/files/files.h"
+#include "ui/features/files/lab_file.h"
 
 #include <QDir>
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <QStringDecoder>
 
 #include <array>
 #include <map>
@@ -57,13 +57,9 @@ private:
 /// Returns why the file is not JSON, or nothing.
 QString readManifest(QFile& file, QJsonObject& manifest) {
     const QString path = QDir::toNativeSeparators(file.fileName());
-    const QByteArray bytes = file.readAll();
-    QStringDecoder decoder(QStringConverter::encodingForData(bytes, u'{').value_or(QStringConverter::Utf8));
-    const QString text = decoder(bytes);
-    if (decoder.hasError())
-        return Assignment::tr("Line %1 of '%2' is not UTF-8, so save the file as UTF-8.")
-            .arg(QString::number(text.left(text.indexOf(QChar::ReplacementCharacter)).count(u'\n') + 1), path);
-    const QByteArray json = text.toUtf8();
+    QString problem;
+    const QByteArray json = QByteArray::fromStdString(readTextFile(file.fileName(), problem).value_or(""));
+    if (!problem.isEmpty()) return problem;
     QJsonParseError error{};
     manifest = QJsonDocument::fromJson(json, &error).object();
     if (error.error == QJsonParseError::NoError) return {};

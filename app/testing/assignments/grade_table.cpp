@@ -18,16 +18,20 @@ bool wouldChangeAsNumber(const QString& cell) {
 
 QByteArray csvRow(QStringList cells) {
     for (QString& cell : cells) {
-        // Students choose their file names and their error messages. A Chinese Excel takes a full-width = as well.
-        const QString start = cell.trimmed().left(1).normalized(QString::NormalizationForm_KC);
-        const bool isFormula = !start.isEmpty() && QLatin1String("=+-@").contains(start.front());
-        if (isFormula || wouldChangeAsNumber(cell)) cell.prepend(u'\'');
+        cell = guardedForSpreadsheet(cell);
         cell = u'"' + cell.replace(u'"', QLatin1String("\"\"")) + u'"';
     }
     return cells.join(u',').toUtf8() + "\r\n";
 }
 
 }  // namespace
+
+// Students choose their file names and their error messages. A Chinese Excel takes a full-width = as well.
+QString guardedForSpreadsheet(const QString& cell) {
+    const QString start = cell.trimmed().left(1).normalized(QString::NormalizationForm_KC);
+    const bool isFormula = !start.isEmpty() && QLatin1String("=+-@").contains(start.front());
+    return isFormula || wouldChangeAsNumber(cell) ? u'\'' + cell : cell;
+}
 
 QString verdictWord(Grade::Verdict verdict) {
     switch (verdict) {

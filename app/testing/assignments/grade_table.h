@@ -6,6 +6,9 @@
 
 namespace zab {
 
+/// With ' in front if a spreadsheet would take the text for a formula, a date or another number.
+QString guardedForSpreadsheet(const QString& cell);
+
 /// "passed", "failed", and so on, in the current language.
 QString verdictWord(Grade::Verdict verdict);
 

@@ -37,9 +37,7 @@ bool preparesSomething(const zkcli::Invocation& call) {
 }  // namespace
 
 std::vector<SetupCommand> readSetupFile(const QString& path, QString& problem) {
-    std::string text = readLabFile(path, problem).value_or("");
-    if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
-    std::erase(text, '\r');
+    const std::string text = readTextFile(path, problem).value_or("");
     const std::vector<std::string_view> lines = splitAt('\n', text);
     std::vector<SetupCommand> commands;
     auto next = lines.begin();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/logs/legacy_text.h"
 
+#include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
 
 #include <QString>
@@ -28,19 +29,55 @@ bool looksLikeGbk(std::string_view bytes) {
     return true;
 }
 
+/// Accented letters mostly stand alone, while nearly all Chinese characters have two high bytes.
+bool hasMostlyPairs(std::string_view bytes) {
+    const auto isHigh = [&](std::size_t at) {
+        return at < bytes.size() && static_cast<unsigned char>(bytes[at]) >= 0x80;
+    };
+    std::size_t pairs = 0, singles = 0;
+    for (std::size_t at = 0; at < bytes.size(); ++at)
+        if (isHigh(at)) ++(isHigh(++at) ? pairs : singles);
+    return pairs > singles;
+}
+
+/// Qt for Windows has no ICU, and so no encodings by name.
+QString decodedAs(const char* name, QStringDecoder::Encoding otherwise, std::string_view bytes) {
+    QStringDecoder decoder(name);
+    if (!decoder.isValid()) decoder = QStringDecoder(otherwise);
+    return decoder.decode(QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
+}
+
+/// Empty if that gives no Chinese.
+QString fromGbk(std::string_view bytes) {
+    const QString text = decodedAs("GB18030", QStringDecoder::System, bytes);
+    return std::ranges::any_of(text, [](QChar c) { return c.script() == QChar::Script_Han; }) ? text : QString();
+}
+
 }  // namespace
 
 std::string asValidUtf8(std::string_view bytes) {
     if (isWholeUtf8(bytes)) return std::string(bytes);
     const QByteArrayView view(bytes.data(), static_cast<qsizetype>(bytes.size()));
-    if (looksLikeGbk(bytes)) {
-        QStringDecoder decoder("GB18030");
-        if (!decoder.isValid()) decoder = QStringDecoder(QStringDecoder::System);  // Qt for Windows has no ICU
-        const QString text = decoder.decode(view);
-        const auto isChinese = [](QChar c) { return c.script() == QChar::Script_Han; };
-        if (std::ranges::any_of(text, isChinese)) return text.toStdString();
+    const QString chinese = looksLikeGbk(bytes) ? fromGbk(bytes) : QString();
+    return (chinese.isEmpty() ? QString::fromUtf8(view) : chinese).toStdString();
+}
+
+std::string fromAnyCodePage(std::string_view bytes) {
+    if (isWholeUtf8(bytes)) return std::string(bytes);
+    const std::vector<std::string_view> lines = splitAt('\n', bytes);
+    std::string legacy, text;
+    for (const std::string_view line : lines)
+        if (!isWholeUtf8(line)) legacy.append(line) += '\n';
+    const bool isGbk = hasMostlyPairs(legacy) && !fromGbk(legacy).isEmpty();
+    for (const std::string_view line : lines) {
+        if (line.data() != bytes.data()) text += '\n';
+        if (isWholeUtf8(line)) text += line;
+        else
+            text += (isGbk ? decodedAs("GB18030", QStringDecoder::System, line)
+                           : decodedAs("windows-1252", QStringDecoder::Latin1, line))
+                        .toStdString();
     }
-    return QString::fromUtf8(view).toStdString();
+    return text;
 }
 
 }  // namespace zab::real

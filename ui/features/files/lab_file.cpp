@@ -2,7 +2,9 @@
 #include "ui/features/files/lab_file.h"
 
 #include "engine/core/platform/error_text.h"
+#include "engine/real_ensemble/logs/legacy_text.h"
 #include "engine/runs/document/document.h"
+#include "engine/script/language/spelling.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -36,6 +38,15 @@ std::optional<std::string> readLabFile(const QString& name, QString& problem) {
     problem = QCoreApplication::translate("zab", "The file '%1' exceeds ZabLab's 1 GB limit.")
                   .arg(QDir::toNativeSeparators(name));
     return std::nullopt;
+}
+
+std::optional<std::string> readTextFile(const QString& name, QString& problem) {
+    const std::optional<std::string> bytes = readLabFile(name, problem);
+    if (!bytes) return std::nullopt;
+    std::string converted;
+    QByteArray text = QByteArray::fromStdString(std::string(script::asUtf8(*bytes, converted)));
+    text.replace("\r\n", "\n").replace('\r', '\n');
+    return real::fromAnyCodePage(text.toStdString());
 }
 
 }  // namespace zab

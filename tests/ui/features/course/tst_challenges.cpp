@@ -274,10 +274,48 @@ private slots:
         QStringList rows;
         for (const QString& row : called.out.trimmed().split('\n')) rows << row.section('\t', 0, 2).simplified();
         QCOMPARE(rows, QStringList({"1 甲 won", "1 甲 not won", "3 B not checked", "4 C not checked", "5 D not checked",
-                                    "Won: 1 of 5."}));
+                                    "Won: 1 of 4."}));
         QCOMPARE(called.code, 1);
         QCOMPARE(check("# name, code\nA: " + won).code, 0);
         QCOMPARE(check("").code, 2);
+    }
+
+    void aListOfCodesIsReadAsSpreadsheetsSaveIt_data() {
+        QTest::addColumn<QByteArray>("list");
+        QTest::addColumn<QString>("rows");
+        QTest::newRow("GBK") << QByteArray("\xd5\xc5\xc8\xfd,@\r\n") << "1 张三 won|Won: 1 of 1.";
+        QTest::newRow("Windows-1252") << QByteArray("Jos\xe9 M\xfcller;@\r") << "1 José Müller won|Won: 1 of 1.";
+        QTest::newRow("a cell of two lines")
+            << QByteArray("Ada,\"Here:\n@\"\nBo \"B,@\n") << "1 Ada won|3 Bo B won|Won: 2 of 2.";
+        QTest::newRow("a title and a header") << QByteArray("Week 3,\nName,Code\nAda,@\n") << "3 Ada won|Won: 1 of 1.";
+        QTest::newRow("no header") << QByteArray("Ada,\nBo,@\n") << "1 Ada not checked|2 Bo won|Won: 1 of 2.";
+        QTest::newRow("one win twice") << QByteArray("Ada,@ @\n") << "1 Ada won|1 Ada won|Won: 1 of 1.";
+        QTest::newRow("formulas") << QByteArray("=1+1,@\n007,@\n") << "1 '=1+1 won|2 '007 won|Won: 2 of 2.";
+    }
+    void aListOfCodesIsReadAsSpreadsheetsSaveIt() {
+        QFETCH(QByteArray, list);
+        QFETCH(QString, rows);
+        const QTemporaryDir folder;
+        list.replace("@", Student(shipped("new-leader")).solves().code().toUtf8());
+        QStringList printed;
+        for (const QString& row :
+             callZab({"check", "--codes", fileWith(folder, list, "codes.csv")}).out.trimmed().split('\n'))
+            printed << row.section('\t', 0, 2).simplified();
+        QCOMPARE(printed.join('|'), rows);
+    }
+
+    void checkingStopsAtTheLimitOfSteps() {
+        const QTemporaryDir folder;
+        const auto check = [&folder](const QString& lines) {
+            return callZab({"check", "--one-language",
+                            fileWith(folder, QByteArray::fromStdString(linesOf(kRunning + lines)), "long.lab")})
+                .out;
+        };
+        QVERIFY(check("C1 connect;run 1s;C1 load outstanding 10 bytes 100 total 0;run 10h;"
+                      "goal \"g\" holds no quorum;allow crash;solution crash S1 S2")
+                    .contains("1000000"));
+        QVERIFY(check("traffic on;goal \"g\" holds no quorum;allow crash;solution run 10h;solution crash S1 S2")
+                    .contains("2000000"));
     }
 };
 
