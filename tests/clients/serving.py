@@ -78,6 +78,8 @@ class Serving:
         return until(lambda: next((i + 1 for i, address in enumerate(self.addresses) if "Mode: leader" in word(address, "srvr")), None))
 
     def megabytes(self):
+        if sys.platform != "linux":  # there is no /proc
+            return int(subprocess.check_output(["ps", "-o", "rss=", "-p", str(self.process.pid)])) / 1e3
         return int(pathlib.Path(f"/proc/{self.process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 1e6
 
     def kill(self):

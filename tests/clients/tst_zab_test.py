@@ -39,6 +39,14 @@ class Verdicts(Sweeping):
         self.assertEqual((suite.get("tests"), suite.get("failures")), ("13", "12"))
         self.assertEqual([case.get("name") for case in suite][:3], ["no fault", "on create /a lose request", "on create /a lose reply"])
 
+    def test_the_programs_own_exception_is_another_cause_than_the_librarys(self):
+        said = self.sweep("two_bugs", "--faults", "lose-request", code=1)
+        self.assertEqual(len(self.sentences(said)), 2, said)
+
+    def test_a_program_that_looks_for_its_znode_is_not_told_to_look(self):
+        said = self.zab("test", "--timeout", "8s", "--only", "on create /q/me-* lose reply", "--", *sample("misses_its_own_znode"), code=1)
+        self.assertIn("check how it recognizes its own", said)
+
     def test_each_typical_bug_is_named(self):
         for name, kind, sentence in (
             ("retried_create", "lose-reply", "the reply to its first create of /a is lost: the znode exists, so the retry gets NODEEXISTS"),

@@ -99,6 +99,12 @@ class Preparing(Testing):
         home = self.home("\ufeff" + "".join(f"{prompt}{line}\r\nCreated something\r\n" for line in lines))
         self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=home)
 
+    def test_a_setup_may_have_any_encoding_and_line_end(self):
+        home = self.home()
+        for encoding, end in ("utf-16", "\r\n"), ("gbk", "\r"):
+            (home / "setup.txt").write_bytes(f'create /app{end}create -e /app/config "北京 1"{end}'.encode(encoding))
+            self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=home)
+
     def test_a_mistake_in_a_setup_says_where_and_why(self):
         for text, part in (
             ("create /a\n\nmkdir /b", "setup.txt:3: 'mkdir /b' is not a zkCli command"),
@@ -184,11 +190,14 @@ class Reports(Testing):
             ("swallows_errors", (), "the program's create of /servers/a fails, because /servers does not exist."),
             ("swallows_errors", (), "every create fails, starting with that of /servers/a."),
             ("misses_a_change", SETUP, "its watch on /config fires and is not set again, so it misses the next change."),
-            ("thread_fails", (), "a thread ends with an uncaught exception (ValueError: invalid literal for int() with base 10: 'x')."),
         ):
             with self.subTest(name):
                 done = self.zab("test", *setup, "--budget", "1", *tutorial(name), code=0)
                 self.assertIn("Warning without any fault: " + ending, sentences(done))
+
+    def test_an_uncaught_exception_fails_a_program_that_exits_with_0(self):
+        done = self.zab("test", "--budget", "1", *tutorial("thread_fails"), code=2)
+        self.assertRegex(sentences(done)[0], r"^Fails without any fault: a thread ends with an uncaught exception \(ValueError")
 
     def test_a_warning_has_a_replay_until_the_next_test(self):
         home = self.home()

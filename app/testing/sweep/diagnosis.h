@@ -8,12 +8,12 @@ namespace zab {
 
 struct Diagnosis {
     QString sentence;
-    QString cause;  ///< equal for the runs that one fix would probably cure; not for display
+    BugCause cause;
     QString advice{};
 };
 
 /// `baseline` is the run without faults. The sentence states only what the trace shows or the program says.
-Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline, const SweepOptions& options);
+Diagnosis diagnose(const TrialResult& failed, const TrialResult& baseline, const SweepOptions& options);
 /// For a finding in a run that has passed.
 Diagnosis warningOf(const TraceFinding& finding, const RunLog& log);
 
@@ -25,7 +25,5 @@ QString lastWordsOf(const QString& output);
 bool namesConnectionError(const QString& message);
 /// Without the numbers and paths by which two messages about one bug differ.
 QString gistOf(QString message);
-QString lostZnodeClause(const std::string& path);
-QString lostWatchClause(const std::string& path);
 
 }  // namespace zab

@@ -4,16 +4,21 @@
 
 #include <QString>
 
+#include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace zab {
 
 struct TrialResult;
 
-struct TraceFinding {
+/// Equal for the runs that one fix would probably cure. It is not for display.
+struct BugCause {
     enum class Kind : std::uint8_t {
+        NoFault,  ///< the program fails without one
         BusyLoop,
+        // The program could still repair these, if it were given more time.
         MissingZnode,
         Orphan,
         LostZnode,
@@ -21,24 +26,46 @@ struct TraceFinding {
         NoSession,
         IgnoredError,
         NoCreate,
+        // It cannot repair these.
         Exception,
         OutOfTurn,
         Exit,
         Herd,
+        // These only explain a run that has failed anyway.
+        BadRetry,
+        NoRetry,
+        UnnoticedWrite,
+        Hang,
+        Unknown,
     };
+    Kind kind = Kind::NoFault;
+    QString subject{};
+    QString check{};  ///< the gist of the program's own FAIL: line
+
+    friend bool operator==(const BugCause&, const BugCause&) = default;
+    friend bool operator<(const BugCause& a, const BugCause& b) {
+        return std::tie(a.kind, a.subject, a.check) < std::tie(b.kind, b.subject, b.check);
+    }
+};
+
+struct TraceFinding {
+    using Kind = BugCause::Kind;
     Kind kind;
-    QString clause;     ///< ends a sentence such as "Fails when its first create of /a is lost: "
-    QString subject{};  ///< with the kind, it is equal for the findings that one fix would probably cure
+    QString clause;  ///< ends a sentence such as "Fails when its first create of /a is lost: "
+    QString subject{};
     QString advice{};
 
-    QString cause() const { return QString::number(static_cast<int>(kind)) + u' ' + subject; }
-    /// The program could still repair it, if it were given more time.
+    BugCause cause() const { return {kind, subject}; }
     bool mayPass() const { return kind > Kind::BusyLoop && kind < Kind::Exception; }
 };
 
-/// The cause that also explains this one if a sweep finds both; empty if there is none. An expiry starts with a
-/// disconnect, so a service that exits at a disconnect does so at an expiry too.
-QString broaderCauseOf(const QString& cause);
+/// The cause that also explains this one if a sweep finds both. An expiry starts with a disconnect, so a service that
+/// exits at a disconnect does so at an expiry too.
+std::optional<BugCause> broaderCauseOf(const BugCause& cause);
+
+/// What the program did about the fault, in a run that is known to have failed. Less evidence is enough here than for
+/// findingsOf(), which accuses a program that seems to work.
+std::optional<TraceFinding> explanationOf(const TrialResult& failed, const TrialResult& baseline);
 
 /// The most specific ones come first. `baseline` is the run without faults; it counts only if a fault has hit `run`.
 std::vector<TraceFinding> findingsOf(const TrialResult& run, const TrialResult& baseline, bool isService);

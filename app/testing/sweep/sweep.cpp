@@ -53,7 +53,7 @@ public:
         noteSkipped();
         m_running.clear();
         mergeGroups();
-        if (m_options.confirms && m_plan && !m_groups.empty() && !m_groups.contains(QString())) confirm();
+        if (m_options.confirms && m_plan && !m_groups.empty() && !m_groups.contains(BugCause())) confirm();
         collect();
         return std::move(m_result);
     }
@@ -69,7 +69,7 @@ private:
         std::vector<Place> members;
         bool isSporadic = false;
     };
-    using Groups = std::map<QString, Group>;  ///< by cause
+    using Groups = std::map<BugCause, Group>;
 
     std::chrono::milliseconds timeout() const {
         if (m_options.timeout) return *m_options.timeout;
@@ -103,8 +103,8 @@ private:
 
     void mergeGroups() {
         for (auto narrow = m_groups.begin(); narrow != m_groups.end();) {
-            const QString cause = broaderCauseOf(narrow->first);
-            const auto broad = cause.isEmpty() ? m_groups.end() : m_groups.find(cause);
+            const std::optional<BugCause> cause = broaderCauseOf(narrow->first);
+            const auto broad = cause ? m_groups.find(*cause) : m_groups.end();
             if (broad == m_groups.end()) {
                 ++narrow;
                 continue;
@@ -145,7 +145,7 @@ private:
             return std::ssize(m_cases) + std::ssize(m_running) <= m_options.mostRuns &&
                    m_clock.elapsed() < m_options.mostTime.count();
         };
-        const bool mayGoOn = m_plan && m_result.problem.isEmpty() && !m_groups.contains(QString());
+        const bool mayGoOn = m_plan && m_result.problem.isEmpty() && !m_groups.contains(BugCause());
         const int jobs = m_options.clientPort == 0 ? m_options.jobs : 1;
         while (mayGoOn && m_plan->remaining() > 0 && std::ssize(m_running) < jobs && hasBudget()) {
             const FaultPlan::Site site = m_plan->take();
@@ -206,7 +206,7 @@ private:
         ++m_failed;
         if (!m_options.ownFaultsFailure.isEmpty() && hitsOnlyPreparation(trial.log, m_baseline.log))
             trial.log.forgetHit();
-        Diagnosis diagnosis = diagnose(trial, m_baseline.log, m_options);
+        Diagnosis diagnosis = diagnose(trial, m_baseline, m_options);
         if (const QString unused = join(m_groups, place, std::move(trial), std::move(diagnosis)); !unused.isEmpty())
             QFile::remove(unused);
     }
@@ -301,7 +301,7 @@ private:
     std::map<Place, std::unique_ptr<Trial>> m_running;
     std::map<Place, SweepCase> m_cases;
     std::set<FaultPlan::Site> m_missed;
-    Groups m_groups;  ///< the empty cause has the runs that failed without a fault
+    Groups m_groups;
     Groups m_warnings;
     std::int64_t m_started = 0, m_failed = 0;
     SweepResult m_result;

@@ -238,7 +238,12 @@ void Trial::judge() {
     m_result.log.noteHoldings(m_serving->world());
     m_result.longestPause = m_quiet.longestPause();
     m_result.findings = findingsOf(m_result, m_baseline, m_options.isService);
-    m_result.failsByFinding = m_options.isService && m_result.hasPassed && !m_result.findings.empty();
+    // The other findings are only warnings about a program that has ended well, but an uncaught exception is certain.
+    const auto exception = std::ranges::find(m_result.findings, BugCause::Kind::Exception, &TraceFinding::kind);
+    const bool hasThrown = exception != m_result.findings.end();
+    if (hasThrown && m_result.hasPassed && !m_options.isService)
+        std::rotate(m_result.findings.begin(), exception, exception + 1);
+    m_result.failsByFinding = m_result.hasPassed && (m_options.isService ? !m_result.findings.empty() : hasThrown);
     if (m_result.failsByFinding) m_result.hasPassed = false;
 }
 

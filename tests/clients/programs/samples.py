@@ -53,6 +53,23 @@ def retried_create():
     zk.retry(zk.create, "/a")
 
 
+def two_bugs():
+    try:
+        zk.exists("/a")
+    except Exception:
+        raise SystemError("session expired") from None
+    zk.create("/a")
+
+
+def misses_its_own_znode():
+    zk.retry(zk.ensure_path, "/q")
+    try:
+        zk.delete(zk.create("/q/me-", ephemeral=True, sequence=True))
+    except Exception:
+        zk.retry(zk.get_children, "/q")
+        time.sleep(3600)
+
+
 def counter():
     zk.retry(zk.ensure_path, "/n")
     zk.retry(zk.set, "/n", b"x")
