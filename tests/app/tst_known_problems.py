@@ -3,12 +3,14 @@
 import gzip
 import io
 import json
+import os
 import pathlib
 import re
 import subprocess
 import sys
 import tarfile
 import tempfile
+import unittest.mock
 import zipfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
@@ -104,6 +106,40 @@ class Summaries(Logs):
         self.assertRegex(" ".join(lines[2:6]), r"^Likely cause .*S2 could not load .*jute\.maxbuffer.* Next step: ")
         self.assertNotRegex(" ".join(lines), "damaged|corrupt")
         self.assertIn("下一步", self.summary(log, "--lang", "zh_CN"))
+
+    def test_a_line_that_a_terminal_broke_is_joined(self):
+        line = server("fsync-ing the write ahead log in SyncThread:2 took 9100ms which will adversely effect operation latency.")
+        wrapped = "\n".join(line[at:at + 80] for at in range(0, len(line), 80))
+        self.assertRegex(self.summary(wrapped + server("Disk is odd", 1)), r"an fsync took 9\.1 s.*Disk is odd[^(]*\([^)]*:4\)")
+
+    def test_a_message_without_a_time_keeps_its_exception(self):
+        self.assertEqual(self.problems(REFUSED + "\n"), ["peer-refuses"])
+
+    def test_a_client_without_a_session_never_connected(self):
+        log = client("Client session timed out, have not heard from server in 9000ms for connection id 0x0")
+        self.assertEqual(self.problems(log), ["client-no-reply"])
+
+    def test_a_lone_follower_that_timed_out_points_to_its_leader(self):
+        said = self.summary(server("Exception when following the leader\njava.net.SocketTimeoutException: Read timed out"))
+        self.assertIn("The leader went silent", said)
+
+    def test_two_followers_that_lose_their_leader_show_one_outage(self):
+        log = "".join(server(message, myid=myid, level=level).replace(",100", f",{ms}") for ms, myid, level, message in (
+            (100, 1, "WARN", "Exception when following the leader"), (104, 2, "WARN", "Exception when following the leader"),
+            (120, 1, "INFO", "New election. My id = 1, proposed zxid=0x100000002"),
+            (124, 2, "INFO", "New election. My id = 2, proposed zxid=0x100000002"), (400, 2, "INFO", "LEADING")))
+        self.assertEqual(self.summary(log).count("no leader from"), 1)
+
+    def test_a_server_without_an_id_is_not_called_by_its_file(self):
+        log = server("fsync-ing the write ahead log in SyncThread:0 took 9100ms which will adversely effect", myid="")
+        self.assertIn("A slow disk on the server", self.summary(log))
+
+    def test_an_archive_keeps_its_names_and_outlasts_a_damaged_header(self):
+        log = server("Too many connections from /192.0.2.9 - max is 60").encode()
+        packed = bytearray(tar_of({"a.txt": b"", "b.txt": b"", "日志.log": log}))
+        packed[512 + 150] ^= 1  # the checksum of the second header
+        with unittest.mock.patch.dict(os.environ, {"LANG": "C", "LC_ALL": "C"}):
+            self.assertRegex(self.summary({"logs.tar": bytes(packed)}), "refused a host.*日志.log:1")
 
     def test_a_reason_goes_before_its_symptoms(self):
         log = server(REFUSED) + server("Exception while listening\njava.net.BindException: Address already in use", 1)

@@ -144,7 +144,7 @@ const IncidentEvent* lossOfLeaderAt(const std::vector<IncidentEvent>& all, const
 }
 
 std::vector<Diagnosis> otherCases(const std::vector<IncidentEvent>& all, Explained& explained, WallTime patience,
-                                  bool isDataLost) {
+                                  bool isDataLost, bool hasOneLog) {
     std::vector<Diagnosis> cases;
     for (const SymptomRule& rule : kSymptomRules) {
         if (rule.cause == Cause::ClientAhead && isDataLost) continue;
@@ -152,6 +152,9 @@ std::vector<Diagnosis> otherCases(const std::vector<IncidentEvent>& all, Explain
             if (one.what != rule.symptom || (!rule.isOwnStory && explained.has(one))) continue;
             if (one.what == IncidentEventKind::WasDown && one.number == 0) continue;  // it may only have started late
             cases.push_back(caseOf(rule.cause, one));
+            // Nothing shows that the leader went on serving the others.
+            if (hasOneLog && one.what == IncidentEventKind::TimedOutOnLeader)
+                cases.back() = {Cause::LeaderSilent, {one.peer}, {one}, 0, one.at, one.at};
             if (const IncidentEvent* loss =
                     one.what == IncidentEventKind::WentDown ? lossOfLeaderAt(all, one) : nullptr) {
                 cases.back() = {Cause::LeaderDown, {loss->peer}, {one, *loss}, 0, one.at, one.at};
@@ -181,6 +184,28 @@ void addCases(std::vector<Diagnosis>& causes, const std::vector<Diagnosis>& case
         if (!one.outage && one.cause != Cause::FailedElections && one.ms > known->ms) *known = one;
         known->alike = alike;
     }
+}
+
+/// ZooKeeper logs nothing when it is stopped, so a second start is all that a planned restart leaves.
+bool isOnlyRestartOfLoneServer(const Incident& incident, const std::vector<Diagnosis>& causes) {
+    return incident.servers.size() == 1 && incident.servers.front().isStandalone && causes.size() == 1 &&
+           causes.front().cause == Cause::LearnerDown && incident.unexplained.quotes.empty();
+}
+
+/// A server ignores a misspelled server line. With none left, it runs alone and only warns.
+Verdict severalRanAlone(const Incident& incident) {
+    Diagnosis found{Cause::RanAlone, {}, {}, 0, incident.begin, incident.end};
+    for (const ServerHistory& server : incident.servers) {
+        const auto runsAtSameTime = [&server](const ServerHistory& other) {
+            return &other != &server && other.hasLog && other.intervals.front().from <= server.intervals.back().to &&
+                   server.intervals.front().from <= other.intervals.back().to;
+        };
+        if (!server.isStandalone || std::ranges::none_of(incident.servers, runsAtSameTime)) continue;
+        found.servers.push_back(server.id);
+        for (const Interval& interval : server.intervals)
+            if (!found.shownBy && !interval.evidence.lines.empty()) found.shownBy = interval.evidence.lines.front();
+    }
+    return found.servers.empty() ? Verdict() : found;
 }
 
 Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& all) {
@@ -233,8 +258,12 @@ std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Inci
     for (const Diagnosis& outage : outages) explained.addOutage(outage);
     for (const IncidentEvent& one : incidentEvents)
         if (stopsAServer(one)) explained.addCase(one, 0);
-    addCases(causes, otherCases(incidentEvents, explained, patienceOf(incident), lost.has_value()));
+    addCases(causes, otherCases(incidentEvents, explained, patienceOf(incident), lost.has_value(),
+                                std::ranges::count(incident.servers, true, &ServerHistory::hasLog) == 1));
     for (Diagnosis& found : causes) addContext(found, incidentEvents, patienceOf(incident));
+    if (isOnlyRestartOfLoneServer(incident, causes))
+        causes = {{Cause::NothingWrong, {}, causes.front().clues, 0, causes.front().from, causes.front().to}};
+    if (const Verdict alone = severalRanAlone(incident)) causes.insert(causes.begin(), *alone);
     if (causes.empty()) causes.push_back(quietCase(incident, incidentEvents));
     addKnownCauses(incident, causes);
     return causes;

@@ -29,6 +29,7 @@ enum class Cause : std::uint8_t {
     FailedElections,  ///< they made an outage last
     DataLost,
     TwoWinners,
+    RanAlone,  ///< standalone, while other servers ran
     ClientAhead,
     ClientsSilent,
     SessionsCutOff,  ///< they expired while their server had no contact with the leader

@@ -189,6 +189,10 @@ void addPeriodsBetweenReigns(Incident& incident) {
     for (const Reign& reign : std::span(reigns).subspan(1)) {
         const MyId leader = reign.after.before;
         LeaderlessPeriod period = last->after;
+        // Followers notice one loss a moment apart, and the later one does not show that a leader was back in between.
+        const bool isSameLoss = leader == kNoServer && period.before == kNoServer && reign.beganEarlier &&
+                                reign.after.from >= period.from && reign.after.from - period.from <= kReactionMs;
+        if (isSameLoss && period.from < reign.from) continue;
         if (period.from >= reign.from) {
             // A leader that is cut off may notice it only after the others have chosen a new one.
             const bool isChange = leader != kNoServer && period.before != kNoServer && leader != period.before;

@@ -7,7 +7,10 @@
 #include <archive_entry.h>
 #include <zlib.h>
 
+#include <QCoreApplication>
+
 #include <algorithm>
+#include <clocale>
 #include <new>
 #include <utility>
 #include <vector>
@@ -60,7 +63,15 @@ la_ssize_t giveBytesToArchive(archive*, void* source, const void** bytes) {
     return static_cast<la_ssize_t>(next.size());
 }
 
+/// libarchive drops a name that the locale cannot express, and without LANG the locale knows only ASCII.
+void allowAnyArchivedName() {
+    const std::string_view locale = std::setlocale(LC_CTYPE, nullptr);
+    if (locale == "C" || locale == "POSIX") static_cast<void>(std::setlocale(LC_CTYPE, "C.UTF-8"));
+}
+
 }  // namespace
+
+Q_COREAPP_STARTUP_FUNCTION(allowAnyArchivedName)
 
 bool ArchiveReader::recognizes(std::string_view head) {
     if (head.starts_with("\x1f\x8b")) return isTarHeader(unpackedHead(head));
@@ -86,6 +97,10 @@ std::optional<std::string> ArchiveReader::nextFile() {
     while (!m_isOver) {
         archive_entry* entry = nullptr;
         const int result = archive_read_next_header(m_archive, &entry);
+        if (result == ARCHIVE_RETRY) {  // a damaged tar header, after which intact files may follow
+            noteDamage();
+            continue;
+        }
         m_isOver = result != ARCHIVE_OK && result != ARCHIVE_WARN;  // it warns of a name that it cannot convert
         if (m_isOver && result != ARCHIVE_EOF) noteDamage();
         if (m_isOver || archive_entry_filetype(entry) != AE_IFREG) continue;

@@ -23,6 +23,8 @@ constexpr std::string_view kRoutineWarnings[] = {
     "Connection request from old client",
     "PeerState set to ",
     "Restarting Leader Election",
+    "Cannot open channel to",
+    "Connection broken for id",
     "Interrupting SendWorker",
     "Send worker leaving thread",
     "Interrupted while waiting for message on queue",
@@ -33,6 +35,8 @@ constexpr std::string_view kRoutineWarnings[] = {
     "Unhandled scenario for peer sid",
     "Unhandled proposal scenario",
     "First is 0x",
+    "Got zxid 0x",
+    "Either no config or no quorum defined",
 };
 
 /// These warnings say nothing themselves, and are as routine as their exception.

@@ -1,7 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/logs/line_order.h"
 
+#include "engine/real_ensemble/logs/line_stream.h"
+
 namespace zab::real {
+
+void LineOrder::addPiece(std::string_view text, bool isClean) {
+    const LogLine::Type type = m_parser.parse(text).type;
+    if (m_wrapWidth > 0 && type == LogLine::Type::Unknown && text.size() <= m_wrapWidth) {
+        m_wrapped += text;
+        ++m_pieces;
+        if (text.size() < m_wrapWidth || m_wrapped.size() > LineStream::kLongestLine) endWrappedLine();
+        return;
+    }
+    endWrappedLine();
+    if (type != LogLine::Type::Record || !isTerminalWidth(text.size())) return addWholeLine(text, isClean);
+    m_wrapped = text;
+    m_wrapWidth = text.size();
+    m_pieces = 1;
+}
+
+// Empty lines stand in for the other pieces, so that later lines keep their numbers.
+void LineOrder::endWrappedLine() {
+    if (std::exchange(m_wrapWidth, 0) == 0) return;
+    addWholeLine(m_wrapped, false);
+    while (--m_pieces > 0) addWholeLine({}, true);
+}
 
 void LineOrder::hold(std::string_view text) {
     constexpr int kEnoughStamps = 30;
@@ -35,6 +59,7 @@ void LineOrder::decide() {
 }
 
 void LineOrder::finish() {
+    endWrappedLine();
     if (m_order == Order::Undecided) decide();
     passOnBackward();
 }

@@ -11,13 +11,24 @@ class LineOrder {
 public:
     explicit LineOrder(LogCollector& collector) : m_collector(collector) {}
 
+    /// It joins the pieces of a record that a terminal has broken at its edge.
     void addLine(std::string_view text, bool isClean) {
-        if (m_order == Order::OldestFirst) m_collector.addLine(text, ++m_lines, isClean);
-        else hold(text);
+        if (m_wrapWidth == 0 && !isTerminalWidth(text.size())) addWholeLine(text, isClean);
+        else addPiece(text, isClean);
     }
     void finish();
 
 private:
+    static constexpr bool isTerminalWidth(std::size_t width) {
+        return width == 80 || width == 100 || width == 120 || width == 132;
+    }
+    void addPiece(std::string_view text, bool isClean);
+    void endWrappedLine();
+    void addWholeLine(std::string_view text, bool isClean) {
+        if (m_order == Order::OldestFirst) m_collector.addLine(text, ++m_lines, isClean);
+        else hold(text);
+    }
+
     enum class Order : std::uint8_t { Undecided, OldestFirst, NewestFirst };
     struct HeldLine {
         std::size_t begin = 0, size = 0;
@@ -34,7 +45,8 @@ private:
     LogCollector& m_collector;
     LogLineParser m_parser;
     Order m_order = Order::Undecided;
-    std::string m_text;
+    std::string m_text, m_wrapped;
+    std::size_t m_wrapWidth = 0, m_pieces = 0;  ///< of m_wrapped
     std::vector<HeldLine> m_held;
     std::int64_t m_lines = 0;                                   ///< that were passed on
     std::map<std::string, WallTime, std::less<>> m_lastStamps;  ///< by origin

@@ -152,6 +152,9 @@ void LogCollector::addOtherLine(const LogLine& line) {
     if (!isUnknown && line.message.empty()) return;
     const auto found = m_sources.find(line.origin);
     if (isUnknown && found != m_sources.end()) found->second.followsProse = true;
+    if (found != m_sources.end() && found->second.foreignLines > 0 &&
+        found->second.record.source == OpenRecord::Source::Bare && !found->second.record.isOnlyException)
+        closeRecord(found->second);
     const bool isExit = ErrorTally::isBareExitReason(line.text);
     if (isUnknown && !isExit && looksLikeRecord(line.text))
         return beginForeignRecord(sourceOf(line.origin), line, OpenRecord::Source::OtherLog);
@@ -170,6 +173,9 @@ void LogCollector::addOtherLine(const LogLine& line) {
     m_bareLine.begin(line, m_lineNumber, OpenRecord::Source::Bare);
     if (!isExit && isUnknown && m_bareLine.isTelling() && isProse(line.message))
         return addNotUnderstood(1, m_lineNumber, line.text);
+    // A message that was copied without its time may still have its exception below it.
+    if (!isExit && isUnknown && m_bareLine.isTelling() && m_fileCounts.records == 0)
+        return beginForeignRecord(sourceOf(line.origin), line, OpenRecord::Source::Bare);
     if (isExit) m_bareLine.severity = QuotedError::Severity::Exit;
     const RecordSigns::Reading reading = tally(m_bareLine, nullptr);
     if (reading.problem != nullptr) ++(reading.isClients ? m_fileCounts.client : m_fileCounts.loose);

@@ -123,7 +123,8 @@ LogLine::Writer writerOf(const LogLine& line, bool hasOwnLayout) {
     const std::string_view name = logger.substr(dot + 1);
     if (scan::begins(name, "Client") || name == "ZooKeeper" || name == "StaticHostProvider") return Writer::Other;
     if (scan::contains(line.thread, "-SendThread") || line.thread.ends_with("-EventThread")) return Writer::Other;
-    if (name == "X509Util" || scan::begins(logger, "o.a.z.")) return Writer::Untold;
+    // zkCli has the layout of a server, and these classes serve both.
+    if (name == "X509Util" || name == "ServiceUtils" || scan::begins(logger, "o.a.z.")) return Writer::Untold;
     if (hasOwnLayout) return Writer::Server;
     if (scan::begins(logger, "org.apache.zookeeper.") || scan::begins(logger, "org.eclipse.jetty."))
         return Writer::Untold;

@@ -49,6 +49,13 @@ FoundProblem& ProblemTally::entryFor(Records& records, const LogPiece* piece) {
 
 void ProblemTally::add(const RecordSigns::Reading& reading, const OpenRecord& record, const std::string& file,
                        const LogPiece* piece) {
+    // Every start has these. Without times, only the order of the lines shows that the server got over them.
+    if (reading.problem->id == "began-to-serve")
+        for (const std::string_view id : {"peer-refuses", "peer-hangs-up", "no-call-back", "still-looking"})
+            if (const auto earlier = m_records.find(&knownProblem(id));
+                earlier != m_records.end() && earlier->second.ofPieces.empty() &&
+                earlier->second.ofOthers.evidence.lines.front()->file == file)
+                m_records.erase(earlier);
     Records& records = m_records[reading.problem];
     FoundProblem& found = entryFor(records, piece);
     const std::int64_t ms = reading.isServers ? 0 : millisecondsIn(record.parts().front().text);

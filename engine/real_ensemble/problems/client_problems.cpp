@@ -35,6 +35,14 @@ constexpr KnownProblem kClientProblems[] = {
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "The quoted exception says why. Look for a program that opens clients and never closes them, and check the limits on open files and ports, and the local firewall.")},
+    {.id = "client-socket-closed",
+     .harm = Harm::Refuses,
+     .signs = "Connection dropped: socket & The handle is invalid|Bad file descriptor|not a socket",
+     .cause = QT_TRANSLATE_NOOP(
+         "Incident", "The client's own process found its socket unusable. The error does not come from the servers."),
+     .nextStep = QT_TRANSLATE_NOOP(
+         "Incident",
+         "kazoo 2.9.0 has this bug on Windows, so use another release there. Otherwise, look for a fork or for code that closes the client's descriptors.")},
     {.id = "client-refused",
      .harm = Harm::Follows,
      .signs = "Connection refused|connection refused|ConnectionRefusedError|拒绝连接|actively refused|"
@@ -57,8 +65,9 @@ constexpr KnownProblem kClientProblems[] = {
          "Check the address, that the host is up, and that no firewall or security group blocks the client port.")},
     {.id = "client-no-reply",
      .harm = Harm::Follows,
-     .signs = "have not heard from server & sessionid 0x0|session id 0x0|Client connection timed out ; "
-              "uthentication failed: & i/o timeout & @client",
+     .signs =
+         "have not heard from server & sessionid 0x0|session id 0x0|connection id 0x0|Client connection timed out ; "
+         "uthentication failed: & i/o timeout & @client",
      .cause = QT_TRANSLATE_NOOP("Incident", "The client tried to connect, and got no reply in time."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
@@ -104,7 +113,7 @@ constexpr KnownProblem kClientProblems[] = {
      .harm = Harm::Follows,
      .signs = "likely server has closed socket|Connection reset by peer|Broken pipe|连接被对方重|"
               "断开的管道|forcibly closed|远程主机强迫关闭|socket connection broken|"
-              "failed while receiving a server response & @client",
+              "failed while receiving a server response & @client & !while closing send thread",
      .cause = QT_TRANSLATE_NOOP("Incident", "The client's connection was closed from the server's side."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
@@ -169,6 +178,12 @@ constexpr KnownProblem kClientProblems[] = {
          "If the quoted name is in its connect string, check it against DNS and /etc/hosts on the client's host."),
      .needsClientLog = true,
      .ruledOutBy = "client-connected"},
+    {.id = "client-closing",
+     .harm = Harm::None,
+     .signs = "while closing send thread",
+     .cause = QT_TRANSLATE_NOOP("Incident", "The client closed its session."),
+     .nextStep = QT_TRANSLATE_NOOP(
+         "Incident", "Some releases warn about the end of the connection when close() is called. That is harmless.")},
     {.id = "client-connected",
      .harm = Harm::None,
      .signs = "Session establishment complete on server|session establishment complete on server",

@@ -89,7 +89,7 @@ constexpr KnownProblem kConfigurationProblems[] = {
      .cause = QT_TRANSLATE_NOOP("Incident", "%1 lacks a required setting in its configuration."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
-         "Add the setting that the quoted line names. An ensemble needs dataDir, tickTime, initLimit and syncLimit. If it is there, check its spelling, and which file the server reads.")},
+         "Add the setting that the quoted line names. An ensemble needs dataDir, initLimit and syncLimit. If it is there, check its spelling, and which file the server reads.")},
     {.id = "client-port-missing",
      .harm = Harm::Stops,
      .signs = "Client port not found. Terminating|Unable to find either secure or unsecure client port",

@@ -125,6 +125,12 @@ constexpr KnownProblem kLinkProblems[] = {
          "Incident", "The leader's log from that time says whether it stopped, stepped down, or dropped this server."),
      .lesson = "questions/leader-fails",
      .isVague = true},
+    {.id = "began-to-serve",
+     .harm = Harm::None,
+     .signs = "leading - broadcast|following - broadcast|observing - broadcast|Have quorum of supporters & @untimed",
+     .cause = QT_TRANSLATE_NOOP("Incident", "%1 began to serve under a leader."),
+     .nextStep = QT_TRANSLATE_NOOP(
+         "Incident", "If something failed, add logs with full dates, from which ZabLab can tell what happened when.")},
     {.id = "still-looking",
      .harm = Harm::Follows,
      .signs = "@untimed & Notification time out ; Notification time out: 60000|Notification time out: 51200|"

@@ -110,6 +110,14 @@ constexpr KnownProblem kPeerProblems[] = {
          "Incident",
          "Compare the quorum.auth settings, and the JAAS sections QuorumServer and QuorumLearner, on all servers."),
      .setting = "quorum.auth.enableSasl"},
+    {.id = "follower-has-newer-members",
+     .harm = Harm::Blocks,
+     .signs = "has a later activated configuration",
+     .cause = QT_TRANSLATE_NOOP("Incident",
+                                "%1 could not accept a follower, because that follower has a newer list of members."),
+     .nextStep = QT_TRANSLATE_NOOP(
+         "Incident",
+         "A reconfig did not reach every server. Compare the versions of the dynamic configuration files. Another election usually spreads the newest one.")},
     {.id = "leader-epoch-lower",
      .harm = Harm::Blocks,
      .signs = "is less than accepted epoch|is less than our accepted epoch|is less than our epoch|"

@@ -144,6 +144,16 @@ constexpr KnownProblem kProgramProblems[] = {
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "This does no harm. To silence it, end each server line with \";2181\", upgrade Curator, or turn off its ensemble tracker.")},
+    {.id = "stopped-by-auth-failed",
+     .harm = Harm::Refuses,
+     .signs =
+         "AuthFailed & will not start|not starting|Exiting|exiting|Shutting down|shutting down|Aborting|aborting & !@server",
+     .cause = QT_TRANSLATE_NOOP("Incident", "The program stopped because the client library reported AuthFailed."),
+     .nextStep = QT_TRANSLATE_NOOP(
+         "Incident",
+         "The library also reports this when its JAAS file has no Client section. Add that section, or set zookeeper.sasl.client=false if the server does not require SASL."),
+     .setting = "zookeeper.sasl.client",
+     .needsClientLog = true},
     {.id = "no-client-section",
      .harm = Harm::None,
      .signs = "No JAAS configuration section named|Will continue connection to Zookeeper server without SASL & "
@@ -152,7 +162,7 @@ constexpr KnownProblem kProgramProblems[] = {
          "Incident", "The client found no usable Client section in its JAAS file, and connected without SASL."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
-         "If the server does not require SASL, this is harmless, and zookeeper.sasl.client=false silences it. Otherwise, add or repair that section."),
+         "The library also reports AuthFailed, which some programs treat as fatal. If the server does not require SASL, zookeeper.sasl.client=false prevents both. Otherwise, add or repair that section."),
      .setting = "zookeeper.sasl.client"},
     {.id = "no-kerberos-ticket",
      .harm = Harm::Refuses,
@@ -177,7 +187,7 @@ constexpr KnownProblem kProgramProblems[] = {
      .setting = "java.security.auth.login.config"},
     {.id = "reconfig-disabled",
      .harm = Harm::Refuses,
-     .signs = "Reconfig is disabled|Reconfiguration is disabled|ReconfigDisabled|reconfig feature is disabled",
+     .signs = "Reconfig is disabled|Reconfiguration is disabled|ReconfigDisabled|but reconfig feature is disabled",
      .cause = QT_TRANSLATE_NOOP("Incident", "A reconfig request was refused, because reconfiguration is turned off."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
@@ -209,6 +219,12 @@ constexpr KnownProblem kProgramProblems[] = {
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "An ACL for its creator, with the scheme auth, needs a client that has authenticated. Check its SASL login or addauth.")},
+    {.id = "ephemeral-already-gone",
+     .harm = Harm::None,
+     .signs = "Ignoring NoNodeException for path",
+     .cause = QT_TRANSLATE_NOOP("Incident",
+                                "%1 found that an ephemeral znode of an ended session had already been deleted."),
+     .nextStep = QT_TRANSLATE_NOOP("Incident", "That is harmless: the znode was to be deleted anyway.")},
     {.id = "root-znode-missing",
      .harm = Harm::Refuses,
      .signs = "is not in ZooKeeper. It should have been written|Can't get master address from |znode data == null|"

@@ -126,13 +126,21 @@ constexpr KnownProblem kStorageProblems[] = {
     {.id = "history-has-gap",
      .harm = Harm::Stops,
      .signs = "Failed to process transaction type|Invalid Datatree, unable to find parent ; "
-              "Committed proposal cached out of order",
+              "Committed proposal cached out of order & @loading",
      .cause = QT_TRANSLATE_NOOP(
          "Incident", "%1 could not start, because its snapshot and its transaction logs do not fit together."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
          "If the other servers have a leader, move this server's version-2 folders aside, keep myid, and start it: it gets the data from the leader. Otherwise, make a copy before you repair anything."),
      .lesson = "scenarios/damaged-disks"},
+    {.id = "commit-out-of-order",
+     .harm = Harm::Stops,
+     .signs = "Committed proposal cached out of order",
+     .cause = QT_TRANSLATE_NOOP(
+         "Incident", "%1 was given a transaction that does not follow its last one, so its history has a gap."),
+     .nextStep = QT_TRANSLATE_NOOP(
+         "Incident",
+         "Compare the last zxids of all servers, and back up the data directories. If the others have a leader, let this server get its data from that leader again.")},
     {.id = "snapshot-skipped",
      .harm = Harm::Refuses,
      .signs = "problem reading snap file|invalid snapshot|Invalid snapshot",

@@ -58,7 +58,10 @@ IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel) : QObject(&she
                                [](const QString& text) { return hasLogLines(text.left(kSniffedBytes).toUtf8()); },
                                [this](const QString& text) { openPasted(text); }});
     const auto& observed = shell.part<ObservedClient>();
-    connect(&observed, &ObservedClient::closed, this, [this] { m_isShown = false; });
+    connect(&observed, &ObservedClient::closed, this, [this] {
+        m_isShown = false;
+        m_shell.mode.set(&WindowState::hasOnlySummary, false);
+    });
     connect(&shell.bench.feed, &TraceFeed::viewChanged, this, [this, &observed] {
         if (m_isShown && observed.run()) m_time = observed.run()->zero() + m_shell.bench.feed.view()->now.us / 1000;
     });
@@ -142,19 +145,15 @@ void IncidentViewer::take(std::shared_ptr<const Opened> opened, const QString& n
     show();
 }
 
+bool IncidentViewer::hasHistory() const { return m_opened && !m_opened->loaded.incident.servers.empty(); }
+
 void IncidentViewer::show() {
     if (!m_opened) return;
     m_shell.part<ObservedClient>().open(m_opened->observations.input, tr("Incident: %1").arg(m_name), m_time);
     m_isShown = true;
     m_firstView.reset();
     for (const char* panel : {kDefaultView, "timeline", "summary"}) m_shell.show(panel);
-    if (m_opened->loaded.incident.servers.empty()) {
-        m_shell.hide("timeline");
-        m_shell.messages.post({.owner = "incident",
-                               .text = tr("These lines have no server's history, so only the summary shows anything."),
-                               .until = UserMessage::Until::NextRequest,
-                               .takesRoom = true});
-    }
+    m_shell.mode.set(&WindowState::hasOnlySummary, !hasHistory());
     if (!m_shell.mode.state().presents) m_firstView = m_shell.mode.layout().view;
     connect(&m_shell.bench.feed, &TraceFeed::batchArrived, this, &IncidentViewer::frameTimeline,
             Qt::SingleShotConnection);

@@ -18,7 +18,10 @@ class IncidentViewer : public QObject {
 public:
     IncidentViewer(Shell& shell, SummaryPanel& panel);
 
-    [[nodiscard]] bool hasIncident() const { return m_opened != nullptr; }
+    [[nodiscard]]  /// Some server has a timeline. The lines of a client or a start script give none.
+    bool
+    hasHistory() const;
+    bool hasIncident() const { return m_opened != nullptr; }
     [[nodiscard]] bool isShown() const { return m_isShown; }
     /// Shows the incident again, where the user left it.
     void show();

@@ -31,7 +31,7 @@ void installIncidents(Shell& shell) {
          .label = QT_TRANSLATE_NOOP("Shell", "Recreate in the simulator"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Plays the same faults in the simulator, where you can change them"),
          .button = {ButtonPlace::Bar::Strip, 31, {}, isShown},
-         .isEnabled = isShown},
+         .isEnabled = [viewer] { return viewer->isShown() && viewer->hasHistory(); }},
         [viewer] { viewer->recreate(); });
     shell.actions.add({.id = "incident.back",
                        .label = QT_TRANSLATE_NOOP("Shell", "Back to the incident"),

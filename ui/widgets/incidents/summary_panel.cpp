@@ -21,7 +21,10 @@ SummaryPanel::SummaryPanel(Shell& shell) : m_shell(shell), m_copy(new FrameButto
     m_copy->setProperty("plain", true);
     addToHead(new QWidget, 1);
     addToHead(m_copy);
-    connect(this, &TextDrawer::closeWanted, this, [&shell] { shell.hide("summary"); });
+    connect(this, &TextDrawer::closeWanted, this, [&shell] {
+        if (shell.mode.state().hasOnlySummary) shell.actions.action("real.leave").trigger();
+        else shell.hide("summary");
+    });
     connect(m_copy, &QToolButton::clicked, this, [this] {
         QGuiApplication::clipboard()->setText(real::summaryAsMarkdown(m_summary));
         m_shell.messages.confirm(tr("The summary was copied as Markdown."));

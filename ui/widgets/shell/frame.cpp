@@ -108,7 +108,7 @@ QWidget* Frame::makeTopBar() {
     m_topButtons->addSpacing(kFrameGap / 2);
     m_topButtons->addWidget(m_title, 1);
     m_topButtons->addLayout(m_waysOut = frameRow(nullptr));
-    m_topButtons->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
+    m_topButtons->addWidget(m_viewSwitcher = new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
     return bar;
 }
 
@@ -186,7 +186,7 @@ void Frame::setGuide(QWidget* guide) { layout()->addWidget(m_guide = guide); }
 
 void Frame::setCaptionBar(QWidget* bar) {
     bar->setProperty("keyboardPart", true);
-    m_column->insertWidget(m_column->indexOf(m_presenterSlot), bar);
+    m_column->insertWidget(m_column->indexOf(m_presenterSlot), m_captionBar = bar);
 }
 
 void Frame::setGoalBar(QWidget* bar) {
@@ -219,6 +219,7 @@ void Frame::addButtons() {
 
 void Frame::focusView() {
     QWidget* shown = m_mode.layout().home ? m_home : m_views->currentWidget();
+    if (!m_mode.layout().hasRun) shown = m_sidePanels->currentWidget();
     if (m_mode.layout().guide) shown = m_guide;
     if (shown) shown->setFocus();
 }
@@ -230,7 +231,7 @@ void Frame::refresh() {
         tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
-        const bool hasRoom = !layout.isPhone || spec->id != "present";
+        const bool hasRoom = (!layout.isPhone || spec->id != "present") && (layout.hasRun || place.leadsAway);
         widget->setVisible(hasRoom && !m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
     }
 }
@@ -247,6 +248,8 @@ void Frame::apply(const WindowLayout& layout) {
     m_title->setMinimumWidth(layout.isPhone ? 0 : kLeastTitleWidth);
     m_across->setOrientation(layout.isUpright ? Qt::Vertical : Qt::Horizontal);
     m_strip->setVisible(layout.actionStrip);
+    for (QWidget* part : {static_cast<QWidget*>(m_down), m_viewSwitcher, m_captionBar})
+        if (part) part->setVisible(layout.hasRun);
     m_presenterSlot->setVisible(layout.presenterStrip);
     setTextPixels(*m_topBar, layout.textPixels);
     // Its height does not follow its letters, or a drawer would move the view.

@@ -82,6 +82,7 @@ private:
     QLabel* m_title = nullptr;
     QBoxLayout *m_waysOut = nullptr, *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
     QWidget *m_runPage, *m_strip, *m_presenterSlot;
+    QWidget *m_viewSwitcher = nullptr, *m_captionBar = nullptr;
     QWidget *m_topBar = nullptr, *m_presentingControls = nullptr, *m_bottomDrawer = nullptr;
     QWidget *m_home = nullptr, *m_guide = nullptr;
     QSplitter *m_across, *m_down;

@@ -36,6 +36,11 @@ WindowLayout layoutFor(const WindowState& state) {
     if (layout.view.empty()) layout.view = kDefaultView;
     layout.sideDrawer = state.sideDrawer;
     layout.bottomDrawer = state.bottomDrawer;
+    if (state.hasOnlySummary) {
+        layout.hasRun = layout.actionStrip = false;
+        layout.sideDrawer = "summary";
+        layout.bottomDrawer.clear();
+    }
     layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
     // The view needs 44 of these letters. With fewer it would have to draw everything smaller.
     const int spare = state.size.width() - 46 * layout.textPixels;

@@ -24,6 +24,7 @@ struct WindowState {
     bool wantsToStudy = false;  ///< the user's setting; see studies()
     bool followsLesson = false;
     bool hasQuestion = false;
+    bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.
     std::string chosenView = {}, neededView = {};  ///< by the user; by the run
     std::string sideDrawer = {}, bottomDrawer = {};
@@ -40,6 +41,7 @@ struct WindowLayout {
     bool home = false, guide = false, fullScreen = false;  ///< `guide` implies `home`
     bool isUpright = false;                                ///< what is usually side by side is stacked
     bool isPhone = false;                                  ///< controls that are not needed for a lesson are left out
+    bool hasRun = true;  ///< the views and the caption bar; without them, the side drawer fills the window
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;

@@ -100,6 +100,11 @@ constexpr CauseWords kCauseWords[] = {
                        "%1 both won an election at about the same time. Only one of them can keep a quorum."),
      QT_TRANSLATE_NOOP(
          "Incident", "Late votes, server lists that differ in zoo.cfg, and logs of two ensembles all look the same.")},
+    {Cause::RanAlone, "scenarios/single-server",
+     QT_TRANSLATE_NOOP("Incident", "%1 ran standalone, and shared no data with any other server."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "Servers that are meant to be separate look the same. If these should form an ensemble, check the server.N lines in each zoo.cfg, because a misspelled line is ignored.")},
     {Cause::ElectionOnly, "",
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -215,6 +220,11 @@ CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
             "Incident",
             "There may have been a fault anyway: only the leader logs expired sessions, and a server does not log its own crash. Add the logs of the other servers.");
     }
+    if (found.cause == Cause::NothingWrong &&
+        std::ranges::count(found.clues, IncidentEventKind::Started, &IncidentEvent::what) > 0)
+        words.doubt = QT_TRANSLATE_NOOP(
+            "Incident",
+            "The server was restarted. A planned stop and a crash look the same, because it logs neither. If nobody stopped it, check the system log.");
     if (hasExitReason(incident, found)) {
         words.doubt = QT_TRANSLATE_NOOP(
             "Incident",

@@ -10,17 +10,11 @@
 namespace zab::real {
 namespace {
 
-/// With the log of one server, a file name says less than "the server".
-QString subjectOf(const Incident& incident, const std::vector<MyId>& servers) {
-    const bool isOnlyLog = std::ranges::count(incident.servers, true, &ServerHistory::hasLog) < 2;
-    if (servers.empty() || (isOnlyLog && std::ranges::any_of(incident.servers, isNameless)))
-        return QCoreApplication::translate("Incident", "The server");
-    return serversText(incident, {servers.front()});
-}
-
 QString problemSentences(const Incident& incident, const Diagnosis& cause) {
     const FoundProblem& found = *cause.problem;
-    QStringList sentences{filledText(found.known->cause, {subjectOf(incident, cause.servers)})};
+    QStringList sentences{
+        filledText(found.known->cause, {cause.servers.empty() ? QCoreApplication::translate("Incident", "the server")
+                                                              : serversText(incident, {cause.servers.front()})})};
     std::vector<MyId> others;
     addServers(others, found.servers);
     if (!cause.servers.empty()) std::erase(others, cause.servers.front());

@@ -41,7 +41,11 @@ QString serversText(const Incident& incident, const std::vector<MyId>& servers) 
     QStringList names;
     for (const MyId id : servers) {
         const auto server = std::ranges::find(incident.servers, id, &ServerHistory::id);
-        if (server != incident.servers.end() && isNameless(*server))
+        const bool hasNoId = server != incident.servers.end() && isNameless(*server);
+        // With the log of one server, the name of a file or a pipe says less than this.
+        if (hasNoId && std::ranges::count(incident.servers, true, &ServerHistory::hasLog) == 1)
+            names << QCoreApplication::translate("Incident", "the server");
+        else if (hasNoId)
             names << '\'' + inputText(server->name.substr(server->name.find_last_of("/\\") + 1), 60) + '\'';
         else names << (id == kNoServer ? unknown : serverText(id));
     }
@@ -75,6 +79,7 @@ QString filledText(const char* text, const QStringList& values, int count) {
         if (isPlace) filled += values.value(pattern[++i].digitValue() - 1);
         else filled += pattern[i];
     }
+    if (pattern.startsWith(u'%') && filled.startsWith(u"the ")) filled[0] = u'T';
     return filled;
 }
 

@@ -112,7 +112,10 @@ private slots:
         QTRY_VERIFY(view().isReal());
         rest();
         QVERIFY(textIn(part<SummaryPanel>()).contains("A create needs its parent.") && !shell().isShown("timeline"));
-        for (const char* name : {"election", "logs", "tree"}) QVERIFY(shell().show(name) && !stage().grab().isNull());
+        QVERIFY(!stage().isVisible() && !button("run.play") && !action("incident.recreate").isEnabled());
+        QVERIFY(part<SummaryPanel>().width() > m_window->width() * 9 / 10);
+        trigger("real.leave");
+        QVERIFY(stage().isVisible() && button("run.play"));
     }
 
     void onlyWhatAnIncidentCanShowIsOffered() {
