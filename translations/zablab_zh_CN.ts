@@ -92,10 +92,6 @@
         <translation>未尝试</translation>
     </message>
     <message>
-        <source>Line %1 of &apos;%2&apos; is not UTF-8, so save the file as UTF-8.</source>
-        <translation>“%2”的第 %1 行不是 UTF-8 编码，请把文件另存为 UTF-8。</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is not valid JSON near line %2, column %3: %4.</source>
         <translation>“%1”在第 %2 行第 %3 列附近不是有效的 JSON：%4。</translation>
     </message>
@@ -4557,6 +4553,14 @@
         <source>This run already has Eureka.</source>
         <translation>本次运行中已经有 Eureka 了。</translation>
     </message>
+    <message>
+        <source>The console ignores zkCli&apos;s option %1. For another timeout or a read-only client, enter a line such as &apos;C2 connect timeout 30s read-only&apos;.</source>
+        <translation>控制台会忽略 zkCli 的选项 %1。如需其他超时时间或只读客户端，请输入“C2 connect timeout 30s read-only”这样的语句。</translation>
+    </message>
+    <message>
+        <source>zkCli has had &apos;%1&apos; since 3.8.5, but the console reads and writes data only as text.</source>
+        <translation>zkCli 从 3.8.5 起支持“%1”，但控制台只能以文本形式读写数据。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -6499,10 +6503,6 @@
         <translation>“最新”是指在选出它的服务器之中，epoch 最大，其次 zxid 最大。别的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
     </message>
     <message>
-        <source>With each new leader, the epoch goes up by exactly 1, and the counter is reset to 0.</source>
-        <translation>每选出一个新 leader，epoch 正好加 1，计数器重置为 0。</translation>
-    </message>
-    <message>
         <source>The counter does start over, and the first write then gets 1. But a leader that fails early uses up an epoch, so the epoch can go up by more than 1.</source>
         <translation>计数器确实会重置，之后的第一次写入是 1。但刚当选就失败的 leader 也会用掉一个 epoch，所以 epoch 可能不止加 1。</translation>
     </message>
@@ -6525,6 +6525,10 @@
     <message>
         <source>The leader counts itself, so with five servers it needs two followers. It takes a timeout to notice that they are gone, and until then it can commit nothing.</source>
         <translation>leader 自己也算一票，所以五台服务器时它需要两个 follower。它要等到超时才能察觉联系中断，在此期间无法提交任何写入。</translation>
+    </message>
+    <message>
+        <source>With each new leader, the epoch goes up by 1, and the counter is reset to 0.</source>
+        <translation>每选出一个新 leader，epoch 就加 1，计数器重置为 0。</translation>
     </message>
 </context>
 <context>
@@ -7522,10 +7526,6 @@ Screenshots: %1, saved in %2</source>
         <translation>客户端在 JAAS 文件中找不到可用的 Client 段，于是不使用 SASL 连接。</translation>
     </message>
     <message>
-        <source>If the server does not require SASL, this is harmless, and zookeeper.sasl.client=false silences it. Otherwise, add or repair that section.</source>
-        <translation>如果服务器不要求 SASL，这没有害处，设置 zookeeper.sasl.client=false 即可消除。否则请添加或修正该段。</translation>
-    </message>
-    <message>
         <source>The client failed to authenticate with ZooKeeper.</source>
         <translation>客户端向 ZooKeeper 认证失败。</translation>
     </message>
@@ -7740,10 +7740,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 lacks a required setting in its configuration.</source>
         <translation>%1 的配置缺少一项必需的设置。</translation>
-    </message>
-    <message>
-        <source>Add the setting that the quoted line names. An ensemble needs dataDir, tickTime, initLimit and syncLimit. If it is there, check its spelling, and which file the server reads.</source>
-        <translation>请补上引文所指的设置。集群需要 dataDir、tickTime、initLimit 和 syncLimit。如果已经写了，请检查拼写，以及服务器读的是哪个文件。</translation>
     </message>
     <message>
         <source>The script found no client port in the configuration.</source>
@@ -8516,10 +8512,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 开始通过 TRUNC 与 %2 同步（丢弃 %2 没有的事务）。</translation>
     </message>
     <message>
-        <source>The server</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
         <source>The same happened on %1.</source>
         <translation>%1 上也发生了同样的事。</translation>
     </message>
@@ -9094,6 +9086,86 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Write it as host:port,host:port/chroot, with one chroot at the very end. Mesos needs that path.</source>
         <translation>把它写成 host:port,host:port/chroot，chroot 只在最末尾写一次。Mesos 必须带这个路径。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s own process found its socket unusable. The error does not come from the servers.</source>
+        <translation>客户端自己的进程发现套接字不可用。这个错误并非来自服务器。</translation>
+    </message>
+    <message>
+        <source>kazoo 2.9.0 has this bug on Windows, so use another release there. Otherwise, look for a fork or for code that closes the client&apos;s descriptors.</source>
+        <translation>kazoo 2.9.0 在 Windows 上有这个 bug，请改用其他版本。否则，请查找 fork 调用，或关闭了客户端文件描述符的代码。</translation>
+    </message>
+    <message>
+        <source>The client closed its session.</source>
+        <translation>客户端关闭了自己的会话。</translation>
+    </message>
+    <message>
+        <source>Some releases warn about the end of the connection when close() is called. That is harmless.</source>
+        <translation>有些版本会在调用 close() 时对连接结束发出警告，这是无害的。</translation>
+    </message>
+    <message>
+        <source>Add the setting that the quoted line names. An ensemble needs dataDir, initLimit and syncLimit. If it is there, check its spelling, and which file the server reads.</source>
+        <translation>请添加所引用的那一行指出的配置项。集群需要 dataDir、initLimit 和 syncLimit。如果已经有了，请检查拼写，以及服务器读取的是哪个文件。</translation>
+    </message>
+    <message>
+        <source>%1 could not accept a follower, because that follower has a newer list of members.</source>
+        <translation>%1 无法接纳某个 follower，因为该 follower 的成员列表更新。</translation>
+    </message>
+    <message>
+        <source>A reconfig did not reach every server. Compare the versions of the dynamic configuration files. Another election usually spreads the newest one.</source>
+        <translation>某次 reconfig 没有到达所有服务器。请比较各动态配置文件的版本。再进行一次选举通常就能让最新版本传开。</translation>
+    </message>
+    <message>
+        <source>The program stopped because the client library reported AuthFailed.</source>
+        <translation>客户端库报告了 AuthFailed，程序因此停止。</translation>
+    </message>
+    <message>
+        <source>The library also reports this when its JAAS file has no Client section. Add that section, or set zookeeper.sasl.client=false if the server does not require SASL.</source>
+        <translation>JAAS 文件中没有 Client 一节时，客户端库也会这样报告。请添加这一节；如果服务器不要求 SASL，也可以设置 zookeeper.sasl.client=false。</translation>
+    </message>
+    <message>
+        <source>The library also reports AuthFailed, which some programs treat as fatal. If the server does not require SASL, zookeeper.sasl.client=false prevents both. Otherwise, add or repair that section.</source>
+        <translation>客户端库还会报告 AuthFailed，有些程序会因此退出。如果服务器不要求 SASL，设置 zookeeper.sasl.client=false 即可避免这两者。否则，请添加或修复这一节。</translation>
+    </message>
+    <message>
+        <source>%1 found that an ephemeral znode of an ended session had already been deleted.</source>
+        <translation>%1 发现某个已结束会话的临时节点早已被删除。</translation>
+    </message>
+    <message>
+        <source>That is harmless: the znode was to be deleted anyway.</source>
+        <translation>这是无害的：该节点本来就要删除。</translation>
+    </message>
+    <message>
+        <source>%1 was given a transaction that does not follow its last one, so its history has a gap.</source>
+        <translation>%1 收到的事务与它的上一个事务不连续，所以它的历史出现了缺口。</translation>
+    </message>
+    <message>
+        <source>Compare the last zxids of all servers, and back up the data directories. If the others have a leader, let this server get its data from that leader again.</source>
+        <translation>比较所有服务器的最新 zxid，并备份数据目录。如果其他服务器有 leader，请让这台服务器重新从该 leader 获取数据。</translation>
+    </message>
+    <message>
+        <source>%1 ran standalone, and shared no data with any other server.</source>
+        <translation>%1 以单机模式运行，没有与其他服务器共享任何数据。</translation>
+    </message>
+    <message>
+        <source>Servers that are meant to be separate look the same. If these should form an ensemble, check the server.N lines in each zoo.cfg, because a misspelled line is ignored.</source>
+        <translation>本来就该各自独立的服务器看起来也是这样。如果它们应该组成集群，请检查每个 zoo.cfg 中的 server.N 行，因为拼错的行会被忽略。</translation>
+    </message>
+    <message>
+        <source>The server was restarted. A planned stop and a crash look the same, because it logs neither. If nobody stopped it, check the system log.</source>
+        <translation>服务器重启过。计划内的停止和崩溃看起来一样，因为两者都不会写日志。如果没有人停止过它，请检查系统日志。</translation>
+    </message>
+    <message>
+        <source>the server</source>
+        <translation>该服务器</translation>
+    </message>
+    <message>
+        <source>%1 began to serve under a leader.</source>
+        <translation>%1 已在有 leader 的情况下开始提供服务。</translation>
+    </message>
+    <message>
+        <source>If something failed, add logs with full dates, from which ZabLab can tell what happened when.</source>
+        <translation>如果出了问题，请提供带完整日期的日志，这样 ZabLab 才能判断何时发生了什么。</translation>
     </message>
 </context>
 <context>
@@ -13460,7 +13532,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Write 1.5 set the price to 20. C2 has read the new price, but C3 hasn&apos;t. The write has not reached S1 yet.</source>
-        <translation>写入 1.5 把价格改成了 20。C2 读到了新价格，C3 还没有读。这次写入还没有到达 S1。</translation>
+        <translation>写入 1.5 把价格改成了 20。C2 已经读到新价格，C3 还没有再读。这次写入还没有到达 S1。</translation>
     </message>
     <message>
         <source>Why was C2 turned away? Could C3 run into the same problem?</source>
@@ -15429,6 +15501,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>All links are back. Eureka always replied, but its servers disagreed. ZooKeeper&apos;s majority agreed, but C2 got no reply.</source>
         <translation>链路全部恢复。Eureka 始终有应答，但各服务器不一致。ZooKeeper 的多数一侧始终一致，但 C2 得不到应答。</translation>
+    </message>
+    <message>
+        <source>Does the epoch always go up by 1?</source>
+        <translation>epoch 每次都只加 1 吗？</translation>
+    </message>
+    <message>
+        <source>S3 has led epoch 1 and crashed. S2 has won the election and picked epoch 2, and S1 has promised to follow no older epoch.</source>
+        <translation>S3 在 epoch 1 担任 leader，随后崩溃。S2 赢得选举并选定了 epoch 2，S1 也已承诺不再跟随更旧的 epoch。</translation>
+    </message>
+    <message>
+        <source>Next, S2 crashes before it serves, and S3 restarts. The last write was 1.2. Which zxid will the next one get?</source>
+        <translation>接下来，S2 还没开始服务就崩溃了，S3 重启。上一次写入是 1.2。下一次写入的 zxid 是多少？</translation>
+    </message>
+    <message>
+        <source>2.1, in the next epoch</source>
+        <translation>2.1，属于下一个 epoch</translation>
+    </message>
+    <message>
+        <source>Each leader that serves has the epoch of the one before it, plus 1.</source>
+        <translation>每个提供服务的 leader，其 epoch 都是前一个的加 1。</translation>
+    </message>
+    <message>
+        <source>3.1, one epoch later</source>
+        <translation>3.1，跳过了一个 epoch</translation>
+    </message>
+    <message>
+        <source>What has S1 promised, and where does it keep that promise?</source>
+        <translation>S1 承诺了什么？这个承诺记在哪里？</translation>
+    </message>
+    <message>
+        <source>It gets 3.1. Epoch 2 has no writes, but S1 had accepted it, so the next leader had to pick a higher one.</source>
+        <translation>是 3.1。epoch 2 没有任何写入，但 S1 已经接受过它，所以下一个 leader 必须选更大的 epoch。</translation>
     </message>
 </context>
 <context>
@@ -22150,6 +22254,14 @@ Screenshots: %1, saved in %2</source>
         <source>The servers will restart one at a time, but no server can be spared, so the quorum will be lost. Click Next or Play to watch.</source>
         <translation>服务器将逐台重启，但现在一台也不能少，所以重启期间将无法过半。单击“下一步”或“播放”即可观看。</translation>
     </message>
+    <message>
+        <source>Save my progress to a file…</source>
+        <translation>把学习进度保存到文件…</translation>
+    </message>
+    <message>
+        <source>Keeps your progress for another computer or browser. Open the file there.</source>
+        <translation>保存学习进度，以便在另一台电脑或另一个浏览器中打开。</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -22812,6 +22924,17 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
+    <name>StudyRecord</name>
+    <message>
+        <source>It was saved by a newer ZabLab.</source>
+        <translation>它是由更新版本的 ZabLab 保存的。</translation>
+    </message>
+    <message>
+        <source>It is damaged, or has no study progress.</source>
+        <translation>文件已损坏，或者其中没有学习进度。</translation>
+    </message>
+</context>
+<context>
     <name>Summary</name>
     <message>
         <source>none</source>
@@ -23242,6 +23365,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Retry the request. A client that gives up must delete its znode or close its session.</source>
         <translation>请重试该请求。客户端如果放弃，就必须删除自己的 znode 或关闭会话。</translation>
+    </message>
+    <message>
+        <source>The program lists the children after the connection loss, so check how it recognizes its own: getChildren returns names, but create returns a whole path.</source>
+        <translation>程序在连接丢失后列出了子节点，所以请检查它如何识别自己的节点：getChildren 返回的是名字，而 create 返回的是完整路径。</translation>
     </message>
 </context>
 <context>
@@ -26848,7 +26975,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 of %2 voters up: a quorum</source>
-        <translation>%2 个投票者中 %1 个在运行：已够</translation>
+        <translation>%2 个投票者中 %1 个在运行：已过半</translation>
     </message>
     <message>
         <source>%1 of %2 voters up, but cut links leave no quorum</source>
@@ -28448,10 +28575,6 @@ Screenshots: %1, saved in %2</source>
         <translation>恢复</translation>
     </message>
     <message>
-        <source>Partition</source>
-        <translation>网络分区</translation>
-    </message>
-    <message>
         <source>partition (P)</source>
         <translation>网络分区（P）</translation>
     </message>
@@ -28462,6 +28585,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>agreed, instance not registered</source>
         <translation>一致，有实例尚未注册</translation>
+    </message>
+    <message>
+        <source>Cut off a minority</source>
+        <translation>隔开少数派</translation>
     </message>
 </context>
 <context>
@@ -30614,14 +30741,6 @@ it shows. See docs/incidents.md for more.</source>
         <translation>给文件夹或压缩包 PATH 中的每份提交评分，并写出表格</translation>
     </message>
     <message>
-        <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
-the table is written, 1 if it fails, 3 if the grading is incomplete.
-See docs/assignments.md for more.</source>
-        <translation>评分时，答案的代码以你的权限运行。退出码：通过或已写出表格为 0，
-未通过为 1，未评完为 3。
-详见 docs/zh_CN/assignments.md。</translation>
-    </message>
-    <message>
         <source>Print the key moments and a summary (default for a long run in a terminal)</source>
         <translation>打印关键时刻和摘要（在终端中，较长的运行默认如此）</translation>
     </message>
@@ -30826,6 +30945,14 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
     <message>
         <source>the run goes on after its last caption. Add a &apos;say&apos; line that tells how it ends.</source>
         <translation>最后一段讲解之后，运行还在继续。请加一行 say，说明结局。</translation>
+    </message>
+    <message>
+        <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
+the table is complete, 1 if it fails, 3 if the grading is incomplete.
+See docs/assignments.md for more.</source>
+        <translation>评分时，答案的代码以你的权限运行。退出码：通过或表格完整为 0，
+未通过为 1，未评完为 3。
+详见 docs/zh_CN/assignments.md。</translation>
     </message>
 </context>
 <context>
@@ -31573,6 +31700,14 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
         <source>Run one line</source>
         <translation>运行一行</translation>
     </message>
+    <message>
+        <source>The console takes at most %1 characters at a time.</source>
+        <translation>控制台一次最多接受 %1 个字符。</translation>
+    </message>
+    <message>
+        <source>Full-width quotes and slashes are ordinary characters to zkCli. Switch your input method to English to type them.</source>
+        <translation>对 zkCli 来说，全角引号和全角斜杠只是普通字符。请把输入法切换到英文再输入。</translation>
+    </message>
 </context>
 <context>
     <name>zab::DetailsPanel</name>
@@ -31736,12 +31871,12 @@ zxid（1.4）或路径。省略时先列出最近的故障带来的变化，再�
         <translation>打开文件</translation>
     </message>
     <message>
-        <source>All supported files (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch)</source>
-        <translation>所有支持的文件 (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch)</translation>
-    </message>
-    <message>
         <source>A tab with unsaved work was closed (%1). You can recover “%2” as you left it.</source>
         <translation>一个含有未保存内容的标签页已关闭（%1）。你可以把“%2”恢复到离开时的状态。</translation>
+    </message>
+    <message>
+        <source>All supported files (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch *.zabprogress)</source>
+        <translation>所有支持的文件 (*.lab *.cfg *.log *.log.* *.out *.gz *.zabwatch *.zabprogress)</translation>
     </message>
 </context>
 <context>
@@ -32757,10 +32892,6 @@ S%1 多一次写入</translation>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
-    <message>
-        <source>These lines have no server&apos;s history, so only the summary shows anything.</source>
-        <translation>这些行不含任何服务器的历史，所以只有摘要有内容。</translation>
-    </message>
 </context>
 <context>
     <name>zab::LegendDialog</name>
@@ -33714,6 +33845,37 @@ S%1 多一次写入</translation>
     <message>
         <source>Exit</source>
         <translation>退出</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ProgressFile</name>
+    <message>
+        <source>Save my progress</source>
+        <translation>保存学习进度</translation>
+    </message>
+    <message>
+        <source>Cannot write to %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>Saved as %1. Open that file to get your progress back.</source>
+        <translation>已保存为 %1。打开该文件即可恢复学习进度。</translation>
+    </message>
+    <message>
+        <source>Cannot load %1. %2</source>
+        <translation>无法加载 %1。%2</translation>
+    </message>
+    <message>
+        <source>The progress in %1 was added to yours.</source>
+        <translation>%1 中的学习进度已并入你的进度。</translation>
+    </message>
+    <message>
+        <source>Your progress cannot be saved, because the disk with ZabLab&apos;s settings is full or read-only.</source>
+        <translation>无法保存学习进度，因为存放 ZabLab 设置的磁盘已满或只读。</translation>
+    </message>
+    <message>
+        <source>Save it to a file…</source>
+        <translation>保存到文件…</translation>
     </message>
 </context>
 <context>
@@ -34833,6 +34995,10 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 Challenges won: %2 of %3. Your progress is stored only on this computer.</source>
         <translation>%1已完成的挑战：%2 个（共 %3 个）。你的进度只保存在这台电脑上。</translation>
+    </message>
+    <message>
+        <source>Save to a file…</source>
+        <translation>保存到文件…</translation>
     </message>
 </context>
 <context>

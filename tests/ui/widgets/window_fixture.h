@@ -23,7 +23,10 @@ namespace zab {
 
 class WindowFixture : public QObject {
 protected:
-    WindowFixture() { platform::keepSettingsInFile(); }
+    WindowFixture() {
+        platform::keepSettingsInFile();
+        QCoreApplication::setOrganizationName(QStringLiteral("ZabLab"));  // QSettings reports an error without one
+    }
 
     /// Shown and active, at the smallest size that the design is for, with nothing open and nothing animated.
     void makeWindow(const QSize& size = {1366, 768}) {

@@ -3,6 +3,9 @@
 
 #include "ui/words/text/text_ids.h"
 
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QSettings>
 
 #include <array>
@@ -53,7 +56,15 @@ public:
     StudySettings() {
         if (!contains(studyKey(QStringLiteral("format")))) migrate();
     }
+    StudySettings(const StudySettings&) = delete;
+    StudySettings& operator=(const StudySettings&) = delete;
+    ~StudySettings() override {
+        if (!m_isChanged) return;
+        sync();
+        emit StudyRecordSignals::shared().stored(status() == NoError);
+    }
     void store(const QString& key, const QVariant& newValue) {
+        m_isChanged = true;
         setValue(key, newValue);
         setValue(studyKey(QStringLiteral("format")), kStudyFormat);
     }
@@ -73,7 +84,23 @@ private:
         if (value(studyKey(from, "number")).toInt() < value(studyKey(to, "number")).toInt()) return;
         for (const char* field : {"right", "number", "day"}) store(studyKey(to, field), value(studyKey(from, field)));
     }
+
+    bool m_isChanged = false;
 };
+
+constexpr int kProgressFileFormat = 1;
+constexpr const char* kProgressFileMark = "zablabProgress";
+
+/// `fields` are those of one question, challenge, lesson or claim in a file.
+bool isBetterThanStored(const QJsonObject& fields, const QString& id, const QSettings& settings) {
+    const auto theirs = [&fields](const char* field) { return fields[QLatin1String(field)].toString(); };
+    const auto own = [&](const char* field) { return settings.value(studyKey(id, field)).toString(); };
+    if (fields.contains(u"moves"))
+        return own("moves").toInt() <= 0 ||
+               (theirs("moves").toInt() > 0 && theirs("moves").toInt() < own("moves").toInt());
+    if (fields.contains(u"day")) return theirs("day") > own("day");
+    return own("said").isEmpty();
+}
 
 int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QStringLiteral("count"))).toInt(); }
 
@@ -151,6 +178,47 @@ std::optional<Truth> StudyRecord::judgmentOf(const GuideEntry& claim) {
     for (std::size_t i = 0; i < kStoredTruths.size(); ++i)
         if (stored == QLatin1String(kStoredTruths.at(i))) return static_cast<Truth>(i);
     return std::nullopt;
+}
+
+StudyRecordSignals& StudyRecordSignals::shared() {
+    static StudyRecordSignals instance;
+    return instance;
+}
+
+QByteArray StudyRecord::toFile() {
+    StudySettings settings;
+    settings.beginGroup(studyKey({}));
+    QJsonObject entries;
+    for (const QString& key : settings.allKeys()) {
+        if (!key.contains(u'/')) continue;
+        QJsonObject fields = entries[key.section(u'/', 0, -2)].toObject();
+        fields[key.section(u'/', -1)] = settings.value(key).toString();
+        entries[key.section(u'/', 0, -2)] = fields;
+    }
+    settings.endGroup();
+    return QJsonDocument(QJsonObject{{kProgressFileMark, kProgressFileFormat}, {"entries", entries}}).toJson();
+}
+
+QString StudyRecord::addFile(const QByteArray& json) {
+    const QJsonObject file = QJsonDocument::fromJson(json).object();
+    const int format = file[QLatin1String(kProgressFileMark)].toInt();
+    if (format > kProgressFileFormat)
+        return QCoreApplication::translate("StudyRecord", "It was saved by a newer ZabLab.");
+    if (format < 1 || !file[u"entries"].isObject())
+        return QCoreApplication::translate("StudyRecord", "It is damaged, or has no study progress.");
+    StudySettings settings;
+    const QJsonObject entries = file[u"entries"].toObject();
+    int answers = answersSoFar(settings);
+    for (const QString& id : entries.keys()) {
+        const QJsonObject fields = entries[id].toObject();
+        if (id.isEmpty() || !isBetterThanStored(fields, id, settings)) continue;
+        for (const char* field : {"right", "number", "day", "finished", "moves", "code", "said"})
+            if (const QJsonValue value = fields[QLatin1String(field)]; value.isString())
+                settings.store(studyKey(id, field), value.toString());
+        answers = std::max(answers, std::min(fields[u"number"].toString().toInt(), 1'000'000));
+    }
+    settings.store(studyKey(QStringLiteral("count")), answers);
+    return {};
 }
 
 bool StudyRecord::isEmpty() {

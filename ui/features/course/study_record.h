@@ -7,8 +7,19 @@
 #include "ui/features/course/guide.h"
 
 #include <QDate>
+#include <QObject>
 
 namespace zab {
+
+/// Tells the window whether a change of the record has reached the disk.
+class StudyRecordSignals : public QObject {
+    Q_OBJECT
+public:
+    static StudyRecordSignals& shared();
+
+signals:
+    void stored(bool hasWorked);
+};
 
 class StudyRecord {
 public:
@@ -44,6 +55,11 @@ public:
     /// What the student has said about a claim of the study guide. The first choice counts.
     static void noteJudged(const GuideEntry& claim, Truth guess);
     static std::optional<Truth> judgmentOf(const GuideEntry& claim);
+
+    /// The record as a .zabprogress file.
+    static QByteArray toFile();
+    /// Adds what the record lacks, and keeps the newer answer and the shorter win. Empty, or why nothing was added.
+    static QString addFile(const QByteArray& json);
 
     static bool isEmpty();
     static void erase();

@@ -3,6 +3,7 @@
 
 #include "engine/teaching/lesson_check/pace.h"
 #include "ui/features/course/study_record.h"
+#include "ui/widgets/questions/progress_file.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/shell/shell.h"
@@ -32,7 +33,13 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
                        .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
                        .menu = {"lessons", 31}},
-                      [this] { (new StudyMap(m_shell.bench.appearance, m_study, m_shell.window))->open(); });
+                      [this] {
+                          auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
+                          connect(map, &StudyMap::saveWanted, this,
+                                  [this] { m_shell.actions.action("study.save").trigger(); });
+                          map->open();
+                      });
+    addProgressFile(shell, study);
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
         m_seenTexts.clear();
         if (const CourseLesson* lesson = courseLessonOf(name.toStdString())) m_last = lesson->number;

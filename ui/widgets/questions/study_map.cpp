@@ -85,6 +85,12 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     scroll->setWidget(makeMap(appearance));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     m_again = buttons->addButton(tr("Retry missed questions"), QDialogButtonBox::ActionRole);
+    QPushButton* save = buttons->addButton(tr("Save to a file…"), QDialogButtonBox::ResetRole);
+    save->setAutoDefault(false);
+    connect(save, &QPushButton::clicked, this, [this] {
+        accept();
+        emit saveWanted();
+    });
     m_erase = buttons->addButton(tr("Delete my progress"), QDialogButtonBox::ResetRole);
     m_again->setObjectName(QStringLiteral("again"));
     m_erase->setObjectName(QStringLiteral("erase"));

@@ -18,6 +18,9 @@ class StudyMap : public QDialog {
 public:
     StudyMap(const Appearance& appearance, StudyMode& study, QWidget& window);
 
+signals:
+    void saveWanted();
+
 private:
     QWidget* makeMap(const Appearance& appearance);
     void showRecord();

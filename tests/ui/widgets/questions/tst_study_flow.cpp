@@ -3,6 +3,7 @@
 // back.
 #include "tests/ui/widgets/questions/question_window.h"
 #include "ui/features/course/study_record.h"
+#include "ui/features/files/whole_file.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
 
@@ -31,6 +32,43 @@ private slots:
         click("continue");
         QCOMPARE(m_window->documents().name(), "01-largest-id.lab");
         QVERIFY(progress().beat == 1 && !shell().mode.layout().home);
+    }
+
+    void progressComesBackFromItsFile() {
+        const CourseChallenge& challenge = courseChallenges().front();
+        const std::string& question = courseLessons().front().questions.front().text;
+        StudyRecord::noteWon(challenge, 3, "zab1:long");
+        StudyRecord::noteFinished(courseLessons().back());
+        StudyRecord::note(question, true, QDate(2026, 3, 2));
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("mine.zabprogress");
+        const auto open = [&](const QByteArray& bytes) {
+            QVERIFY(writeWholeFile(path, bytes).isEmpty());
+            shell().documents.openAll({path});
+        };
+        const QByteArray file = StudyRecord::toFile();
+        StudyRecord::erase();
+        for (const QByteArray& bad : {file.chopped(9), QByteArray(file).replace("Progress\": 1", "Progress\": 2")}) {
+            open(bad);
+            QVERIFY(StudyRecord::isEmpty() && message("document").startsWith("Cannot load"));
+        }
+        StudyRecord::noteWon(challenge, 2, "zab1:short");
+        StudyRecord::note(question, false, QDate(2026, 3, 1));
+        open(file);
+        QVERIFY(StudyRecord::isFinished(courseLessons().back()));
+        QCOMPARE(StudyRecord::resultOf(question), StudyRecord::Result::Right);
+        QCOMPARE(StudyRecord::codeOfWin(challenge), "zab1:short");
+    }
+
+    void progressThatCannotBeStoredSaysSo() {
+        const QTemporaryDir folder;
+        QVERIFY(writeWholeFile(folder.filePath("file"), "x").isEmpty());
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, folder.filePath("file/settings"));
+        StudyRecord::noteFinished(courseLessons().back());
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_settings.path());
+        QTRY_VERIFY(message("progress").contains("cannot be saved"));
+        StudyRecord::noteFinished(courseLessons().back());
+        QTRY_VERIFY(message("progress").isEmpty());
     }
 
     void aQuestionWaitsAndAWrongAnswerGetsAHintFirst() {
