@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import path from "node:path";
-import { inBrowsers, native, Tab, until } from "./site.js";
+import { test as plainTest } from "node:test";
+import { inBrowsers, native, Tab, until, Visit } from "./site.js";
 
 async function sandboxWithACrash(visit, options) {
     const tab = await visit.open("", options);
@@ -170,6 +171,27 @@ inBrowsers((test) => {
         await later.until((state) => state.isModified && !state.leaders.includes(5));
     });
 
+    test("progress is saved to a file, and comes back from it", async (visit) => {
+        const tab = await visit.open("#challenge=new-leader");
+        await tab.hurry();
+        await tab.click(["power", 3], "run.play");
+        await tab.shows("You won");
+        const hasWin = (page) => page.evaluate(() => localStorage.keys().some((key) => key.endsWith("/moves")));
+        await until(() => hasWin(tab.page));
+        await tab.app("trigger", "study.save");
+        const saved = fs.readFileSync(await visit.download(".zabprogress"), "utf8");
+        await visit.forget();
+        const later = await visit.open();
+        assert.equal(await hasWin(later.page), false);
+        await later.page.evaluate((text) => {
+            const dataTransfer = new DataTransfer();
+            dataTransfer.items.add(new File([text], "zablab.zabprogress"));
+            document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+        }, saved);
+        await later.shows("was added to yours");
+        await until(() => hasWin(later.page));
+    });
+
     for (const [what, prepare] of Object.entries({
         blocked: () => Object.defineProperty(window, "localStorage", { configurable: true, get() { throw new DOMException("no"); } }),
         full: () => { Storage.prototype.setItem = () => { throw new DOMException("no", "QuotaExceededError"); }; },
@@ -182,3 +204,18 @@ inBrowsers((test) => {
         });
     }
 });
+
+// Firefox also refuses a BroadcastChannel where it blocks storage. 1 blocks other sites' cookies, and 2 blocks all.
+for (const behavior of [1, 2]) {
+    plainTest(`a course page's frame loads with cookie behavior ${behavior} (firefox)`, async (context) => {
+        const visit = new Visit();
+        context.after(() => visit.end());
+        await visit.start("firefox", { "network.cookie.cookieBehavior": behavior });
+        visit.server.pages.set("week4.html", `<iframe src="${visit.server.address}#lesson=2&step=2" width=1200 height=700></iframe>`);
+        const page = await visit.newPage();
+        await page.goto(`http://localhost:${visit.server.port}/course/zablab/week4.html`);
+        const tab = new Tab(page, await until(() => page.frames()[1]));
+        assert.equal((await tab.loaded()).lessonStep, 2);
+        await tab.shows("storage is full or blocked");
+    });
+}

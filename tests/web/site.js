@@ -48,7 +48,7 @@ class Server {
     }
 }
 
-function launch(name, downloads) {
+function launch(name, downloads, preferences) {
     const program = { chromium: "chromium", firefox: "firefox-esr" }[name];
     const executablePath = execFileSync("which", [program], { encoding: "utf8" }).trim();
     if (name === "firefox") {
@@ -56,6 +56,7 @@ function launch(name, downloads) {
             "browser.download.folderList": 2, "browser.download.dir": downloads,
             "browser.download.alwaysOpenPanel": false, "pdfjs.disabled": true,
             "privacy.reduceTimerPrecision": false, // or a frame would measure 0 or 1 ms
+            ...preferences,
         };
         return puppeteer.launch({ browser: "firefox", executablePath, extraPrefsFirefox, protocolTimeout: 2 * hangMs });
     }
@@ -151,10 +152,11 @@ export class Visit {
     server = new Server();
     errors = [];
 
-    async start(browserName) {
+    /** `preferences` are for Firefox. */
+    async start(browserName, preferences = {}) {
         this.folder = fs.mkdtempSync(path.join(os.tmpdir(), "zablab-web-"));
         await this.server.start();
-        this.browser = await launch(browserName, this.folder);
+        this.browser = await launch(browserName, this.folder, preferences);
     }
     async end() {
         await this.browser?.close();

@@ -97,7 +97,15 @@ addEventListener("storage", ({ key, newValue }) => {
     if (newValue === null && ownFiles.has(key)) storage.setItem(key, ownFiles.get(key));
 });
 
-const otherTabs = new BroadcastChannel("zablab");
+function channelToOtherTabs() {
+    try {
+        return new BroadcastChannel("zablab");
+    } catch {
+        return { postMessage() {} }; // Firefox refuses one where it blocks storage, so no tab has a journal to share
+    }
+}
+
+const otherTabs = channelToOtherTabs();
 const journalsInUse = new Set();
 otherTabs.onmessage = ({ data }) => {
     if (data.asks) otherTabs.postMessage({ uses: ownJournal });

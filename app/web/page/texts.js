@@ -14,12 +14,13 @@ const texts = {
     paste: ["Paste a link or a share code:", "请粘贴链接或分享码："],
 };
 
-const languageInLink = /(?<=^#|&)lang=([\w-]*)(&|$)/;
+// Safari before 16.4 cannot parse a lookbehind, and would never get to say that it is too old.
+const languageInLink = /(^#|&)lang=([\w-]*)(&|$)/;
 
 const ourLanguage = (name) => name?.startsWith("zh") ? "zh_CN" : name && "en";
 
 /** Undefined if the address names none. */
-export const languageInAddress = () => ourLanguage(languageInLink.exec(location.hash)?.[1]);
+export const languageInAddress = () => ourLanguage(languageInLink.exec(location.hash)?.[2]);
 
 /** The first that is known: this tab's, the link's, the user's last choice, and the browser's. */
 export function startLanguage() {
@@ -29,7 +30,7 @@ export function startLanguage() {
 
 /** The end of the address without the language; empty if nothing else is there. */
 export function linkInAddress() {
-    return location.hash.replace(languageInLink, "").replace(/^#$|&$/, "");
+    return location.hash.replace(languageInLink, "$1").replace(/^#$|&$/, "");
 }
 
 export function say(name) {
