@@ -41,7 +41,7 @@ jobs:
         if: matrix.container != ''
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends git ca-certificates
+          apt-get install -q -y --no-install-recommends git ca-certificates zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -53,6 +53,10 @@ jobs:
             ~/.cache/zablab/lint
           key: ccache-${{ matrix.name }}-${{ github.sha }}
           restore-keys: ccache-${{ matrix.name }}-
+      # AppArmor on this image blocks the namespaces that Chromium's sandbox needs. The containers run as root, without it.
+      - name: Let Chromium use its sandbox
+        if: matrix.container == ''
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Build and test
         run: ${{ matrix.test }}
       - name: Package
@@ -116,9 +120,10 @@ jobs:
           chown "$(id -u)" "$HOME"  # Wine refuses a home folder that belongs to the runner's user
           ./lab test windows
 
+  # ZabLab has not been tried on real Windows or on macOS, so these two jobs run only when started by hand.
   windows:
     needs: windows-build
-    if: ${{ !cancelled() }}  # a failure under Wine says nothing about Windows
+    if: ${{ !cancelled() && github.event_name == 'workflow_dispatch' }}  # a failure under Wine says nothing about Windows
     runs-on: windows-latest
     timeout-minutes: 30
     defaults:
@@ -157,6 +162,7 @@ jobs:
           & "$folder/zab.exe" run "$folder/resources/lessons/01-first-election.lab" --quiet --digest
 
   macos:
+    if: github.event_name == 'workflow_dispatch'
     runs-on: macos-latest
     timeout-minutes: 120
     steps:

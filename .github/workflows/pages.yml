@@ -16,7 +16,7 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     container: debian:12
-    timeout-minutes: 180
+    timeout-minutes: 240
     steps:
       - name: Install Git
         run: |
@@ -26,15 +26,17 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - name: Keep Emscripten and Qt
         uses: actions/cache@v5
         with:
           path: ~/.cache/zablab/web
           key: web-libraries-${{ hashFiles('app/package/web/libraries.sh') }}
-      - name: Package
-        run: ./lab package web
-      - uses: actions/upload-pages-artifact@v4
+      - name: Build the site, lint it, and test it in Chromium and Firefox
+        run: |
+          chown "$(id -u)" "$HOME"  # Firefox refuses a home folder that belongs to the runner's user
+          ./lab test web
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/packages/zablab-web
 
@@ -49,4 +51,4 @@ jobs:
       url: ${{ steps.pages.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
