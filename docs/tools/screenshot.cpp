@@ -162,6 +162,7 @@ int main(int argc, char** argv) {
         qputenv(name, settings.path().toLocal8Bit());
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication app(argc, argv);
+    QApplication::setOrganizationName(QStringLiteral("ZabLab"));  // QSettings reports an error without one
     const QStringList words = QApplication::arguments();
     if (words.size() % 2 != 0) zab::giveUp(QStringLiteral("Usage: screenshot OUT.png|--keys [STEP VALUE]..."));
     zab::Photographer photographer;
