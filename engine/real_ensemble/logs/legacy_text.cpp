@@ -3,6 +3,7 @@
 
 #include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
+#include "engine/real_ensemble/logs/text_scan.h"
 
 #include <QString>
 #include <QStringDecoder>
@@ -29,15 +30,32 @@ bool looksLikeGbk(std::string_view bytes) {
     return true;
 }
 
-/// Accented letters mostly stand alone, while nearly all Chinese characters have two high bytes.
+/// Accented letters stand alone or inside a Latin word, while nearly all Chinese characters have two high bytes.
 bool hasMostlyPairs(std::string_view bytes) {
     const auto isHigh = [&](std::size_t at) {
         return at < bytes.size() && static_cast<unsigned char>(bytes[at]) >= 0x80;
     };
     std::size_t pairs = 0, singles = 0;
-    for (std::size_t at = 0; at < bytes.size(); ++at)
-        if (isHigh(at)) ++(isHigh(++at) ? pairs : singles);
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        if (!isHigh(at)) continue;
+        const bool isInWord = at > 0 && scan::isLetter(bytes[at - 1]) && !isHigh(at + 2);
+        ++at;
+        ++(isHigh(at) && !isInWord ? pairs : singles);
+    }
     return pairs > singles;
+}
+
+/// Some GBK characters are also UTF-8, but then they turn into neighbors from different alphabets.
+bool mixesAlphabets(std::string_view utf8) {
+    const QString text = QString::fromUtf8(utf8.data(), static_cast<qsizetype>(utf8.size()));
+    const auto isForeign = [](QChar c) { return c.unicode() >= 0x80 && c.script() > QChar::Script_Common; };
+    const auto clash = [&](QChar a, QChar b) { return isForeign(a) && isForeign(b) && a.script() != b.script(); };
+    return std::ranges::adjacent_find(text, clash) != text.end();
+}
+
+/// UTF-8 needs three bytes for a Chinese character.
+bool hasOnlyShortCharacters(std::string_view utf8) {
+    return std::ranges::none_of(utf8, [](char byte) { return static_cast<unsigned char>(byte) >= 0xe0; });
 }
 
 /// Qt for Windows has no ICU, and so no encodings by name.
@@ -63,15 +81,17 @@ std::string asValidUtf8(std::string_view bytes) {
 }
 
 std::string fromAnyCodePage(std::string_view bytes) {
-    if (isWholeUtf8(bytes)) return std::string(bytes);
+    const auto mayBeGbk = [](std::string_view utf8) { return hasOnlyShortCharacters(utf8) && looksLikeGbk(utf8); };
+    const bool isUtf8 = isWholeUtf8(bytes);
+    if (isUtf8 && !(mayBeGbk(bytes) && mixesAlphabets(bytes))) return std::string(bytes);
     const std::vector<std::string_view> lines = splitAt('\n', bytes);
     std::string legacy, text;
     for (const std::string_view line : lines)
-        if (!isWholeUtf8(line)) legacy.append(line) += '\n';
+        if (isUtf8 || !isWholeUtf8(line)) legacy.append(line) += '\n';
     const bool isGbk = hasMostlyPairs(legacy) && !fromGbk(legacy).isEmpty();
     for (const std::string_view line : lines) {
         if (line.data() != bytes.data()) text += '\n';
-        if (isWholeUtf8(line)) text += line;
+        if (isWholeUtf8(line) && !(isGbk && mayBeGbk(line))) text += line;
         else
             text += (isGbk ? decodedAs("GB18030", QStringDecoder::System, line)
                            : decodedAs("windows-1252", QStringDecoder::Latin1, line))
