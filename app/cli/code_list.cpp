@@ -46,19 +46,28 @@ bool isCodeListHeader(const CodeListRecord& record) {
         QStringLiteral(
             R"(\A((first|last|full|student|user|sur)[ _]?)?(name|id)\z|\A(student|e-?mail( address)?|(share )?codes?|姓名|名字|学号|学生|分享码)\z)"),
         QRegularExpression::CaseInsensitiveOption);
-    return std::ranges::any_of(record, [](const CodeListCell& cell) { return cell.text.trimmed().contains(heading); });
+    // A form's columns are whole phrases. One such word could also be in a student's remark.
+    static const QRegularExpression word(QStringLiteral(R"(\b(timestamp|name|e-?mail|codes?)\b|姓名|学号|分享码|时间)"),
+                                         QRegularExpression::CaseInsensitiveOption);
+    const auto cellsWith = [&record](const QRegularExpression& pattern) {
+        return std::ranges::count_if(record,
+                                     [&](const CodeListCell& cell) { return cell.text.trimmed().contains(pattern); });
+    };
+    return cellsWith(heading) > 0 || cellsWith(word) > 1;
 }
 
 HandedInCodes codesOfRecord(const CodeListRecord& record) {
     static const QRegularExpression code(QStringLiteral("zab1[:\uff1a] *[-\\w]*"),
                                          QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression separator(QStringLiteral("[,;:\"\uff0c\uff1a]"));
+    static const QRegularExpression timestamp(QStringLiteral(R"(\A\d+[-/.]\d+[-/.]\d+[ T]+\d+:\d\d)"));
     HandedInCodes found;
     QString answer;  // what the student has written around the codes
     for (const CodeListCell& cell : record) {
         const qsizetype before = found.codes.size();
         for (const QRegularExpressionMatch& match : code.globalMatch(cell.text))
             found.codes << cell.text.mid(match.capturedStart());
+        if (found.codes.size() == before && cell.text.contains(timestamp)) continue;
         const bool isAnswer = cell.isQuoted && found.codes.size() > before;
         (isAnswer ? answer : found.student) +=
             u' ' + QString(cell.text).remove(code).replace(separator, QStringLiteral(" "));
@@ -82,8 +91,12 @@ std::vector<HandedInCodes> readCodeList(const QString& text) {
         const bool isComment = text[start] == u'#' || QStringView(text).mid(start).startsWith(u"sep=");
         if (found.codes.isEmpty() && (isComment || found.student.isEmpty())) continue;
         mayBeHeader = mayBeHeader && found.codes.isEmpty();
-        if (mayBeHeader && isCodeListHeader(record)) all.clear();
-        else all.push_back(std::move(found));
+        if (mayBeHeader && isCodeListHeader(record)) {
+            all.clear();
+            mayBeHeader = false;
+        } else {
+            all.push_back(std::move(found));
+        }
     }
     return all;
 }

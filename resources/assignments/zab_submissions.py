@@ -247,6 +247,8 @@ def choose(top: Entry, files: list[File], troubles: list[Trouble], names: Wanted
     rivals = rivals_of(named[0], code, wanted, class_size == 1, class_size > 0) if named else code
     best = list(dict.fromkeys(named + rivals))
     only_one(top, best, code, troubles)
+    if class_size and not named and len({one.entry.name for one in best if not _DRAFT.search(one.entry.name)}) > 1:
+        raise Trouble("several", *(one.entry.shown for one in best))  # equal files may be those of two students
     for _, entry in files if best and not named else []:  # the only Python file may be a notebook's test or module
         is_likely = entry.name.lower().endswith(".ipynb") or Path(entry.name).stem.lower() == Path(wanted).stem.lower()
         if is_likely and any(name not in text_of(best[0].entry) for name in re.findall(r"def \w+\(", text_of(entry))):

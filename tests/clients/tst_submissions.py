@@ -191,6 +191,7 @@ class Packaging(CourseCase):
         self.write("class", {
             "Eve/backup/hello.py": "", "Eve/final/hello.py": RIGHT,
             "same/final/hello.py": saying("s"), "same/backup/hello.py": saying("s"),
+            "section/Ivy.py": RIGHT, "section/Jo.py": RIGHT,
             "cut.zip": zipped({"hello.py": RIGHT})[:50],
             "rar/hw.rar": "Rar!", "rar/test.py": "",
             "large.zip": zipped({"hello.py": " " * 17 * 2**20}),
@@ -200,6 +201,7 @@ class Packaging(CourseCase):
         (self.course / "class/link.py").symlink_to("nowhere")
         self.expect_table(INCOMPLETE, {
             "Eve": "^not graded: Several.*backup/hello.py.*final/hello.py", "same": "ran s",
+            "section": "^not graded: Several.*Ivy.py.*Jo.py",
             "cut.zip": "^not graded: Cannot unpack", "rar": "^not graded: Cannot unpack 'class/rar/hw.rar'",
             "large.zip": "^not graded: .*16 MB", "many.zip": "^not graded: .*10000 files",
             "nested.zip": "^not graded: .*10 archives", "link": "^not graded: .*not a regular file"})
