@@ -30862,10 +30862,6 @@ PATH 可以是文件、文件夹、gzip、zip 或 tar 文件，&apos;-&apos; 表
         <translation>由 ZabLab 触发、程序又重新设置的监听：%1。</translation>
     </message>
     <message>
-        <source>Checked: whether the program exits in time, with code 0 and no FAIL: line.</source>
-        <translation>已检查：程序是否及时退出、退出码为 0，并且没有输出 FAIL: 行。</translation>
-    </message>
-    <message>
         <source>Runs that ended before the client learned of its expiry, and so did not test its reaction: %1.</source>
         <translation>在客户端得知会话过期之前就已结束、因而没有测到其反应的运行：%1。</translation>
     </message>
@@ -30953,6 +30949,10 @@ See docs/assignments.md for more.</source>
         <translation>评分时，答案的代码以你的权限运行。退出码：通过或表格完整为 0，
 未通过为 1，未评完为 3。
 详见 docs/zh_CN/assignments.md。</translation>
+    </message>
+    <message>
+        <source>Checked: whether the program exits in time, with code 0, no uncaught exception and no FAIL: line.</source>
+        <translation>已检查：程序是否及时退出、退出码为 0、没有未捕获的异常，并且没有输出 FAIL: 行。</translation>
     </message>
 </context>
 <context>

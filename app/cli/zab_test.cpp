@@ -131,7 +131,8 @@ private:
                    "watches that it has without a fault."));
             line(tr("Watches that ZabLab fired and the program set again: %1.").arg(m_result.renewedWatches));
         } else {
-            line(tr("Checked: whether the program exits in time, with code 0 and no FAIL: line."));
+            line(tr(
+                "Checked: whether the program exits in time, with code 0, no uncaught exception and no FAIL: line."));
         }
         line(tr(
             "Also looked for: common signs of orphan znodes, lost registrations and watches, skipped turns, herds and busy loops."));

@@ -199,6 +199,9 @@ class Reports(Testing):
         done = self.zab("test", "--budget", "1", *tutorial("thread_fails"), code=2)
         self.assertRegex(sentences(done)[0], r"^Fails without any fault: a thread ends with an uncaught exception \(ValueError")
 
+    def test_a_caught_exception_fails_nothing(self):
+        self.zab("test", "--budget", "1", *tutorial("thread_catches"), code=0)
+
     def test_a_warning_has_a_replay_until_the_next_test(self):
         home = self.home()
         done = self.zab("test", *SETUP, "--faults", "lose-request", "--junit", "r.xml", *tutorial("swallows_errors"), code=0, home=home)

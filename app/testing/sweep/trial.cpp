@@ -41,12 +41,22 @@ std::optional<QString> failReasonIn(const QByteArray& lines) {
     return match.captured(1).trimmed();
 }
 
-constexpr const char* kUncaughtMark = "Exception in thread ";
+constexpr const char* kUncaughtStart = "Exception i";
+constexpr const char* kPythonThreadFrame = "in _bootstrap_inner";
 
-/// Java and Python announce it with the same words. Java names the exception in that line, and Python after the stack.
+/// -1 if there is none. A program may print Python's heading itself, but a caught exception lacks the thread's own
+/// frame.
+qsizetype startOfUncaught(const QByteArray& lines) {
+    for (const char* heading : {"Exception in thread \"", "Exception ignored in thread started by"})
+        if (const qsizetype start = lines.indexOf(heading); start >= 0) return start;
+    const qsizetype frame = lines.lastIndexOf(kPythonThreadFrame);
+    return frame < 0 ? -1 : lines.lastIndexOf("Exception in thread ", frame);
+}
+
+/// Java names the exception in its heading, and Python after the stack. Until then, the heading stands for it.
 QString uncaughtExceptionIn(const QByteArray& lines) {
     constexpr qsizetype kLongest = 200, kMostRead = 16'000;
-    const qsizetype start = lines.indexOf(kUncaughtMark);
+    const qsizetype start = startOfUncaught(lines);
     if (start < 0) return {};
     static const QRegularExpression exception(QStringLiteral(
         R"((?m)(?:^Exception in thread "[^"\n]*" |^)([\w.$]+(?:Exception|Error)\b.*|kazoo\.exceptions\..*))"));
@@ -171,8 +181,8 @@ void Trial::takeOutput() {
         m_result.reason = reason->left(kLongestReason);
     }
     // The name of the exception may come with a later piece of the output.
-    if (m_result.uncaught.isEmpty() ? lines.contains(kUncaughtMark)
-                                    : m_result.uncaught.startsWith(QLatin1String(kUncaughtMark)))
+    if (m_result.uncaught.isEmpty() ? lines.contains(kUncaughtStart) || lines.contains(kPythonThreadFrame)
+                                    : m_result.uncaught.startsWith(QLatin1String(kUncaughtStart)))
         if (QString named = uncaughtExceptionIn(m_output.left(m_output.lastIndexOf('\n') + 1)); !named.isEmpty())
             m_result.uncaught = std::move(named);
     if (m_output.size() > 2 * kKept) m_output = m_output.right(kKept);

@@ -7,6 +7,7 @@ import os
 import sys
 import threading
 import time
+import traceback
 from queue import Queue
 
 from kazoo.client import KazooClient
@@ -269,6 +270,17 @@ def spins():
 def thread_fails():
     zk.retry(zk.exists, "/")
     in_threads(lambda: int("x"))
+
+
+def thread_catches():
+    def work():
+        try:
+            int("x")
+        except ValueError:
+            print("Exception in thread worker, retrying:", traceback.format_exc(), sep="\n")
+
+    zk.retry(zk.exists, "/")
+    in_threads(work)
 
 
 def herd():
