@@ -99,6 +99,12 @@ inBrowsers((test) => {
             () => open("#lesson=1&step=3"),
             () => open("#lesson=9&step=2", "write", "branch.compare"),
             () => open("#challenge=acknowledged-write", "show.overview", "challenge.impossible"),
+            async () => {
+                await open("#challenge=new-leader");
+                await tab.hurry();
+                await tab.click(["power", 3], "run.play");
+                await tab.shows("You won");
+            },
             incident,
             () => incident().then(() => trigger("real.leave")),
         ];
