@@ -148,7 +148,7 @@ class Lecturers(AssignmentCase):
         (folder / "again/exits.py").write_text(right)
         again = ["grade", "again", "--assignment", "lock", "--budget", 1, "--csv"]
         self.expect(assignment(folder, *again, "grades.csv"), 2, "'grades.csv' already exists")
-        self.expect(assignment(folder, *again, "second.csv"), 0, "exits: incomplete")
+        self.expect(assignment(folder, *again, "second.csv"), 3, "exits: incomplete")
         self.assertEqual((folder / "grades.csv").read_bytes(), table)
         self.assertTrue((folder / rows[1]["Records"]).is_file())
 
