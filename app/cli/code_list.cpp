@@ -41,19 +41,17 @@ CodeListRecord takeCodeListRecord(const QString& text, qsizetype& at) {
     return record;
 }
 
+/// One such word may be a student's role or remark, and taking that row for a header would lose students.
 bool isCodeListHeader(const CodeListRecord& record) {
     static const QRegularExpression heading(
         QStringLiteral(
-            R"(\A((first|last|full|student|user|sur)[ _]?)?(name|id)\z|\A(student|e-?mail( address)?|(share )?codes?|姓名|名字|学号|学生|分享码)\z)"),
+            R"((\b|_)((first|last|full|student|user|sur)?(name|id)|student|e-?mail|codes?|timestamp)\b|姓名|名字|学号|学生|分享码|代码|时间)"),
         QRegularExpression::CaseInsensitiveOption);
-    // A form's columns are whole phrases. One such word could also be in a student's remark.
-    static const QRegularExpression word(QStringLiteral(R"(\b(timestamp|name|e-?mail|codes?)\b|姓名|学号|分享码|时间)"),
-                                         QRegularExpression::CaseInsensitiveOption);
-    const auto cellsWith = [&record](const QRegularExpression& pattern) {
-        return std::ranges::count_if(record,
-                                     [&](const CodeListCell& cell) { return cell.text.trimmed().contains(pattern); });
+    const auto isHeading = [](const CodeListCell& cell) { return cell.text.contains(heading); };
+    const auto isBare = [](const CodeListCell& cell) {
+        return heading.match(cell.text).captured() == cell.text.trimmed();
     };
-    return cellsWith(heading) > 0 || cellsWith(word) > 1;
+    return std::ranges::count_if(record, isHeading) > 1 || std::ranges::all_of(record, isBare);
 }
 
 HandedInCodes codesOfRecord(const CodeListRecord& record) {

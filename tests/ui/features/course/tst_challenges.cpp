@@ -294,6 +294,9 @@ private slots:
                                 << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("only one header") << QByteArray("Name,Code\nAda,Code\nBo,@\n")
                                          << "2 Ada Code not checked|3 Bo won|Won: 1 of 2.";
+        QTest::newRow("a role is no header")
+            << QByteArray("Cy,student,\nBo,student,@\n") << "1 Cy student not checked|2 Bo student won|Won: 1 of 2.";
+        QTest::newRow("a header of one column") << QByteArray("Code\nBo,@\n") << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("a cell of two lines")
             << QByteArray("Ada,\"Here:\n@\"\nBo \"B,@\n") << "1 Ada won|3 Bo B won|Won: 2 of 2.";
         QTest::newRow("a title and a header") << QByteArray("Week 3,\nName,Code\nAda,@\n") << "3 Ada won|Won: 1 of 1.";
