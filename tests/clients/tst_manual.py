@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import sys
+import threading
 import unittest
 
 from serving import ROOT, ZAB, ZOOKEEPER, Case, Serving, main
@@ -17,9 +18,9 @@ class Manual(Case):
         page = (ROOT / "docs/real-clients.md").read_text(encoding="utf-8")
         (self.home / name).write_text(re.search(f"```{language}\n(.*?)```", page, re.S)[1])
 
-    def output(self, *command, typed=None):
+    def output(self, *command):
         path = os.path.dirname(ZAB) + os.pathsep + os.environ["PATH"]
-        done = subprocess.run(command, input=typed, cwd=self.home, env=os.environ | {"PATH": path}, capture_output=True, text=True, timeout=120)
+        done = subprocess.run(command, cwd=self.home, env=os.environ | {"PATH": path}, capture_output=True, text=True, timeout=120)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout
 
@@ -38,11 +39,19 @@ class Manual(Case):
 
     @unittest.skipUnless(ZOOKEEPER.exists(), "the package zookeeper is not installed")
     def test_zkcli(self):
-        self.home = self.folder()
         ensemble = self.keep(Serving("extendedTypesEnabled=true"))
-        typed = "create /a one\ncreate -c /box\ncreate -t 9000 /a/brief\naddWatch /a\nset /a two\nget -s /a\nsetquota -n 5 /a\nlistquota /a\ngetAllChildrenNumber /a\nwhoami\nconfig\nquit\n"
-        said = self.output(ZOOKEEPER / "zkCli.sh", "-server", ensemble.hosts, typed=typed)
-        for part in "NodeDataChanged path:/a", "two\ncZxid", "dataVersion = 1", "count=2", "ip: 127.0.0.1", "server.3=":
+        with subprocess.Popen([ZOOKEEPER / "zkCli.sh", "-server", ensemble.hosts], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                              cwd=self.folder(), text=True) as cli:
+            patience = threading.Timer(120, cli.stdin.close)  # zkCli ends with its input
+            patience.start()
+            self.addCleanup(patience.cancel)
+            print("create /a one\ncreate -c /box\ncreate -t 9000 /a/brief\naddWatch /a\nset /a two", file=cli.stdin, flush=True)
+            # zkCli's EventThread prints the event between any two lines of a reply, so the next command has to wait for it.
+            self.assertTrue(any("NodeDataChanged path:/a" in line for line in cli.stdout), "the watch did not fire")
+            print("get -s /a\nsetquota -n 5 /a\nlistquota /a\ngetAllChildrenNumber /a\nwhoami\nconfig\nquit", file=cli.stdin, flush=True)
+            said = cli.stdout.read()
+        self.assertEqual(cli.returncode, 0, said)
+        for part in "two\ncZxid", "dataVersion = 1", "count=2", "ip: 127.0.0.1", "server.3=":
             self.assertIn(part, said)
 
 
