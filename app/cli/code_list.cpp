@@ -41,16 +41,19 @@ CodeListRecord takeCodeListRecord(const QString& text, qsizetype& at) {
     return record;
 }
 
-/// One such word may be a student's role or remark, and taking that row for a header would lose students.
+/// A student's role or remark may have such words too, but it follows the name. Taking that row for a header would lose
+/// students.
 bool isCodeListHeader(const CodeListRecord& record) {
     static const QRegularExpression heading(
         QStringLiteral(
-            R"((\b|_)((first|last|full|student|user|sur)?(name|id)|student|e-?mail|codes?|timestamp)\b|姓名|名字|学号|学生|分享码|代码|时间)"),
+            R"((\b|_)((first|last|full|student|user|sur)?(name|id)|student|e-?mail|codes?|timestamp|identifier)\b|\A\s*(#|no\.?)\s*\z|序号|编号|班级|姓名|名字|学号|学生|分享码|代码|时间)"),
         QRegularExpression::CaseInsensitiveOption);
     const auto isHeading = [](const CodeListCell& cell) { return cell.text.contains(heading); };
     const auto isBare = [](const CodeListCell& cell) {
         return heading.match(cell.text).captured() == cell.text.trimmed();
     };
+    const auto first = std::ranges::find_if(record, [](auto& cell) { return !cell.text.trimmed().isEmpty(); });
+    if (first == record.end() || !isHeading(*first)) return false;
     return std::ranges::count_if(record, isHeading) > 1 || std::ranges::all_of(record, isBare);
 }
 
@@ -86,7 +89,8 @@ std::vector<HandedInCodes> readCodeList(const QString& text) {
         HandedInCodes found = codesOfRecord(record);
         found.line = line;
         line += static_cast<int>(QStringView(text).mid(start, at - start).count(u'\n'));
-        const bool isComment = text[start] == u'#' || QStringView(text).mid(start).startsWith(u"sep=");
+        const QStringView rest = QStringView(text).mid(start);
+        const bool isComment = rest.startsWith(u'#') || rest.startsWith(u"sep=") || rest.startsWith(u"```");
         if (found.codes.isEmpty() && (isComment || found.student.isEmpty())) continue;
         mayBeHeader = mayBeHeader && found.codes.isEmpty();
         if (mayBeHeader && isCodeListHeader(record)) {

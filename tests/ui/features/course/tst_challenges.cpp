@@ -296,6 +296,11 @@ private slots:
                                          << "2 Ada Code not checked|3 Bo won|Won: 1 of 2.";
         QTest::newRow("a role is no header")
             << QByteArray("Cy,student,\nBo,student,@\n") << "1 Cy student not checked|2 Bo student won|Won: 1 of 2.";
+        QTest::newRow("a role and a remark are no header")
+            << QByteArray("Cy,student,no code\nBo,student,@\n")
+            << "1 Cy student no code not checked|2 Bo student won|Won: 1 of 2.";
+        QTest::newRow("a numbered header") << QByteArray("No.,Name,Code\n1,Bo,@\n") << "2 1 Bo won|Won: 1 of 1.";
+        QTest::newRow("a Markdown fence") << QByteArray("```csv\nBo,@\n```\n") << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("a header of one column") << QByteArray("Code\nBo,@\n") << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("a cell of two lines")
             << QByteArray("Ada,\"Here:\n@\"\nBo \"B,@\n") << "1 Ada won|3 Bo B won|Won: 2 of 2.";
