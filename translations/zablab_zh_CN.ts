@@ -9167,6 +9167,10 @@ Screenshots: %1, saved in %2</source>
         <source>If something failed, add logs with full dates, from which ZabLab can tell what happened when.</source>
         <translation>如果出了问题，请提供带完整日期的日志，这样 ZabLab 才能判断何时发生了什么。</translation>
     </message>
+    <message>
+        <source>ZabLab finds no fault in these lines.</source>
+        <translation>ZabLab 在这些行中没有发现故障。</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>

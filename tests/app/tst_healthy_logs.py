@@ -31,8 +31,8 @@ LAYOUTS = {
 }
 INPUTS = [["zk1", "zk2", "zk3"], ["zk1"], ["zk2"], ["zk3"], ["zk1", "zk2", "zk3", "client"], ["client"], ["standalone"],
           ["standalone-client"], ["standalone", "standalone-client"]]
-HARMLESS = re.compile(r"No fault shows|finds no fault|no problem that ZabLab knows|connected to ZooKeeper and got|"
-                      r"The client closed its session|began to serve under a leader")
+HARMLESS = re.compile(r"No fault shows|finds no fault|no problem that ZabLab knows")
+ROUTINE = re.compile(r"connected to ZooKeeper and got|The client closed its session|began to serve under a leader")
 
 
 def in_layout(file, layout):
@@ -68,8 +68,15 @@ class HealthyLogs(Case):
             for files in INPUTS:
                 with self.subTest(layout=name, files=files):
                     causes = self.causes({file: in_layout(file, layout) for file in files})
-                    self.assertTrue(causes)
-                    self.assertEqual([one for one in causes if not HARMLESS.search(one)], [])
+                    self.assertRegex(causes[0], HARMLESS)
+                    self.assertEqual([one for one in causes[1:] if not ROUTINE.search(one)], [])
+
+    def test_logs_that_end_right_after_the_election_get_no_cause(self):
+        whole = {file: in_layout(file, LAYOUTS["log4j"]).splitlines(True) for file in INPUTS[0]}
+        for lines in range(125, 160, 3):
+            with self.subTest(lines=lines):
+                causes = self.causes({file: "".join(log[:lines]) for file, log in whole.items()})
+                self.assertEqual([one for one in causes if not HARMLESS.search(one)], [])
 
     def test_several_servers_that_run_alone_are_not_healthy(self):
         alone = in_layout("standalone", LAYOUTS["log4j"])

@@ -43,6 +43,17 @@ bool servedAfter(const Incident& incident, const FoundProblem& found) {
     });
 }
 
+/// Whether the server finished an election afterward.
+bool electedAfter(const Incident& incident, const FoundProblem& found) {
+    if (!found.to) return false;
+    const auto isElected = [&](const Interval& one) {
+        return (one.role == Role::Leading || one.role == Role::Following) && one.from >= found.to;
+    };
+    return std::ranges::any_of(incident.servers, [&](const ServerHistory& server) {
+        return std::ranges::count(found.servers, server.id) > 0 && std::ranges::any_of(server.intervals, isElected);
+    });
+}
+
 /// `events` are the causes from the course of events.
 bool isWorthTelling(const Incident& incident, const FoundProblem& found, const std::vector<Diagnosis>& events) {
     const KnownProblem& known = *found.known;
@@ -58,6 +69,9 @@ bool isWorthTelling(const Incident& incident, const FoundProblem& found, const s
     if (known.harm < Harm::Follows) return true;
     if (found.isClients) return !has([](const Diagnosis& one) { return reachOf(one.cause) == Reach::Reason; });
     if (known.harm == Harm::Follows && servedAfter(incident, found)) return false;
+    // Every start has failed connections, and these lines end before anything else can go wrong.
+    const bool endsEarly = has([](const Diagnosis& one) { return one.cause == Cause::TooLittle; });
+    if (known.harm == Harm::Follows && endsEarly && electedAfter(incident, found)) return false;
     return !has([&](const Diagnosis& one) {
         const Reach reach = reachOf(one.cause);
         return reach <= Reach::OneSide || (reach == Reach::Health && !one.clues.empty());

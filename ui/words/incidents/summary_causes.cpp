@@ -318,6 +318,12 @@ SummarySection causeSection(const Incident& incident, const std::vector<Diagnosi
             std::ranges::move(problemFindings(incident, causes[i]), std::back_inserter(section.findings));
         else addCause(incident, causes[i], i == 0 ? 3 : 2, section.findings);
     }
+    const auto isHarmless = [](const Diagnosis& one) { return one.problem && one.problem->known->harm == Harm::None; };
+    if (!causes.empty() && std::ranges::all_of(causes, isHarmless)) {
+        QString& first = section.findings.front().text;
+        first =
+            paragraphText({QCoreApplication::translate("Incident", "ZabLab finds no fault in these lines."), first});
+    }
     const auto isServers = [](const FoundProblem& found) { return !found.isClients; };
     if (incident.counts.client > 0 && incident.counts.zooKeeper == 0 &&
         std::ranges::none_of(incident.problems, isServers)) {
