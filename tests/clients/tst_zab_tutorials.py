@@ -196,8 +196,10 @@ class Reports(Testing):
                 self.assertIn("Warning without any fault: " + ending, sentences(done))
 
     def test_an_uncaught_exception_fails_a_program_that_exits_with_0(self):
-        done = self.zab("test", "--budget", "1", *tutorial("thread_fails"), code=2)
-        self.assertRegex(sentences(done)[0], r"^Fails without any fault: a thread ends with an uncaught exception \(ValueError")
+        for name in "thread_fails", "bare_thread_fails":
+            with self.subTest(name):
+                done = self.zab("test", "--budget", "1", *tutorial(name), code=2)
+                self.assertRegex(sentences(done)[0], r"^Fails without any fault: a thread ends with an uncaught exception \(ValueError")
 
     def test_a_caught_exception_fails_nothing(self):
         self.zab("test", "--budget", "1", *tutorial("thread_catches"), code=0)

@@ -3,6 +3,7 @@
 The first argument names one, and a second one is a fixed connect string."""
 import contextlib
 import logging
+import _thread
 import os
 import sys
 import threading
@@ -270,6 +271,14 @@ def spins():
 def thread_fails():
     zk.retry(zk.exists, "/")
     in_threads(lambda: int("x"))
+
+
+def bare_thread_fails():
+    reported = Queue()
+    sys.unraisablehook = lambda failure: (sys.__unraisablehook__(failure), reported.put(failure))
+    zk.retry(zk.exists, "/")
+    _thread.start_new_thread(int, ("x",))
+    reported.get()
 
 
 def thread_catches():
