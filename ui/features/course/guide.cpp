@@ -123,7 +123,10 @@ std::optional<GuidePlace> guidePlaceIn(const Script& script, GuideMoment moment)
     if (place.answer < 1 || place.answer > std::ssize(texts)) return {};
     for (int at = 1; at < place.answer; ++at)
         if (texts[static_cast<std::size_t>(at - 1)] == Say::Kind::Question) place.question = at;
-    place.start = moment.kind == GuideMoment::Kind::Answer ? place.question : place.answer - 1;
+    // A run that opened on a reveal would show the answer to a question that the student has not seen.
+    const bool followsReveal =
+        place.question > 0 && texts[static_cast<std::size_t>(place.answer - 2)] == Say::Kind::Reveal;
+    place.start = moment.kind == GuideMoment::Kind::Answer || followsReveal ? place.question : place.answer - 1;
     // The sentence before a question tells what the question is about.
     const bool hasSetup = place.start == place.question && place.start > 1 &&
                           texts[static_cast<std::size_t>(place.start - 2)] == Say::Kind::Sentence;

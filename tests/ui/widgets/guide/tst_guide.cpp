@@ -56,6 +56,17 @@ private slots:
         }
     }
 
+    void noRunOpensOnAnAnswer() {
+        for (const GuideEntry& entry : guideEntries()) {
+            const Script script = guideScript(entry).value_or(Script());
+            const int start = guidePlaceIn(script, entry.moment).value_or(GuidePlace()).start;
+            int number = 0;
+            for (const Statement& statement : script.statements)
+                if (const Say* text = textOf(statement); text && ++number == start)
+                    QVERIFY2(text->kind != Say::Kind::Reveal, entry.id);
+        }
+    }
+
     void aMomentIsFoundByItsQuestion() {
         const auto script = std::get<Script>(parseScript(
             "servers 1\nsay \"1\"\nask \"2\"\nsay \"3\"\nsay \"4\"\nask \"5\"\noption \"a\" holds leader\noption \"b\" holds otherwise\nsay \"6\"\nreveal \"7\"\nask \"8\"\n",
