@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """make_site.py BUILD CACHE SITE: puts the program, its page, its fonts, and the manual's images into one folder."""
-import gzip
 import hashlib
 import io
 import json
 import shutil
+import subprocess
 import sys
 from pathlib import Path
 from typing import Iterable
@@ -46,9 +46,14 @@ def large_files(build: Path, cache: Path) -> dict[str, bytes]:
     return files
 
 
+def gzipped(data: bytes) -> bytes:
+    """libdeflate's best level makes the download 4% smaller than zlib's."""
+    return subprocess.run(["libdeflate-gzip", "-12", "-c"], input=data, stdout=subprocess.PIPE, check=True).stdout
+
+
 def write_site(build: Path, cache: Path, site: Path) -> None:
     # The page unpacks these itself, because a plain web server compresses nothing.
-    packed = {name: gzip.compress(data, mtime=0) for name, data in large_files(build, cache).items()}
+    packed = {name: gzipped(data) for name, data in large_files(build, cache).items()}
     files = {name + ".gz": data for name, data in packed.items()}
     files["sizes.json"] = json.dumps({name: len(data) for name, data in packed.items()}).encode()
     for file in [build / "zablab.js", *PAGE.glob("*.js"), TOP / "resources/icons/zablab.svg"]:
