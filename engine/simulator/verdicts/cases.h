@@ -212,6 +212,7 @@ private:
         bool wasBehind = false, wasEmpty = false;
         Zxid surplus{};  ///< its first write that was never committed
     };
+    void seeLookup(const Event& e, const Hearing& h);
     void seeSync(const Event& e, const Hearing& h);
     bool haveServersSettled(const Hearing& h) const;
     bool awaitsClients(const Hearing& h) const;
@@ -229,6 +230,7 @@ private:
     std::map<ServerId, int> m_attempts;  ///< to join or to lead, since the last fault
     std::map<ServerId, Recovery> m_recoveries;
     std::map<ClientId, SessionId> m_displaced;
+    std::map<ClientId, std::int64_t> m_refused;  ///< the number of a regular lookup, until a later one has a reply
 };
 
 /// The action changes a setting, so its verdict is known at once.

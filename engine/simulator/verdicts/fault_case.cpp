@@ -97,8 +97,24 @@ void FaultCase::see(const Event& e, const Hearing& h) {
         case EventKind::ClientSessionExpired:
             m_displaced.emplace(e.actor.client(), fields::Session{e}.session());
             break;
+        case EventKind::LookupRefused:
+        case EventKind::LookupDone: seeLookup(e, h); break;
         default: break;
     }
+}
+
+void FaultCase::seeLookup(const Event& e, const Hearing& h) {
+    const fields::Lookup lookup{e};
+    const ClientId client = e.actor.client();
+    if (e.kind == EventKind::LookupRefused) {
+        const ServiceHost* service = h.world.service(client);
+        if (service != nullptr && !service->consumer.traffic().empty()) m_refused[client] = lookup.number();
+        return;
+    }
+    // An older lookup can end later, because it first calls the instances that it got.
+    const auto refused = m_refused.find(client);
+    const bool isNewer = refused != m_refused.end() && lookup.number() > refused->second;
+    if (isNewer && static_cast<Registry>(lookup.registry()) == Registry::ZooKeeper) m_refused.erase(refused);
 }
 
 void FaultCase::seeSync(const Event& e, const Hearing& h) {
@@ -143,7 +159,8 @@ bool FaultCase::awaitsClients(const Hearing& h) const {
             return false;
         const ServerSet near = h.linkedWith(c.id(), open);
         const bool restoresWatches = !c.pending().empty() && c.pending().front().body->xid < 0 && !c.watches().empty();
-        return any(near) && (c.state() != Client::State::Connected || !near.has(c.server()) || restoresWatches);
+        const bool isConnected = c.state() == Client::State::Connected && near.has(c.server());
+        return any(near) && (!isConnected || restoresWatches || m_refused.contains(c.id()));
     });
 }
 

@@ -27,6 +27,10 @@ class TestCapMenu : public LectureFixture {
         rest();
     }
 
+    LookupKind newest(std::uint32_t side, Registry registry) const {
+        return view().cap.score.of(side, static_cast<std::int32_t>(registry))->newest;
+    }
+
     std::ptrdiff_t consumers() const {
         return std::ranges::count_if(view().cap.clients, [](const CapClientView& one) { return one.every.us > 0; });
     }
@@ -73,16 +77,26 @@ private slots:
 
     void oneClickShowsTheTrade() {
         clickOn({.kind = HitKind::Button, .path = kCapPartition});
-        pass("run 30s");
-        const auto newest = [this](std::uint32_t side, Registry registry) {
-            return view().cap.score.of(side, static_cast<std::int32_t>(registry))->newest;
-        };
+        click("run.play");
+        rest();
         QCOMPARE(newest(0b00011, Registry::ZooKeeper), LookupKind::Refused);
-        QCOMPARE(newest(0b11100, Registry::ZooKeeper), LookupKind::Fresh);
         QCOMPARE(newest(0b00011, Registry::Eureka), LookupKind::CutOff);
+        QCOMPARE(newest(0b11100, Registry::ZooKeeper), LookupKind::NotExpired);
+        pass("run 30s");
+        QCOMPARE(newest(0b11100, Registry::ZooKeeper), LookupKind::Fresh);
         clickOn({.kind = HitKind::Button, .path = kCapPartition});
         rest();
         QCOMPARE(view().cap.sides.size(), 1U);
+    }
+
+    void theFirstPlayShowsTheTradeIfTheLeaderIsCutOff() {
+        shell().bench.client.execute(Partition{{{ServerId{1}, ServerId{2}, ServerId{3}}, {ServerId{4}, ServerId{5}}}});
+        rest();
+        click("run.play");
+        rest();
+        QCOMPARE(newest(0b11000, Registry::ZooKeeper), LookupKind::Refused);
+        QCOMPARE(newest(0b11000, Registry::Eureka), LookupKind::CutOff);
+        QVERIFY(newest(0b00111, Registry::ZooKeeper) != LookupKind::Refused);
     }
 
     void theDrawerTellsWhatEachOneKnows() {
