@@ -7,6 +7,7 @@
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/ballot_box.h"
 #include "ui/views/kit/leadership.h"
+#include "ui/views/kit/owner_countdown.h"
 #include "ui/views/roster/request_lines.h"
 #include "ui/words/text/stage_words.h"
 

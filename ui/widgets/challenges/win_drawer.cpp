@@ -8,6 +8,7 @@
 #include "ui/words/details/answer_words.h"
 #include "ui/words/text/command_words.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
 
 #include <QTextBrowser>
 

@@ -4,6 +4,7 @@
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/features/course/study_record.h"
+#include "ui/widgets/challenges/win_drawer.h"
 
 #include <QClipboard>
 #include <QLabel>
@@ -232,4 +233,3 @@ private slots:
 
 QTEST_MAIN(TestChallengeFlow)
 #include "tst_challenge_flow.moc"
-#include "ui/widgets/challenges/win_drawer.h"

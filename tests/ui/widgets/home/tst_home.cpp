@@ -3,6 +3,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/home/live_picture.h"
+#include "ui/widgets/questions/study_map.h"
 
 using namespace zab;
 
@@ -230,4 +231,3 @@ private:
 
 QTEST_MAIN(TestHome)
 #include "tst_home.moc"
-#include "ui/widgets/questions/study_map.h"

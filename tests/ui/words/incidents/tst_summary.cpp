@@ -31,8 +31,8 @@ Evidence logged(const std::string& text = "a line", const std::string& file = "z
 }
 
 /// Three servers whose leader, S2, is lost at noon, with no hint why. S3 leads a minute later.
-struct Outage : Incident {
-    Outage() {
+struct MadeUpOutage : Incident {
+    MadeUpOutage() {
         begin = kNoon - kMinute, end = kNoon + 2 * kMinute;
         counts.zooKeeper = counts.records = counts.lines = 100;
         for (const MyId id : {1, 2, 3}) {
@@ -64,32 +64,35 @@ struct Outage : Incident {
     void slowFsync(MyId id, std::int64_t ms) { slowFsyncs.push_back({id, kNoon + 1000, ms, logged()}); }
 };
 
-using Setup = void (*)(Outage&);
+using Setup = void (*)(MadeUpOutage&);
 
 const std::vector<std::tuple<const char*, Cause, Setup>> kOutages = {
-    {"no hint", Cause::Unexplained, [](Outage&) {}},
-    {"crash", Cause::LeaderDown, [](Outage& o) { o.down(2, true), o.followersLose(false); }},
-    {"host failure", Cause::LeaderHostDown, [](Outage& o) { o.down(2, true), o.followersLose(true); }},
-    {"the leader's log just ends", Cause::LeaderSilent, [](Outage& o) { o.down(2, false), o.followersLose(true); }},
-    {"only followers' logs", Cause::LeaderHungUp, [](Outage& o) { o.followersLose(false); }},
-    {"only the leader's log", Cause::QuorumLost, [](Outage& o) { o.stepDown(); }},
-    {"partition", Cause::Network, [](Outage& o) { o.stepDown(), o.followersLose(true); }},
-    {"both followers down", Cause::FollowersGone, [](Outage& o) { o.down(1, true), o.down(3, true), o.stepDown(); }},
-    {"one follower down is not enough", Cause::QuorumLost, [](Outage& o) { o.down(1, true), o.stepDown(); }},
-    {"all down", Cause::AllDown, [](Outage& o) { o.down(1, true), o.down(2, true), o.down(3, true); }},
-    {"one down, one slow", Cause::SlowDisks, [](Outage& o) { o.down(1, true), o.slowFsync(3, 12'000), o.stepDown(); }},
-    {"one slow disk is not enough", Cause::QuorumLost, [](Outage& o) { o.slowFsync(3, 12'000), o.stepDown(); }},
+    {"no hint", Cause::Unexplained, [](MadeUpOutage&) {}},
+    {"crash", Cause::LeaderDown, [](MadeUpOutage& o) { o.down(2, true), o.followersLose(false); }},
+    {"host failure", Cause::LeaderHostDown, [](MadeUpOutage& o) { o.down(2, true), o.followersLose(true); }},
+    {"the leader's log just ends", Cause::LeaderSilent,
+     [](MadeUpOutage& o) { o.down(2, false), o.followersLose(true); }},
+    {"only followers' logs", Cause::LeaderHungUp, [](MadeUpOutage& o) { o.followersLose(false); }},
+    {"only the leader's log", Cause::QuorumLost, [](MadeUpOutage& o) { o.stepDown(); }},
+    {"partition", Cause::Network, [](MadeUpOutage& o) { o.stepDown(), o.followersLose(true); }},
+    {"both followers down", Cause::FollowersGone,
+     [](MadeUpOutage& o) { o.down(1, true), o.down(3, true), o.stepDown(); }},
+    {"one follower down is not enough", Cause::QuorumLost, [](MadeUpOutage& o) { o.down(1, true), o.stepDown(); }},
+    {"all down", Cause::AllDown, [](MadeUpOutage& o) { o.down(1, true), o.down(2, true), o.down(3, true); }},
+    {"one down, one slow", Cause::SlowDisks,
+     [](MadeUpOutage& o) { o.down(1, true), o.slowFsync(3, 12'000), o.stepDown(); }},
+    {"one slow disk is not enough", Cause::QuorumLost, [](MadeUpOutage& o) { o.slowFsync(3, 12'000), o.stepDown(); }},
     {"short fsyncs are not enough", Cause::QuorumLost,
-     [](Outage& o) { o.slowFsync(1, 1200), o.slowFsync(3, 1200), o.stepDown(); }},
-    {"rollover", Cause::LeaderResigned, [](Outage& o) { o.stepDown("zxid lower 32 bits have rolled over"); }},
-    {"full disk", Cause::FatalTrouble, [](Outage& o) { o.down(2, true), o.log(2, "disk-full"); }},
+     [](MadeUpOutage& o) { o.slowFsync(1, 1200), o.slowFsync(3, 1200), o.stepDown(); }},
+    {"rollover", Cause::LeaderResigned, [](MadeUpOutage& o) { o.stepDown("zxid lower 32 bits have rolled over"); }},
+    {"full disk", Cause::FatalTrouble, [](MadeUpOutage& o) { o.down(2, true), o.log(2, "disk-full"); }},
     {"a client's error", Cause::LeaderDown,
-     [](Outage& o) {
+     [](MadeUpOutage& o) {
          o.down(2, true);
          o.log(2, "host-connection-limit");
      }},
-    {"an orderly stop", Cause::LeaderResigned, [](Outage& o) { o.stepDown("quorum Peer shutdown"); }},
-    {"a bystander's error", Cause::LeaderDown, [](Outage& o) { o.down(2, true), o.log(1, "too-many-files"); }},
+    {"an orderly stop", Cause::LeaderResigned, [](MadeUpOutage& o) { o.stepDown("quorum Peer shutdown"); }},
+    {"a bystander's error", Cause::LeaderDown, [](MadeUpOutage& o) { o.down(2, true), o.log(1, "too-many-files"); }},
 };
 
 }  // namespace
@@ -127,7 +130,7 @@ class TestSummary : public QObject {
 
 private slots:
     void onlyServersThatActTogetherShareATime() {
-        Outage o;
+        MadeUpOutage o;
         o.followersLose(false);
         QCOMPARE(std::ssize(incidentEventsOf(o)), 1);
         o.lostContacts.back().at += 1500;
@@ -209,7 +212,7 @@ private slots:
     }
 
     void anOutageOfTheEnsembleIsGraverThanALongerOneOfOneServer() {
-        Outage incident;
+        MadeUpOutage incident;
         incident.withoutLeader.front().onlyFor = {1};
         incident.add(kNoon + 90'000, 300);
         QCOMPARE(incident.worstOutage(), &incident.withoutLeader.back());
@@ -217,7 +220,7 @@ private slots:
     }
 
     void failedElectionsExplainALongOutage() {
-        Outage incident;
+        MadeUpOutage incident;
         incident.stepDown(), incident.followersLose(true);
         for (WallTime at = kNoon + 500; at < kNoon + 45'000; at += 20'500) {
             Election& failed = incident.elections.emplace_back();
@@ -236,7 +239,7 @@ private slots:
     }
 
     void aTimeoutForTheEpochAlonePointsToTheQuorumPort() {
-        Outage incident;
+        MadeUpOutage incident;
         incident.withoutLeader.clear();
         incident.log(2, "followers-did-not-join");
         QVERIFY(summaryAsText(summarize(incident)).simplified().contains("can reach its quorum port"));
@@ -260,7 +263,7 @@ private slots:
 
     void eachRuleNeedsItsEvidence() {
         for (const auto& [name, cause, setUp] : kOutages) {
-            Outage incident;
+            MadeUpOutage incident;
             setUp(incident);
             QVERIFY2(causesOf(incident).front().cause == cause, name);
             const Finding first = summarize(incident).causes().findings.at(0);
@@ -271,7 +274,7 @@ private slots:
     }
 
     void monthsOfOutagesStayShort() {
-        Outage incident;
+        MadeUpOutage incident;
         for (WallTime i = 1; i < 5000; ++i) {
             const WallTime at = kNoon + i * 30 * kMinute;
             incident.add(at, i == 3000 ? 10 * kMinute : 300);
@@ -296,7 +299,7 @@ private slots:
 
     void inputStaysText() {
         const std::string nasty = "<b onclick=x>%1 [a](b) *c* `d`\x1b[2J\n# e";
-        Outage incident;
+        MadeUpOutage incident;
         incident.troubles.push_back({2, kNoon, nasty, logged(nasty, "`<i>\x1b.log")});
         const Summary summary = summarize(incident);
         const QString text = summaryAsText(summary), markdown = summaryAsMarkdown(summary);
