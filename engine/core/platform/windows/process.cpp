@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/platform/process.h"
 
+#include <QByteArray>
+
 #include <windows.h>
 // It needs the types of windows.h.
 #include <tlhelp32.h>
 
 namespace zab::platform {
 namespace {
+
+/// Qt keeps the stack of compiled regular expressions in a thread-local variable, which MinGW frees before it runs the
+/// destructor. The end of a thread can then crash with a lock held, and the process never exits. Qt reads this switch
+/// once, so it is set before main().
+[[maybe_unused]] const bool isRegexJitOff = qputenv("QT_ENABLE_REGEXP_JIT", "0");
 
 /// 0 if Windows does not say.
 DWORD parentProcessId() {
