@@ -3,10 +3,10 @@
 
 #include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
+#include "engine/core/platform/code_page.h"
 #include "engine/real_ensemble/logs/text_scan.h"
 
 #include <QString>
-#include <QStringDecoder>
 
 #include <algorithm>
 
@@ -58,16 +58,9 @@ bool hasOnlyShortCharacters(std::string_view utf8) {
     return std::ranges::none_of(utf8, [](char byte) { return static_cast<unsigned char>(byte) >= 0xe0; });
 }
 
-/// Qt for Windows has no ICU, and so no encodings by name.
-QString decodedAs(const char* name, QStringDecoder::Encoding otherwise, std::string_view bytes) {
-    QStringDecoder decoder(name);
-    if (!decoder.isValid()) decoder = QStringDecoder(otherwise);
-    return decoder.decode(QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
-}
-
 /// Empty if that gives no Chinese.
 QString fromGbk(std::string_view bytes) {
-    const QString text = decodedAs("GB18030", QStringDecoder::System, bytes);
+    const QString text = platform::decodeCodePage(platform::CodePage::Gbk, bytes);
     return std::ranges::any_of(text, [](QChar c) { return c.script() == QChar::Script_Han; }) ? text : QString();
 }
 
@@ -89,13 +82,11 @@ std::string fromAnyCodePage(std::string_view bytes) {
     for (const std::string_view line : lines)
         if (isUtf8 || !isWholeUtf8(line)) legacy.append(line) += '\n';
     const bool isGbk = hasMostlyPairs(legacy) && !fromGbk(legacy).isEmpty();
+    const platform::CodePage page = isGbk ? platform::CodePage::Gbk : platform::CodePage::Windows1252;
     for (const std::string_view line : lines) {
         if (line.data() != bytes.data()) text += '\n';
         if (isWholeUtf8(line) && !(isGbk && mayBeGbk(line))) text += line;
-        else
-            text += (isGbk ? decodedAs("GB18030", QStringDecoder::System, line)
-                           : decodedAs("windows-1252", QStringDecoder::Latin1, line))
-                        .toStdString();
+        else text += platform::decodeCodePage(page, line).toStdString();
     }
     return text;
 }
