@@ -71,7 +71,7 @@ QStringList watchBandWordings(WatchBand band, const Watchers& watchers, const My
 
 void drawWatchBand(Canvas& canvas, WatchBand band, const QRectF& rect, const QStringList& wordings) {
     const Tone tone = watchBandTone(canvas, band);
-    const QRectF room = rect.adjusted(1.6, 0, -0.4, 0);
+    const QRectF room = rect.adjusted(1.55, 0, -0.2, 0);
     canvas.box(rect, tone, Edge::Thin, 0.35);
     canvas.icon({rect.left() + 0.85, rect.center().y()}, 1.05, watchBandIcon(band), tone.text);
     if (rect.height() >= 1.7 && canvas.text(room, {wordings.front(), {}}, {TextSize::Large, FontRole::Strong}) > 0)
