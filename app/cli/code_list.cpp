@@ -53,7 +53,10 @@ bool isCodeListHeader(const CodeListRecord& record) {
         return heading.match(cell.text).captured() == cell.text.trimmed();
     };
     const auto first = std::ranges::find_if(record, [](auto& cell) { return !cell.text.trimmed().isEmpty(); });
-    if (first == record.end() || !isHeading(*first)) return false;
+    const bool startsWithHeading = first != record.end() && isHeading(*first) &&
+                                   std::ranges::none_of(first->text, [](QChar c) { return c.isDigit(); });
+    const auto isBareHeading = [&](const CodeListCell& cell) { return isHeading(cell) && isBare(cell); };
+    if (!startsWithHeading) return std::ranges::count_if(record, isBareHeading) > 1;
     return std::ranges::count_if(record, isHeading) > 1 || std::ranges::all_of(record, isBare);
 }
 

@@ -300,6 +300,10 @@ private slots:
         QTest::newRow("a role and a remark are no header")
             << QByteArray("Cy,student,no code\nBo,student,@\n")
             << "1 Cy student no code not checked|2 Bo student won|Won: 1 of 2.";
+        QTest::newRow("a numbered student is no header")
+            << QByteArray("Student 1,no code\nBo,@\n") << "1 Student 1 no code not checked|2 Bo won|Won: 1 of 2.";
+        QTest::newRow("an unknown first heading")
+            << QByteArray("Section,Name,Code\nA,Bo,@\n") << "2 A Bo won|Won: 1 of 1.";
         QTest::newRow("a numbered header") << QByteArray("No.,Name,Code\n1,Bo,@\n") << "2 1 Bo won|Won: 1 of 1.";
         QTest::newRow("a Markdown fence") << QByteArray("```csv\nBo,@\n```\n") << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("a header of one column") << QByteArray("Code\nBo,@\n") << "2 Bo won|Won: 1 of 1.";
