@@ -10,7 +10,8 @@
 namespace zab {
 namespace {
 
-constexpr int kFrameMs = 16;
+/// The engine's slices come a frame apart, give or take a late timer. Waiting out a whole frame would skip slices.
+constexpr int kShortestFrameMs = 8;
 
 }  // namespace
 
@@ -27,8 +28,9 @@ TraceFeed::TraceFeed(TraceFeed* shown) : QObject(shown), m_engine(shown->m_engin
 
 void TraceFeed::takeSoon() {
     // The engine tells once and waits until the batch is taken: this is what keeps it at one batch a frame.
-    const qint64 passed = m_sinceTake.isValid() ? m_sinceTake.elapsed() : kFrameMs;
-    m_frame->start(static_cast<int>(std::max<qint64>(0, kFrameMs - passed)));
+    const qint64 passed = m_sinceTake.isValid() ? m_sinceTake.elapsed() : kShortestFrameMs;
+    if (passed >= kShortestFrameMs) take();   // A browser delays even a timer of 0 ms by 4 ms.
+    else m_frame->start(static_cast<int>(kShortestFrameMs - passed));
 }
 
 void TraceFeed::take() {
