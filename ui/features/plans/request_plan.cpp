@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/plans/request_plan.h"
 
+#include "engine/zookeeper/ops/auth.h"
 #include "engine/zookeeper/tree/paths.h"
+#include "ui/bridge/sandbox_setup.h"
 #include "ui/features/plans/side_plan.h"
 #include "ui/words/text/event_text.h"
 
@@ -24,8 +26,13 @@ const RecipeView* lastLock(const ClusterView& view) {
     return found == view.recipes.rend() ? nullptr : &*found;
 }
 
+/// Traffic's clients are busy, and the administrator's would pass every ACL, so these act only if the user picks them.
+bool isReserved(const ClientView& client, const ClusterView& view) {
+    return view.traffic.has(client.id) || RequestPlanner::isAdministrator(client);
+}
+
 bool isUsable(const ClientView& client, const ClusterView& view) {
-    if (!RequestPlanner::takesCalls(client) || !client.connected || view.traffic.has(client.id)) return false;
+    if (!RequestPlanner::takesCalls(client) || !client.connected || isReserved(client, view)) return false;
     const bool isCutOff = !client.cutFrom.empty() || !areLinked(view, homeServer(client), client.server);
     return view.servers.at(static_cast<std::size_t>(client.server.value - 1)).serving && !client.frozen && !isCutOff;
 }
@@ -113,6 +120,10 @@ bool RequestPlanner::canAct(const ClientView& client) {
     return takesCalls(client) && !client.cut && !client.frozen && (client.connected || client.cutFrom.empty());
 }
 
+bool RequestPlanner::isAdministrator(const ClientView& client) {
+    return std::ranges::count(client.auth, ops::Auth{.scheme = "digest", .data = kSuperLogin}.brief()) > 0;
+}
+
 ServerId RequestPlanner::selectedServer() const {
     const ServerView* server = serverIn(m_view, m_at);
     const bool takesRequests =
@@ -134,7 +145,7 @@ ClientId RequestPlanner::client(const std::vector<ClientId>& taken, bool follows
     for (const ClientView& c : m_view.clients) {
         if (!isFree(c.id)) continue;
         // A client of a server that is cut off is the only way to send a request through that server.
-        if (server && c.server == server && c.connected && canAct(c) && !m_view.traffic.has(c.id)) return c.id;
+        if (server && c.server == server && c.connected && canAct(c) && !isReserved(c, m_view)) return c.id;
         if (!isUsable(c, m_view)) continue;
         const ServerView& own = m_view.servers.at(static_cast<std::size_t>(c.server.value - 1));
         if (!server && own.leader == m_view.leader) return c.id;
@@ -142,7 +153,7 @@ ClientId RequestPlanner::client(const std::vector<ClientId>& taken, bool follows
     // If a client on that side is looking for a server, a new one would do no better.
     for (const ClientView& c : m_view.clients)
         if (server && c.at && areLinked(m_view, c.at, server) && !c.connected && !c.cut && !c.frozen && takesCalls(c) &&
-            isFree(c.id) && !m_view.traffic.has(c.id))
+            isFree(c.id) && !isReserved(c, m_view))
             return c.id;
     return connectNew(server).client;
 }

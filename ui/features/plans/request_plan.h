@@ -51,6 +51,8 @@ public:
     static bool takesCalls(const ClientView& client);
     /// It takes calls, and is either connected or may soon be.
     static bool canAct(const ClientView& client);
+    /// It has logged in as the sandbox's superuser.
+    static bool isAdministrator(const ClientView& client);
 
 private:
     /// 0 if none is selected, or if no request can be sent through it.

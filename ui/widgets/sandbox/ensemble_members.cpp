@@ -120,9 +120,9 @@ bool EnsembleMembers::allowsChange(int EnsemblePlan::*kind) {
 ClientId EnsembleMembers::prepareAdmin(ServerId avoided) {
     const ClusterView& view = *m_shell.bench.feed.view();
     const ops::Auth login{.scheme = "digest", .data = kSuperLogin};
-    const auto admin = std::ranges::find_if(view.clients, [&login](const ClientView& client) {
+    const auto admin = std::ranges::find_if(view.clients, [](const ClientView& client) {
         return RequestPlanner::takesCalls(client) && !client.frozen && client.cutFrom.empty() &&
-               std::ranges::count(client.auth, login.brief()) > 0;
+               RequestPlanner::isAdministrator(client);
     });
     const auto cost = [avoided](const ServerView& server) {
         return std::tuple(!server.canCommit, !server.serving, server.life != ServerLife::Up, !server.member,

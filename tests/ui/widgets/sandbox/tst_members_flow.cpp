@@ -41,6 +41,12 @@ private slots:
         QVERIFY(view().experiment.first > removal);
         QCOMPARE(view().clients.size(), 1U);
     }
+    void theAdministratorsClientDoesNotWrite() {
+        trigger("sandbox.addObserver");
+        trigger("write");
+        expectCaption("C2");
+        QCOMPARE(view().clients.size(), 2U);
+    }
     void withoutAQuorumItSaysWhy() {
         for (const int id : {3, 4, 5}) clickPower(id);
         trigger("run.play");
