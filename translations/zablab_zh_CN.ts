@@ -980,6 +980,10 @@
         <source>Only %1&apos;s process ended, so its disk lost nothing.</source>
         <translation>%1 只是进程退出了，所以它的磁盘没有丢失任何内容。</translation>
     </message>
+    <message>
+        <source>%1 stopped</source>
+        <translation>%1 已停止</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonWords</name>

@@ -21,7 +21,8 @@ struct UserAction {
     }
     QString operator()(const AddServer& c) const { return (*this)(StartServers{{c.server}}); }
     QString operator()(const CrashServer& c) const {
-        return CommandText::tr("%1 crashed").arg(actorText(c.server, ids));
+        return (c.keepUnsynced ? CommandText::tr("%1 stopped") : CommandText::tr("%1 crashed"))
+            .arg(actorText(c.server, ids));
     }
     QString operator()(const CrashClient& c) const {
         return CommandText::tr("%1 crashed").arg(clientRangeText(c.client, c.last));

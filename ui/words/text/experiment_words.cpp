@@ -61,8 +61,11 @@ QString experimentLabel(const ExperimentSpan& span, const Trace& trace) {
         return sentenceWith(QCoreApplication::translate("Command", "%1 race"),
                             {actorsText({std::get<ClientCall>(*lead->command).client, rival}, trace.myIds(), 3)});
     std::vector<ActorId> crashed;
-    for (auto next = lead; next != actions.end() && isOneOf<CrashServer>(*next->command); ++next)
-        crashed.emplace_back(std::get<CrashServer>(*next->command).server);
+    for (auto next = lead; next != actions.end(); ++next) {
+        const auto* crash = std::get_if<CrashServer>(next->command);
+        if (!crash || crash->keepUnsynced) break;
+        crashed.emplace_back(crash->server);
+    }
     if (crashed.size() < 2) return labelOfCommand(*lead->command, trace.myIds());
     return sentenceWith(QCoreApplication::translate("Command", "%1 crashed"), {actorsText(crashed, trace.myIds(), 3)});
 }

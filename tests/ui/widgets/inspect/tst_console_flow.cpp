@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zkCli in the real window's console: the choice of client, pasting, Tab, and everything that interrupts a command.
+#include "engine/runs/playback/experiment_spans.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/shell/panel_tabs.h"
+#include "ui/words/text/experiment_words.h"
 
 #include <QClipboard>
 #include <QLineEdit>
@@ -218,6 +221,8 @@ private slots:
         click("answerS2");
         finish();
         QVERIFY(!isRunning(server(2)) && console().transcript().endsWith("imok"));
+        const Trace& trace = shell().bench.feed.trace();
+        QCOMPARE(experimentLabel(experimentsOf(trace).back(), trace), "S2 stopped");
     }
     void aPromptsPortPicksTheClient() {
         enter(
@@ -250,4 +255,3 @@ private slots:
 
 QTEST_MAIN(TestConsoleFlow)
 #include "tst_console_flow.moc"
-#include "ui/widgets/shell/panel_tabs.h"
