@@ -52,6 +52,15 @@ class Releases(Case):
         for release, error in (None, UNIMPLEMENTED), ("3.8.0", NO_NODE), ("3.8.6", UNIMPLEMENTED):
             self.assertEqual(raw_call(self.client(release), 13, Writer().string("/none").int(-1).bytes())[0], error, release)
 
+    def test_the_watcher_types_of_3_9(self):
+        check, remove, add_watch, no_watcher = 17, 18, 106, -121
+        for release, errors in (None, [0, no_watcher, 0, no_watcher]), ("3.8.6", [MARSHALLING] * 4):
+            for mode, own, other in (0, 4, 5), (1, 5, 4):
+                client = self.client(release)
+                calls = (add_watch, mode), (check, own), (remove, other), (remove, own), (check, own)
+                seen = [raw_call(client, op, Writer().string("/a").int(kind).bytes())[0] for op, kind in calls]
+                self.assertEqual(seen, [0, *errors], release)
+
     def test_a_null_list_of_watches(self):
         for release, error in (None, 0), ("3.8.0", MARSHALLING), ("3.8.6", MARSHALLING):
             self.assertEqual(raw_call(self.client(release), 101, struct.pack(">qiii", 0, 0, -1, 0))[0], error, release)

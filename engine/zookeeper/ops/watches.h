@@ -33,10 +33,27 @@ struct RemoveWatches {
     bool operator==(const RemoveWatches&) const = default;
 
     static void fields(auto& r, auto& io) { io(r.path, r.type); }
+    /// None for the three types that 3.8 has.
+    std::optional<WatchMode> persistentMode() const {
+        if (type == WatcherType::Persistent) return WatchMode::Persistent;
+        if (type == WatcherType::PersistentRecursive) return WatchMode::PersistentRecursive;
+        return std::nullopt;
+    }
+    bool check(const Answering& a) const {
+        const std::optional<WatchMode> mode = persistentMode();
+        return mode ? a.watches.hasPersistent(path, a.session, *mode) : a.watches.contains(path, type);
+    }
+    bool remove(Answering& a) const {
+        const std::optional<WatchMode> mode = persistentMode();
+        return mode ? a.watches.removePersistent(path, a.session, *mode)
+                    : a.watches.remove(path, a.session, type, a.watchModes());
+    }
     Reply answer(Answering& a) const {
-        if (type < WatcherType::Children || type > WatcherType::Any) return ErrorCode::MarshallingError;
+        const bool isOf38 = type == WatcherType::Children || type == WatcherType::Data || type == WatcherType::Any;
+        const bool isOf39 = persistentMode() && !a.config.variants.answersAsBefore({3, 9, 0});
+        if (!isOf38 && !isOf39) return ErrorCode::MarshallingError;
         const bool removes = op == OpCode::RemoveWatches;
-        if (removes ? !a.watches.remove(path, a.session, type, a.watchModes()) : !a.watches.contains(path, type)) {
+        if (!(removes ? remove(a) : check(a))) {
             a.decided(RuleId::NoWatchToRemove, {a.session.value});
             return ErrorCode::NoWatcher;
         }

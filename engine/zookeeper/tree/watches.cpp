@@ -87,6 +87,33 @@ bool WatchTable::contains(const std::string& path, WatcherType type) const {
     return (type != WatcherType::Data && m_child->contains(path)) || (type != WatcherType::Children && m_data->contains(path));
 }
 
+const WatchTable::Left* WatchTable::leftIn(const Table& table, const std::string& path, SessionId session) {
+    const auto sessions = table.find(path);
+    if (sessions == table.end()) return nullptr;
+    const auto left = sessions->second.find(session);
+    return left == sessions->second.end() ? nullptr : &left->second;
+}
+
+// If a session has both persistent modes, the data table keeps the recursive one, and the child table the other.
+bool WatchTable::hasPersistent(const std::string& path, SessionId session, WatchMode mode) const {
+    const Left *data = leftIn(*m_data, path, session), *child = leftIn(*m_child, path, session);
+    return (data && data->mode == mode) || (child && child->mode == mode);
+}
+
+bool WatchTable::removePersistent(const std::string& path, SessionId session, WatchMode mode) {
+    if (!hasPersistent(path, session, mode)) return false;
+    const WatchMode other = mode == WatchMode::Persistent ? WatchMode::PersistentRecursive : WatchMode::Persistent;
+    const bool keepsOther = hasPersistent(path, session, other);
+    for (Cow<Table>* table : {&m_data, &m_child}) {
+        const Left* left = leftIn(**table, path, session);
+        const bool keepsOneShot = left && (left->mode == WatchMode::Standard || left->onceToo);
+        removeFrom(*table, path, session);
+        if (keepsOther) add(*table, path, session, other, WatchModes::Together);
+        if (keepsOneShot) add(*table, path, session, WatchMode::Standard, WatchModes::Together);
+    }
+    return true;
+}
+
 std::size_t WatchTable::dropFrom(Cow<Table>& table, SessionId session) {
     std::vector<std::string> paths;
     for (const auto& [path, sessions] : *table) {

@@ -39,6 +39,9 @@ public:
     /// removeWatches; false: none was there. Of one kind alone it leaves the persistent ones, unless modes are NewestOnly.
     bool remove(const std::string& path, SessionId session, WatcherType type, WatchModes modes = {});
     bool contains(const std::string& path, WatcherType type) const;                   ///< checkWatches: in 3.8 anybody's watch will do
+    /// `mode` is one of the two persistent ones. The session's other watches on the path stay.
+    bool removePersistent(const std::string& path, SessionId session, WatchMode mode);
+    bool hasPersistent(const std::string& path, SessionId session, WatchMode mode) const;
     std::size_t drop(SessionId session);                        ///< the connection is gone; how many watches went with it
     struct Fired {
         SessionId session;
@@ -55,6 +58,7 @@ public:
     const Table& childWatches() const { return *m_child; }
 
 private:
+    static const Left* leftIn(const Table& table, const std::string& path, SessionId session);
     int heard(const Cow<Table>& table, WatchMode mode) const;
     bool add(Cow<Table>& table, const std::string& path, SessionId session, WatchMode mode, WatchModes modes);
     bool removeFrom(Cow<Table>& table, const std::string& path, SessionId session);

@@ -132,7 +132,8 @@ std::string_view watchEventName(WatchEventType t);  ///< "NodeCreated"; None is 
 /// two.
 enum class WatchMode : std::int32_t { Persistent = 0, PersistentRecursive = 1, Standard = 2 };
 /// Which watches RemoveWatches takes back and CheckWatches asks for (Watcher.WatcherType).
-enum class WatcherType : std::int32_t { Children = 1, Data = 2, Any = 3 };
+/// The last two are new in 3.9.
+enum class WatcherType : std::int32_t { Children = 1, Data = 2, Any = 3, Persistent = 4, PersistentRecursive = 5 };
 
 /// Numbers that no call of an application has (§7.4).
 constexpr std::int32_t kNotificationXid = -1, kPingXid = -2, kAuthXid = -4;

@@ -41,6 +41,7 @@ private slots:
     void aOneShotWatchTakesThePlaceOfAPersistentOne();
     void allModesTogether();
     void watchesAreTakenBackByKind();
+    void aPersistentModeIsRemovedAlone();
 };
 
 void TestWatches::everyTransactionFiresWhatTheTableSays_data() {
@@ -273,6 +274,20 @@ void TestWatches::watchesAreTakenBackByKind() {
     QVERIFY(watches.dataWatches().contains("/a"));
     QVERIFY(watches.remove("/a", kAnna, WatcherType::Any));
     QCOMPARE(lines(watches.trigger({{"/a", WatchEventType::NodeDeleted}})), (Lines{"2 NodeDeleted /a"}));
+}
+
+void TestWatches::aPersistentModeIsRemovedAlone() {
+    WatchTable watches;
+    watches.addPersistent("/a", kAnna, WatchMode::Persistent);
+    watches.addPersistent("/a", kAnna, WatchMode::PersistentRecursive);
+    watches.addData("/a", kAnna);
+    QVERIFY(!watches.removePersistent("/a", kBert, WatchMode::Persistent));
+    QVERIFY(watches.removePersistent("/a", kAnna, WatchMode::PersistentRecursive));
+    QVERIFY(watches.trigger({{"/a/b", WatchEventType::NodeDataChanged}}).empty());
+    QCOMPARE(watches.trigger({{"/a", WatchEventType::NodeChildrenChanged}}).size(), std::size_t{1});
+    QVERIFY(watches.removePersistent("/a", kAnna, WatchMode::Persistent));
+    QCOMPARE(lines(watches.trigger({{"/a", WatchEventType::NodeDataChanged}})), (Lines{"1 NodeDataChanged /a"}));
+    QVERIFY(watches.empty());
 }
 
 QTEST_APPLESS_MAIN(TestWatches)
