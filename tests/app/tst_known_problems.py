@@ -282,6 +282,11 @@ class Forms(Logs):
         self.assertEqual((found["id"], found["quotes"][1]), ("disk-full", "java.io.IOException: 设备上没有空间"))
         self.assertIn("日志.log:1", self.summary({name: log}))
 
+    def test_gbk_beyond_gb2312(self):
+        error = "java.io.IOException: /home/王喆/data (设备上没有空间)"
+        found = self.found({"zk.log": server("Severe unrecoverable error, exiting\n" + error).encode("gbk")})["problems"][0]
+        self.assertEqual((found["id"], found["quotes"][1]), ("disk-full", error))
+
 
 if __name__ == "__main__":
     main()

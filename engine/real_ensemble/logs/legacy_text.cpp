@@ -69,7 +69,8 @@ QString fromGbk(std::string_view bytes) {
 std::string asValidUtf8(std::string_view bytes) {
     if (isWholeUtf8(bytes)) return std::string(bytes);
     const QByteArrayView view(bytes.data(), static_cast<qsizetype>(bytes.size()));
-    const QString chinese = looksLikeGbk(bytes) ? fromGbk(bytes) : QString();
+    // A rare character may end in an ASCII byte, so one of those counts only among common ones.
+    const QString chinese = looksLikeGbk(bytes) || hasMostlyPairs(bytes) ? fromGbk(bytes) : QString();
     return (chinese.isEmpty() ? QString::fromUtf8(view) : chinese).toStdString();
 }
 
