@@ -35,7 +35,7 @@ bool isShownIn(ViewKind view, const StepSubject& step) {
         case ViewKind::Logs: return isAny({Synchronize, CatchUp, Serve, Proposed, Committed});
         case ViewKind::Tree: return isAny({Serve, Expiry, SessionEnd, WatchFired, Notified, Callback});
         case ViewKind::Locks: return isAny({Expiry, Recipe, WatchFired});
-        case ViewKind::Cap: return isAny({Notice, Serve});
+        case ViewKind::Cap: return false;  // it shows lookups, and no step of the protocol
         default: return isAny({Notice, Join, Serve, Expiry, Committed});
     }
 }
@@ -51,10 +51,16 @@ bool isFailedReply(const StepSubject& step, const Trace& trace) {
     return reply.kind == EventKind::ClientReply && fields::Call{reply}.error() != ErrorCode::Ok;
 }
 
+bool isViolation(const StepSubject& step, const Trace& trace) {
+    return trace.has(step.event) && trace.at(step.event).kind == EventKind::Violation;
+}
+
 /// The second time shows that it repeats. Each violation is of another property.
-bool isRepeated(const StepSubject& step, const Trace& trace) {
-    const bool isViolation = trace.has(step.event) && trace.at(step.event).kind == EventKind::Violation;
-    return step.repeats >= 2 && !isViolation;
+bool isRepeated(const StepSubject& step, const Trace& trace) { return step.repeats >= 2 && !isViolation(step, trace); }
+
+/// A server that stops right after its zoo.cfg was edited is being restarted, and has not failed.
+bool isPlannedStop(const LoggedCommand& command, const LoggedCommand* before) {
+    return before && isOneOf<CrashServer>(command.command) && isOneOf<ChangeZooCfg>(before->command);
 }
 
 bool startsWrite(const Command& command) {
@@ -153,16 +159,19 @@ bool ScriptPlayer::isAtStop(StepSize size) const {
     const StepSubject& step = m_lab->subject();
     if (step.end != m_lab->step()) return false;  // only a verdict, and a lesson draws its own conclusions
     if (isRepeated(step, m_lab->trace())) return false;
-    if (step.topic == StepTopic::Alarm) return true;
+    // A class that answers questions has not met the properties, so the captions say what went wrong.
+    if (step.topic == StepTopic::Alarm) return !m_asks || !isViolation(step, m_lab->trace());
     const LoggedCommand* last = commandAt(m_lab->step() - 1);
     if (step.topic == StepTopic::Action && last) {
+        if (isPlannedStop(*last, commandAt(last->step - 1))) return false;
         if (isOneOf<CrashServer, CrashClient, Partition, CutLink>(last->command)) return true;
         const bool isFirstWrite = startsWrite(last->command) && !isPastFirstWrite(*m_lab);
         return !commandFollows() &&
                (textAt(last->step) || breaksSomething(traitsOf(last->command, m_lab->scenario())) || isFirstWrite);
     }
     const std::optional<ViewKind> view = chosenView();
-    const bool setsStage = (step.isOfStartUp && view != ViewKind::Election) ||
+    const bool isStartOrReturn = step.isOfStartUp || (step.isOfElection && step.election.isJoin);
+    const bool setsStage = (isStartOrReturn && view != ViewKind::Election) ||
                            (isStepOfRequest(step.topic) && saysDone() == 0 && view != ViewKind::Writes);
     if (setsStage && actsBeforeNextText()) return false;
     if (isFailedReply(step, m_lab->trace())) return view != ViewKind::Election && view != ViewKind::Cap;

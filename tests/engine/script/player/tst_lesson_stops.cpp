@@ -39,6 +39,19 @@ private slots:
         QVERIFY(stopsOf("C2 connect S2\nrun 1s\nfsync S1 2s\nrun 1s\nC2 at S2\nrun 1s\n").empty());
     }
     void aFaultIsAStop() { QCOMPARE(stopsOf("crash S1\nrun 1s\n").at(0), StepTopic::Action); }
+    void aPlannedRestartIsNoFault() {
+        QCOMPARE(std::ranges::count(stopsOf("zoo.cfg S2 tick 1s\ncrash S2\nrun 1s\n"), StepTopic::Action), 0);
+    }
+    void aReturnThatOnlyPreparesIsPassed() {
+        const std::string comesBack = "view logs\ncrash S2\nrun 1s\nstart S2\nrun 1s\n";
+        QVERIFY(std::ranges::count(stopsOf(comesBack), StepTopic::Serve) > 0);
+        QCOMPARE(std::ranges::count(stopsOf(comesBack + "cut S3\nrun 1s\n"), StepTopic::Serve), 0);
+    }
+    void onlyALessonWithoutQuestionsStopsAtAViolation() {
+        const std::string losesData = "C1 create /a\nrun 1s\ncrash all\nwipe all\nstart all\nrun 5s\n";
+        QVERIFY(std::ranges::count(stopsOf(losesData), StepTopic::Alarm) > 0);
+        QCOMPARE(std::ranges::count(stopsOf(losesData + "ask \"Why?\"\n"), StepTopic::Alarm), 0);
+    }
     void onlyTheFirstWriteIsShownInFull() {
         const std::vector<StepTopic> one = stopsOf("C1 create /a\nrun 1s\n");
         QVERIFY(one.size() > 5);
