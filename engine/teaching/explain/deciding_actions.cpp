@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/explain/deciding_actions.h"
 
+#include "engine/core/base/one_of.h"
 #include "engine/simulator/lab/goal_observer.h"
 #include "engine/teaching/explain/questions.h"
 #include "engine/teaching/explain/replays.h"
@@ -16,7 +17,13 @@ using Faults = std::vector<Replays::Fault>;
 // --- Which facts name which faults -----------------------------------------------------------------------------------
 
 /// The server, if the fault is of the kind that the clause lists servers for.
-ServerId serverListed(const Command& fault, ClauseId id) {
+ServerId serverListed(const Command& fault, const Clause& clause) {
+    const ClauseId id = clause.id;
+    if (const auto* cut = std::get_if<CutLink>(&fault); cut && (id == CutFrom || id == WereCut)) {
+        const ActorId from = std::get<ActorId>(clause.values.at(1));
+        if (cut->a == from) return cut->b.server();
+        return cut->b == from ? cut->a.server() : ServerId();
+    }
     if (const auto* crash = std::get_if<CrashServer>(&fault); crash && (id == Crashed || id == HaveCrashed))
         return crash->server;
     if (const auto* freeze = std::get_if<FreezeServer>(&fault); freeze && (id == WereFrozen || id == Frozen))
@@ -32,7 +39,7 @@ FaultSet faultsNamedBy(const Fact& fact, const Faults& faults, const Trace& trac
     ServerSet left = list ? *list : ServerSet();
     FaultSet named;
     for (std::size_t i = faults.size(); i-- > 0;) {
-        const ServerId s = serverListed(faults[i].command, fact.clause.id);
+        const ServerId s = serverListed(faults[i].command, fact.clause);
         const bool isListed = s && left.has(s) && faults[i].event <= fact.event;
         if (isListed) left = left - only(s);
         named[i] = isListed || faults[i].event == action;
@@ -93,7 +100,7 @@ void dropIdleFaults(Answer& answer, FaultSet idle, const Faults& faults, const T
         bool isLeft = true;
         for (std::size_t i = 0; i < faults.size(); ++i) {
             if (!dropped[i]) continue;
-            const ServerId s = serverListed(faults[i].command, one.clause.id);
+            const ServerId s = serverListed(faults[i].command, one.clause);
             if (s) one.clause.values.front() = std::get<ServerSet>(one.clause.values.front()) - only(s);
             isLeft = s && any(std::get<ServerSet>(one.clause.values.front()));
         }
@@ -133,10 +140,11 @@ void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, cons
         std::ranges::find_if(answer.facts, [&](const Fact& one) { return actionOf(one, trace) == kNoEvent; });
     std::vector<Fact> told(answer.facts.begin(), rest);
     for (std::size_t i = 0; i < faults.size(); ++i) {
-        const ServerId crashed = serverListed(faults[i].command, Crashed);
+        const auto* crash = std::get_if<CrashServer>(&faults[i].command);
+        const ServerId crashed = crash ? crash->server : ServerId();
         // Three of five crashes may be enough, but the class has seen all that came at that moment.
         for (std::size_t other = 0; other < faults.size() && crashed; ++other)
-            if (missed[other] && faults[other].time == faults[i].time && serverListed(faults[other].command, Crashed))
+            if (missed[other] && faults[other].time == faults[i].time && isOneOf<CrashServer>(faults[other].command))
                 missed.set(i);
         if (missed[i]) told.push_back({crashed ? clauseOf(Crashed, only(crashed)) : clauseOf(Acted), faults[i].event});
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Challenges in the window: each one is won with the clicks that its last hint describes.
 #include "engine/simulator/verdicts/clauses.h"
+#include "engine/teaching/explain/deciding_actions.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/features/course/study_record.h"
@@ -193,6 +194,24 @@ private slots:
         QVERIFY(std::ranges::none_of(progress().attempt->win->answers.front().facts, namesS2));
         QTRY_VERIFY2_WITH_TIMEOUT(explanation().contains(QRegularExpression("S2 crashed[^.]*\\. S3 crashed")),
                                   qPrintable(explanation()), 5000);
+    }
+
+    void aWinNamesEachCutLinkOnce() {
+        open("stop-writes");
+        for (const auto& [a, b] : {std::pair(1, 2), {1, 3}, {2, 3}})
+            shell().bench.client.execute(CutLink{ServerId{a}, ServerId{b}});
+        perform("play");
+        QVERIFY(hasWon());
+        const Win& win = *progress().attempt->win;
+        QTRY_VERIFY(shell().bench.feed.copyOfRun());
+        const Lab& lab = *shell().bench.feed.copyOfRun();
+        const Answer reason =
+            finishSlices(withDecidingMoves(lab, progress().attempt->startStep, win.step, win.answers)).front();
+        const auto repeatsTheFirstCut = [&](const Fact& fact) {
+            return fact.clause.id == ClauseId::Acted &&
+                   *lab.trace().command(lab.trace().at(fact.event)) == win.moves.front();
+        };
+        QVERIFY(std::ranges::none_of(reason.facts, repeatsTheFirstCut));
     }
 
     void theResultTellsTheLastOfTwoWrites() {
