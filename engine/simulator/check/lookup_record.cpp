@@ -11,6 +11,19 @@ std::int64_t LookupTally::lookups() const {
     return all;
 }
 
+LookupGrade gradeOf(LookupKind kind) {
+    switch (kind) {
+        case LookupKind::Fresh:
+        case LookupKind::NotExpired:
+        case LookupKind::NotRegistered: return LookupGrade::Agreed;
+        case LookupKind::CutOff:
+        case LookupKind::OldCopy:
+        case LookupKind::Disputed: return LookupGrade::MayBeOld;
+        case LookupKind::Refused: break;
+    }
+    return LookupGrade::Refused;
+}
+
 std::uint64_t LookupShare::packed() const {
     return std::uint64_t{side} << 16U | std::uint64_t{registry} << 8U | static_cast<std::uint8_t>(kind);
 }

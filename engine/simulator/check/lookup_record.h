@@ -25,6 +25,10 @@ enum class LookupKind : std::uint8_t {
     Refused,
 };
 
+/// What a kind means for CAP: the list is consistent, it may not be, or the registry was not available.
+enum class LookupGrade : std::uint8_t { Agreed, MayBeOld, Refused };
+LookupGrade gradeOf(LookupKind kind);
+
 /// An instance that an answer named, or should have named.
 struct JudgedInstance {
     enum class Verdict : std::uint8_t { Right, Gone, Unreachable, Missing };
@@ -60,7 +64,7 @@ struct LookupTally {
     std::int64_t lookups() const;
 };
 
-/// One count of a tally.
+/// The counts of a tally that have the same grade as `kind`.
 struct LookupShare {
     std::uint32_t side = 0;
     std::uint8_t registry = 0;

@@ -266,7 +266,7 @@ ZAB_CLAUSE(HoldsLeases, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "Each inst
 ZAB_CLAUSE(EurekaIsDown, (Actor), QT_TRANSLATE_NOOP("Verdict", "Eureka is not running on %1."))
 ZAB_CLAUSE(LeaseLeft, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "Eureka on %1 keeps the lease of %2 for at least %3 more."))
 ZAB_CLAUSE(SelfPreserving, (Actor), QT_TRANSLATE_NOOP("Verdict", "Eureka on %1 is in self-preservation, so it evicts nothing."))
-ZAB_CLAUSE(ListsFresh, (Number), QT_TRANSLATE_NOOP("Verdict", "Correct lists: %1."))
+ZAB_CLAUSE(ListsFresh, (Number), QT_TRANSLATE_NOOP("Verdict", "Lists with exactly the instances that could be reached: %1."))
 ZAB_CLAUSE(ListsNotExpired, (Number), QT_TRANSLATE_NOOP("Verdict", "Lists that the servers agreed on, but with a dead or unreachable instance: %1. That is still consistent, because an instance stays until its session or lease expires."))
 ZAB_CLAUSE(ListsNotRegistered, (Number), QT_TRANSLATE_NOOP("Verdict", "Lists that the servers agreed on, but without an instance that had not registered: %1."))
 ZAB_CLAUSE(ListsCutOff, (Number), QT_TRANSLATE_NOOP("Verdict", "Possibly old lists: %1. Their source was cut off, so it would not have heard of a change."))

@@ -220,10 +220,13 @@ Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first) {
 
 Answers aboutScore(const Inquiry& q, LookupShare share) {
     const LookupTally* tally = q.lab.services().score().of(share.side, share.registry);
-    const LookupTally::Count* count = tally ? findBy(tally->counts, share.kind, &LookupTally::Count::kind) : nullptr;
-    if (!count) return {};
+    if (!tally) return {};
+    Facts facts;
+    for (const LookupTally::Count& count : tally->counts)
+        if (gradeOf(count.kind) == gradeOf(share.kind)) facts += factOfLookups(count);
+    if (facts.empty()) return {};
     const std::string registry(registryTitle(static_cast<Registry>(share.registry)));
-    return q.answer(clauseOf(WhyLookups, registry), factOfLookups(*count));
+    return q.answer(clauseOf(WhyLookups, registry), facts);
 }
 
 Answers aboutEureka(const Inquiry& q, ServerId s) {

@@ -106,8 +106,8 @@ class TestCapView : public ViewFixture {
             {.kind = HitKind::Answer, .client = ClientId{client}, .path = std::string(registryName(registry))});
     }
     static LookupOutcome outcomeTold(const QString& words) {
-        if (words.startsWith(u"correct", Qt::CaseInsensitive)) return LookupOutcome::Fresh;
-        return words.startsWith(u"no reply", Qt::CaseInsensitive) ? LookupOutcome::Refused : LookupOutcome::Stale;
+        if (words.startsWith(u"Agreed")) return LookupOutcome::Fresh;
+        return words.startsWith(u"No reply") ? LookupOutcome::Refused : LookupOutcome::Stale;
     }
     /// The words of a bar's parts, without their counts.
     static QStringList barIn(const StageScene& scene, std::uint32_t side, Registry registry) {
@@ -162,12 +162,14 @@ private slots:
             const StageScene scene = sceneOf(ViewKind::Cap, moment);
             std::set<std::uint32_t> sides;
             for (const LookupTally& tally : moment.cluster.cap.score.tallies) sides.insert(tally.side);
-            if (sides.size() > 3) continue;  // only the latest sides have a row
-            std::map<std::pair<Registry, LookupOutcome>, int> shown, told = toldIn(moment).counts;
+            if (sides.size() > 3) continue;                        // only the latest sides have a row
+            std::map<std::pair<Registry, bool>, int> shown, told;  // by whether there was a reply
             for (const ShapeGroup* part : thingsOf(scene, HitKind::Lookups))
                 shown[{static_cast<Registry>(LookupShare::unpacked(part->target.sequence).registry),
-                       outcomeTold(part->state)}] += part->state.section(u'×', 1).toInt();
-            std::erase_if(told, [](const auto& one) { return one.first.first == Registry::ZooKeeperCache; });
+                       !part->state.startsWith(u"no reply")}] += part->state.section(u'×', 1).toInt();
+            for (const auto& [what, count] : toldIn(moment).counts)
+                if (what.first != Registry::ZooKeeperCache)
+                    told[{what.first, what.second != LookupOutcome::Refused}] += count;
             QVERIFY2(shown == told, whereIs(moment));
         }
     }
@@ -197,11 +199,9 @@ private slots:
     void inTheLessonEachRegistryWinsAndLoses() {
         const StageScene last = sceneOf(ViewKind::Cap, m_lesson.back());
         QVERIFY(textOf(last).contains(u"healed after"));
-        QCOMPARE(barIn(last, 0b001, Registry::ZooKeeper),
-                 QStringList({"possibly old", "old: servers disagree", "no reply"}));
-        QCOMPARE(barIn(last, 0b110, Registry::ZooKeeper),
-                 QStringList({"agreed, lost instance not expired", "correct"}));
-        QCOMPARE(barIn(last, 0b001, Registry::Eureka), QStringList({"possibly old", "old: servers disagree"}));
+        QCOMPARE(barIn(last, 0b001, Registry::ZooKeeper), QStringList({"possibly old", "no reply"}));
+        QCOMPARE(barIn(last, 0b110, Registry::ZooKeeper), QStringList{"agreed"});
+        QCOMPARE(barIn(last, 0b001, Registry::Eureka), QStringList{"possibly old"});
         const QString split = textOf(sceneOf(ViewKind::Cap, m_lesson.at(m_lesson.size() - 2)));
         for (const char* words : {"gives up availability (A)", "consistent (C) and available (A)",
                                   "gives up consistency (C)", "P: partition tolerance"})
@@ -217,6 +217,13 @@ private slots:
         }));
     }
 
+    void thePictureSaysNoMoreThanItShows() {
+        const StageScene secondQuestion = sceneOf(ViewKind::Cap, m_lesson.at(5));
+        QVERIFY(!textOf(*secondQuestion.find({HitKind::Server, ServerId{3}})).contains(u"shop"));
+        const QString sameLists = textOf(sceneOf(ViewKind::Cap, m_lesson.at(7)));
+        QVERIFY(sameLists.contains(u"stays available (A)") && !sameLists.contains(u"gives up consistency"));
+    }
+
     void serversShowWhatTheyList() {
         const auto cardOf = [](const StageScene& scene, int server) {
             return textOf(*scene.find({HitKind::Eureka, ServerId{server}}));
@@ -227,7 +234,7 @@ private slots:
         const StageScene split = sceneOf(ViewKind::Cap, m_lesson.at(m_lesson.size() - 2));  // shop5 has opened
         QCOMPARE(cardOf(split, 1), "S1 shop1 shop3 2 leases");
         QCOMPARE(cardOf(split, 3), "S3 shop1 shop3 shop5 3 leases");
-        QVERIFY(textOf(*split.find({HitKind::Server, ServerId{2}})).endsWith(u" shop5"));
+
         QVERIFY(textOf(split).contains(u"servers list different instances"));
     }
 

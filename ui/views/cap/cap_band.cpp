@@ -35,10 +35,13 @@ void drawCapTrade(Canvas& canvas, const ViewInput& in, const CapSide& side, Regi
         registry != Registry::ZooKeeper || std::ranges::any_of(side.servers, [](const ServerView* server) {
             return server->life == ServerLife::Up && (server->serving || server->sessions > 0);
         });
+    const bool isCopy = registry == Registry::Eureka || (registry == Registry::ZooKeeperCache && !hasQuorum);
+    const bool isSeenToBeOld = tally->newest == LookupKind::OldCopy || tally->newest == LookupKind::Disputed;
     if (tally->newest == LookupKind::Refused || !isServed)
         write(ViewText::tr("gives up availability (A)"), ViewText::tr("gives up A"), Ink::DownText);
-    else if (registry == Registry::Eureka || (registry == Registry::ZooKeeperCache && !hasQuorum))
+    else if (isCopy && isSeenToBeOld)
         write(ViewText::tr("gives up consistency (C)"), ViewText::tr("gives up C"), Ink::LookingText);
+    else if (isCopy) write(ViewText::tr("stays available (A)"), ViewText::tr("keeps A"), Ink::LeadingText);
     else if (hasQuorum)
         write(ViewText::tr("consistent (C) and available (A)"), ViewText::tr("keeps C and A"), Ink::LeadingText);
     else write(ViewText::tr("serves reads until it notices"), ViewText::tr("still serves reads"), Ink::LookingText);
@@ -119,7 +122,7 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
         const auto drawService = [&](const QRectF& room) {
             forCountdown = room;
             if (room.height() < 1 || shown[i]->life != ServerLife::Up || shownCountdown(in, shown[i]->id)) return;
-            if (room.height() >= 1.2 &&
+            if (room.height() >= 1.2 && ofZooKeeper.disagree() &&
                 ofZooKeeper.draw(canvas, shown[i]->id, lineOf(room, 0, std::min(1.4, room.height()))))
                 return;
             canvas.text(lineOf(room, 0, 1.1),

@@ -10,12 +10,14 @@ namespace zab {
 
 struct CapLook {
     QString title, shortTitle;  ///< of one reply
-    QString counted;            ///< of many, in a bar
+
     const char* icon;
     Ink ink, onInk, textInk;
     bool isPale = false;  ///< the milder kind of its color
 };
 
 CapLook capLookOf(LookupKind kind, Registry registry);
+/// The look of a part of a bar, whose title stands for many replies.
+CapLook capLookOf(LookupGrade grade);
 
 }  // namespace zab

@@ -16,8 +16,20 @@ namespace {
 constexpr Type kCapBarType{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
 constexpr double kCapBarMargin = 0.35, kCapBarGap = 0.12;
 
-QString capCountWord(const LookupTally::Count& count, const CapLook& look) {
-    return QStringLiteral("%1 ×%2").arg(look.counted).arg(count.lookups);
+QString capCountWord(const LookupTally::Count& count) {
+    return QStringLiteral("%1 ×%2").arg(capLookOf(gradeOf(count.kind)).title).arg(count.lookups);
+}
+
+/// A bar has one part for each grade, so that it can be read at a glance. The drawer tells the kinds apart.
+LookupTally byGrade(const LookupTally& tally) {
+    LookupTally merged{tally.side, tally.registry};
+    const auto gradeOfCount = [](const LookupTally::Count& count) { return gradeOf(count.kind); };
+    for (const LookupTally::Count& count : tally.counts) {
+        const auto part = std::ranges::find(merged.counts, gradeOf(count.kind), gradeOfCount);
+        if (part == merged.counts.end()) merged.counts.push_back(count);
+        else part->lookups += count.lookups;
+    }
+    return merged;
 }
 
 /// Each part is wide enough for its words, or else for its number. The rest of the room is shared by the counts.
@@ -31,9 +43,7 @@ std::vector<double> capPartWidths(const Canvas& canvas, const LookupTally& tally
     for (const LookupTally::Count& count : tally.counts) widths.push_back(roomFor(QString::number(count.lookups)));
     if (sumOf(widths) > width) std::ranges::fill(widths, 0);
     for (std::size_t i = widths.size(); i-- > 0;) {
-        const LookupTally::Count& count = tally.counts[i];
-        const double wanted =
-            roomFor(capCountWord(count, capLookOf(count.kind, static_cast<Registry>(tally.registry))));
+        const double wanted = roomFor(capCountWord(tally.counts[i]));
         if (sumOf(widths) - widths[i] + wanted <= width) widths[i] = wanted;
     }
     const double perLookup = (width - sumOf(widths)) / static_cast<double>(tally.lookups());
@@ -49,19 +59,19 @@ void drawCapBar(Canvas& canvas, const LookupScore& score, std::uint32_t side, Re
         canvas.box(bar, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.25);
         return;
     }
-    const std::vector<double> widths = capPartWidths(canvas, *tally, bar.width() + kCapBarGap);
+    const LookupTally parts = byGrade(*tally);
+    const std::vector<double> widths = capPartWidths(canvas, parts, bar.width() + kCapBarGap);
     double left = bar.left();
     for (std::size_t i = 0; i < widths.size(); ++i) {
-        const LookupTally::Count& count = tally->counts[i];
-        const CapLook look = capLookOf(count.kind, registry);
+        const LookupTally::Count& count = parts.counts[i];
+        const CapLook look = capLookOf(gradeOf(count.kind));
         const std::uint64_t share = LookupShare{side, static_cast<std::uint8_t>(registry), count.kind}.packed();
         const QRectF part(left, bar.top(), std::max(0.05, widths[i] - kCapBarGap), bar.height());
         canvas.begin(keyOf("lookups", static_cast<std::int64_t>(share)), {.kind = HitKind::Lookups, .sequence = share},
                      part);
-        canvas.describe(capRegistryName(registry), capCountWord(count, look));
-        canvas.box(part, look.isPale ? canvas.tinted(look.ink) : canvas.solid(look.ink, look.onInk), Edge::Thin,
-                   std::min(0.25, part.width() / 2));
-        canvas.text(part, {capCountWord(count, look), QString::number(count.lookups), {}}, kCapBarType);
+        canvas.describe(capRegistryName(registry), capCountWord(count));
+        canvas.box(part, canvas.solid(look.ink, look.onInk), Edge::Thin, std::min(0.25, part.width() / 2));
+        canvas.text(part, {capCountWord(count), QString::number(count.lookups), {}}, kCapBarType);
         left += widths[i];
     }
 }
