@@ -99,7 +99,7 @@ ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A ignored a message about write 
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A is holding a sync request until write %1 is committed."), SyncRequestParked)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A replied to a sync request right after its last COMMIT."), SyncRequestAnswered)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A checks one request at a time, so this one had to wait."), RequestWaitsForPrepare)
-ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A could not apply write %1 yet, because it was busy with earlier ones."), CommitWaitsForFinal)
+ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A has not applied write %1 yet, because applying is a separate step after the commit."), CommitWaitsForFinal)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A was applying a write, so reads and pings had to wait."), ReadWaitsForFinal)
 
 // Liveness
