@@ -63,6 +63,17 @@ QString partsOf(const Request& multi) {
     return parts.join(QStringLiteral(" | "));
 }
 
+QString multiWords(const QString& client, const Request& multi) {
+    QStringList deleted;
+    const std::vector<Request>& parts = multi.as<ops::Multi>()->parts;
+    for (const Request& part : parts)
+        if (part.op() == OpCode::Delete) deleted << QString::fromStdString(part.path());
+    if (parts.empty() || deleted.size() < std::ssize(parts))
+        return filled(CommandText::tr("%1 sends an all-or-nothing multi request: %2."), {client, partsOf(multi)});
+    return filled(CommandText::tr("%1 asks to delete %2 in one request, as deleteall does."),
+                  {client, deleted.join(QStringLiteral(", "))});
+}
+
 /// "the next create request for /a sent by C1", "request number 3"
 QString awaitedRequest(const RequestFault& fault) {
     const QString op = operandText(static_cast<std::int64_t>(fault.op), OperandType::Op);
@@ -355,9 +366,7 @@ struct Sentence {
                                   ? CommandText::tr("%1 sets a persistent watch on %2.")
                                   : CommandText::tr("%1 sets a persistent watch on %2 and everything below it."),
                               words);
-            case OpCode::Multi:
-                return filled(CommandText::tr("%1 sends an all-or-nothing multi request: %2."),
-                              {words.front(), partsOf(r)});
+            case OpCode::Multi: return multiWords(words.front(), r);
             case OpCode::MultiRead:
                 return filled(CommandText::tr("%1 sends a multiRead request: %2."), {words.front(), partsOf(r)});
             default:
