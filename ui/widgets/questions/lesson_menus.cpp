@@ -137,6 +137,16 @@ void LessonMenus::followRun() {
     m_shell.messages.post(std::move(message));
 }
 
+QString LessonMenus::labelOfNext(int number) const {
+    constexpr int kWidestEms = 20;
+    if (m_shell.mode.layout().isPhone) return tr("Next: lesson %1").arg(number);
+    const QFontMetrics metrics = m_shell.window.fontMetrics();
+    const QString title = lessonText(courseLessons().at(static_cast<std::size_t>(number) - 1).title);
+    return tr("Lesson %1: %2")
+        .arg(number)
+        .arg(metrics.elidedText(title, Qt::ElideRight, kWidestEms * metrics.height()));
+}
+
 UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
     UserMessage message{"lesson", tr("You have reached the end. Click a power button to try a fault of your own.")};
     const bool isTour =
@@ -147,7 +157,7 @@ UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
         const CourseLesson* unfinished = nextUnfinished(m_last);
         next = unfinished ? unfinished->number : -1;
     }
-    if (next > 0) message.offers.push_back({tr("Next: lesson %1").arg(next), [this, next] { open(next); }});
+    if (next > 0) message.offers.push_back({labelOfNext(next), [this, next] { open(next); }});
     if (!lesson || !m_study.isAlone()) return message;
     const int right = StudyRecord::count(*lesson, StudyRecord::Result::Right);
     const int answered = right + StudyRecord::count(*lesson, StudyRecord::Result::Wrong);

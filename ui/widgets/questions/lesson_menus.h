@@ -38,6 +38,7 @@ private:
     int neighbor(int places) const;
     void readRecord();
     void followRun();
+    QString labelOfNext(int number) const;
     UserMessage endOfLesson(const CourseLesson* lesson);
     void offerRepeat(UserMessage& message, bool onlyDue);
 
