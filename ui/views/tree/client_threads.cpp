@@ -133,13 +133,36 @@ QString sendThreadState(const ClientView& client, const MyIds& ids) {
     return ViewText::tr("talking to %1: calls, replies, pings").arg(serverWord(client.server, ids));
 }
 
-void drawSendThread(Canvas& canvas, const ClientView& client, const QRectF& box, const MyIds& ids) {
+/// A packet passes SendThread in no time, so an idle thread shows the last reply or notification that came in.
+std::optional<ThreadCell> lastReceivedBy(const Canvas& canvas, const ViewInput& in, const ClientView& client) {
+    const Event* e = in.trace.newest(
+        {{EventKind::ClientReply, EventKind::ClientWatchEvent}, client.id, in.trace.size(), in.oldestEvent()});
+    if (!e || !client.connected || client.frozen || e->peer == ActorId()) return std::nullopt;
+    const QString what =
+        e->kind == EventKind::ClientReply
+            ? ViewText::tr("reply to %1").arg(QString::fromStdString(std::string(opName(fields::Call{*e}.op()))))
+            : QString::fromStdString(std::string(watchEventName(fields::Watch{{*e}}.type())));
+    const bool namesPath = e->kind == EventKind::ClientWatchEvent;
+    return ThreadCell{keyOf("received", client.id.value),
+                      {.kind = HitKind::ClientThread, .sequence = 1, .client = client.id},
+                      what,
+                      namesPath ? shortPathWord(std::string(in.trace.text(e->text))) : QString(),
+                      ViewText::tr("the last packet that SendThread received"),
+                      canvas.plain()};
+}
+
+void drawSendThread(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& box) {
+    const MyIds& ids = in.cluster.myIds;
     const HitTarget thread{.kind = HitKind::ClientThread, .sequence = 1, .client = client.id};
     const QString brief = client.connected && !client.frozen
                               ? ViewText::tr("talking to %1").arg(serverWord(client.server, ids))
                               : QString();
-    const QRectF queue =
-        drawThreadFrame(canvas, thread, box, QStringLiteral("SendThread"), sendThreadState(client, ids), brief);
+    const bool isIdle = client.pendingSize + client.outgoingSize == 0;
+    const std::optional<ThreadCell> last = isIdle ? lastReceivedBy(canvas, in, client) : std::nullopt;
+    const QString state = last ? ViewText::tr("talking to %1; last received:").arg(serverWord(client.server, ids))
+                               : sendThreadState(client, ids);
+    const QRectF queue = drawThreadFrame(canvas, thread, box, QStringLiteral("SendThread"), state, brief);
+    if (last) return drawThreadQueue(canvas, queue, {*last}, 1);
     std::vector<ThreadCell> cells;
     for (const bool isSent : {true, false})
         for (const ClientCallView& call : isSent ? client.pending : client.outgoing)
@@ -347,7 +370,7 @@ void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& cl
     double top = hasMain ? kMainThreadHeight + kThreadGap : 0;
     const double height = std::min(kThreadHeight, (room.height() - top - kThreadGap) / 2);
     if (hasMain) drawMainThread(canvas, client, lineOf(room, 0, kMainThreadHeight));
-    drawSendThread(canvas, client, lineOf(room, top, height), in.cluster.myIds);
+    drawSendThread(canvas, in, client, lineOf(room, top, height));
     drawEventThread(canvas, in, client, lineOf(room, top + height + kThreadGap, height));
     top += 2 * height + kThreadGap;
     const std::vector<WatchRegistration> rows = watchRowsOf(in, client);
