@@ -36,6 +36,10 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
     if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed)
         options.evidence = asking->question->evidence.spots;
+    if (const auto* shown =
+            scenario.shown.clients.empty() ? nullptr : clientIn(*still.view, scenario.shown.clients.front());
+        shown && shown->connected)
+        options.treeServer = shown->server;
     if (!look.view) return options;
     options.hidePings = !look.view->pings;
     options.treeServer = look.view->treeServer;

@@ -24,6 +24,7 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         m_followed.clear();
         m_called.clear();
         m_begins = true;
+        m_serverOfShown = {};
     });
     connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (what & Lens::TreeServerChange) m_stage.set(&StageOptions::treeServer, m_bench.lens.treeServer());
@@ -175,11 +176,20 @@ void StageController::showVariants() {
     m_stage.set(&StageOptions::bannerBeside, other() && !stageVariants(other()->scenario()).empty());
 }
 
+// A watch is kept only by the client's own server, so a lesson about that client needs that server's tree.
+void StageController::followShownClient() {
+    const std::vector<ClientId>& shown = scenario().shown.clients;
+    const ClientView* client = shown.empty() || m_isBeside ? nullptr : clientIn(*m_bench.feed.view(), shown.front());
+    const ServerId server = client && client->connected ? client->server : ServerId();
+    if (server && std::exchange(m_serverOfShown, server) != server) m_bench.lens.setTreeServer(server);
+}
+
 void StageController::showView() {
     if (std::exchange(m_begins, false))
         for (const ClientId client : scenario().shown.clients) m_stage.openClient(client);
     showPaths();
     showVariants();
+    followShownClient();
     const TraceFeed& feed = m_bench.feed;
     m_stage.set(&StageOptions::powerButtons, feed.progress().can.takesCommands);
     m_stage.set(&StageOptions::attempt, feed.progress().attempt);
