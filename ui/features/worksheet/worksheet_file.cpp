@@ -1,103 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/worksheet/worksheet_file.h"
 
-#include "ui/drawing/theme/fonts.h"
+#include "ui/features/files/paged_pdf.h"
 #include "ui/features/files/whole_file.h"
 
-#include <QAbstractTextDocumentLayout>
-#include <QBuffer>
 #include <QFileInfo>
-#include <QFontMetrics>
-#include <QPainter>
-#include <QPdfWriter>
-#include <QTextBlock>
-#include <QTextDocument>
-#include <QTextFrame>
-
-#include <cmath>
 
 namespace zab {
-namespace {
-
-/// QTextDocument does not know "break-inside: avoid". A table of more than half a page may be split, or much paper
-/// would stay empty.
-void keepTablesWhole(QTextDocument& document) {
-    const qreal page = document.pageSize().height();
-    for (QTextFrame* table : document.rootFrame()->childFrames()) {
-        const QRectF box = document.documentLayout()->frameBoundingRect(table);
-        if (std::floor(box.top() / page) == std::floor(box.bottom() / page) || box.height() > page / 2) continue;
-        QTextFrameFormat format = table->frameFormat();
-        format.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
-        table->setFrameFormat(format);
-    }
-}
-
-/// Returns how much of the last page is used, from 0 to 1. A single page counts as full.
-qreal layOutSheet(QTextDocument& document, const QString& html, QSizeF page) {
-    document.setHtml(html);
-    document.setPageSize(page);
-    keepTablesWhole(document);
-    const int pages = document.pageCount();
-    const qreal bottom = document.documentLayout()->blockBoundingRect(document.lastBlock()).bottom();
-    return pages == 1 ? 1 : bottom / page.height() - (pages - 1);
-}
-
-/// Lays the sheet out a little smaller or larger if its last page would be nearly empty. Returns that scale.
-qreal fitSheetToPages(QTextDocument& document, const QString& html, QSizeF page) {
-    constexpr qreal kEnough = 1.0 / 3;
-    qreal best = 1, fullest = 0;
-    for (const qreal scale : {1.0, 0.95, 0.9, 0.85, 1.05, 1.1, 1.15, 1.2}) {
-        const qreal used = layOutSheet(document, html, page / scale);
-        if (used >= kEnough) return scale;
-        if (used > fullest) best = scale, fullest = used;
-    }
-    layOutSheet(document, html, page / best);
-    return best;
-}
-
-QByteArray worksheetPdf(const QString& html, const QString& title) {
-    constexpr int kDotsPerInch = 300, kFooter = kDotsPerInch / 3;
-    QBuffer bytes;
-    bytes.open(QIODevice::WriteOnly);
-    QPdfWriter pdf(&bytes);
-    pdf.setPageLayout(QPageLayout(QPageSize(QPageSize::A4), QPageLayout::Portrait, QMarginsF(18, 15, 18, 10),
-                                  QPageLayout::Millimeter));
-    pdf.setResolution(kDotsPerInch);
-    pdf.setTitle(title);
-    pdf.setCreator(QStringLiteral("ZabLab"));
-
-    const QRectF page(0, 0, pdf.width(), pdf.height() - kFooter), footer(0, page.height(), page.width(), kFooter);
-    QTextDocument document;
-    document.documentLayout()->setPaintDevice(&pdf);
-    QFont base = fontWith(Typeface::Sans);
-    base.setPointSize(8);  // Qt sizes h1 and h2 as 2 and 1.5 times this, whatever the style sheet says
-    document.setDefaultFont(base);
-    document.setDocumentMargin(0);
-    const qreal scale = fitSheetToPages(document, html, page.size());
-
-    QPainter painter(&pdf);
-    painter.setFont(base);
-    for (int i = 0; i < document.pageCount(); ++i) {
-        if (i > 0) pdf.newPage();
-        QAbstractTextDocumentLayout::PaintContext context;
-        context.clip = {QPointF(0, i * document.pageSize().height()), document.pageSize()};
-        context.palette.setColor(QPalette::Text, Qt::black);  // not that of a dark theme
-        painter.save();
-        painter.scale(scale, scale);
-        painter.translate(0, -context.clip.top());
-        painter.setClipRect(context.clip.adjusted(-4, 0, 4, 0));
-        document.documentLayout()->draw(&painter, context);
-        painter.restore();
-        painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,
-                         painter.fontMetrics().elidedText(title.simplified(), Qt::ElideRight, pdf.width() * 9 / 10));
-        painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom,
-                         QStringLiteral("%1 / %2").arg(i + 1).arg(document.pageCount()));
-    }
-    painter.end();
-    return bytes.data();
-}
-
-}  // namespace
 
 bool isWorksheetName(const QString& path) {
     return QStringList{"pdf", "html", "htm"}.contains(QFileInfo(path).suffix(), Qt::CaseInsensitive);
@@ -106,7 +15,7 @@ bool isWorksheetName(const QString& path) {
 QString writeWorksheet(const Worksheet& sheet, SheetSide side, const QString& path) {
     const QString html = worksheetHtml(sheet, side);
     const QByteArray bytes = path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)
-                                 ? worksheetPdf(html, worksheetTitle(sheet, side))
+                                 ? pagedPdfOfHtml(html, worksheetTitle(sheet, side))
                                  : html.toUtf8();
     return writeWholeFile(path, bytes);
 }
