@@ -2,7 +2,7 @@
 #include "ui/widgets/help/manual_window.h"
 
 #include "engine/core/platform/browser.h"
-#include "ui/drawing/theme/fonts.h"
+#include "ui/drawing/theme/markdown_style.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/shell/system_keys.h"
@@ -21,8 +21,6 @@
 #include <QShortcut>
 #include <QTextBlock>
 #include <QTextBrowser>
-#include <QTextList>
-#include <QTextTable>
 #include <QUrl>
 #include <QVBoxLayout>
 
@@ -108,7 +106,7 @@ void ManualWindow::showPage(const QString& name) {
         m_headings.push_back({manualAnchor(b.text()), b.position()});
         m_contents->addItem((b.blockFormat().headingLevel() > 2 ? QStringLiteral("    ") : QString()) + b.text(), m_headings.back().section);
     }
-    dress();
+    styleMarkdown(*m_page->document(), m_appearance.theme());
     fitImages();
     m_page->document()->setLayoutEnabled(true);
     m_page->moveCursor(QTextCursor::Start);
@@ -132,62 +130,6 @@ void ManualWindow::downloadImages() {
 void ManualWindow::fitImages() {
     constexpr int kMargins = 80;   // of the window and the page, and the scroll bar
     fitManualImages(*m_page->document(), manualFile(m_name, m_appearance.language()), width() - kMargins, devicePixelRatioF());
-}
-
-/// Markdown knows no colours and no room: tables get lines, lines and paragraphs their distance, links the accent of the theme.
-void ManualWindow::dress() {
-    const Theme& theme = m_appearance.theme();
-    QTextDocument& document = *m_page->document();
-    QTextBlockFormat airy;
-    airy.setLineHeight(125, QTextBlockFormat::ProportionalHeight);
-    QTextCursor all(&document);
-    all.select(QTextCursor::Document);
-    all.mergeBlockFormat(airy);
-    QColor codeGround = theme.color(Ink::Text);
-    codeGround.setAlpha(16);
-    QTextCharFormat link;
-    link.setForeground(theme.color(Ink::Accent));
-    link.setFontUnderline(false);
-    QTextCharFormat code;   // Qt gives it the system's font
-    code.setFontFamilies(fontWith(Typeface::Mono).families());
-    for (QTextBlock b = document.begin(); b.isValid(); b = b.next()) {
-        if (QTextCursor cursor(b); !cursor.currentTable()) {
-            const int level = b.blockFormat().headingLevel();
-            QTextBlockFormat apart;
-            if (level > 1) apart.setTopMargin(level == 2 ? 28 : 18);
-            const auto isCode = [](const QTextBlock& block) { return block.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage); };
-            apart.setBottomMargin(isCode(b) && isCode(b.next()) ? 0 : b.textList() && b.next().textList() ? 4 : 9);
-            if (isCode(b)) apart.setBackground(codeGround);
-            if (isCode(b) || b.text().startsWith(QChar::ObjectReplacementCharacter)) apart.setLineHeight(100, QTextBlockFormat::ProportionalHeight);
-            apart.setNonBreakableLines(false);
-            cursor.mergeBlockFormat(apart);
-        }
-        for (auto it = b.begin(); !it.atEnd(); ++it) {
-            const QTextFragment part = it.fragment();
-            const bool isCode = part.charFormat().fontFixedPitch() || b.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
-            if (!part.charFormat().isAnchor() && !isCode) continue;
-            QTextCursor cursor(&document);
-            cursor.setPosition(part.position());
-            cursor.setPosition(part.position() + part.length(), QTextCursor::KeepAnchor);
-            if (part.charFormat().isAnchor()) cursor.mergeCharFormat(link);
-            if (isCode) cursor.mergeCharFormat(code);
-        }
-    }
-    for (QTextFrame* frame : document.rootFrame()->childFrames()) {
-        auto* table = qobject_cast<QTextTable*>(frame);
-        if (!table) continue;
-        QTextTableFormat format = table->format();
-        format.setBorderBrush(theme.color(Ink::Border));
-        format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
-        format.setBorder(1);
-        format.setBorderCollapse(true);
-        format.setCellPadding(5);
-        format.setCellSpacing(0);
-        format.setTopMargin(6);
-        format.setBottomMargin(10);
-        format.setRightMargin(2);   // for the lines
-        table->setFormat(format);
-    }
 }
 
 void ManualWindow::open(const QString& page, const QString& section) {

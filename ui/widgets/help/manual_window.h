@@ -56,7 +56,6 @@ private:
     /// In a browser, they are not part of the program.
     void downloadImages();
     void fitImages();
-    void dress();
     void goTo(const QString& section);
     void follow(const QUrl& link);
     void back();
