@@ -15,6 +15,13 @@ using namespace zab;
 class TestStudyFlow : public QuestionWindow {
     Q_OBJECT
 
+    /// The first offer, if it names that lesson by its number and the start of its title.
+    QString nextLesson(int number) const {
+        const QString title = QString::fromStdString(courseLessons().at(static_cast<std::size_t>(number) - 1).title);
+        const QString start = QStringLiteral("Lesson %1: %2").arg(number).arg(title.left(12));
+        return offers().filter(start).value(0, start);
+    }
+
 private slots:
     void initTestCase() {
         QSettings::setDefaultFormat(QSettings::IniFormat);
@@ -134,8 +141,8 @@ private slots:
         answerAll(0);
         QVERIFY(StudyRecord::wrong(QDate::currentDate().addDays(-1)).empty());     // not at once,
         QCOMPARE(StudyRecord::wrong(QDate::currentDate().addDays(1)).size(), 1U);  // but on another day
-        QCOMPARE(offers(), QStringList{"Next: lesson 2"});
-        clickText("Next: lesson 2");
+        QCOMPARE(offers(), QStringList{nextLesson(2)});
+        clickText(nextLesson(2));
         QVERIFY(m_window->documents().name().startsWith("02"));
         answerAll(-1);  // or after other questions
         clickText("Retry a question from lesson 1");
@@ -178,8 +185,8 @@ private slots:
         trigger("lesson.1");
         answerAll(-1);
         QVERIFY(isMarked(1));
-        QCOMPARE(offers(), QStringList{"Next: lesson 4"});
-        clickText("Next: lesson 4");
+        QCOMPARE(offers(), QStringList{nextLesson(4)});
+        clickText(nextLesson(4));
         QVERIFY(m_window->documents().name().startsWith("04") && progress().beat == 1);
         QVERIFY(!isMarked(4) && message("lesson").isEmpty());
     }
@@ -190,14 +197,14 @@ private slots:
         trigger("study");
         trigger("lesson.3");
         answerAll(-1);
-        clickText("Next: lesson 1");
+        clickText(nextLesson(1));
         answerAll(-1);
         QVERIFY(!message("lesson").isEmpty() && offers().isEmpty());
     }
 
     void aClassGoesOnInOrderAndSeesNoOfferWhilePresenting() {
         for (const int lesson : {2, 1}) watchToTheEnd(lesson);
-        QCOMPARE(offers(), QStringList{"Next: lesson 2"});
+        QCOMPARE(offers(), QStringList{nextLesson(2)});
         trigger("present");
         QVERIFY(message("lesson").isEmpty());
     }
