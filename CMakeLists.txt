@@ -133,7 +133,7 @@ if(NOT ZAB_PURE_ENGINE)
     qt_add_library(zab_resources STATIC "${PROJECT_BINARY_DIR}/resources.cpp")
     target_link_libraries(zab_resources PUBLIC Qt6::Core)
     file(GLOB resourceFiles CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/icons/*
-        resources/questions/*.lab resources/challenges/*.lab resources/phone/* resources/page/* resources/text_ids.tsv
+        resources/questions/*.lab resources/claims/*.lab resources/challenges/*.lab resources/phone/* resources/page/* resources/text_ids.tsv
         resources/assignments/*.py resources/assignments/*/*.py resources/assignments/*/*.md resources/assignments/*/*.json
         resources/assignments/*.java resources/assignments/*/*.java)
     if(resourceFiles)
@@ -141,7 +141,7 @@ if(NOT ZAB_PURE_ENGINE)
     endif()
 
     file(GLOB lessons CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/questions/*.lab
-        resources/challenges/*.lab)
+        resources/claims/*.lab resources/challenges/*.lab)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lessons})
     include(translations/lesson_texts.cmake)
     zab_lesson_texts(OUTPUT "${PROJECT_BINARY_DIR}/lesson_texts.h" LESSONS ${lessons})

@@ -17,7 +17,7 @@ from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 TABLE = ROOT / "resources" / "text_ids.tsv"
-FOLDERS = ("lessons", "questions", "scenarios", "exhibits", "challenges")
+FOLDERS = ("lessons", "questions", "claims", "scenarios", "exhibits", "challenges")
 HEAD = "# Written by translations/text_ids.py: the id of each text, and the digests of its wordings, newest last.\n"
 REMOVED = "-"
 # Matches each string and each comment, as ui/words/text/text_ids.cpp does.

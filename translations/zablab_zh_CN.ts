@@ -984,6 +984,10 @@
         <source>%1 stopped</source>
         <translation>%1 已停止</translation>
     </message>
+    <message>
+        <source>%1 asks to delete %2 in one request, as deleteall does.</source>
+        <translation>%1 像 deleteall 那样，用一个请求删除 %2。</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonWords</name>
@@ -5477,6 +5481,10 @@
         <source>On a new ensemble</source>
         <translation>在新的集群上</translation>
     </message>
+    <message>
+        <source>Write instead: %1</source>
+        <translation>应改为：%1</translation>
+    </message>
 </context>
 <context>
     <name>Fault</name>
@@ -5810,10 +5818,6 @@
         <translation>会话过期了，客户端什么时候才知道？</translation>
     </message>
     <message>
-        <source>With the ZooKeeper 3.8 client, not until it reaches a server again. Until then, all it knows is that it is disconnected. Curator uses its own timer to give up on a session.</source>
-        <translation>用 ZooKeeper 3.8 的客户端，要等重新连上服务器才知道。在此之前，它最多知道自己断线了。Curator 会按自己的时钟放弃会话。</translation>
-    </message>
-    <message>
         <source>“It is notified when the session expires.” At that point, no server can reach the client. That is why the session expired in the first place.</source>
         <translation>“会话一过期，它就会收到通知。”那一刻没有服务器联系得上它，会话正是因此才过期的。</translation>
     </message>
@@ -5840,10 +5844,6 @@
     <message>
         <source>I set the session timeout to one second, so why does my znode last longer?</source>
         <translation>会话超时设成 1 秒，临时节点为什么没那么快消失？</translation>
-    </message>
-    <message>
-        <source>By default, a server grants a timeout of between 2 and 20 ticks, or 4 to 40 seconds with a 2-second tick. The session may then take up to one more tick to expire.</source>
-        <translation>默认情况下服务器只给 2 到 20 个 tick：tick 为 2 秒时就是 4 到 40 秒。会话真正结束，最多还要再过一个 tick。</translation>
     </message>
     <message>
         <source>“The client sets the timeout.” The client only proposes a value. The server decides.</source>
@@ -5880,10 +5880,6 @@
     <message>
         <source>Does a watch event contain the new data?</source>
         <translation>监听事件里带有新数据吗？</translation>
-    </message>
-    <message>
-        <source>No. It contains a type, a path, and the connection state. The client has to read again, and by then the value may be even newer.</source>
-        <translation>没有。事件里只有类型、路径和连接状态。客户端必须再读一次，那时值可能已经又变了。</translation>
     </message>
     <message>
         <source>Why is my watcher called so late?</source>
@@ -5936,10 +5932,6 @@
     <message>
         <source>Why should the number of servers be odd?</source>
         <translation>为什么服务器最好是奇数台？</translation>
-    </message>
-    <message>
-        <source>Four servers tolerate one failure, the same as three, and every write waits for one more disk. The fourth server is wasted, but it doesn&apos;t put data at risk.</source>
-        <translation>四台和三台一样只能坏一台，而每次写入还要多等一块磁盘。第四台是浪费，但不会危及数据。</translation>
     </message>
     <message>
         <source>“An even number leads to a tie or a split brain.” Half is not a quorum, so in an even split, neither side commits.</source>
@@ -6326,10 +6318,6 @@
         <translation>编号让客户端排好队。节点是临时的，所以会话结束的客户端会自动离队。</translation>
     </message>
     <message>
-        <source>Each client that wants the lock creates its own znode under the same parent.</source>
-        <translation>每个要加锁的客户端都在同一个父节点下创建自己的节点。</translation>
-    </message>
-    <message>
         <source>The servers add the next number to each name, so no two clients get the same place.</source>
         <translation>服务器给每个名字加上下一个编号，所以不会有两个客户端排在同一个位置。</translation>
     </message>
@@ -6340,18 +6328,6 @@
     <message>
         <source>Waking up is not enough. A client reads the list again, and has the lock only if its number is the lowest.</source>
         <translation>光被唤醒还不够。客户端要重新读取列表，自己的编号最小才算拿到锁。</translation>
-    </message>
-    <message>
-        <source>When the holder&apos;s znode is deleted, a watch wakes the next client, and there is no herd effect.</source>
-        <translation>持有者的节点被删除后，监听会唤醒下一个客户端，不会出现羊群效应。</translation>
-    </message>
-    <message>
-        <source>Each client watches only the znode just before its own, so one deletion notifies one client.</source>
-        <translation>每个客户端只监听排在自己前面的那个节点，所以一次删除只通知一个客户端。</translation>
-    </message>
-    <message>
-        <source>Clients can elect a leader among themselves in the same way that they take a lock.</source>
-        <translation>客户端之间可以用与加锁相同的办法选出 leader。</translation>
     </message>
     <message>
         <source>The client with the lowest number leads. This recipe is for applications. ZooKeeper&apos;s own servers elect their leader by voting.</source>
@@ -6374,10 +6350,6 @@
         <translation>只有 leader 能把写请求变成事务。follower 应用了已提交的写入之后才应答。</translation>
     </message>
     <message>
-        <source>The leader broadcasts a write, and it succeeds once more than half of the servers have it.</source>
-        <translation>leader 广播事务，超过半数的服务器写入成功，这次写入就算成功。</translation>
-    </message>
-    <message>
         <source>The leader&apos;s own disk counts too. The half is that of all voters, whether they are running or not.</source>
         <translation>leader 自己的磁盘也算一个。“半数”按全部投票者计算，不管它们是否在运行。</translation>
     </message>
@@ -6396,10 +6368,6 @@
     <message>
         <source>A new leader has a higher epoch, so no zxid is ever assigned twice.</source>
         <translation>新 leader 的 epoch 更大，所以同一个 zxid 不会分配两次。</translation>
-    </message>
-    <message>
-        <source>The leader keeps a FIFO queue for each follower, and sends its proposals through them.</source>
-        <translation>leader 为每个 follower 准备一个 FIFO 队列，通过它发送提议。</translation>
     </message>
     <message>
         <source>A slow follower holds up only its own queue, and still gets everything in order.</source>
@@ -6422,24 +6390,8 @@
         <translation>这时 follower 的日志里已经有这次写入，但树里还没有。</translation>
     </message>
     <message>
-        <source>A follower applies a write when the COMMIT for it arrives.</source>
-        <translation>follower 收到 COMMIT 后才应用这次写入。</translation>
-    </message>
-    <message>
         <source>Until then, its clients read the old value.</source>
         <translation>在此之前，它的客户端读到的都是旧值。</translation>
-    </message>
-    <message>
-        <source>A leader that loses contact with its quorum gives up, and recovery begins.</source>
-        <translation>leader 与过半服务器失去联系后会退位，集群进入崩溃恢复。</translation>
-    </message>
-    <message>
-        <source>Recovery never loses a write that has been committed.</source>
-        <translation>崩溃恢复不会丢失已提交的写入。</translation>
-    </message>
-    <message>
-        <source>The quorum that committed it and the quorum that elects the next leader share a server, and that server votes for no older history.</source>
-        <translation>提交写入和选出新 leader 都需要过半服务器，两者必有交集；交集中的服务器不会投票给数据比自己旧的候选者。</translation>
     </message>
     <message>
         <source>A write that recovery has discarded never comes back.</source>
@@ -6450,20 +6402,8 @@
         <translation>还留着这次写入的服务器，必须先采用新 leader 的历史，才能为客户端提供服务。</translation>
     </message>
     <message>
-        <source>The election makes sure that the new leader has the newest history.</source>
-        <translation>选举保证新 leader 拥有最新的历史。</translation>
-    </message>
-    <message>
-        <source>A zxid has 64 bits: the epoch in the high 32, and a counter in the low 32.</source>
-        <translation>zxid 共 64 位：高 32 位是 epoch，低 32 位是计数器。</translation>
-    </message>
-    <message>
         <source>ZabLab writes the two parts with a dot between them. So 1.5 is the fifth transaction of epoch 1.</source>
         <translation>ZabLab 在两部分之间加一个点。所以 1.5 就是 epoch 1 的第 5 个事务。</translation>
-    </message>
-    <message>
-        <source>An old leader that restarts is never elected again, because its zxid is always too small.</source>
-        <translation>旧 leader 重启后不会再当选，因为它的 zxid 肯定太小。</translation>
     </message>
     <message>
         <source>It loses only while it is behind. With a history as new as anybody&apos;s, it is a candidate like any other, and can win again.</source>
@@ -6474,24 +6414,12 @@
         <translation>新 leader 会清除尚未提交的写入。</translation>
     </message>
     <message>
-        <source>Zxids increase with each write, and that keeps all servers in the same order.</source>
-        <translation>zxid 随每次写入递增，所有服务器因此保持相同的顺序。</translation>
-    </message>
-    <message>
         <source>A server may lag behind, but it never applies a later write before an earlier one.</source>
         <translation>服务器可能落后，但绝不会先应用后面的写入，再应用前面的。</translation>
     </message>
     <message>
-        <source>Every read returns the data with the largest zxid.</source>
-        <translation>每次读取得到的都是 zxid 最大的数据。</translation>
-    </message>
-    <message>
         <source>A read gets whatever its own server has applied so far. No zxids are compared, and no other server is asked.</source>
         <translation>读取得到的是所连接的服务器目前已应用的数据。它既不比较 zxid，也不询问其他服务器。</translation>
-    </message>
-    <message>
-        <source>A client cannot reconnect to a server whose zxid is larger than the client&apos;s.</source>
-        <translation>重连时，如果客户端的 zxid 比服务器的小，连接就会失败。</translation>
     </message>
     <message>
         <source>It is the other way around. A server refuses a client that has seen a larger zxid, because that client would go back in time.</source>
@@ -6518,22 +6446,6 @@
         <translation>在找到或选出 leader 之前，它一直是 LOOKING，也不为客户端提供服务。</translation>
     </message>
     <message>
-        <source>A server sends its vote to all others, with the candidate&apos;s myid, zxid and epoch.</source>
-        <translation>服务器把选票发给其他所有服务器，选票中有候选者的 myid、zxid 和 epoch。</translation>
-    </message>
-    <message>
-        <source>It votes for itself first, and sends a new vote whenever it switches. A vote also has the sender&apos;s round and state.</source>
-        <translation>它先投给自己，每次改投都会再发一张选票。选票中还有发送者的轮次和状态。</translation>
-    </message>
-    <message>
-        <source>A server checks that a vote belongs to its own round before counting it.</source>
-        <translation>服务器先检查选票是否属于本轮，然后才计票。</translation>
-    </message>
-    <message>
-        <source>The epoch that ranks the candidates is the logical clock, which counts the rounds of voting.</source>
-        <translation>选票 PK 时比较的 epoch 就是逻辑时钟，即投票的轮次。</translation>
-    </message>
-    <message>
         <source>Votes are compared by epoch, then by zxid, then by myid, and the larger one wins.</source>
         <translation>选票依次比较 epoch、zxid 和 myid，较大的胜出。</translation>
     </message>
@@ -6554,28 +6466,12 @@
         <translation>leader 确定后，其他服务器成为它的 follower。</translation>
     </message>
     <message>
-        <source>When the leader crashes, its followers return to LOOKING and vote as they did at startup.</source>
-        <translation>leader 崩溃后，follower 回到 LOOKING 状态，像启动时一样重新投票。</translation>
-    </message>
-    <message>
         <source>The rules are the same. But now the servers have histories, so epochs and zxids can decide.</source>
         <translation>规则完全一样。只是这时各台服务器已经有了历史，epoch 和 zxid 可能决定胜负。</translation>
     </message>
     <message>
-        <source>A watch has three stages: the client registers it, the server triggers it, and the client calls its watcher.</source>
-        <translation>监听分三步：客户端注册，服务器触发，客户端回调 Watcher。</translation>
-    </message>
-    <message>
         <source>The client&apos;s card shows the three stages for each of its watches.</source>
         <translation>客户端的卡片上列出了每个监听的这三步。</translation>
-    </message>
-    <message>
-        <source>The watcher that you pass to the client&apos;s constructor is its default for the whole session.</source>
-        <translation>传给客户端构造方法的 Watcher，是整个会话期间的默认 Watcher。</translation>
-    </message>
-    <message>
-        <source>ZKWatchManager keeps it as defaultWatcher. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
-        <translation>ZKWatchManager 把它保存在 defaultWatcher 中。连接状态的变化会通知它，没有指定 Watcher 的监听也会通知它。</translation>
     </message>
     <message>
         <source>getData, exists and getChildren can each set a watch.</source>
@@ -6590,60 +6486,12 @@
         <translation>监听触发后，服务器和客户端都会清除它，所以需要重新注册。</translation>
     </message>
     <message>
-        <source>That holds for the watches that reads set. A persistent watch from addWatch keeps firing.</source>
-        <translation>读操作设置的监听都是这样。用 addWatch 设置的持久监听则会一直触发。</translation>
-    </message>
-    <message>
-        <source>A notification has only a state, an event type and a path, and no data.</source>
-        <translation>通知中只有状态、事件类型和路径，不带数据。</translation>
-    </message>
-    <message>
-        <source>To learn the new value, the client has to read again.</source>
-        <translation>想知道新的值，客户端必须再读一次。</translation>
-    </message>
-    <message>
-        <source>The client sends only a flag, not its watcher, and the server records just the connection.</source>
-        <translation>客户端只发送一个标志，不发送 Watcher；服务器只记下这个连接。</translation>
-    </message>
-    <message>
         <source>The server&apos;s list of watches maps each path to connections (ServerCnxn). The watchers stay in the client.</source>
         <translation>服务器的监听列表记录每个路径对应哪些连接（ServerCnxn）。Watcher 始终留在客户端。</translation>
     </message>
     <message>
-        <source>A client has two threads: SendThread talks to the server, and EventThread calls the watchers.</source>
-        <translation>客户端有两个线程：SendThread 与服务器通信，EventThread 回调 Watcher。</translation>
-    </message>
-    <message>
-        <source>Both belong to ClientCnxn. A slow watcher holds up the other callbacks, but not the network.</source>
-        <translation>两者都属于 ClientCnxn。耗时的 Watcher 会拖住其他回调，但不影响网络通信。</translation>
-    </message>
-    <message>
-        <source>The client&apos;s network thread carries the registration of a watch to the server.</source>
-        <translation>监听的注册由客户端的网络线程发给服务器。</translation>
-    </message>
-    <message>
-        <source>It is an ordinary read with the watch flag set. The notification comes back through SendThread too, which passes it to EventThread.</source>
-        <translation>它就是一个带监听标志的普通读请求。通知也由 SendThread 接收，再交给 EventThread。</translation>
-    </message>
-    <message>
-        <source>CAP stands for consistency, availability, and tolerating servers that fail.</source>
-        <translation>CAP 指一致性、可用性和服务容错性。</translation>
-    </message>
-    <message>
         <source>P is partition tolerance. It is about a network that splits while the servers keep running, and only then must a system choose between C and A.</source>
         <translation>P 是分区容错性。它说的是服务器还在运行，网络却被分开的情况；只有这时，系统才必须在一致性（C）和可用性（A）之间取舍。</translation>
-    </message>
-    <message>
-        <source>If more than half of the servers are down, ZooKeeper is unavailable.</source>
-        <translation>超过半数的服务器停机后，ZooKeeper 就不可用。</translation>
-    </message>
-    <message>
-        <source>Exactly half is already too many. The rest do not even serve reads, unless read-only mode is on.</source>
-        <translation>正好半数停机也不行。除非开启只读模式，剩下的服务器连读请求也不处理。</translation>
-    </message>
-    <message>
-        <source>Eureka&apos;s clients cache the list, and a stale entry does little harm, because the caller can try another.</source>
-        <translation>Eureka 的客户端会缓存列表；条目过时也无大碍，调用方可以换一个再试。</translation>
     </message>
     <message>
         <source>That works as long as one instance on the list can be reached.</source>
@@ -6664,10 +6512,6 @@
     <message>
         <source>Which request processors does a write pass through?</source>
         <translation>一次写入要经过哪些请求处理器？</translation>
-    </message>
-    <message>
-        <source>On the leader, PrepRequestProcessor validates it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor then applies it and replies.</source>
-        <translation>在 leader 上，PrepRequestProcessor 先校验它。SyncRequestProcessor 把它写入日志，同时 CommitProcessor 等待提交。最后由 FinalRequestProcessor 应用并应答。</translation>
     </message>
     <message>
         <source>Does each session expire on its own timer?</source>
@@ -6706,20 +6550,8 @@
         <translation>通常如此，但并非绝对。只要旧列表里还有可用的实例，就比没有应答好；如果全部下线，就只能靠最新的列表。</translation>
     </message>
     <message>
-        <source>“Newest” means the highest epoch, and then the largest zxid, among the servers that elect it. Another server may have a larger zxid, but only from writes that were never committed.</source>
-        <translation>“最新”是指在选出它的服务器之中，epoch 最大，其次 zxid 最大。别的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
-    </message>
-    <message>
-        <source>The counter does start over, and the first write then gets 1. But a leader that fails early uses up an epoch, so the epoch can go up by more than 1.</source>
-        <translation>计数器确实会重置，之后的第一次写入是 1。但刚当选就失败的 leader 也会用掉一个 epoch，所以 epoch 可能不止加 1。</translation>
-    </message>
-    <message>
         <source>It commits all writes in its own log, even if no client ever got a reply. Only the writes that it lacks are removed, from the servers that have them.</source>
         <translation>新 leader 日志里已有的写入都会提交，即使客户端从未收到应答。它没有的写入，才会从其他服务器上清除。</translation>
-    </message>
-    <message>
-        <source>It ignores a vote from an older round, and joins a newer round. Replies from servers that are no longer LOOKING count too, which is how a newcomer finds the leader.</source>
-        <translation>旧轮次的选票会被忽略；遇到更新的轮次，它就加入那一轮。已经不是 LOOKING 的服务器发来的应答也有用，新加入的服务器正是靠它们找到 leader。</translation>
     </message>
     <message>
         <source>A vote has two epochs. The logical clock (electionEpoch) goes up once per attempt, and only groups the votes. Candidates are ranked by the other one (peerEpoch), which is on disk.</source>
@@ -6730,12 +6562,300 @@
         <translation>observer 则进入 OBSERVING 状态。要等过半服务器接受新的 epoch 并复制了 leader 的历史，集群才开始为客户端提供服务。</translation>
     </message>
     <message>
-        <source>The leader counts itself, so with five servers it needs two followers. It takes a timeout to notice that they are gone, and until then it can commit nothing.</source>
-        <translation>leader 自己也算一票，所以五台服务器时它需要两个 follower。它要等到超时才能察觉联系中断，在此期间无法提交任何写入。</translation>
-    </message>
-    <message>
         <source>With each new leader, the epoch goes up by 1, and the counter is reset to 0.</source>
         <translation>每选出一个新 leader，epoch 就加 1，计数器重置为 0。</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>Write instead:</source>
+        <translation>应改为：</translation>
+    </message>
+    <message>
+        <source>Corrections to the study note</source>
+        <translation>学习笔记勘误</translation>
+    </message>
+    <message>
+        <source>The statements that are not crossed out are right for ZooKeeper 3.8.</source>
+        <translation>没有划掉的说法，对 ZooKeeper 3.8 都是正确的。</translation>
+    </message>
+    <message>
+        <source>All other statements of the note are right for ZooKeeper 3.8.</source>
+        <translation>笔记中的其余说法，对 ZooKeeper 3.8 都是正确的。</translation>
+    </message>
+    <message>
+        <source>To see the run behind a correction, open its link, or paste the link into ZabLab.</source>
+        <translation>想看某条勘误的依据，请打开它的链接，或把链接粘贴到 ZabLab 中。</translation>
+    </message>
+    <message>
+        <source>A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it is true only in some cases. It is wrong if it names the wrong mechanism, or promises something that a run disproves.</source>
+        <translation>照字面成立的说法算“正确”，有所省略也没关系。只有一部分成立，或只在某些情况下成立的，算“只对一半”。说错了机制，或所作的保证被某次运行推翻的，算“错误”。</translation>
+    </message>
+    <message>
+        <source>Each client that wants the lock creates its own ephemeral znode under one given parent.</source>
+        <translation>每个要加锁的客户端都在指定的父节点下创建自己的临时节点。</translation>
+    </message>
+    <message>
+        <source>When the lowest znode is deleted, a watch event lets the new lowest take the lock, which avoids the herd effect.</source>
+        <translation>编号最小的节点被删除后，监听事件让此时编号最小的节点获得锁，从而避免羊群效应。</translation>
+    </message>
+    <message>
+        <source>That holds as long as each client watches only the znode just before its own.</source>
+        <translation>前提是每个客户端只监听排在自己前面的那个节点。</translation>
+    </message>
+    <message>
+        <source>Clients can elect a leader among themselves much as they take a lock.</source>
+        <translation>客户端之间可以用类似加锁的办法选出 leader。</translation>
+    </message>
+    <message>
+        <source>The leader broadcasts a write, and it succeeds once more than half of the servers have written it.</source>
+        <translation>leader 广播事务，过半服务器写入成功，这次写入就算成功。</translation>
+    </message>
+    <message>
+        <source>The leader keeps a FIFO queue for each follower, and sends each write through them, with its zxid.</source>
+        <translation>leader 为每个 follower 准备一个 FIFO 队列，通过它分发带 zxid 的消息。</translation>
+    </message>
+    <message>
+        <source>A follower commits a write when the COMMIT for it arrives.</source>
+        <translation>follower 收到 COMMIT 后提交这次写入。</translation>
+    </message>
+    <message>
+        <source>When the leader loses contact with more than half of its followers, crash recovery begins.</source>
+        <translation>leader 与过半的 follower 失去联系后，集群进入崩溃恢复。</translation>
+    </message>
+    <message>
+        <source>The leader counts itself, so with five servers it needs two followers. It notices closed connections within a tick, and silent followers after a timeout.</source>
+        <translation>leader 自己也算一票，所以五台服务器时它需要两个 follower。连接关闭时，它在一个 tick 内就能察觉；follower 只是没有动静时，则要等到超时。</translation>
+    </message>
+    <message>
+        <source>Recovery must not lose a write that has already been processed.</source>
+        <translation>崩溃恢复不能丢失已经处理过的写入。</translation>
+    </message>
+    <message>
+        <source>“Processed” means committed. The quorum that committed it and the one that elects the next leader share a server, which votes for no older history.</source>
+        <translation>“处理过”指的是已提交。提交写入和选出新 leader 都需要过半服务器，两者必有交集；交集中的服务器不会投票给数据比自己旧的候选者。</translation>
+    </message>
+    <message>
+        <source>The election guarantees that the leader has the largest zxid.</source>
+        <translation>选举算法保证 leader 的 zxid 最大。</translation>
+    </message>
+    <message>
+        <source>Epochs are compared first, and only a quorum takes part. Another server may have a larger zxid, but only from writes that were never committed.</source>
+        <translation>先比较的是 epoch，而且只要过半服务器参与即可。别的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
+    </message>
+    <message>
+        <source>The election guarantees that the leader has every committed write. Among the servers that elect it, it has the highest epoch, and then the largest zxid.</source>
+        <translation>选举保证 leader 拥有全部已提交的写入。在选出它的服务器之中，它的 epoch 最大；epoch 相同时，zxid 最大。</translation>
+    </message>
+    <message>
+        <source>A zxid has 64 bits. The high 32 are the epoch, and the low 32 are a counter that goes up by 1 with each write.</source>
+        <translation>zxid 共 64 位：高 32 位是 epoch，低 32 位是计数器，每写入一次加 1。</translation>
+    </message>
+    <message>
+        <source>An elected leader that fails before it serves also takes its 1, so the logs can skip an epoch. The first write gets the counter 1.</source>
+        <translation>当选后还没提供服务就失败的 leader 也会加 1，所以日志里的 epoch 可能不连续。之后的第一次写入，计数器是 1。</translation>
+    </message>
+    <message>
+        <source>An old leader that restarts is not elected, because its zxid is certain to be smaller than the current leader&apos;s.</source>
+        <translation>旧 leader 重启后不会当选，因为它的 zxid 肯定小于现任 leader 的。</translation>
+    </message>
+    <message>
+        <source>An old leader that restarts follows the current leader. It loses elections while it is behind, but once it has caught up, it can win again.</source>
+        <translation>旧 leader 重启后会跟随现任 leader。数据落后时它不会当选，但追上之后可以再次当选。</translation>
+    </message>
+    <message>
+        <source>A new leader commits all writes in its own log, even uncommitted ones. Only the writes that it lacks are removed.</source>
+        <translation>新 leader 会提交自己日志里的全部写入，包括原先未提交的；只有它没有的写入才会被清除。</translation>
+    </message>
+    <message>
+        <source>The zxid goes up with each write, and that is how sequential consistency is guaranteed.</source>
+        <translation>zxid 随每次写入递增，顺序一致性就靠它来保证。</translation>
+    </message>
+    <message>
+        <source>For sequential consistency, it is enough for each read to take the largest zxid.</source>
+        <translation>要保证顺序一致，每次读取时取最大的 zxid 即可。</translation>
+    </message>
+    <message>
+        <source>A read returns what the client&apos;s own server has applied so far, which may be stale. To get newer data, call sync first.</source>
+        <translation>读取返回的是所连服务器目前已应用的数据，可能是旧值。想读到更新的数据，要先调用 sync。</translation>
+    </message>
+    <message>
+        <source>A client fails to reconnect if its zxid is smaller than the server&apos;s.</source>
+        <translation>重连时，如果客户端的 zxid 比服务器的小，连接就会失败。</translation>
+    </message>
+    <message>
+        <source>A client fails to reconnect if its zxid is larger than the server&apos;s. It then tries another server.</source>
+        <translation>重连时，如果客户端的 zxid 比服务器的大，连接才会被拒绝，客户端会改连其他服务器。</translation>
+    </message>
+    <message>
+        <source>Each server sends the others a vote, which consists of a myid, a zxid and an epoch.</source>
+        <translation>每台服务器向其他服务器发出选票，选票的内容是 myid、zxid 和 epoch。</translation>
+    </message>
+    <message>
+        <source>They are the candidate&apos;s. A server votes for itself first, and sends a new vote whenever it switches. A vote also has the sender&apos;s round and state.</source>
+        <translation>这三项都属于候选者。服务器先投给自己，每次改投都会再发一张选票。选票中还有发送者的轮次和状态。</translation>
+    </message>
+    <message>
+        <source>A server checks whether a vote belongs to its own round, and acts according to how the two rounds compare.</source>
+        <translation>服务器会检查选票是否属于本轮，并根据两个轮次的比较结果作不同的处理。</translation>
+    </message>
+    <message>
+        <source>It ignores a vote from an older round, and joins a newer round.</source>
+        <translation>旧轮次的选票会被忽略；遇到更新的轮次，它就加入那一轮。</translation>
+    </message>
+    <message>
+        <source>A vote is valid only if it comes from a server that is LOOKING.</source>
+        <translation>只有来自 LOOKING 状态服务器的选票才有效。</translation>
+    </message>
+    <message>
+        <source>Servers that are FOLLOWING or LEADING reply with votes too. That is how a newcomer finds the leader without a new election.</source>
+        <translation>FOLLOWING 和 LEADING 的服务器也会用选票应答。新加入的服务器正是靠它们找到 leader，而不必重新选举。</translation>
+    </message>
+    <message>
+        <source>Votes from FOLLOWING and LEADING servers count too. If a quorum names a leader that says it leads, the server follows it.</source>
+        <translation>来自 FOLLOWING 和 LEADING 服务器的选票同样有效。只要过半服务器指向同一个 leader，且它确认自己是 leader，就直接跟随它。</translation>
+    </message>
+    <message>
+        <source>The logical clock counts votes: it is the same throughout a round, and goes up each time a server has voted.</source>
+        <translation>逻辑时钟就是投票的次数：同一轮投票中它的值相同，每投完一次票就会增加。</translation>
+    </message>
+    <message>
+        <source>It is the same throughout a round. But a server may vote many times in one round, and the clock does not count those votes.</source>
+        <translation>同一轮中它的值确实相同。但一轮之中服务器可以多次改投，逻辑时钟并不因此增加。</translation>
+    </message>
+    <message>
+        <source>The logical clock counts rounds. It goes up when a server begins a new election, or hears of a newer round, and not with each vote.</source>
+        <translation>逻辑时钟记录的是选举轮次。服务器发起新一轮选举或得知更新的轮次时它才增加，而不是每投一次票就增加。</translation>
+    </message>
+    <message>
+        <source>The epoch that ranks the candidates is the logical clock, that is, the number of times that votes were cast.</source>
+        <translation>选票 PK 时比较的 epoch 就是逻辑时钟，也就是投票的次数。</translation>
+    </message>
+    <message>
+        <source>A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their leader epoch (peerEpoch).</source>
+        <translation>选票中有两个 epoch：逻辑时钟（electionEpoch）只表示选票属于哪一轮；给候选者排名用的是 leader 的任期（peerEpoch）。</translation>
+    </message>
+    <message>
+        <source>When the leader crashes, its followers return to LOOKING and vote much as they did at startup.</source>
+        <translation>leader 崩溃后，follower 回到 LOOKING 状态重新选举，过程与启动时差不多。</translation>
+    </message>
+    <message>
+        <source>A watch has three stages: the client registers it, the server handles it, and the client calls its watcher.</source>
+        <translation>监听分三步：客户端注册，服务器处理，客户端回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>The watcher that you pass to the client&apos;s constructor is its default for the whole session, and ZKWatchManager keeps it.</source>
+        <translation>传给客户端构造方法的 Watcher 是整个会话期间的默认 Watcher，保存在 ZKWatchManager 中。</translation>
+    </message>
+    <message>
+        <source>Its field is named defaultWatcher. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
+        <translation>对应的字段是 defaultWatcher。连接状态的变化会通知它，没有指定 Watcher 的监听也会通知它。</translation>
+    </message>
+    <message>
+        <source>That holds for the watches that reads set. Since 3.6, addWatch can also set a persistent watch, which keeps firing.</source>
+        <translation>读操作设置的监听都是这样。从 3.6 起，还可以用 addWatch 设置一直触发的持久监听。</translation>
+    </message>
+    <message>
+        <source>A notification is a small WatchedEvent, with a state, an event type and a path, but not the data.</source>
+        <translation>通知很轻量：一个 WatchedEvent 里有状态、事件类型和路径，但不带数据。</translation>
+    </message>
+    <message>
+        <source>To learn the new value, the client has to read again. In 3.8, that is all. Since 3.9, an event also has the zxid of the change.</source>
+        <translation>想知道新的值，客户端必须再读一次。3.8 的事件只有这三项；从 3.9 起，还带有这次修改的 zxid。</translation>
+    </message>
+    <message>
+        <source>The client sends a flag instead of its watcher, and the server records the connection (ServerCnxn).</source>
+        <translation>客户端发送的不是 Watcher，而是一个标志；服务器记下的是这个连接（ServerCnxn）。</translation>
+    </message>
+    <message>
+        <source>When the main thread creates a client, its ClientCnxn starts two threads: SendThread carries requests and events, and EventThread calls the watchers.</source>
+        <translation>main 线程创建客户端时，ClientCnxn 会启动两个线程：SendThread 负责传输数据和事件，EventThread 负责回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>A slow watcher holds up the other callbacks, but not the network.</source>
+        <translation>耗时的 Watcher 会拖住其他回调，但不影响网络通信。</translation>
+    </message>
+    <message>
+        <source>The client&apos;s network thread sends a watch&apos;s registration to the server, which adds it to its list of watches.</source>
+        <translation>客户端的网络线程把注册监听的请求发给服务器，服务器将该监听加入监听列表。</translation>
+    </message>
+    <message>
+        <source>The registration is an ordinary read with the watch flag set.</source>
+        <translation>所谓注册，就是一个带监听标志的普通读请求。</translation>
+    </message>
+    <message>
+        <source>When ZooKeeper sees a watched change of data or paths, it sends the message to the client&apos;s listener thread.</source>
+        <translation>ZooKeeper 监听到数据或路径变化后，就把消息发给客户端的监听线程。</translation>
+    </message>
+    <message>
+        <source>It does not go there directly. SendThread receives it, and puts it in EventThread&apos;s queue.</source>
+        <translation>但不是直接送到：SendThread 先收到它，再放进 EventThread 的队列。</translation>
+    </message>
+    <message>
+        <source>CAP stands for consistency, availability, and fault tolerance.</source>
+        <translation>CAP 指一致性、可用性和服务容错性。</translation>
+    </message>
+    <message>
+        <source>CAP stands for consistency, availability, and partition tolerance. P is about a network that splits, not about servers that fail.</source>
+        <translation>CAP 指一致性、可用性和分区容错性。P 说的是网络被分开，而不是服务器故障。</translation>
+    </message>
+    <message>
+        <source>ZAB keeps the data consistent, and several servers tolerate failures. If more than half are down, the network becomes unavailable, and with it the service.</source>
+        <translation>ZooKeeper 靠 ZAB 保证一致性，靠多台服务器容错；过半服务器停机会导致网络不可用，从而无法保证可用性。</translation>
+    </message>
+    <message>
+        <source>The service stops, but not because of the network. The remaining servers lack a quorum, and exactly half is already too few.</source>
+        <translation>服务确实会停止，但原因不在网络，而是剩下的服务器未过半。正好剩下一半也不够。</translation>
+    </message>
+    <message>
+        <source>ZAB keeps the data consistent, and several servers tolerate failures. If half or more are down, the rest lack a quorum and stop serving, although the network works.</source>
+        <translation>ZooKeeper 靠 ZAB 保证一致性，靠多台服务器容错；半数或更多服务器停机时，即使网络正常，剩下的服务器也因未过半而停止服务。</translation>
+    </message>
+    <message>
+        <source>Eureka&apos;s clients cache the list of instances, which makes calls robust enough. Even if its servers disagree, that is no disaster: a caller just tries an entry that may be stale.</source>
+        <translation>Eureka 的客户端会缓存实例列表，服务间的调用因此足够健壮。即使各服务器的列表不一致也不是灾难，调用方可以先试试可能过时的实例。</translation>
+    </message>
+    <message>
+        <source>For service discovery, availability often matters more, because an old list usually has an instance that works. If none does, only a current list helps.</source>
+        <translation>对服务发现来说，可用性往往更重要，因为旧列表里通常还有可用的实例；但如果一个都没有，就只能靠最新的列表。</translation>
+    </message>
+    <message>
+        <source>Can the logs skip an epoch?</source>
+        <translation>日志里的 epoch 会跳号吗？</translation>
+    </message>
+    <message>
+        <source>Yes. Each elected leader takes the highest accepted epoch plus 1. If it fails before its first write, no zxid has that epoch.</source>
+        <translation>会。每个当选的 leader 都取已接受的最大 epoch 再加 1。如果它在第一次写入之前就失败了，就没有哪个 zxid 带有这个 epoch。</translation>
+    </message>
+    <message>
+        <source>With the ZooKeeper 3.8 client, not until it reaches a server again. Until then, all it knows is that it is disconnected. Curator gives up on a session by its own timer, and so does ZooKeeper&apos;s client since 3.9.3.</source>
+        <translation>对于 ZooKeeper 3.8 的客户端，要等它重新连上服务器才知道；在此之前，它只知道连接断了。Curator 会按自己的计时器放弃会话，ZooKeeper 的客户端从 3.9.3 起也是如此。</translation>
+    </message>
+    <message>
+        <source>By default, a server grants a timeout of between 2 and 20 ticks, or 4 to 40 seconds with a 2-second tick. The leader then rounds the deadline up to a tick, and hears of a follower&apos;s clients up to half a tick late.</source>
+        <translation>默认情况下，服务器批准的超时在 2 到 20 个 tick 之间；tick 为 2 秒时就是 4 到 40 秒。此外，leader 会把到期时间向上取整到 tick，而 follower 上的客户端活动最多要晚半个 tick 才报告给它。</translation>
+    </message>
+    <message>
+        <source>No. It contains a type, a path, and the connection state, and since 3.9 a zxid. The client has to read again, and by then the value may be even newer.</source>
+        <translation>不包含。事件里有类型、路径和连接状态，从 3.9 起还有 zxid。客户端必须再读一次，而那时的值可能又变了。</translation>
+    </message>
+    <message>
+        <source>If I set two watchers on one znode, are both called?</source>
+        <translation>在同一个节点上注册两个 Watcher，两个都会被回调吗？</translation>
+    </message>
+    <message>
+        <source>Yes. The server keeps one watch and sends one notification. The client then calls each of its watchers for that path.</source>
+        <translation>会。服务器只记一个监听，也只发一次通知。客户端收到后，逐个回调这个路径上的 Watcher。</translation>
+    </message>
+    <message>
+        <source>To tolerate n failures, you need 2n+1 servers. Four tolerate one failure, the same as three, and every write waits for one more disk. The fourth server is wasted, but it doesn&apos;t put data at risk.</source>
+        <translation>要容忍 n 台故障，需要 2n+1 台服务器。四台和三台一样只能容忍一台故障，每次写入却要多等一块磁盘。第四台是浪费，但不会危及数据。</translation>
+    </message>
+    <message>
+        <source>On the leader, PrepRequestProcessor validates it, and ProposalRequestProcessor proposes it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor applies it and replies. The Leader, Ack and ToBeApplied processors do smaller jobs.</source>
+        <translation>在 leader 上，PrepRequestProcessor 负责校验，ProposalRequestProcessor 发出提议。SyncRequestProcessor 写日志，同时 CommitProcessor 等待提交。最后 FinalRequestProcessor 应用写入并应答。Leader、Ack 和 ToBeApplied 这三个处理器负责一些较小的工作。</translation>
     </message>
 </context>
 <context>
@@ -11311,7 +11431,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>After 2 seconds, the write reached a second disk, and C1 got its reply. A write is safe once a quorum has it on disk.</source>
-        <translation>2 秒后第二块磁盘写完，C1 才得到应答。过半磁盘写完，写入才算安全。</translation>
+        <translation>2 秒后，第二台服务器也把这次写入存到了磁盘，C1 才收到应答。过半服务器都已落盘，写入才算安全。</translation>
     </message>
     <message>
         <source>Does committed mean applied everywhere?</source>
@@ -11518,20 +11638,12 @@ Screenshots: %1, saved in %2</source>
         <translation>分布式锁会同时有两个持有者吗？</translation>
     </message>
     <message>
-        <source>C1 holds a printer lock, and C2 is waiting. C1 printed a page with its fencing token, a number that goes up with each holder.</source>
-        <translation>C1 持有打印机的锁，C2 在等待。C1 打印了一页，并附上防护令牌（fencing token）：每换一个持有者，它就变大。</translation>
-    </message>
-    <message>
         <source>C1&apos;s session timeout is 6 seconds. Next, C1 freezes for 10 seconds. Which client will then think it holds the lock?</source>
         <translation>接下来 C1 被冻结 10 秒，而它的会话超时时间是 6 秒。那时谁认为自己持有锁？</translation>
     </message>
     <message>
         <source>C1 has reached a server again. Only now does it learn that its session has expired and that it has lost the lock.</source>
         <translation>C1 重新联系上了服务器。直到这时它才知道会话已过期，锁也失去了。</translation>
-    </message>
-    <message>
-        <source>Next, S1&apos;s site is cut off. After 12 seconds, C2, a customer there, looks up a shop. Which registry will reply?</source>
-        <translation>接下来 S1 的机房被隔开。12 秒后，那里的顾客 C2 查找商店。哪个注册中心会应答？</translation>
     </message>
     <message>
         <source>Only Eureka, using the list that C2 cached. ZooKeeper is unavailable at this site: one server out of three is not a quorum.</source>
@@ -12000,10 +12112,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The disks on S1 and S2 are now slow. S3 proposes C1&apos;s create and waits for an ACK from either follower. Before one arrives, S1 crashes.</source>
         <translation>S1 和 S2 的磁盘现在很慢：S3 对 C1 的请求发出提议，等待其中先完成的一个。在此之前 S1 崩溃了。</translation>
-    </message>
-    <message>
-        <source>Then both creates are applied, and C1 finds two znodes with its UUID. It keeps the one named in the reply and deletes the other, which would otherwise block everyone, including C1.</source>
-        <translation>随后两次 create 都执行了。C1 发现两个带有自己 uuid 的 znode，保留收到应答的那个，删除另一个。否则它会挡住所有人，包括 C1 自己。</translation>
     </message>
     <message>
         <source>C1 freezes for a long time, just as it is about to write again. The leader stops hearing from the client and expires its session.</source>
@@ -13250,10 +13358,6 @@ Screenshots: %1, saved in %2</source>
         <translation>被隔开的机房里，什么都用不了。</translation>
     </message>
     <message>
-        <source>S1 crashes, and C2 is a new customer with no cached list</source>
-        <translation>S1 崩溃，而 C2 是新顾客，还没有缓存列表</translation>
-    </message>
-    <message>
         <source>Only Eureka</source>
         <translation>只有 Eureka</translation>
     </message>
@@ -13510,10 +13614,6 @@ Screenshots: %1, saved in %2</source>
         <translation>ZooKeeper 全部停机：服务之间还能互相调用吗？</translation>
     </message>
     <message>
-        <source>C1 runs a shop and has registered it. A customer, C2, watches the list of shops and caches it, as Curator does.</source>
-        <translation>C1 运行着一家商店，并已注册。顾客 C2 关注着商店列表，并像 Curator 那样缓存了一份。</translation>
-    </message>
-    <message>
         <source>Next, all three servers crash. Five seconds later, C2 needs a shop. Will it reach one?</source>
         <translation>接下来三台服务器全部崩溃。5 秒后 C2 需要一家商店。它能调用到吗？</translation>
     </message>
@@ -13767,7 +13867,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The printer has already seen a higher token, so it rejects the page. ZooKeeper can&apos;t stop C1, but a token check can.</source>
-        <translation>被拒绝：打印机已经见过更大的令牌。检查令牌的资源拦得住 C1，ZooKeeper 拦不住。</translation>
+        <translation>打印机已经见过更大的令牌，所以拒绝了这一页。ZooKeeper 无法阻止 C1，但打印机检查令牌就可以。</translation>
     </message>
     <message>
         <source>ZooKeeper vs. Eureka: which one replies during a partition?</source>
@@ -13866,10 +13966,6 @@ Screenshots: %1, saved in %2</source>
         <translation>服务器知道什么是锁吗？每个客户端监听的是哪个节点？</translation>
     </message>
     <message>
-        <source>The customers, C2 and C4, query ZooKeeper every time, but they cache Eureka&apos;s list.</source>
-        <translation>顾客 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
-    </message>
-    <message>
         <source>the session timeout is 40 seconds, which is longer than the partition so far</source>
         <translation>会话超时是 40 秒，网络分区还没持续这么久</translation>
     </message>
@@ -13880,10 +13976,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Point to shop1, which is running and has just served C2. The leader can&apos;t tell a client that is cut off from one that has crashed.</source>
         <translation>指向 shop1：它还在运行，刚为 C2 提供过服务。leader 分不清客户端是被隔开了，还是崩溃了。</translation>
-    </message>
-    <message>
-        <source>The partition has healed, and the lists agree again. Stale data is better than none for finding a shop, but not for a lock.</source>
-        <translation>网络分区已恢复，两者又一致了。对服务发现来说，旧列表总比没有好；对锁来说则不然。</translation>
     </message>
     <message>
         <source>ZooKeeper itself hands the lock to the next client.</source>
@@ -13976,10 +14068,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>C2 is not notified. The first event used up the watch, on both the server and the client.</source>
         <translation>C2 收不到通知。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper has dropped shop1: C1&apos;s session expired, and its znode was deleted. Eureka still lists both shops.</source>
-        <translation>ZooKeeper 已去掉 shop1：C1 的会话已过期，它的节点随之被删除。Eureka 仍然列出两家商店。</translation>
     </message>
     <message>
         <source>/short is still there. The server grants at least 2 ticks, so C1&apos;s timeout is 4 seconds, not 1.</source>
@@ -14238,10 +14326,6 @@ Screenshots: %1, saved in %2</source>
         <translation>断电后的三份事务日志：S1 到 2.2，S2 到 1.9，S3 到 2.1。点号前面的数是那次写入的 epoch。</translation>
     </message>
     <message>
-        <source>S1 is the leader. Votes are compared by the server&apos;s epoch, then by zxid, then by id. S2 lost on epoch, and S3 on zxid.</source>
-        <translation>S1 当选。选票先比服务器的 epoch，再比 zxid，最后比 myid：S2 输在 epoch，S3 输在 zxid。</translation>
-    </message>
-    <message>
         <source>Nobody: they vote again</source>
         <translation>没有，正在重选</translation>
     </message>
@@ -14463,7 +14547,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>We want to grow from three servers to five without reconfig. On S4 and S5, zoo.cfg lists all five; on the others, only three.</source>
-        <translation>要把三台服务器扩成五台，不用 reconfig。S4 和 S5 的 zoo.cfg 列出五台；其余服务器的只列三台。</translation>
+        <translation>我们想在不用 reconfig 的情况下，把集群从三台扩到五台。S4 和 S5 的 zoo.cfg 里配置了五台服务器，其他服务器的配置里只有三台。</translation>
     </message>
     <message>
         <source>The old servers get the new file one by one. S3 goes first and is now down. S1 and S2 are still a quorum and have elected S2.</source>
@@ -14471,7 +14555,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Two leaders. S1 and S2 form a quorum in the old configuration. S3, S4, and S5 form one in the new. No server is in both.</source>
-        <translation>两个。S1 和 S2 在旧配置中过半；S3、S4 和 S5 在新配置中过半。没有一台服务器同在两边。</translation>
+        <translation>出现了两个 leader。按旧配置，S1 和 S2 已经过半；按新配置，S3、S4 和 S5 也已过半。这两组服务器没有交集。</translation>
     </message>
     <message>
         <source>Point to 2.2 in both logs: one zxid, two different writes. No link or disk failed. All we did was edit files and restart.</source>
@@ -14540,18 +14624,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Point to C1&apos;s session. Expect students to say no, since the server sees the connection close. Ask what this means for a lock.</source>
         <translation>指出 C1 的会话。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
-    </message>
-    <message>
-        <source>C2&apos;s gray replies are left over from the partition, and its session has expired. The bars cover only two lookups so far, so a longer round of lookups comes next.</source>
-        <translation>C2 的灰色应答来自网络分区期间，C2 的会话也已过期。条形图只统计了两次查找，所以接下来还有更长的一轮。</translation>
-    </message>
-    <message>
-        <source>Round two: C2 has a new session, and both customers now query both registries every 2 seconds.</source>
-        <translation>第二轮。C2 有了新会话，两位顾客现在每 2 秒向两个注册中心各查找一次。</translation>
-    </message>
-    <message>
-        <source>shop3 has crashed, and shop5 has opened. Here, ZooKeeper wins: it sends C4 to shop5. Eureka lists only shops C4 can&apos;t reach.</source>
-        <translation>shop3 崩溃了，shop5 开张了。这边 ZooKeeper 胜出：它让 C4 找到 shop5。按 Eureka 的列表，C4 一个也调不通。</translation>
     </message>
     <message>
         <source>To be fair, C4 will learn about shop5 from Eureka within seconds. With Eureka&apos;s default intervals, that would take up to a minute.</source>
@@ -15331,7 +15403,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Can an old leader be elected again?</source>
-        <translation>旧 leader 还能再次当选吗？</translation>
+        <translation>旧 leader 还能再当选吗？</translation>
     </message>
     <message>
         <source>S3 was the leader until it crashed. S2 leads now, and C1 has changed /a in epoch 2.</source>
@@ -15382,10 +15454,6 @@ Screenshots: %1, saved in %2</source>
         <translation>这次运行放慢了每个环节。首先，leader 的 PrepRequestProcessor 校验 C1 的写入，此时还没有提议。</translation>
     </message>
     <message>
-        <source>Now the write is proposal 1.2. Each server&apos;s SyncRequestProcessor logs it, while CommitProcessor waits for the commit.</source>
-        <translation>写入已成为提议 1.2。各服务器的 SyncRequestProcessor 正把它写入日志，同时 CommitProcessor 在等待提交。</translation>
-    </message>
-    <message>
         <source>Next, the leader gets a quorum of ACKs and commits 1.2. Is /a in its tree at that moment?</source>
         <translation>接下来 leader 收到过半的 ACK，提交 1.2。这一刻，它的树里有 /a 吗？</translation>
     </message>
@@ -15406,16 +15474,8 @@ Screenshots: %1, saved in %2</source>
         <translation>还没有</translation>
     </message>
     <message>
-        <source>Has any of these three processors changed the tree?</source>
-        <translation>这三个处理器中，有哪个修改过树吗？</translation>
-    </message>
-    <message>
         <source>/a isn&apos;t in S3&apos;s tree yet. CommitProcessor has passed the write to FinalRequestProcessor, which is still applying it.</source>
         <translation>S3 的树里还没有 /a。CommitProcessor 已把写入交给 FinalRequestProcessor，后者还在应用它。</translation>
-    </message>
-    <message>
-        <source>FinalRequestProcessor has applied the write and replied to C1. The four steps are: validate, log, await the commit, apply.</source>
-        <translation>FinalRequestProcessor 已应用写入，并向 C1 发出应答。四个环节依次是：校验、写日志、等待提交、应用。</translation>
     </message>
     <message>
         <source>Does each session expire on its own timer?</source>
@@ -15471,7 +15531,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Does a watcher travel to the server?</source>
-        <translation>Watcher 会被发送到服务器吗？</translation>
+        <translation>Watcher 会发给服务器吗？</translation>
     </message>
     <message>
         <source>C1 reads /a with two watchers, w1 and w2. Its SendThread has sent two getData requests, each with only a watch flag.</source>
@@ -15594,10 +15654,6 @@ Screenshots: %1, saved in %2</source>
         <translation>两个客户端都发出了写入。资源接受了 C3 的写入，随后拒绝了 C1 的，因为 C1 的防护令牌更旧。</translation>
     </message>
     <message>
-        <source>The extra znode is gone, and C1 has the lock. The UUID let C1 recognize both znodes as its own.</source>
-        <translation>多余的节点已删除，C1 获得了锁。靠着 UUID，C1 认出了两个节点都是自己的。</translation>
-    </message>
-    <message>
         <source>The resource took C2&apos;s write without checking a token. C1 now knows that it has lost the lock, so it no longer writes.</source>
         <translation>资源没有检查防护令牌就接受了 C2 的写入。C1 现在知道自己已失去锁，所以不再写入。</translation>
     </message>
@@ -15694,24 +15750,8 @@ Screenshots: %1, saved in %2</source>
         <translation>leader 会让所有沉默的会话一起过期。</translation>
     </message>
     <message>
-        <source>That&apos;s CAP. Partitions happen (P), so ZooKeeper&apos;s minority gives up availability (A), and Eureka gives up consistency (C).</source>
-        <translation>这就是 CAP：分区容错性（P）不能不要，于是 ZooKeeper 的少数一侧放弃可用性（A），Eureka 放弃一致性（C）。</translation>
-    </message>
-    <message>
         <source>That is why ZooKeeper is called CP, and Eureka AP. To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
         <translation>所以人们说 ZooKeeper 是 CP，Eureka 是 AP。公平地说，ZooKeeper 的客户端也可以缓存列表，Curator 就是这样做的。那样它总有列表可用，但同样可能过时。</translation>
-    </message>
-    <message>
-        <source>Point to the bars. ZooKeeper&apos;s majority lists a dead shop until its session expires, but its servers agree on that. Ask whether an old reply or no reply is worse, first for finding a shop and then for a lock.</source>
-        <translation>指向统计条。ZooKeeper 的多数一侧在会话过期之前仍会列出已宕机的商店，但各服务器对此是一致的。问问学生：旧的应答和没有应答哪个更糟？先以找商店为例，再以锁为例。</translation>
-    </message>
-    <message>
-        <source>The partition is back. S1&apos;s ZooKeeper served old reads until it noticed, and then stopped. Eureka still leads C2 to shop1.</source>
-        <translation>再次分区。S1 上的 ZooKeeper 察觉之前返回旧数据，察觉之后不再应答。Eureka 的旧列表仍让 C2 找到 shop1。</translation>
-    </message>
-    <message>
-        <source>All links are back. Eureka always replied, but its servers disagreed. ZooKeeper&apos;s majority agreed, but C2 got no reply.</source>
-        <translation>链路全部恢复。Eureka 始终有应答，但各服务器不一致。ZooKeeper 的多数一侧始终一致，但 C2 得不到应答。</translation>
     </message>
     <message>
         <source>Does the epoch always go up by 1?</source>
@@ -15744,6 +15784,698 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>It gets 3.1. Epoch 2 has no writes, but S1 had accepted it, so the next leader had to pick a higher one.</source>
         <translation>是 3.1。epoch 2 没有任何写入，但 S1 已经接受过它，所以下一个 leader 必须选更大的 epoch。</translation>
+    </message>
+    <message>
+        <source>Is AP always better for finding a service?</source>
+        <translation>服务发现中 AP 总是更好吗？</translation>
+    </message>
+    <message>
+        <source>The network has split. Next, shop3 is replaced by shop5, and both consumers look up a shop.</source>
+        <translation>网络已经分区。接下来 shop5 取代 shop3，然后两个消费者各查找一次商店。</translation>
+    </message>
+    <message>
+        <source>For C2, only Eureka (AP) found a shop. For C4, only ZooKeeper (CP) did.</source>
+        <translation>对 C2，只有 Eureka（AP）找到了商店；对 C4，只有 ZooKeeper（CP）找到了。</translation>
+    </message>
+    <message>
+        <source>What is the P in CAP?</source>
+        <translation>CAP 中的 P 是什么？</translation>
+    </message>
+    <message>
+        <source>No server is going to crash. Next, the network splits, and C2 looks up a shop.</source>
+        <translation>不会有任何服务器崩溃。接下来网络被分开，然后 C2 查找商店。</translation>
+    </message>
+    <message>
+        <source>All servers are running, yet S1 must give up availability. P is this partition, not a crash.</source>
+        <translation>所有服务器都在运行，S1 却不得不放弃可用性。P 指的是这种网络分区，而不是服务器故障。</translation>
+    </message>
+    <message>
+        <source>How do clients elect a leader?</source>
+        <translation>客户端怎样选出 leader？</translation>
+    </message>
+    <message>
+        <source>Three clients stand in line under /master, and the lowest number leads. Next, C1 exits.</source>
+        <translation>三个客户端在 /master 下排队，编号最小的当选。接下来 C1 退出。</translation>
+    </message>
+    <message>
+        <source>C2 now has the lowest number and takes over, just as it would take a lock.</source>
+        <translation>现在 C2 的编号最小，于是接任，和拿锁的过程完全一样。</translation>
+    </message>
+    <message>
+        <source>Which threads does a client have?</source>
+        <translation>客户端有哪些线程？</translation>
+    </message>
+    <message>
+        <source>C1&apos;s EventThread is running a slow watcher. Next, C1&apos;s main thread reads /a.</source>
+        <translation>C1 的 EventThread 正在执行一个很慢的 Watcher。接下来 C1 的 main 线程读取 /a。</translation>
+    </message>
+    <message>
+        <source>SendThread has sent the request, while EventThread is still busy with the watcher.</source>
+        <translation>SendThread 已把请求发出，而 EventThread 还在执行 Watcher。</translation>
+    </message>
+    <message>
+        <source>When does the logical clock go up?</source>
+        <translation>逻辑时钟什么时候增加？</translation>
+    </message>
+    <message>
+        <source>Each server has sent one vote, for itself. The logical clock, shown as the round, is 1.</source>
+        <translation>每台服务器都投了一次票，投给自己。逻辑时钟（即图中的轮次）是 1。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have voted again, now for S3, but everyone is still in round 1.</source>
+        <translation>S1 和 S2 又投了一次票，改投 S3，但大家仍在第 1 轮。</translation>
+    </message>
+    <message>
+        <source>Does a committed write survive?</source>
+        <translation>已提交的写入能保住吗？</translation>
+    </message>
+    <message>
+        <source>Write 1.2 is committed, but only S1 and S3 have it. Next, the leader, S3, crashes.</source>
+        <translation>写入 1.2 已提交，但只有 S1 和 S3 有它。接下来 leader S3 崩溃。</translation>
+    </message>
+    <message>
+        <source>S1 won the election with its newer zxid, so 1.2 survived, and S2 now has it too.</source>
+        <translation>S1 凭较新的 zxid 当选，所以 1.2 保住了，现在 S2 也有了它。</translation>
+    </message>
+    <message>
+        <source>What does the default watcher get?</source>
+        <translation>默认 Watcher 会收到什么？</translation>
+    </message>
+    <message>
+        <source>C1 has switched servers, and has set a watch without naming a watcher. Next, C2 changes /a.</source>
+        <translation>C1 换过一台服务器，又设置了监听，但没有指定 Watcher。接下来 C2 修改 /a。</translation>
+    </message>
+    <message>
+        <source>The default watcher, which C1 has had since it was created, got this event.</source>
+        <translation>收到这个事件的，正是 C1 从创建起就有的默认 Watcher。</translation>
+    </message>
+    <message>
+        <source>Can a discarded write come back?</source>
+        <translation>被丢弃的写入会再出现吗？</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have recovered without write 1.3, which only S3 has on its disk. Next, S3 starts.</source>
+        <translation>S1 和 S2 已完成恢复，其中没有写入 1.3；它只留在 S3 的磁盘上。接下来 S3 启动。</translation>
+    </message>
+    <message>
+        <source>S3 had to remove 1.3 before it could serve, so no server has that write anymore.</source>
+        <translation>S3 必须先删除 1.3 才能提供服务，所以没有任何服务器还有这次写入。</translation>
+    </message>
+    <message>
+        <source>When does a follower send its ACK?</source>
+        <translation>follower 什么时候发送 ACK？</translation>
+    </message>
+    <message>
+        <source>S1 has received proposal 1.2, but its slow disk is still writing it. S1 has sent no ACK.</source>
+        <translation>S1 已收到提议 1.2，但它的磁盘很慢，还没写完。S1 没有发送 ACK。</translation>
+    </message>
+    <message>
+        <source>The proposal is now on S1&apos;s disk, and only now is S1&apos;s ACK in flight.</source>
+        <translation>提议现在已写入 S1 的磁盘，S1 的 ACK 这时才发出。</translation>
+    </message>
+    <message>
+        <source>Which epoch ranks the candidates?</source>
+        <translation>给候选者排名的是哪个 epoch？</translation>
+    </message>
+    <message>
+        <source>All three servers have the same logical clock: round 1. Each votes for itself.</source>
+        <translation>三台服务器的逻辑时钟相同，都是第 1 轮。它们都先投给自己。</translation>
+    </message>
+    <message>
+        <source>All are in round 1, yet S1 wins with epoch 5 against epoch 4. These are different numbers.</source>
+        <translation>大家都在第 1 轮，S1 却凭 epoch 5 胜过了 epoch 4。可见这是两个不同的数。</translation>
+    </message>
+    <message>
+        <source>What does a new leader do to the zxid?</source>
+        <translation>新 leader 怎样改变 zxid？</translation>
+    </message>
+    <message>
+        <source>The last write under S3 was 1.3. S3 has crashed, and S2 now leads. Next, C1 writes.</source>
+        <translation>S3 任内的最后一次写入是 1.3。S3 已崩溃，现在 S2 是 leader。接下来 C1 写入。</translation>
+    </message>
+    <message>
+        <source>The write is 2.1: the epoch went from 1 to 2, and the counter started over.</source>
+        <translation>这次写入是 2.1：epoch 从 1 变成 2，计数器重新开始。</translation>
+    </message>
+    <message>
+        <source>How much harm does an old list do?</source>
+        <translation>旧列表的危害有多大？</translation>
+    </message>
+    <message>
+        <source>C2&apos;s Eureka server and shop3 have both crashed. Next, C2 looks up a shop.</source>
+        <translation>C2 的 Eureka 服务器和 shop3 都崩溃了。接下来 C2 查找商店。</translation>
+    </message>
+    <message>
+        <source>C2&apos;s cached list is wrong about shop3, but C2 just tried the next entry and reached shop1.</source>
+        <translation>C2 缓存的列表里 shop3 已经失效，但它换一个再试，就连上了 shop1。</translation>
+    </message>
+    <message>
+        <source>Which thread gets a change?</source>
+        <translation>变化会通知到哪个线程？</translation>
+    </message>
+    <message>
+        <source>C1 is watching /a. Next, C2 changes /a.</source>
+        <translation>C1 正在监听 /a。接下来 C2 修改 /a。</translation>
+    </message>
+    <message>
+        <source>S1&apos;s notification came in through SendThread, and the listener thread, EventThread, is handling it.</source>
+        <translation>S1 的通知经 SendThread 收到，监听线程 EventThread 正在处理它。</translation>
+    </message>
+    <message>
+        <source>What is in a notification?</source>
+        <translation>通知里有什么？</translation>
+    </message>
+    <message>
+        <source>C1 has read “old”, and is watching /a. Next, C2 sets /a to “new”.</source>
+        <translation>C1 读到了“old”，并在监听 /a。接下来 C2 把 /a 改为“new”。</translation>
+    </message>
+    <message>
+        <source>The event has a state, a type, and a path. C1 still knows only “old”.</source>
+        <translation>事件里只有状态、类型和路径。C1 知道的仍然是“old”。</translation>
+    </message>
+    <message>
+        <source>How do proposals reach a follower?</source>
+        <translation>提议怎样到达 follower？</translation>
+    </message>
+    <message>
+        <source>The link to S1 is cut, so the packets for write 1.2 wait. Next, C1 writes again.</source>
+        <translation>通往 S1 的链路被切断，写入 1.2 的数据包正在等待。接下来 C1 再写一次。</translation>
+    </message>
+    <message>
+        <source>S1&apos;s packets wait in order in its own FIFO queue, while S2 has received both proposals.</source>
+        <translation>发给 S1 的数据包在它专属的 FIFO 队列中按顺序等待，而 S2 已收到两个提议。</translation>
+    </message>
+    <message>
+        <source>When does a follower apply a write?</source>
+        <translation>follower 什么时候应用写入？</translation>
+    </message>
+    <message>
+        <source>The leader has committed 1.2, but neither follower has received the COMMIT.</source>
+        <translation>leader 已提交 1.2，但两个 follower 都还没收到 COMMIT。</translation>
+    </message>
+    <message>
+        <source>S2 got its COMMIT and has /a. S1 has logged the write, but still waits for its COMMIT.</source>
+        <translation>S2 收到 COMMIT 后有了 /a。S1 已把写入记入日志，但还在等它的 COMMIT。</translation>
+    </message>
+    <message>
+        <source>What does the leader do with a quorum of ACKs?</source>
+        <translation>收到过半 ACK 后，leader 做什么？</translation>
+    </message>
+    <message>
+        <source>The leader has only its own ACK for 1.2. The ACKs from S1 and S2 are in flight.</source>
+        <translation>对于 1.2，leader 只有自己的 ACK。S1 和 S2 的 ACK 还在传输中。</translation>
+    </message>
+    <message>
+        <source>With a quorum of ACKs, S3 has applied the write, and a COMMIT is in each queue.</source>
+        <translation>ACK 过半后，S3 应用了这次写入，每个队列里都有一个 COMMIT。</translation>
+    </message>
+    <message>
+        <source>S2 has the largest zxid, 1.9, but S1 and S3 have a higher epoch. Each votes for itself.</source>
+        <translation>S2 的 zxid 最大，是 1.9，但 S1 和 S3 的 epoch 更高。它们都先投给自己。</translation>
+    </message>
+    <message>
+        <source>S3 has won with zxid 1.2, although S2 has 1.9, because the epoch is compared first.</source>
+        <translation>S3 的 zxid 是 1.2，却胜过了 1.9 的 S2，因为先比较的是 epoch。</translation>
+    </message>
+    <message>
+        <source>What if the leader loses its followers?</source>
+        <translation>leader 失去 follower 会怎样？</translation>
+    </message>
+    <message>
+        <source>S5 still leads with two of its four followers. Next, it loses a third.</source>
+        <translation>四个 follower 还剩两个，S5 仍是 leader。接下来它失去第三个。</translation>
+    </message>
+    <message>
+        <source>S5 has stepped down and is LOOKING, because two of five servers are not a quorum.</source>
+        <translation>五台中只剩两台，未过半，所以 S5 已退位，回到 LOOKING 状态。</translation>
+    </message>
+    <message>
+        <source>How does a client join the line?</source>
+        <translation>客户端怎样排队？</translation>
+    </message>
+    <message>
+        <source>/lock has one child, which belongs to C1. Next, C2 asks for the lock.</source>
+        <translation>/lock 下有一个子节点，属于 C1。接下来 C2 加锁。</translation>
+    </message>
+    <message>
+        <source>C2 has created its own ephemeral znode under /lock, beside C1&apos;s.</source>
+        <translation>C2 在 /lock 下创建了自己的临时节点，排在 C1 的后面。</translation>
+    </message>
+    <message>
+        <source>Who wakes up after a release?</source>
+        <translation>释放锁之后谁被唤醒？</translation>
+    </message>
+    <message>
+        <source>Three clients wait, and each watches the znode ahead of its own. Next, C1 releases the lock.</source>
+        <translation>三个客户端在等待，各自监听排在自己前面的节点。接下来 C1 释放锁。</translation>
+    </message>
+    <message>
+        <source>One watch event woke C2, which took the lock. C3 and C4 were not woken.</source>
+        <translation>一个监听事件唤醒了 C2，它拿到了锁。C3 和 C4 没有被唤醒。</translation>
+    </message>
+    <message>
+        <source>Who holds the lock?</source>
+        <translation>谁持有锁？</translation>
+    </message>
+    <message>
+        <source>C1 has number 0, C3 has 1, and C2 has 2. Next, C1 releases the lock.</source>
+        <translation>C1 的编号是 0，C3 是 1，C2 是 2。接下来 C1 释放锁。</translation>
+    </message>
+    <message>
+        <source>Number 1 is now the lowest, so C3 holds the lock, and C2 keeps waiting.</source>
+        <translation>现在最小的编号是 1，所以 C3 持有锁，C2 继续等待。</translation>
+    </message>
+    <message>
+        <source>What is a lock made of?</source>
+        <translation>锁是用什么做的？</translation>
+    </message>
+    <message>
+        <source>C1 has taken the lock /lock. Next, C2 and C3 ask for it too.</source>
+        <translation>C1 已经拿到锁 /lock。接下来 C2 和 C3 也来加锁。</translation>
+    </message>
+    <message>
+        <source>Three ephemeral sequential znodes put the clients in line, and only C1 holds the lock.</source>
+        <translation>三个临时顺序节点让客户端排好了队，只有 C1 持有锁。</translation>
+    </message>
+    <message>
+        <source>What does the myid decide?</source>
+        <translation>myid 决定什么？</translation>
+    </message>
+    <message>
+        <source>All three servers have the same epoch and zxid. Each votes for itself.</source>
+        <translation>三台服务器的 epoch 和 zxid 都相同。它们都先投给自己。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have switched their votes to S3, which has the largest myid.</source>
+        <translation>S1 和 S2 都改投了 myid 最大的 S3。</translation>
+    </message>
+    <message>
+        <source>What if most servers are down?</source>
+        <translation>多数服务器停机会怎样？</translation>
+    </message>
+    <message>
+        <source>One of three servers is down, and C1&apos;s write still succeeded. Next, a second one crashes.</source>
+        <translation>三台中有一台停机，C1 的写入仍然成功。接下来第二台也崩溃。</translation>
+    </message>
+    <message>
+        <source>No link is cut, but S3 alone is not a quorum, so it serves nobody. Even C1&apos;s read failed.</source>
+        <translation>没有任何链路被切断，但只剩 S3 一台，未过半，所以它不提供服务。连 C1 的读取也失败了。</translation>
+    </message>
+    <message>
+        <source>S3, the old leader, has restarted and caught up to 2.1. Next, the new leader, S2, crashes.</source>
+        <translation>旧 leader S3 已重启，并追到了 2.1。接下来新 leader S2 崩溃。</translation>
+    </message>
+    <message>
+        <source>S3 leads again. Its zxid was as large as S1&apos;s, so its larger myid won.</source>
+        <translation>S3 再次成为 leader。它的 zxid 和 S1 的一样大，于是较大的 myid 胜出。</translation>
+    </message>
+    <message>
+        <source>What do the other servers become?</source>
+        <translation>其他服务器会变成什么？</translation>
+    </message>
+    <message>
+        <source>All three servers are LOOKING, and all of them now vote for S3.</source>
+        <translation>三台服务器都是 LOOKING，现在都投给了 S3。</translation>
+    </message>
+    <message>
+        <source>S3 is LEADING, and the other two have changed their state to FOLLOWING.</source>
+        <translation>S3 变为 LEADING，另外两台把自己的状态改成了 FOLLOWING。</translation>
+    </message>
+    <message>
+        <source>How do the servers stay consistent?</source>
+        <translation>各服务器怎样保持一致？</translation>
+    </message>
+    <message>
+        <source>S3 leads. S1 was down during two writes, so its log is behind. Next, S1 restarts.</source>
+        <translation>S3 是 leader。S1 停机期间错过了两次写入，日志落后了。接下来 S1 重启。</translation>
+    </message>
+    <message>
+        <source>S1 has copied the leader&apos;s writes, so all three servers have the same data.</source>
+        <translation>S1 复制了 leader 的写入，三台服务器的数据完全相同。</translation>
+    </message>
+    <message>
+        <source>Who answers a read?</source>
+        <translation>读请求由谁处理？</translation>
+    </message>
+    <message>
+        <source>C1&apos;s server, S1, has just been cut off from the others. Next, C1 reads /a.</source>
+        <translation>C1 连接的 S1 刚刚与其他服务器断开。接下来 C1 读取 /a。</translation>
+    </message>
+    <message>
+        <source>S1 replied from its own tree. It could not have asked any other server.</source>
+        <translation>S1 直接用自己的数据应答。它不可能询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>Does a read get the newest data?</source>
+        <translation>读到的是最新的数据吗？</translation>
+    </message>
+    <message>
+        <source>Write 1.4 has set /a to “new”, but it has not reached S1. Next, C1 reads /a from S1.</source>
+        <translation>写入 1.4 已把 /a 改为“new”，但还没到达 S1。接下来 C1 从 S1 读取 /a。</translation>
+    </message>
+    <message>
+        <source>C1 got “old”, from zxid 1.3, although 1.4 is committed. S1 asked nobody.</source>
+        <translation>C1 读到的是 zxid 1.3 的“old”，尽管 1.4 已经提交。S1 没有询问任何服务器。</translation>
+    </message>
+    <message>
+        <source>Which server refuses a client?</source>
+        <translation>哪种服务器会拒绝客户端？</translation>
+    </message>
+    <message>
+        <source>C1 has seen only zxid 1.2, while S2 is at 1.4. Next, C1 reconnects, to S2.</source>
+        <translation>C1 只见过 zxid 1.2，而 S2 已经到了 1.4。接下来 C1 改连 S2。</translation>
+    </message>
+    <message>
+        <source>S2 has accepted C1, although C1&apos;s zxid, 1.2, is smaller than S2&apos;s 1.4.</source>
+        <translation>S2 接受了 C1，尽管 C1 的 zxid 1.2 比 S2 的 1.4 小。</translation>
+    </message>
+    <message>
+        <source>What happens when the leader crashes?</source>
+        <translation>leader 崩溃后会怎样？</translation>
+    </message>
+    <message>
+        <source>S5 leads four followers. Next, S5 crashes.</source>
+        <translation>S5 是 leader，有四个 follower。接下来 S5 崩溃。</translation>
+    </message>
+    <message>
+        <source>All four are LOOKING again, and compare votes by the same rules as at startup.</source>
+        <translation>四台都回到了 LOOKING，并按照和启动时相同的规则比较选票。</translation>
+    </message>
+    <message>
+        <source>How does a watch reach the server?</source>
+        <translation>监听怎样到达服务器？</translation>
+    </message>
+    <message>
+        <source>C1&apos;s SendThread has sent a getData request with a watch. S1 has no watch on /a yet.</source>
+        <translation>C1 的 SendThread 发出了一个带监听的 getData 请求。S1 上 /a 还没有监听。</translation>
+    </message>
+    <message>
+        <source>SendThread&apos;s request has arrived, and S1 has added the watch to its list.</source>
+        <translation>SendThread 发出的请求已到达，S1 把这个监听加入了自己的列表。</translation>
+    </message>
+    <message>
+        <source>C1 reads /a with two watchers, w1 and w2. Its requests carry only the flag watch=true.</source>
+        <translation>C1 带着 w1 和 w2 两个 Watcher 读取 /a。它的请求里只有一个标志：watch=true。</translation>
+    </message>
+    <message>
+        <source>S1 got two requests with just a flag, and keeps one watch, for C1&apos;s connection.</source>
+        <translation>S1 收到的两个请求都只带一个标志，它只为 C1 的连接记下一个监听。</translation>
+    </message>
+    <message>
+        <source>In which state does a server start?</source>
+        <translation>服务器启动时是什么状态？</translation>
+    </message>
+    <message>
+        <source>All three servers are off. Next, they start.</source>
+        <translation>三台服务器都还没开机。接下来它们启动。</translation>
+    </message>
+    <message>
+        <source>All three are LOOKING, because none of them knows a leader yet.</source>
+        <translation>三台都处于 LOOKING 状态，因为它们都还不知道谁是 leader。</translation>
+    </message>
+    <message>
+        <source>What happens to uncommitted writes?</source>
+        <translation>未提交的写入会怎样？</translation>
+    </message>
+    <message>
+        <source>The new leader, S2, committed 1.2, because it had it. Only 1.3 was removed.</source>
+        <translation>新 leader S2 的日志里有 1.2，于是提交了它。被清除的只有 1.3。</translation>
+    </message>
+    <message>
+        <source>What is in a vote?</source>
+        <translation>选票里有什么？</translation>
+    </message>
+    <message>
+        <source>Each server has an epoch, a zxid, and a myid. Next, all three start.</source>
+        <translation>每台服务器都有 epoch、zxid 和 myid。接下来三台一起启动。</translation>
+    </message>
+    <message>
+        <source>Each has sent the others a vote for itself, with its epoch, zxid, and myid.</source>
+        <translation>每台服务器都把投给自己的选票发给了其他服务器，上面有 epoch、zxid 和 myid。</translation>
+    </message>
+    <message>
+        <source>Do only LOOKING servers count?</source>
+        <translation>只有 LOOKING 的服务器才算数吗？</translation>
+    </message>
+    <message>
+        <source>S2 is LEADING, and S1 is FOLLOWING. Next, S3 starts, as the only LOOKING server.</source>
+        <translation>S2 是 LEADING，S1 是 FOLLOWING。接下来 S3 启动，只有它是 LOOKING。</translation>
+    </message>
+    <message>
+        <source>S3 has counted the votes of S1 and S2, which are not LOOKING, and so it follows S2.</source>
+        <translation>S1 和 S2 都不是 LOOKING，但 S3 统计了它们的选票，并据此跟随 S2。</translation>
+    </message>
+    <message>
+        <source>How many votes does a leader need?</source>
+        <translation>当选需要多少票？</translation>
+    </message>
+    <message>
+        <source>Two of five servers could not elect anyone. A third has just started.</source>
+        <translation>五台中只有两台时，选不出 leader。第三台刚刚启动。</translation>
+    </message>
+    <message>
+        <source>S3 has three of five votes, and becomes the leader without S4 and S5.</source>
+        <translation>S3 得到五票中的三票，不等 S4 和 S5 就当选了。</translation>
+    </message>
+    <message>
+        <source>In which order are votes compared?</source>
+        <translation>选票按什么顺序比较？</translation>
+    </message>
+    <message>
+        <source>Four servers with different histories each vote for themselves.</source>
+        <translation>四台服务器的历史各不相同，它们都先投给自己。</translation>
+    </message>
+    <message>
+        <source>All vote for S2. It beats S4 by its epoch, S3 by its zxid, and S1 by its myid.</source>
+        <translation>大家都投给了 S2：它凭 epoch 胜过 S4，凭 zxid 胜过 S3，凭 myid 胜过 S1。</translation>
+    </message>
+    <message>
+        <source>Does a vote from another round count?</source>
+        <translation>其他轮次的选票算数吗？</translation>
+    </message>
+    <message>
+        <source>S2 is voting in round 2. Next, S3 starts, and sends a better vote from round 1.</source>
+        <translation>S2 正在第 2 轮投票。接下来 S3 启动，发出一张更好的选票，但属于第 1 轮。</translation>
+    </message>
+    <message>
+        <source>S2 has ignored S3&apos;s vote, because it is from round 1. S2 still votes for itself.</source>
+        <translation>S3 的选票属于第 1 轮，所以 S2 忽略了它，仍然投给自己。</translation>
+    </message>
+    <message>
+        <source>Which calls set a watch?</source>
+        <translation>哪些调用可以设置监听？</translation>
+    </message>
+    <message>
+        <source>Next, C1 calls getData on /a, C2 calls getChildren on /b, and C3 calls exists on /c.</source>
+        <translation>接下来 C1 对 /a 调用 getData，C2 对 /b 调用 getChildren，C3 对 /c 调用 exists。</translation>
+    </message>
+    <message>
+        <source>Each call has left a watch: getData on /a, getChildren on /b, and exists on /c.</source>
+        <translation>三个调用各留下一个监听：getData 在 /a，getChildren 在 /b，exists 在 /c。</translation>
+    </message>
+    <message>
+        <source>How often does a watch fire?</source>
+        <translation>监听会触发几次？</translation>
+    </message>
+    <message>
+        <source>C1 is watching /a. Next, C2 changes /a twice.</source>
+        <translation>C1 正在监听 /a。接下来 C2 修改 /a 两次。</translation>
+    </message>
+    <message>
+        <source>The first change used up the watch on both S1 and C1, so the second one told C1 nothing.</source>
+        <translation>第一次修改后，S1 和 C1 上的监听都已清除，所以第二次修改没有通知 C1。</translation>
+    </message>
+    <message>
+        <source>What are the stages of a watch?</source>
+        <translation>监听分哪几步？</translation>
+    </message>
+    <message>
+        <source>C1 has registered a watch on /a. Next, C2 changes /a.</source>
+        <translation>C1 已在 /a 上注册监听。接下来 C2 修改 /a。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s card shows all three stages: registered, triggered by S1, and called.</source>
+        <translation>C1 的卡片上三步都已完成：注册、由 S1 触发、回调。</translation>
+    </message>
+    <message>
+        <source>Where does a write go?</source>
+        <translation>写请求会发到哪里？</translation>
+    </message>
+    <message>
+        <source>C1 is connected to S1, a follower. Next, C1 creates /a.</source>
+        <translation>C1 连接的 S1 是 follower。接下来 C1 创建 /a。</translation>
+    </message>
+    <message>
+        <source>S1 has forwarded the request to the leader, S3, which turned it into transaction 1.2.</source>
+        <translation>S1 把请求转发给了 leader S3，S3 把它变成事务 1.2。</translation>
+    </message>
+    <message>
+        <source>How many servers does a write need?</source>
+        <translation>一次写入需要多少台服务器？</translation>
+    </message>
+    <message>
+        <source>Two of five servers are down. The leader, S5, has sent a write to the other two.</source>
+        <translation>五台服务器中有两台已停机。leader S5 把一次写入发给了另外两台。</translation>
+    </message>
+    <message>
+        <source>The write succeeded with three of five servers: S3, S4, and the leader itself.</source>
+        <translation>五台中有三台写入成功：S3、S4 和 leader 自己。这次写入成功了。</translation>
+    </message>
+    <message>
+        <source>Who numbers the writes?</source>
+        <translation>谁给写入编号？</translation>
+    </message>
+    <message>
+        <source>Next, C1 writes through S1 while C2 writes through S2.</source>
+        <translation>接下来 C1 通过 S1 写入，同时 C2 通过 S2 写入。</translation>
+    </message>
+    <message>
+        <source>The leader, S3, numbered the two writes 1.3 and 1.4, and all servers use these zxids.</source>
+        <translation>leader S3 把两次写入编号为 1.3 和 1.4，所有服务器都使用这两个 zxid。</translation>
+    </message>
+    <message>
+        <source>What is in a zxid?</source>
+        <translation>zxid 由什么组成？</translation>
+    </message>
+    <message>
+        <source>ZabLab writes a zxid as epoch.counter, so 0x200000001 is 2.1. Next, C1 writes twice.</source>
+        <translation>ZabLab 把 zxid 写成“epoch.计数器”，所以 0x200000001 就是 2.1。接下来 C1 写入两次。</translation>
+    </message>
+    <message>
+        <source>The epoch stayed 2, and the counter went up by 1 with each write: 2.2, and then 2.3.</source>
+        <translation>epoch 保持为 2，计数器每写入一次加 1：先是 2.2，然后是 2.3。</translation>
+    </message>
+    <message>
+        <source>In which order do servers apply writes?</source>
+        <translation>服务器按什么顺序应用写入？</translation>
+    </message>
+    <message>
+        <source>Three writes got the zxids 1.2, 1.3, and 1.4. S1 is far away, and has none of them yet.</source>
+        <translation>三次写入的 zxid 是 1.2、1.3 和 1.4。S1 离得远，还一个都没收到。</translation>
+    </message>
+    <message>
+        <source>S1 is behind, but it applies the writes in the same order: 1.2, then 1.3, and later 1.4.</source>
+        <translation>S1 虽然落后，应用写入的顺序却相同：先 1.2，再 1.3，之后才是 1.4。</translation>
+    </message>
+    <message>
+        <source>What does the zxid decide?</source>
+        <translation>zxid 决定什么？</translation>
+    </message>
+    <message>
+        <source>S1 has the smallest myid, but the largest zxid, 1.5. Each server votes for itself.</source>
+        <translation>S1 的 myid 最小，但 zxid 最大，是 1.5。各服务器都先投给自己。</translation>
+    </message>
+    <message>
+        <source>S2 and S3 have switched their votes to S1, because its data is newer.</source>
+        <translation>S2 和 S3 都改投了 S1，因为它的数据更新。</translation>
+    </message>
+    <message>
+        <source>S1 is the leader. Votes are compared by epoch, then zxid, then id. S1 and S3 have the highest epoch, and S1&apos;s zxid is newer.</source>
+        <translation>S1 成为 leader。选票依次比较 epoch、zxid 和 myid。S1 和 S3 的 epoch 最高，而 S1 的 zxid 更新。</translation>
+    </message>
+    <message>
+        <source>The protected resource is a printer. C1 holds its lock and printed a page with a fencing token, which grows with each holder.</source>
+        <translation>受保护的资源是一台打印机。C1 持有它的锁，并带着防护令牌打印了一页。每换一个持有者，令牌都会变大。</translation>
+    </message>
+    <message>
+        <source>The consumers, C2 and C4, query ZooKeeper every time, but they cache Eureka&apos;s list.</source>
+        <translation>消费者 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
+    </message>
+    <message>
+        <source>Next, S1&apos;s site is cut off. After 12 seconds, C2, a consumer there, looks up a shop. Which registry will reply?</source>
+        <translation>接下来 S1 的机房被隔开。12 秒后，那里的消费者 C2 查找商店。哪个注册中心会应答？</translation>
+    </message>
+    <message>
+        <source>S1 crashes, and C2 is a new consumer with no cached list</source>
+        <translation>S1 崩溃，而 C2 是新的消费者，还没有缓存列表</translation>
+    </message>
+    <message>
+        <source>ZooKeeper has dropped shop1, which still runs but is cut off, because C1&apos;s session expired. Eureka still lists both shops.</source>
+        <translation>ZooKeeper 去掉了 shop1：它还在运行，但被隔开后 C1 的会话过期了。Eureka 仍然列出两家商店。</translation>
+    </message>
+    <message>
+        <source>That&apos;s CAP. In a partition (P), ZooKeeper&apos;s minority stops replying. Eureka stays available (A), and risks an old list.</source>
+        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 的少数派不再应答；Eureka 保持可用（A），代价是列表可能过时。</translation>
+    </message>
+    <message>
+        <source>The partition has healed, which ends part one. An old list is better than none for finding a shop, but not for a lock.</source>
+        <translation>网络恢复了，第一部分到此结束。找商店时，旧列表总比没有好；但对锁来说不是这样。</translation>
+    </message>
+    <message>
+        <source>C2&apos;s gray replies are left over from the partition, and its session has expired. You can stop here. Part two shows what an old list can cost.</source>
+        <translation>C2 的灰色应答是分区时留下的，它的会话已经过期。讲到这里就可以结束。第二部分演示旧列表的代价。</translation>
+    </message>
+    <message>
+        <source>Part two: what can an old list cost? Both consumers now ask every 2 seconds. Next, S1&apos;s site is cut off again.</source>
+        <translation>第二部分：旧列表会带来什么代价？两个消费者现在每 2 秒查找一次。接下来 S1 的机房再次被隔开。</translation>
+    </message>
+    <message>
+        <source>As before, only Eureka replies to C2. No shop has changed, so its list still works. Next, shop3 crashes, and shop5 opens.</source>
+        <translation>和刚才一样，只有 Eureka 应答 C2。商店没有变化，所以它的列表还能用。接下来 shop3 崩溃，shop5 开张。</translation>
+    </message>
+    <message>
+        <source>Now Eureka&apos;s servers disagree: it has given up consistency (C). All shops on C4&apos;s old list fail, while ZooKeeper has shop5.</source>
+        <translation>现在 Eureka 的各服务器不一致了：它放弃了一致性（C）。C4 旧列表上的商店都连不上，而 ZooKeeper 已经列出 shop5。</translation>
+    </message>
+    <message>
+        <source>The links are back. The bars sum up the partition: ZooKeeper&apos;s minority mostly gave no reply, and Eureka risked old lists.</source>
+        <translation>链路已恢复。下方的条形图汇总了分区期间的应答：ZooKeeper 的少数派大多没有应答，Eureka 的列表则可能过时。</translation>
+    </message>
+    <message>
+        <source>Click a bar for its details. S1&apos;s ZooKeeper served old reads until it noticed the partition. Ask whether an old reply or no reply is worse, first for finding a shop and then for a lock.</source>
+        <translation>单击条形图可以查看详情。S1 上的 ZooKeeper 在发现分区之前，返回的也是旧数据。问问学生：旧应答和没有应答哪个更糟？先考虑找商店，再考虑锁。</translation>
+    </message>
+    <message>
+        <source>C1 runs a shop and has registered it. A consumer, C2, watches the list of shops and caches it, as Curator does.</source>
+        <translation>C1 运行着一家商店，并已注册。消费者 C2 监听商店列表，并像 Curator 那样缓存了一份。</translation>
+    </message>
+    <message>
+        <source>ProposalRequestProcessor has sent proposal 1.2. Each SyncRequestProcessor logs it, and CommitProcessor awaits the commit.</source>
+        <translation>ProposalRequestProcessor 已发出提议 1.2。各服务器的 SyncRequestProcessor 把它写入日志，CommitProcessor 等待提交。</translation>
+    </message>
+    <message>
+        <source>Has any of these processors changed the tree?</source>
+        <translation>这些处理器中，有哪一个改动过 znode 树吗？</translation>
+    </message>
+    <message>
+        <source>FinalRequestProcessor has applied the write and replied to C1. The main steps are: validate, propose, log, commit, apply.</source>
+        <translation>FinalRequestProcessor 已应用写入并应答 C1。主要步骤是：校验、提议、写日志、提交、应用。</translation>
+    </message>
+    <message>
+        <source>Then both creates are applied, and C1 has two znodes with its UUID. Curator and kazoo do not look again, so the extra one would block everyone until C1&apos;s session ends. ZabLab&apos;s recipe deletes it.</source>
+        <translation>随后两次 create 都被应用，C1 有了两个带它的 UUID 的 znode。Curator 和 kazoo 不会再次查找，多出的那个会挡住所有客户端，直到 C1 的会话结束。ZabLab 的实现则会删除它。</translation>
+    </message>
+    <message>
+        <source>The extra znode is gone, and C1 has the lock. This second look is ZabLab&apos;s own addition to the recipe.</source>
+        <translation>多出的 znode 已删除，C1 得到了锁。这第二次查找是 ZabLab 自己加的。</translation>
+    </message>
+    <message>
+        <source>Two lock holders after a long outage (CURATOR-604)</source>
+        <translation>长时间停服后出现两个锁持有者（CURATOR-604）</translation>
+    </message>
+    <message>
+        <source>C1 holds the lock, and C2 waits. Next, ZooKeeper loses its quorum for longer than the session timeout.</source>
+        <translation>C1 持有锁，C2 在等待。接下来 ZooKeeper 会因未过半而停服，时间长于会话超时。</translation>
+    </message>
+    <message>
+        <source>Curator has given up both sessions by its own clock. Without a leader, ZooKeeper has expired nothing, so both znodes remain.</source>
+        <translation>Curator 按自己的时钟放弃了两个会话。但没有 leader，ZooKeeper 不会让任何会话过期，所以两个节点都还在。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper is back, and C1 has released the lock. C2 has a new session, but it took the lock with the znode of its old one.</source>
+        <translation>ZooKeeper 恢复了，C1 已释放锁。C2 有了新会话，却凭旧会话的节点拿到了锁。</translation>
+    </message>
+    <message>
+        <source>The old session has expired, and its znode was deleted. Nothing tells C2, because it does not watch its own znode.</source>
+        <translation>旧会话过期，它的节点被删除了。C2 不监听自己的节点，所以毫不知情。</translation>
+    </message>
+    <message>
+        <source>C3 found no znode ahead of its own, so now C2 and C3 both hold the lock. Real Curator does this too. A fencing token helps.</source>
+        <translation>C3 前面没有别的节点，于是 C2 和 C3 同时持有锁。真实的 Curator 也是这样。防护令牌可以防范这种情况。</translation>
+    </message>
+    <message>
+        <source>S3 crashed with two uncommitted writes, 1.2 and 1.3. S2, which has only 1.2, has just won the election.</source>
+        <translation>S3 崩溃时，1.2 和 1.3 都尚未提交。刚刚当选的 S2 只有 1.2。</translation>
     </message>
 </context>
 <context>
@@ -20156,10 +20888,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 一次只检查一个请求，所以这个请求要排队。</translation>
     </message>
     <message>
-        <source>%A could not apply write %1 yet, because it was busy with earlier ones.</source>
-        <translation>%A 还在处理更早的写入，暂时不能应用写入 %1。</translation>
-    </message>
-    <message>
         <source>%A was applying a write, so reads and pings had to wait.</source>
         <translation>%A 正在应用一次写入，所以读请求和 ping 都要等待。</translation>
     </message>
@@ -21262,6 +21990,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%A was no voter in the new configuration, so it named %1 as its successor.</source>
         <translation>%A 在新配置中没有投票权，于是指定 %1 为继任者。</translation>
+    </message>
+    <message>
+        <source>%A has not applied write %1 yet, because applying is a separate step after the commit.</source>
+        <translation>%A 还没有应用写入 %1，因为应用是提交之后单独的一步。</translation>
     </message>
 </context>
 <context>
@@ -22620,6 +23352,18 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Replay one after the other</source>
         <translation>依次启动并重放</translation>
+    </message>
+    <message>
+        <source>Corrections…</source>
+        <translation>勘误…</translation>
+    </message>
+    <message>
+        <source>What to change in the study note, to copy or to save as a PDF</source>
+        <translation>学习笔记中需要改正的地方，可以复制或保存为 PDF</translation>
+    </message>
+    <message>
+        <source>Retry missed claims</source>
+        <translation>重做判断错的说法</translation>
     </message>
 </context>
 <context>
@@ -26190,10 +26934,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 尝试连接期间，请求留在发送队列里。如果这次连接失败，请求也随之失败。</translation>
     </message>
     <message>
-        <source>Correct lists: %1.</source>
-        <translation>正确的列表：%1 次。</translation>
-    </message>
-    <message>
         <source>Lists that the servers agreed on, but with a dead or unreachable instance: %1. That is still consistent, because an instance stays until its session or lease expires.</source>
         <translation>各服务器一致、但含有已宕机或不可达实例的列表：%1 次。这不违反一致性，因为实例要到会话或租约过期才会被移除。</translation>
     </message>
@@ -26708,6 +27448,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 remains the leader, because a server that joins does not replace a leader with a quorum.</source>
         <translation>%1 仍是 leader，因为加入的服务器不会取代有过半支持的 leader。</translation>
+    </message>
+    <message>
+        <source>Lists with exactly the instances that could be reached: %1.</source>
+        <translation>恰好列出所有连得上的实例：%1 次。</translation>
     </message>
 </context>
 <context>
@@ -29123,18 +29867,6 @@ Screenshots: %1, saved in %2</source>
         <translation>仍提供读服务</translation>
     </message>
     <message>
-        <source>Correct list</source>
-        <translation>列表正确</translation>
-    </message>
-    <message>
-        <source>Correct</source>
-        <translation>正确</translation>
-    </message>
-    <message>
-        <source>correct</source>
-        <translation>正确</translation>
-    </message>
-    <message>
         <source>Listed until its lease expires</source>
         <translation>租约过期前仍在列表中</translation>
     </message>
@@ -29175,16 +29907,8 @@ Screenshots: %1, saved in %2</source>
         <translation>列表已过时</translation>
     </message>
     <message>
-        <source>old copy</source>
-        <translation>缓存已过时</translation>
-    </message>
-    <message>
         <source>Old list: the servers disagree</source>
         <translation>列表已过时：服务器之间不一致</translation>
-    </message>
-    <message>
-        <source>old: servers disagree</source>
-        <translation>过时：服务器不一致</translation>
     </message>
     <message>
         <source>no reply</source>
@@ -29225,14 +29949,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>partition (P)</source>
         <translation>网络分区（P）</translation>
-    </message>
-    <message>
-        <source>agreed, lost instance not expired</source>
-        <translation>一致，失联的实例尚未过期</translation>
-    </message>
-    <message>
-        <source>agreed, instance not registered</source>
-        <translation>一致，有实例尚未注册</translation>
     </message>
     <message>
         <source>Cut off a minority</source>
@@ -29493,6 +30209,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The reconfiguration named the leader, so nobody voted.</source>
         <translation>重新配置指定了 leader，所以没有投票。</translation>
+    </message>
+    <message>
+        <source>stays available (A)</source>
+        <translation>保持可用性（A）</translation>
+    </message>
+    <message>
+        <source>keeps A</source>
+        <translation>保持 A</translation>
+    </message>
+    <message>
+        <source>Agreed list</source>
+        <translation>各服务器一致的列表</translation>
+    </message>
+    <message>
+        <source>Agreed</source>
+        <translation>一致</translation>
+    </message>
+    <message>
+        <source>agreed</source>
+        <translation>一致</translation>
+    </message>
+    <message>
+        <source>reply to %1</source>
+        <translation>%1 的应答</translation>
+    </message>
+    <message>
+        <source>the last packet that SendThread received</source>
+        <translation>SendThread 最近收到的数据包</translation>
+    </message>
+    <message>
+        <source>talking to %1; last received:</source>
+        <translation>与 %1 通信；最近收到：</translation>
     </message>
 </context>
 <context>
@@ -32658,6 +33406,41 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     </message>
 </context>
 <context>
+    <name>zab::CorrectionsDialog</name>
+    <message>
+        <source>Add the right claims, to make a summary of ZooKeeper</source>
+        <translation>加上正确的说法，组成一份 ZooKeeper 总结</translation>
+    </message>
+    <message>
+        <source>Corrections</source>
+        <translation>勘误</translation>
+    </message>
+    <message>
+        <source>Copy as Markdown</source>
+        <translation>复制为 Markdown</translation>
+    </message>
+    <message>
+        <source>Save as PDF…</source>
+        <translation>保存为 PDF…</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>已复制。</translation>
+    </message>
+    <message>
+        <source>Save the corrections</source>
+        <translation>保存勘误</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>Cannot write to %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+</context>
+<context>
     <name>zab::DetailsPanel</name>
     <message>
         <source>Details</source>
@@ -33620,10 +34403,6 @@ S%1 多一次写入</translation>
         <translation>对还是错？</translation>
     </message>
     <message>
-        <source>A popular study note says this. Is it right? Choose an answer, and then watch the run that decides it.</source>
-        <translation>一份流传很广的学习笔记是这么说的。对吗？先选一个答案，再看运行结果。</translation>
-    </message>
-    <message>
         <source>Your answer: %1</source>
         <translation>你的回答：%1</translation>
     </message>
@@ -33664,10 +34443,6 @@ S%1 多一次写入</translation>
         <translation>在运行中查看</translation>
     </message>
     <message>
-        <source>Plays the run up to the answer (Enter)</source>
-        <translation>播放运行，直到出现答案（Enter）</translation>
-    </message>
-    <message>
         <source>Test yourself</source>
         <translation>自测一下</translation>
     </message>
@@ -33691,16 +34466,36 @@ S%1 多一次写入</translation>
         <source>%1 (missed)</source>
         <translation>%1（答错）</translation>
     </message>
+    <message>
+        <source>A popular study note says this. Is it right?</source>
+        <translation>一份流传很广的学习笔记这样说。对吗？</translation>
+    </message>
+    <message>
+        <source>This claim has changed since you answered “%1”.</source>
+        <translation>你之前选过“%1”，但这条说法后来改过了。</translation>
+    </message>
+    <message>
+        <source>Write instead: %1</source>
+        <translation>应改为：%1</translation>
+    </message>
+    <message>
+        <source>Your answer, “%1”, counts too.</source>
+        <translation>你选的“%1”也算对。</translation>
+    </message>
+    <message>
+        <source>Corrections</source>
+        <translation>勘误</translation>
+    </message>
+    <message>
+        <source>Opens the run just before the answer (Enter)</source>
+        <translation>打开这次运行，停在答案揭晓之前（Enter）</translation>
+    </message>
 </context>
 <context>
     <name>zab::GuideRun</name>
     <message>
         <source>Claim: %1</source>
         <translation>说法：%1</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <translation>“%1”</translation>
     </message>
     <message>
         <source>Next claim</source>
@@ -33715,8 +34510,20 @@ S%1 多一次写入</translation>
         <translation>答对了。</translation>
     </message>
     <message>
-        <source>Not quite.</source>
-        <translation>没答对。</translation>
+        <source>Your answer, “%1”, counts too.</source>
+        <translation>你选的“%1”也算对。</translation>
+    </message>
+    <message>
+        <source>You said “%1”.</source>
+        <translation>你选的是“%1”。</translation>
+    </message>
+    <message>
+        <source>Click Next or Play to find out.</source>
+        <translation>单击“下一步”或“播放”查看结果。</translation>
+    </message>
+    <message>
+        <source>Write instead: %1</source>
+        <translation>应改为：%1</translation>
     </message>
 </context>
 <context>
@@ -34174,6 +34981,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Retry a question from lesson %1</source>
         <translation>重做第 %1 课的一个问题</translation>
+    </message>
+    <message>
+        <source>Lesson %1: %2</source>
+        <translation>第 %1 课：%2</translation>
     </message>
 </context>
 <context>
@@ -35989,12 +36800,20 @@ S%1 多一次写入</translation>
         <translation>重做答错的题</translation>
     </message>
     <message>
-        <source>%1 Challenges won: %2 of %3. Your progress is stored only on this computer.</source>
-        <translation>%1已完成的挑战：%2 个（共 %3 个）。你的进度只保存在这台电脑上。</translation>
-    </message>
-    <message>
         <source>Save to a file…</source>
         <translation>保存到文件…</translation>
+    </message>
+    <message>
+        <source>Retry missed claims</source>
+        <translation>重做判断错的说法</translation>
+    </message>
+    <message>
+        <source>Questions in lessons · %1
+Claims in the study guide · %2
+Challenges won: %3 of %4. Your progress is stored only on this computer.</source>
+        <translation>课程中的问题 · %1
+学习指南中的说法 · %2
+已完成的挑战：%3 个（共 %4 个）。学习进度只保存在这台电脑上。</translation>
     </message>
 </context>
 <context>

@@ -3,7 +3,7 @@
 
 # zab_install_texts(lessons manual license): the folder for the lessons, and the one for the READMEs, the license and docs/.
 function(zab_install_texts lessons manual license)
-    install(DIRECTORY resources/lessons resources/scenarios resources/exhibits resources/questions resources/challenges DESTINATION "${lessons}"
+    install(DIRECTORY resources/lessons resources/scenarios resources/exhibits resources/questions resources/claims resources/challenges DESTINATION "${lessons}"
         FILES_MATCHING PATTERN "*.lab")
     install(FILES README.md README.zh_CN.md ${license} DESTINATION "${manual}")
     install(DIRECTORY docs DESTINATION "${manual}" PATTERN tools EXCLUDE)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Takes the manual's screenshots of the real window, and prints its list of keys. CONTRIBUTING.md describes the steps.
 #include "tests/ui/widgets/window_fixture.h"
+#include "ui/features/course/corrections.h"
 #include "ui/widgets/incidents/incident_viewer.h"
 
 #include <QPainter>
@@ -16,6 +17,12 @@ namespace {
 [[noreturn]] void giveUp(const QString& why) {
     std::fprintf(stderr, "screenshot: %s\n", qPrintable(why));
     std::_Exit(2);
+}
+
+/// The links lead to the scripts, as seen from an English page.
+QString correctionsForManual() {
+    return correctionsMarkdown(
+        {true, [](const GuideEntry& claim) { return "../resources/" + claim.scriptName() + ".lab"; }});
 }
 
 class Photographer : public WindowFixture {
@@ -164,10 +171,13 @@ int main(int argc, char** argv) {
     const QApplication app(argc, argv);
     QApplication::setOrganizationName(QStringLiteral("ZabLab"));  // QSettings reports an error without one
     const QStringList words = QApplication::arguments();
-    if (words.size() % 2 != 0) zab::giveUp(QStringLiteral("Usage: screenshot OUT.png|--keys [STEP VALUE]..."));
+    if (words.size() % 2 != 0)
+        zab::giveUp(QStringLiteral("Usage: screenshot OUT.png|--keys|--corrections [STEP VALUE]..."));
     zab::Photographer photographer;
     for (qsizetype i = 2; i < words.size(); i += 2) photographer.take(words[i], words[i + 1]);
     if (words[1] == QLatin1String("--keys")) std::fputs(photographer.keysAsMarkdown().toUtf8().constData(), stdout);
+    else if (words[1] == QLatin1String("--corrections"))
+        std::fputs(zab::correctionsForManual().toUtf8().constData(), stdout);
     else if (!photographer.picture().convertToFormat(QImage::Format_RGB32).save(words[1], nullptr, 0))
         zab::giveUp(QStringLiteral("'%1' cannot be written.").arg(words[1]));
     return 0;

@@ -30,7 +30,7 @@ QByteArray sealed(const QByteArray& bytes, char packing) {
 std::span<const ShippedScript> shippedScripts() {
     static const std::vector<ShippedScript> all = [] {
         std::vector<ShippedScript> found;
-        for (const char* folder : {"lessons", "questions", "scenarios", "exhibits", "challenges"}) {
+        for (const char* folder : {"lessons", "questions", "scenarios", "exhibits", "challenges", "claims"}) {
             for (const QFileInfo& info : QDir(QStringLiteral(":/") + QLatin1String(folder))
                                              .entryInfoList({QStringLiteral("*.lab")}, QDir::Files, QDir::Name)) {
                 QFile file(info.filePath());

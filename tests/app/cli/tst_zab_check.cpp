@@ -16,7 +16,7 @@ namespace {
 
 QStringList shippedFolders() {
     QStringList folders;
-    for (const char* name : {"lessons", "scenarios", "exhibits", "questions", "challenges"})
+    for (const char* name : {"lessons", "scenarios", "exhibits", "questions", "claims", "challenges"})
         if (const QString folder = QStringLiteral(ZAB_SOURCE_DIR "/resources/") + name; QFileInfo::exists(folder))
             folders << folder;
     return folders;

@@ -2,6 +2,7 @@
 #include "ui/features/course/guide.h"
 
 #include "ui/features/search/search_index.h"
+#include "ui/words/text/text_ids.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -26,19 +27,6 @@ constexpr std::array<const char*, static_cast<std::size_t>(GuideTopic::Count_)> 
     QT_TRANSLATE_NOOP("Guide", "Running an ensemble"),
     QT_TRANSLATE_NOOP("Guide", "Inside a server"),
 };
-
-/// From 1; 0 if there is no such question, or no text between it and the next one.
-int guideAnswerAmong(const std::vector<Say::Kind>& texts, int question) {
-    int asked = 0, first = 0;
-    for (int at = 1; at <= std::ssize(texts); ++at) {
-        const Say::Kind kind = texts[static_cast<std::size_t>(at - 1)];
-        if (kind == Say::Kind::Question) ++asked;
-        if (kind == Say::Kind::Question || asked != question) continue;
-        if (kind == Say::Kind::Reveal) return at;
-        if (first == 0) first = at;
-    }
-    return first;
-}
 
 SearchIndex guideSearchIndex(std::span<const GuideEntry> entries) {
     std::vector<SearchDocument> documents;
@@ -80,6 +68,12 @@ QString truthSentence(Truth truth) {
                                  : QCoreApplication::translate("Guide", "This claim is wrong.");
 }
 
+QString gradingRule() {
+    return QCoreApplication::translate(
+        "Guide",
+        "A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it is true only in some cases. It is wrong if it names the wrong mechanism, or promises something that a run disproves.");
+}
+
 QString guideWords(const char* text) { return QCoreApplication::translate("Guide", text); }
 
 QString guideTopicTitle(GuideTopic topic) { return guideWords(kGuideTopics.at(static_cast<std::size_t>(topic))); }
@@ -108,31 +102,37 @@ std::vector<const GuideEntry*> findInGuide(const QString& typed) {
         found.push_back(guideEntryNamed(QLatin1String(guideQuestions()[at].id)));
     const std::vector<std::size_t> best = all.find(typed, kMost / 2);
     for (const std::size_t at : best)
-        if (const GuideEntry& entry = guideEntries()[at]; entry.truth)
+        if (const GuideEntry& entry = guideEntries()[at]; entry.grade)
             found.insert(at == best.front() ? found.begin() : found.end(), &entry);
     return found;
 }
 
-std::optional<GuidePlace> guidePlaceIn(const Script& script, GuideMoment moment) {
-    std::vector<Say::Kind> texts;
-    for (const Statement& statement : script.statements)
-        if (const Say* text = textOf(statement)) texts.push_back(text->kind);
-    GuidePlace place{moment.number, 0};
-    if (moment.kind == GuideMoment::Kind::LastText) place.answer = static_cast<int>(texts.size());
-    if (moment.kind == GuideMoment::Kind::Answer) place.answer = guideAnswerAmong(texts, moment.number);
-    if (place.answer < 1 || place.answer > std::ssize(texts)) return {};
-    for (int at = 1; at < place.answer; ++at)
-        if (texts[static_cast<std::size_t>(at - 1)] == Say::Kind::Question) place.question = at;
-    // A run that opened on a reveal would show the answer to a question that the student has not seen.
-    const bool followsReveal =
-        place.question > 0 && texts[static_cast<std::size_t>(place.answer - 2)] == Say::Kind::Reveal;
-    place.start = moment.kind == GuideMoment::Kind::Answer || followsReveal ? place.question : place.answer - 1;
-    // The sentence before a question tells what the question is about.
-    const bool hasSetup = place.start == place.question && place.start > 1 &&
-                          texts[static_cast<std::size_t>(place.start - 2)] == Say::Kind::Sentence;
-    if (hasSetup) --place.start;
-    if (moment.from > 0) place.start = moment.from;
-    return place;
+std::optional<GuidePlace> guidePlaceIn(const Script& script, const GuideEntry& entry) {
+    const QString id = TextIds::idOfScript(entry.path()) + u'/' + QLatin1String(entry.caption);
+    GuidePlace place;
+    std::vector<Say::Kind> before;
+    for (const Statement& statement : script.statements) {
+        const Say* text = textOf(statement);
+        if (!text) continue;
+        if (!TextIds::shipped().idsOf(QString::fromStdString(text->text)).contains(id)) {
+            before.push_back(text->kind);
+            if (text->asks()) place.question = static_cast<int>(before.size());
+            continue;
+        }
+        place.caption = text->text;
+        place.start = static_cast<int>(before.size());
+        place.answer = place.start + 1;
+        // A run that opened on a reveal would show the answer to a question that the student has not seen.
+        const bool needsQuestion =
+            text->kind == Say::Kind::Reveal || (!before.empty() && before.back() == Say::Kind::Reveal);
+        if (needsQuestion) place.start = place.question;
+        // The sentence before a question tells what the question is about.
+        const bool hasSetup = place.start == place.question && place.start > 1 &&
+                              before[static_cast<std::size_t>(place.start - 2)] == Say::Kind::Sentence;
+        if (hasSetup) --place.start;
+        return place;
+    }
+    return std::nullopt;
 }
 
 std::optional<Script> guideScript(const GuideEntry& entry) {

@@ -35,36 +35,34 @@ enum class Truth : std::uint8_t { Right, HalfRight, Wrong };
 /// How a question is mostly answered. SomeSay: a wrong answer is heard beside right ones.
 enum class UsualAnswer : std::uint8_t { Unremarkable, SomeSay, HalfTrue, Wrong };
 
-/// A text of a script, named so that it is found again when the texts are reworded.
-struct GuideMoment {
-    enum class Kind : std::uint8_t {
-        Answer,  ///< what answers the question of that number: its reveal, else the text after it
-        Text,    ///< the say, ask or reveal of that number
-        LastText,
-    } kind = Kind::LastText;
-    int number = 0;  ///< from 1
-    int from = 0;    ///< the text to play from, if the event begins earlier than usual
+/// How a claim of the note fares under gradingRule().
+struct ClaimGrade {
+    Truth truth = Truth::Right;
+    std::optional<Truth> alsoAccepted = {};  ///< A caveat makes this answer defensible too.
+    int revision = 1;             ///< Raise it when the claim says something else, and students are asked again.
+    const char* correction = "";  ///< The sentence to write instead of a claim that is not right.
+
+    bool accepts(Truth answer) const { return answer == truth || answer == alsoAccepted; }
 };
 
 /// Its texts are English; guideWords() translates them.
 struct GuideEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the order in which a person reads the table
     const char* id = "";  ///< stays the same when the texts are reworded: "split-brain"
     GuideTopic topic = GuideTopic::Basics;
-    const char* run = "";  ///< among the resources, without ".lab": "lessons/04-zxid"
-    GuideMoment moment;
+    const char* run = "";       ///< A question names its script, such as "lessons/04-zxid". A claim has its own.
+    const char* caption = "";   ///< The text id of the caption with the evidence, such as "reveal2".
     const char* question = "";  ///< or the claim
     const char* answer = "";
     const char* keywords = "";  ///< other ways to ask, in both languages; searched, never shown
     UsualAnswer verdict = UsualAnswer::Unremarkable;
     const char* usual = "";  ///< what is said, and where that is wrong; empty if unremarkable
 
-    std::optional<Truth> truth = {};  ///< of a claim; a question has none
+    std::optional<ClaimGrade> grade = {};  ///< Only a claim has one.
 
-    QString path() const { return QStringLiteral(":/%1.lab").arg(QLatin1String(run)); }
+    /// The name of its script among the resources, such as "claims/read-local".
+    QString scriptName() const { return grade ? QStringLiteral("claims/") + QLatin1String(id) : QLatin1String(run); }
+    QString path() const { return QStringLiteral(":/%1.lab").arg(scriptName()); }
 };
-
-constexpr GuideMoment guideAnswerTo(int question, int from = 0) { return {GuideMoment::Kind::Answer, question, from}; }
-constexpr GuideMoment guideText(int number, int from = 0) { return {GuideMoment::Kind::Text, number, from}; }
 
 /// The two tables. Everything else reads guideEntries().
 std::span<const GuideEntry> guideClaims();
@@ -83,6 +81,8 @@ QString usualAnswerHeading(UsualAnswer verdict);
 /// "Half right", and "This claim is half right."
 QString truthWord(Truth truth);
 QString truthSentence(Truth truth);
+/// What right, half right and wrong mean.
+QString gradingRule();
 
 /// The few entries that best answer a question typed in English, Chinese or both, the best first. With nothing typed,
 /// all entries in their order.
@@ -91,11 +91,12 @@ std::vector<const GuideEntry*> findInGuide(const QString& typed);
 /// Texts of a script, counted from 1: so many times "next text" leads there from its beginning.
 struct GuidePlace {
     int answer = 0;
-    int question = 0;  ///< the last ask before the answer; 0 if there is none
-    int start = 0;     ///< where to play from: the text before it, or before the question that it answers
+    int question = 0;          ///< the last ask before the answer; 0 if there is none
+    int start = 0;             ///< where to play from: the text before it, or before the question that it answers
+    std::string caption = {};  ///< The answer's text, in English.
 };
-/// Nothing if the script has no such moment. O(statements).
-std::optional<GuidePlace> guidePlaceIn(const Script& script, GuideMoment moment);
+/// `script` is that of the entry. Returns nothing if it has no caption with the entry's id.
+std::optional<GuidePlace> guidePlaceIn(const Script& script, const GuideEntry& entry);
 /// Reads and parses the entry's file; nothing if that fails.
 std::optional<Script> guideScript(const GuideEntry& entry);
 

@@ -44,11 +44,17 @@ QString studyKeyOf(const CourseChallenge& challenge, const char* field) {
     return studyKey(TextIds::idOfScript(challenge.path), field);
 }
 
-constexpr std::array kStoredTruths{"right", "half-right", "wrong"};
+using StoredTruth = std::pair<Truth, const char*>;
+constexpr std::array kStoredTruths{StoredTruth{Truth::Right, "right"}, StoredTruth{Truth::HalfRight, "half-right"},
+                                   StoredTruth{Truth::Wrong, "wrong"}};
 
-QString studyKeyOf(const GuideEntry& claim) {
-    return studyKey(QStringLiteral("guide/") + QLatin1String(claim.id), "said");
+/// Each revision of a claim has its own answer, such as guide/leader-newest-2.
+QString studyKeyOf(const GuideEntry& claim, int revision) {
+    const QString suffix = revision > 1 ? QStringLiteral("-%1").arg(revision) : QString();
+    return studyKey(QStringLiteral("guide/") + QLatin1String(claim.id) + suffix, "said");
 }
+
+int revisionOf(const GuideEntry& claim) { return claim.grade.value_or(ClaimGrade()).revision; }
 
 /// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
 class StudySettings : public QSettings {
@@ -100,6 +106,13 @@ bool isBetterThanStored(const QJsonObject& fields, const QString& id, const QSet
                (theirs("moves").toInt() > 0 && theirs("moves").toInt() < own("moves").toInt());
     if (fields.contains(u"day")) return theirs("day") > own("day");
     return own("said").isEmpty();
+}
+
+std::optional<Truth> storedJudgment(const GuideEntry& claim, int revision) {
+    const QString stored = StudySettings().value(studyKeyOf(claim, revision)).toString();
+    for (const auto& [truth, word] : kStoredTruths)
+        if (stored == QLatin1String(word)) return truth;
+    return std::nullopt;
 }
 
 int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QStringLiteral("count"))).toInt(); }
@@ -169,15 +182,29 @@ int StudyRecord::challengesWon() {
 }
 
 void StudyRecord::noteJudged(const GuideEntry& claim, Truth guess) {
-    if (!judgmentOf(claim))
-        StudySettings().store(studyKeyOf(claim), QLatin1String(kStoredTruths.at(static_cast<std::size_t>(guess))));
+    const char* word = std::ranges::find(kStoredTruths, guess, &StoredTruth::first)->second;
+    StudySettings().store(studyKeyOf(claim, revisionOf(claim)), QLatin1String(word));
 }
 
 std::optional<Truth> StudyRecord::judgmentOf(const GuideEntry& claim) {
-    const QString stored = StudySettings().value(studyKeyOf(claim)).toString();
-    for (std::size_t i = 0; i < kStoredTruths.size(); ++i)
-        if (stored == QLatin1String(kStoredTruths.at(i))) return static_cast<Truth>(i);
+    return storedJudgment(claim, revisionOf(claim));
+}
+
+std::optional<Truth> StudyRecord::earlierJudgmentOf(const GuideEntry& claim) {
+    for (int revision = revisionOf(claim) - 1; revision > 0; --revision)
+        if (const std::optional<Truth> said = storedJudgment(claim, revision)) return said;
     return std::nullopt;
+}
+
+StudyRecord::Result StudyRecord::resultOf(const GuideEntry& claim) {
+    const std::optional<Truth> said = judgmentOf(claim);
+    if (!said || !claim.grade) return Result::NotAsked;
+    return claim.grade->accepts(*said) ? Result::Right : Result::Wrong;
+}
+
+int StudyRecord::countClaims(Result result) {
+    return static_cast<int>(
+        std::ranges::count_if(guideClaims(), [result](const GuideEntry& claim) { return resultOf(claim) == result; }));
 }
 
 StudyRecordSignals& StudyRecordSignals::shared() {

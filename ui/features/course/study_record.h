@@ -52,9 +52,13 @@ public:
     /// 0 if it has not been won.
     static int fewestMoves(const CourseChallenge& challenge);
     static int challengesWon();
-    /// What the student has said about a claim of the study guide. The first choice counts.
+    /// What the student has said about a claim of the study guide. A retry replaces it.
     static void noteJudged(const GuideEntry& claim, Truth guess);
     static std::optional<Truth> judgmentOf(const GuideEntry& claim);
+    /// What the student said before the claim was changed. It stays stored, but no longer counts.
+    static std::optional<Truth> earlierJudgmentOf(const GuideEntry& claim);
+    static Result resultOf(const GuideEntry& claim);
+    static int countClaims(Result result);
 
     /// The record as a .zabprogress file.
     static QByteArray toFile();

@@ -252,13 +252,15 @@ QString webLink(const QString& text, const QString& target) {
 
 QString guideMarkup(const GuideEntry& entry) {
     const std::optional<Script> script = guideScript(entry);
-    const GuidePlace place = script ? guidePlaceIn(*script, entry.moment).value_or(GuidePlace()) : GuidePlace();
+    const GuidePlace place = script ? guidePlaceIn(*script, entry).value_or(GuidePlace()) : GuidePlace();
     const QString page = pageOfShipped(entry.path()) + QLatin1String("#text%1");
     QString out = webElement("p", guideWords(entry.answer));
-    if (entry.truth)
+    if (const auto& grade = entry.grade) {
+        const bool isRight = grade->truth == Truth::Right;
         out.prepend(QStringLiteral("<p>%1</p>")
-                        .arg(webElement("b", truthSentence(*entry.truth),
-                                        entry.truth == Truth::Right ? QString() : webClass("wrong"))));
+                        .arg(webElement("b", truthSentence(grade->truth), isRight ? QString() : webClass("wrong"))));
+        if (!isRight) out += webElement("p", ExportText::tr("Write instead: %1").arg(guideWords(grade->correction)));
+    }
     if (entry.verdict != UsualAnswer::Unremarkable)
         out += QStringLiteral("<p>%1<br>%2</p>")
                    .arg(webElement("b", usualAnswerHeading(entry.verdict), webClass("wrong")),
@@ -321,8 +323,9 @@ QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Langu
 std::map<QString, QByteArray> lectureSite(const QString& language, Language& texts, const Pulse& pulse) {
     std::vector<const ShippedScript*> wanted;
     for (const ShippedScript& each : shippedScripts())
-        if (each.name.starts_with("lessons/") ||
-            std::ranges::any_of(guideEntries(), [&](const GuideEntry& entry) { return each.name == entry.run; }))
+        if (each.name.starts_with("lessons/") || std::ranges::any_of(guideEntries(), [&](const GuideEntry& entry) {
+                return each.name == entry.scriptName().toStdString();
+            }))
             wanted.push_back(&each);
     std::map<QString, QByteArray> pages{{QStringLiteral("index.html"), webPage(indexBody, {}, language, false, texts)}};
     for (std::size_t i = 0; i < wanted.size(); ++i) {

@@ -2,6 +2,8 @@
 #include "ui/features/files/paged_pdf.h"
 
 #include "ui/drawing/theme/fonts.h"
+#include "ui/drawing/theme/markdown_style.h"
+#include "ui/drawing/theme/theme.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBuffer>
@@ -106,11 +108,12 @@ QByteArray pagedPdfOfHtml(const QString& html, const QString& title) {
 
 QByteArray pagedPdfOfMarkdown(const QString& markdown, const QString& title) {
     const auto fill = [&markdown](QTextDocument& document) {
-        constexpr int kBodyPoints = 10;
+        constexpr int kBodyPoints = 9;
         QFont font = document.defaultFont();
         font.setPointSize(kBodyPoints);
         document.setDefaultFont(font);
         document.setMarkdown(markdown);
+        styleMarkdown(document, Theme::light());
     };
     return pagedPdf(fill, title);
 }

@@ -110,7 +110,9 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
 QMessageBox, QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QToolTip { background: {raised}; color: {text}; border: 1px solid {border}; padding: 4px; }
 QFrame#card QLabel#soft, QLabel#soft { color: {soft}; }
-QLabel#problem { color: {downText}; }
+QLabel#problem, QLabel#caption[verdict="wrong"] { color: {downText}; }
+QLabel#caption[verdict="halfRight"] { color: {lookingText}; }
+QLabel#caption[verdict="right"] { color: {leadingText}; }
 )";
 
 }  // namespace
@@ -122,6 +124,7 @@ QString styleSheet(const Theme& theme) {
         {QStringLiteral("soft"), Ink::TextSoft},     {QStringLiteral("accent"), Ink::Accent},       {QStringLiteral("onAccent"), Ink::OnAccent},
         {QStringLiteral("down"), Ink::Down},         {QStringLiteral("onDown"), Ink::OnDown},       {QStringLiteral("downText"), Ink::DownText},
         {QStringLiteral("track"), Ink::Track},       {QStringLiteral("highlight"), Ink::Highlight}, {QStringLiteral("leading"), Ink::Leading},
+        {QStringLiteral("leadingText"), Ink::LeadingText}, {QStringLiteral("lookingText"), Ink::LookingText},
     };
     QString sheet = QString::fromLatin1(kSheet);
     sheet.replace(QLatin1String("{tick}"), styleSheetIcon(QLatin1String(theme.color(Ink::OnAccent).lightness() > 127 ? "tick-white" : "tick-black")));

@@ -6,6 +6,7 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/guide/corrections_dialog.h"
 #include "ui/widgets/guide/guide_run.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -32,23 +33,23 @@ QColor truthColor(Truth truth, const Theme& theme) {
     return theme.color(truth == Truth::Right ? Ink::LeadingText : Ink::DownText);
 }
 
-/// A wrong claim is crossed out once it has been judged, as the student would do in the note.
-QTreeWidgetItem* guideRow(const GuideEntry& entry, const Theme& theme) {
+/// A faulty claim is crossed out once it has been judged, as the student would do in the note.
+QTreeWidgetItem* guideRow(const GuideEntry& entry, bool isOpen, const Theme& theme) {
     auto* row = new QTreeWidgetItem(QStringList{guideWords(entry.question)});
     row->setData(0, Qt::UserRole, static_cast<uint>(&entry - guideEntries().data()));
     row->setToolTip(0, QStringLiteral("<p>%1</p>").arg(row->text(0).toHtmlEscaped()));
     row->setForeground(1, theme.color(Ink::TextSoft));
-    if (!entry.truth) {
+    if (!entry.grade) {
         if (entry.verdict != UsualAnswer::Unremarkable) row->setText(1, GuidePage::tr("often missed"));
-    } else if (!StudyRecord::judgmentOf(entry)) {
+    } else if (isOpen) {
         row->setText(1, GuidePage::tr("Right or wrong?"));
     } else {
-        const bool wasMissed = StudyRecord::judgmentOf(entry) != entry.truth;
-        row->setText(1,
-                     wasMissed ? GuidePage::tr("%1 (missed)").arg(truthWord(*entry.truth)) : truthWord(*entry.truth));
-        row->setForeground(1, truthColor(*entry.truth, theme));
+        const Truth truth = entry.grade->truth;
+        const bool wasMissed = StudyRecord::resultOf(entry) == StudyRecord::Result::Wrong;
+        row->setText(1, wasMissed ? GuidePage::tr("%1 (missed)").arg(truthWord(truth)) : truthWord(truth));
+        row->setForeground(1, truthColor(truth, theme));
         QFont font;
-        font.setStrikeOut(entry.truth == Truth::Wrong);
+        font.setStrikeOut(truth != Truth::Right);
         row->setFont(0, font);
     }
     row->setData(0, Qt::AccessibleDescriptionRole, row->text(1));
@@ -65,7 +66,7 @@ QTreeWidgetItem* guideHeading(GuideTopic topic, const Theme& theme) {
     return row;
 }
 
-QString guideEntryHtml(const GuideEntry& entry, const QString& run, const Theme& theme) {
+QString guideEntryHtml(const GuideEntry& entry, bool isOpen, const QString& run, const Theme& theme) {
     const auto paragraph = [](const QString& text, const QColor& color, const char* form) {
         return QStringLiteral("<p style='color: %1'>%2</p>")
             .arg(color.name(), QString::fromLatin1(form).arg(text.toHtmlEscaped()));
@@ -73,20 +74,25 @@ QString guideEntryHtml(const GuideEntry& entry, const QString& run, const Theme&
     const QColor &plain = theme.color(Ink::Text), &soft = theme.color(Ink::TextSoft);
     QString html = paragraph(guideTopicTitle(entry.topic), soft, "%1") +
                    paragraph(guideWords(entry.question), plain, "<big><b>%1</b></big>");
-    if (entry.truth) {
-        const std::optional<Truth> said = StudyRecord::judgmentOf(entry);
-        if (!said)
-            return html +
-                   paragraph(
-                       GuidePage::tr(
-                           "A popular study note says this. Is it right? Choose an answer, and then watch the run that decides it."),
-                       soft, "%1");
-        html += paragraph(truthSentence(*entry.truth), truthColor(*entry.truth, theme), "<big><b>%1</b></big>");
-        html += paragraph(guideWords(entry.answer), plain, "<big>%1</big>");
-        html += paragraph(GuidePage::tr("Your answer: %1").arg(truthWord(*said)), soft, "%1");
-    } else {
-        html += paragraph(guideWords(entry.answer), plain, "<big>%1</big>");
+    if (isOpen) {
+        html += paragraph(GuidePage::tr("A popular study note says this. Is it right?"), plain, "%1");
+        if (const std::optional<Truth> said = StudyRecord::earlierJudgmentOf(entry))
+            html += paragraph(GuidePage::tr("This claim has changed since you answered “%1”.").arg(truthWord(*said)),
+                              plain, "%1");
+        return html + paragraph(gradingRule(), soft, "%1");
     }
+    if (const auto& grade = entry.grade) {
+        html += paragraph(truthSentence(grade->truth), truthColor(grade->truth, theme), "<big><b>%1</b></big>");
+        html += paragraph(guideWords(entry.answer), plain, "%1");
+        if (grade->truth != Truth::Right)
+            html +=
+                paragraph(GuidePage::tr("Write instead: %1").arg(guideWords(grade->correction)), plain, "<b>%1</b>");
+        const Truth said = StudyRecord::judgmentOf(entry).value_or(grade->truth);
+        const QString own = said == grade->alsoAccepted ? GuidePage::tr("Your answer, “%1”, counts too.")
+                                                        : GuidePage::tr("Your answer: %1");
+        return html + paragraph(own.arg(truthWord(said)), soft, "%1");
+    }
+    html += paragraph(guideWords(entry.answer), plain, "<big>%1</big>");
     if (entry.verdict != UsualAnswer::Unremarkable)
         html += paragraph(usualAnswerHeading(entry.verdict), theme.color(Ink::DownText), "<b>%1</b>") +
                 paragraph(guideWords(entry.usual), plain, "%1");
@@ -94,13 +100,9 @@ QString guideEntryHtml(const GuideEntry& entry, const QString& run, const Theme&
 }
 
 QString judgedClaimsText() {
-    int all = 0, judged = 0, right = 0;
-    for (const GuideEntry& claim : guideClaims()) {
-        const std::optional<Truth> said = StudyRecord::judgmentOf(claim);
-        ++all;
-        if (said) ++judged;
-        if (said == claim.truth) ++right;
-    }
+    const int right = StudyRecord::countClaims(StudyRecord::Result::Right);
+    const int judged = right + StudyRecord::countClaims(StudyRecord::Result::Wrong);
+    const std::size_t all = guideClaims().size();
     if (judged == 0) return GuidePage::tr("%1 claims to check, and the questions that interviews ask").arg(all);
     return GuidePage::tr("Claims checked: %1 of %2. You got %3 right.").arg(judged).arg(all).arg(right);
 }
@@ -110,6 +112,7 @@ QString judgedClaimsText() {
 GuidePage::GuidePage(Shell& shell) : m_shell(shell), m_run(new GuideRun(shell, this)) {
     setProperty("keyboardPart", true);
     connect(m_run, &GuideRun::entryWanted, this, &GuidePage::open);
+    connect(m_run, &GuideRun::nextClaimWanted, this, &GuidePage::openNextClaim);
     connect(&shell.bench.appearance, &Appearance::themeChanged, this, &GuidePage::dress);
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, &GuidePage::dress);
     connect(&shell.mode, &WindowMode::changed, this, [this] {
@@ -145,6 +148,7 @@ void GuidePage::build() {
     head->addWidget(m_back);
     head->addWidget(m_title);
     head->addWidget(m_count, 1);
+    head->addWidget(m_corrections = new FrameButton);
     auto* finding = new QVBoxLayout;
     finding->addWidget(m_search);
     finding->addWidget(m_list);
@@ -185,14 +189,15 @@ QWidget* GuidePage::makeEntryCard() {
 
 void GuidePage::connectParts() {
     connect(m_back, &QToolButton::clicked, this, &GuidePage::leave);
+    connect(m_corrections, &QToolButton::clicked, this, &GuidePage::showCorrections);
     connect(m_search, &QLineEdit::textChanged, this, [this] { fill(nullptr); });
     connect(m_list, &QTreeWidget::currentItemChanged, this,
             [this](const QTreeWidgetItem* row) { choose(guideEntryOf(row)); });
     connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {
-        if (guideEntryOf(row) && !isOpenClaim()) m_run->play(*m_chosen);
+        if (guideEntryOf(row) && !isOpenClaim()) m_run->open(*m_chosen);
     });
-    connect(m_show, &QToolButton::clicked, this, [this] { m_run->play(*m_chosen); });
-    connect(m_predict, &QToolButton::clicked, this, [this] { m_run->stopAtQuestion(*m_chosen); });
+    connect(m_show, &QToolButton::clicked, this, [this] { m_run->open(*m_chosen); });
+    connect(m_predict, &QToolButton::clicked, this, [this] { m_run->openAtQuestion(*m_chosen); });
 }
 
 void GuidePage::dress() {
@@ -215,13 +220,14 @@ void GuidePage::dress() {
     m_back->setText(m_isFromHome ? tr("Home") : tr("Back to the run"));
     m_title->setText(tr("Study guide"));
     m_count->setText(judgedClaimsText());
+    m_corrections->setText(tr("Corrections"));
     m_search->setPlaceholderText(tr("Type a question, or words from your notes, in English or Chinese"));
     m_search->setAccessibleName(tr("Search the study guide"));
     m_list->setAccessibleName(m_title->text());
     m_answer->setAccessibleName(tr("Answer"));
     for (std::size_t i = 0; i < m_guesses.size(); ++i) m_guesses[i]->setText(truthWord(static_cast<Truth>(i)));
     m_show->setText(tr("See it in a run"));
-    m_show->setToolTip(tr("Plays the run up to the answer (Enter)"));
+    m_show->setToolTip(tr("Opens the run just before the answer (Enter)"));
     m_predict->setText(tr("Test yourself"));
     m_predict->setToolTip(tr("Opens the run at the question, before the answer is revealed (Shift+Enter)"));
     fill(m_chosen);
@@ -230,9 +236,8 @@ void GuidePage::dress() {
 void GuidePage::open(const GuideEntry* entry) {
     if (!m_search) {
         build();
-        const auto isOpen = [](const GuideEntry& one) { return one.truth && !StudyRecord::judgmentOf(one); };
-        if (const auto first = std::ranges::find_if(guideEntries(), isOpen); first != guideEntries().end())
-            m_chosen = &*first;
+        const auto first = std::ranges::find_if(guideEntries(), [this](const GuideEntry& one) { return isOpen(one); });
+        if (first != guideEntries().end()) m_chosen = &*first;
     }
     if (!m_shell.mode.layout().guide) m_isFromHome = m_shell.mode.layout().home;
     if (entry) {
@@ -265,7 +270,7 @@ void GuidePage::fill(const GuideEntry* wanted) {
     for (const GuideEntry* entry : findInGuide(m_search->text())) {
         if (isInOrder && entry->topic != last) m_list->addTopLevelItem(guideHeading(entry->topic, theme));
         last = entry->topic;
-        QTreeWidgetItem* row = guideRow(*entry, theme);
+        QTreeWidgetItem* row = guideRow(*entry, isOpen(*entry), theme);
         m_list->addTopLevelItem(row);
         if (!current || entry == wanted) current = row;
     }
@@ -274,24 +279,50 @@ void GuidePage::fill(const GuideEntry* wanted) {
     m_answer->setPlainText(tr("Nothing matches. Try different words."));
 }
 
-bool GuidePage::isOpenClaim() const { return m_chosen && m_chosen->truth && !StudyRecord::judgmentOf(*m_chosen); }
+bool GuidePage::isOpen(const GuideEntry& entry) const {
+    return entry.grade && (!StudyRecord::judgmentOf(entry) || std::ranges::count(m_retried, &entry) > 0);
+}
+
+void GuidePage::openNextClaim(const GuideEntry* after) {
+    if (!m_retried.empty()) return open(m_retried.front());
+    const std::span<const GuideEntry> all = guideEntries();
+    const auto first = static_cast<std::size_t>(after - all.data());
+    for (std::size_t i = 1; i < all.size(); ++i)
+        if (const GuideEntry& entry = all[(first + i) % all.size()]; isOpen(entry)) return open(&entry);
+    open(after);
+    showCorrections();
+}
+
+void GuidePage::retryMissedClaims() {
+    m_retried.clear();
+    for (const GuideEntry& entry : guideEntries())
+        if (StudyRecord::resultOf(entry) == StudyRecord::Result::Wrong) m_retried.push_back(&entry);
+    open(m_retried.empty() ? nullptr : m_retried.front());
+}
+
+void GuidePage::showCorrections() {
+    auto* dialog = new CorrectionsDialog(m_shell.window, m_shell.bench.appearance.theme());
+    connect(dialog, &CorrectionsDialog::runWanted, this, [this](const GuideEntry* claim) { m_run->open(*claim); });
+    dialog->open();
+}
 
 void GuidePage::choose(const GuideEntry* entry) {
     m_chosen = entry;
     const std::optional<Script> script = entry ? guideScript(*entry) : std::nullopt;
-    const GuidePlace place = script ? guidePlaceIn(*script, entry->moment).value_or(GuidePlace()) : GuidePlace();
+    const GuidePlace place = script ? guidePlaceIn(*script, *entry).value_or(GuidePlace()) : GuidePlace();
     for (FrameButton* guess : m_guesses) guess->setVisible(isOpenClaim());
     m_show->setVisible(script && !isOpenClaim());
-    m_predict->setVisible(place.question > 0 && !entry->truth);
+    m_predict->setVisible(place.question > 0 && !entry->grade);
     if (!script) return m_answer->clear();
     const QString run = tr("Run: %1").arg(QCoreApplication::translate("Lesson", script->title.c_str()));
-    m_answer->setHtml(guideEntryHtml(*entry, run, m_shell.bench.appearance.theme()));
+    m_answer->setHtml(guideEntryHtml(*entry, isOpenClaim(), run, m_shell.bench.appearance.theme()));
     m_answer->setAccessibleDescription(m_answer->toPlainText());
 }
 
 void GuidePage::judge(Truth guess) {
     StudyRecord::noteJudged(*m_chosen, guess);
-    m_run->play(*m_chosen);
+    std::erase(m_retried, m_chosen);
+    m_run->open(*m_chosen);
 }
 
 // The window's plain keys step through the run, which is not on screen.
@@ -314,8 +345,8 @@ void GuidePage::keyPressEvent(QKeyEvent* event) {
     if (!isEnter || !m_chosen) return QFrame::keyPressEvent(event);
     if (auto* button = qobject_cast<FrameButton*>(focusWidget())) return button->click();
     if (isOpenClaim()) return m_guesses.front()->setFocus();
-    if (event->modifiers().testFlag(Qt::ShiftModifier)) m_run->stopAtQuestion(*m_chosen);
-    else m_run->play(*m_chosen);
+    if (event->modifiers().testFlag(Qt::ShiftModifier)) m_run->openAtQuestion(*m_chosen);
+    else m_run->open(*m_chosen);
 }
 
 /// The arrow keys move in the list while one types.

@@ -18,7 +18,7 @@ class FrameButton;
 class GuideRun;
 class Shell;
 
-/// It keeps its search and its entry while it is hidden. Enter plays the run, and Shift+Enter stops at its question.
+/// It keeps its search and its entry while it is hidden. Enter opens the run, and Shift+Enter its question.
 class GuidePage : public QFrame {
     Q_OBJECT
 
@@ -28,6 +28,9 @@ public:
 
     /// With `entry`, one of guideEntries(), at that one; else as it was left, or at the first claim that is open.
     void open(const GuideEntry* entry = nullptr);
+    /// Asks the missed claims again, one after the other.
+    void retryMissedClaims();
+    void showCorrections();
     /// nullptr if the search has found nothing.
     const GuideEntry* chosen() const { return m_chosen; }
 
@@ -46,7 +49,10 @@ private:
     void fill(const GuideEntry* wanted);
     void choose(const GuideEntry* entry);
     /// A claim shows its verdict only once the student has judged it.
-    bool isOpenClaim() const;
+    bool isOpen(const GuideEntry& entry) const;
+    bool isOpenClaim() const { return m_chosen && isOpen(*m_chosen); }
+    /// When no claim is left, the student gets the corrections.
+    void openNextClaim(const GuideEntry* after);
     void judge(Truth guess);
     void leave();
 
@@ -57,9 +63,10 @@ private:
     QTreeWidget* m_list = nullptr;
     QTextBrowser* m_answer = nullptr;
     QBoxLayout* m_body = nullptr;
-    FrameButton *m_back = nullptr, *m_show = nullptr, *m_predict = nullptr;
+    FrameButton *m_back = nullptr, *m_show = nullptr, *m_predict = nullptr, *m_corrections = nullptr;
     std::vector<FrameButton*> m_guesses;  ///< by Truth
     const GuideEntry* m_chosen = nullptr;
+    std::vector<const GuideEntry*> m_retried;  ///< These claims count as open until they are judged again.
     bool m_isFromHome = false;
 };
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Plays the run of an entry of the study guide, from before the event to the answer.
+// Opens the run of an entry of the study guide just before its evidence, and gives the verdict when that is reached.
 #pragma once
 
 #include "ui/features/course/guide.h"
 
 #include <QObject>
-#include <QTimer>
 
 namespace zab {
 
@@ -17,27 +16,25 @@ class GuideRun : public QObject {
 public:
     explicit GuideRun(Shell& shell, QObject* parent);
 
-    void play(const GuideEntry& entry);
+    /// The run then waits for Next or Play.
+    void open(const GuideEntry& entry) { openAt(entry, &GuidePlace::start); }
     /// Waits at the run's own question. Does nothing if it has none.
-    void stopAtQuestion(const GuideEntry& entry);
+    void openAtQuestion(const GuideEntry& entry) { openAt(entry, &GuidePlace::question); }
 
 signals:
     /// The student wants to return to the guide, at that entry.
     void entryWanted(const zab::GuideEntry* entry);
+    void nextClaimWanted(const zab::GuideEntry* after);
 
 private:
-    /// False if the entry has no such text.
-    bool open(const GuideEntry& entry, int GuidePlace::*text);
+    void openAt(const GuideEntry& entry, int GuidePlace::*caption);
     void follow();
-    void playOn();
     void tell(bool isAnswered);
 
     Shell& m_shell;
     const GuideEntry* m_entry = nullptr;
     GuidePlace m_place;
-    int m_playedFrom = 0;          ///< the newest text from which it has played on, or is about to
-    QTimer m_reading;              ///< until that text has been read
-    std::int64_t m_readingAt = 0;  ///< the step of that text
+    bool m_wasAnswered = false;
 };
 
 }  // namespace zab

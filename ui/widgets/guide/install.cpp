@@ -16,6 +16,14 @@ void installGuide(Shell& shell) {
          .keys = "F4",
          .menu = {"lessons", 40}},
         [page] { page->open(); });
+    shell.actions.add(
+        {.id = "guide.corrections",
+         .label = QT_TRANSLATE_NOOP("Shell", "Corrections…"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "What to change in the study note, to copy or to save as a PDF"),
+         .menu = {"lessons", 41}},
+        [page] { page->showCorrections(); });
+    shell.actions.add({.id = "guide.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims")},
+                      [page] { page->retryMissedClaims(); });
 }
 
 }  // namespace zab

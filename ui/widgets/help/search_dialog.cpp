@@ -191,7 +191,7 @@ void SearchDialog::listQuestions() {
     auto* page = m_shell.window.findChild<GuidePage*>();
     if (!page) return;
     for (const GuideEntry* asked : findInGuide(m_input->text()))
-        list({asked->truth ? tr("Claim") : tr("Question"),
+        list({asked->grade ? tr("Claim") : tr("Question"),
               guideWords(asked->question),
               {},
               {},

@@ -8,6 +8,7 @@
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/step_caption.h"
+#include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
 #include <QEvent>
@@ -104,6 +105,12 @@ void CaptionBar::setPrompt(const QString& prompt) {
     refresh();
 }
 
+void CaptionBar::setLead(Lead lead) {
+    if (lead.caption == m_lead.caption && lead.verdict == m_lead.verdict) return;
+    m_lead = std::move(lead);
+    refresh();
+}
+
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
     const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents, m_isUpright) !=
@@ -127,7 +134,10 @@ void CaptionBar::refresh() {
     int height = m_textPixels * (m_presents ? 13 : 16) / 5;
     if (m_isUpright) height = m_textPixels * (layout.isPhone ? 7 : 5);
     m_caption->setFixedHeight(height + (m_isUpright ? 0 : kept));
-    const QString text = m_prompt.isEmpty() ? currentCaption() : m_prompt;
+    QString text = m_prompt.isEmpty() ? currentCaption() : m_prompt;
+    const bool hasLead = !text.isEmpty() && text == m_lead.caption;
+    if (hasLead) text = paragraphText({m_lead.verdict, text});
+    setStyleProperty(*m_caption, "verdict", QString::fromLatin1(hasLead ? m_lead.tone : ""));
     const bool isNew = std::exchange(m_text, text) != text;
     if (isNew || isResized) fitCaption();
     if (isNew) emit captionChanged(text);

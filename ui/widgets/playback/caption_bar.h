@@ -17,6 +17,12 @@ class Shell;
 class CaptionBar : public QFrame {
     Q_OBJECT
 public:
+    /// A verdict that stands before one caption, whenever that caption is shown.
+    struct Lead {
+        QString caption, verdict;
+        const char* tone = "";  ///< The style sheet colors the caption by it.
+    };
+
     CaptionBar(Shell& shell, const RunActions& run);
 
     QString caption() const { return m_text; }
@@ -24,6 +30,7 @@ public:
     void setOptions(QWidget* options);
     /// Says how to finish a gesture, in place of the caption. Empty: none.
     void setPrompt(const QString& prompt);
+    void setLead(Lead lead);
 
 signals:
     void captionChanged(const QString& caption);
@@ -46,6 +53,7 @@ private:
     QWidget* m_options = nullptr;
     FrameButton *m_speed, *m_drawer;
     QString m_prompt;
+    Lead m_lead;
     int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
     bool m_presents = false, m_isUpright = false;
 };

@@ -29,7 +29,7 @@ void RunActions::addSteps() {
                  .menu = {"simulate", 1}},
                 [this, &client] {
                     if (m_shell.progress().playing) client.pause();
-                    else if (m_mayContinue())
+                    else if (mayContinue())
                         client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
                 });
     actions.add({.id = "run.next",
@@ -40,7 +40,7 @@ void RunActions::addSteps() {
                  .button = {.label = [isAtQuestion] { return isAtQuestion() ? tr("Show me") : tr("Next"); }},
                  .repeats = true},
                 [this, &client] {
-                    if (m_mayContinue()) client.ask(GoOn{engineSize()});
+                    if (mayContinue()) client.ask(GoOn{engineSize()});
                 });
     actions.add({.id = "run.back",
                  .label = QT_TRANSLATE_NOOP("Shell", "Back"),
@@ -151,15 +151,19 @@ std::optional<StepSize> RunActions::engineSize() const {
     }
 }
 
+bool RunActions::mayContinue() const {
+    return std::ranges::all_of(m_gates, [](const auto& gate) { return gate(); });
+}
+
 void RunActions::step(bool forward) {
-    if (forward && !m_mayContinue()) return;
+    if (forward && !mayContinue()) return;
     LabClient& client = m_shell.bench.client;
     if (const std::optional<StepSize> size = engineSize()) forward ? client.stepForward(*size) : client.stepBack(*size);
     else forward ? client.nextBeat(true) : client.ask(PreviousBeat{});
 }
 
 void RunActions::goToStage(ElectionStage stage) {
-    if (m_mayContinue()) m_shell.bench.client.ask(SeekToStage{stage});
+    if (mayContinue()) m_shell.bench.client.ask(SeekToStage{stage});
 }
 
 // Above the highest rate comes full speed.

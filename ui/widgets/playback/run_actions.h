@@ -44,10 +44,11 @@ public:
     void setReadingPauses(bool on);
     /// "1×" is four events per second.
     QString speedText() const;
-    /// `mayContinue` is asked before the run goes forward.
-    void setGate(std::function<bool()> mayContinue) { m_mayContinue = std::move(mayContinue); }
+    /// The run goes forward only if every gate returns true.
+    void addGate(std::function<bool()> gate) { m_gates.push_back(std::move(gate)); }
 
 private:
+    bool mayContinue() const;
     void addSteps();
     void addStepSizes();
     void addSpeeds();
@@ -58,7 +59,7 @@ private:
     Step m_size = Step::Milestone;
     Pacing m_pacing;
     bool m_readingPauses = true;
-    std::function<bool()> m_mayContinue = [] { return true; };
+    std::vector<std::function<bool()>> m_gates;
 };
 
 }  // namespace zab

@@ -64,7 +64,7 @@ void installQuestions(Shell& shell) {
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",
                            QT_TRANSLATE_NOOP("Shell", "Scenarios and bug demos"),
-                           {"lessons", 41},
+                           {"lessons", 42},
                            [&shell] { return scenarioEntries(shell); },
                            {},
                            false});

@@ -29,16 +29,17 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
                        .menu = {"lessons", 21},
                        .isEnabled = [this] { return neighbor(-1) >= 0; }},
                       [this] { open(neighbor(-1)); });
-    shell.actions.add({.id = "study.progress",
-                       .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
-                       .menu = {"lessons", 31}},
-                      [this] {
-                          auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
-                          connect(map, &StudyMap::saveWanted, this,
-                                  [this] { m_shell.actions.action("study.save").trigger(); });
-                          map->open();
-                      });
+    shell.actions.add(
+        {.id = "study.progress",
+         .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
+         .menu = {"lessons", 31}},
+        [this] {
+            auto* map = new StudyMap(m_shell.bench.appearance, m_study, m_shell.window);
+            connect(map, &StudyMap::saveWanted, this, [this] { m_shell.actions.action("study.save").trigger(); });
+            connect(map, &StudyMap::claimsWanted, &m_shell.actions.action("guide.retry"), &QAction::trigger);
+            map->open();
+        });
     addProgressFile(shell, study);
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
         m_seenTexts.clear();

@@ -85,6 +85,12 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     scroll->setWidget(makeMap(appearance));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     m_again = buttons->addButton(tr("Retry missed questions"), QDialogButtonBox::ActionRole);
+    m_claimsAgain = buttons->addButton(tr("Retry missed claims"), QDialogButtonBox::ActionRole);
+    m_claimsAgain->setObjectName(QStringLiteral("claimsAgain"));
+    connect(m_claimsAgain, &QPushButton::clicked, this, [this] {
+        accept();
+        emit claimsWanted();
+    });
     QPushButton* save = buttons->addButton(tr("Save to a file…"), QDialogButtonBox::ResetRole);
     save->setAutoDefault(false);
     connect(save, &QPushButton::clicked, this, [this] {
@@ -150,10 +156,14 @@ void StudyMap::showRecord() {
         tile->update();
         right += r, wrong += w, open += o;
     }
-    m_sum->setText(tr("%1 Challenges won: %2 of %3. Your progress is stored only on this computer.")
-                       .arg(inWords(right, wrong, open))
-                       .arg(StudyRecord::challengesWon())
-                       .arg(courseChallenges().size()));
+    const int missedClaims = StudyRecord::countClaims(Wrong);
+    const QString claims = inWords(StudyRecord::countClaims(Right), missedClaims, StudyRecord::countClaims(NotAsked));
+    m_sum->setText(
+        tr("Questions in lessons · %1\nClaims in the study guide · %2\nChallenges won: %3 of %4. Your progress is stored only on this computer.")
+            .arg(inWords(right, wrong, open), claims)
+            .arg(StudyRecord::challengesWon())
+            .arg(courseChallenges().size()));
+    m_claimsAgain->setEnabled(missedClaims > 0);
     m_again->setEnabled(wrong > 0);
     m_erase->setEnabled(!StudyRecord::isEmpty());
 }

@@ -20,6 +20,7 @@ public:
 
 signals:
     void saveWanted();
+    void claimsWanted();
 
 private:
     QWidget* makeMap(const Appearance& appearance);
@@ -27,7 +28,7 @@ private:
 
     StudyMode& m_study;
     QLabel* m_sum;
-    QPushButton *m_again, *m_erase;
+    QPushButton *m_again, *m_claimsAgain, *m_erase;
 };
 
 }  // namespace zab

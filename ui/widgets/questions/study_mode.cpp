@@ -39,7 +39,7 @@ StudyMode::StudyMode(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell)
                           m_attempt.hinted = true;
                           m_shell.refresh();
                       });
-    shell.part<RunActions>().setGate([this] { return mayContinue(); });
+    shell.part<RunActions>().addGate([this] { return mayContinue(); });
     connect(&poll, &Poll::changed, this, &StudyMode::followPoll);
     connect(&shell, &Shell::restoringSettings, this, [this, isOn] {
         const QString key = studiesAloneKey();

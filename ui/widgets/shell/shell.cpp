@@ -128,7 +128,8 @@ void Shell::followRun() {
     if (m_isOpening) return;
     // The same for both sides of a comparison, so that nothing moves when the user acts in the other one.
     const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
-    mode.set(&WindowState::followsLesson, isLesson(progress().branch) && isBesideLesson);
+    const bool isToldByGuide = mode.state().isRunOfGuide && progress().branch.tells;
+    mode.set(&WindowState::followsLesson, (isLesson(progress().branch) && isBesideLesson) || isToldByGuide);
     mode.set(&WindowState::hasQuestion, progress().asking.has_value());
     mode.set(&WindowState::realServers, showsReal() ? static_cast<int>(bench.feed.view()->servers.size()) : 0);
     for (const PanelSpec& panel : frame.panels())

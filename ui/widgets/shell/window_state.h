@@ -22,6 +22,7 @@ struct WindowState {
     bool presents = false;
     Presenter presenter = Presenter::Off;
     bool wantsToStudy = false;  ///< the user's setting; see studies()
+    bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
     bool followsLesson = false;
     bool hasQuestion = false;
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play

@@ -58,7 +58,7 @@ TextIds::TextIds(const QString& table, const QHash<QString, QString>& scripts) {
 const TextIds& TextIds::shipped() {
     static const TextIds ids = [] {
         QHash<QString, QString> scripts;
-        for (const char* folder : {":/lessons", ":/questions", ":/scenarios", ":/exhibits", ":/challenges"})
+        for (const char* folder : {":/lessons", ":/questions", ":/claims", ":/scenarios", ":/exhibits", ":/challenges"})
             for (const QFileInfo& file : QDir(QLatin1String(folder)).entryInfoList({QStringLiteral("*.lab")}))
                 scripts.insert(idOfScript(file.filePath()), contentOfResource(file.filePath()));
         return TextIds(contentOfResource(QStringLiteral(":/text_ids.tsv")), scripts);

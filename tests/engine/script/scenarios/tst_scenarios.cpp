@@ -75,7 +75,7 @@ class TestScenarios : public QObject {
 private slots:
     void holds_data() {
         QTest::addColumn<QString>("path");
-        for (const char* folder : {"resources/scenarios", "resources/lessons", "resources/exhibits", "resources/questions", "tests/engine/script/scenarios/histories"}) {
+        for (const char* folder : {"resources/scenarios", "resources/lessons", "resources/exhibits", "resources/questions", "resources/claims", "tests/engine/script/scenarios/histories"}) {
             const QDir dir(QString(ZAB_SOURCE_DIR "/") + folder);
             for (const QString& name : dir.entryList({"*.lab"}, QDir::Files, QDir::Name))
                 QTest::newRow(qPrintable(QString(folder) + "/" + name)) << dir.filePath(name);

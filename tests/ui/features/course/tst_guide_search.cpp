@@ -68,7 +68,9 @@ private slots:
                                                             {"zk是什么", "what-is-zookeeper"},
                                                             {"ephermeral children", "ephemeral-children"},
                                                             {"eurkea", "eureka"},
-                                                            {"sessionTimeout 设置", "session-timeout"}};
+                                                            {"sessionTimeout 设置", "session-timeout"},
+                                                            {"Watcher 为什么是一次性的", "watch-once"},
+                                                            {"session 过期后临时节点会怎样", "ephemeral-lifetime"}};
         for (const auto& [typed, id] : rows) QTest::newRow(typed) << id;
     }
     void aTermOrItsBeginningFindsItsEntryFirst() { QTEST(idsFound(QTest::currentDataTag()).value(0), "id"); }
@@ -117,7 +119,7 @@ private:
     static QStringList idsNamed(const QString& idOrRun) {
         QStringList ids;
         for (const GuideEntry& entry : guideEntries())
-            if (idOrRun == entry.id || idOrRun == entry.run) ids << entry.id;
+            if (idOrRun == entry.id || idOrRun == entry.scriptName()) ids << entry.id;
         return ids;
     }
 };

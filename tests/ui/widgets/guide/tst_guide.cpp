@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every claim and question of the study guide has its moment in a run that holds, and the page leads there in both
+// Every claim and question of the study guide has its caption in a run that holds, and the page leads there in both
 // languages.
 #include "engine/teaching/questions/trial.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/files/share_codes.h"
+#include "ui/widgets/guide/corrections_dialog.h"
 #include "ui/widgets/guide/guide_page.h"
 #include "ui/widgets/help/search_dialog.h"
+#include "ui/widgets/questions/study_map.h"
 
+#include <QCheckBox>
+#include <QClipboard>
 #include <QDir>
 #include <QTextBrowser>
 #include <QtTest>
@@ -20,14 +24,19 @@ class TestGuide : public WindowFixture {
 private slots:
     void cleanup() { dropWindow(); }
 
-    void everyRunHoldsAndHasItsMoment() {
-        QCOMPARE(guideClaims().size(), 47U);
+    void everyRunHoldsAndChecksTheFactAtItsCaption() {
+        QCOMPARE(guideClaims().size(), 50U);
         QVERIFY(std::ranges::is_sorted(guideEntries(), {}, &GuideEntry::topic));
         QSet<QString> played;
+        QStringList unchecked;
         for (const GuideEntry& entry : guideEntries()) {
             const std::optional<Script> script = guideScript(entry);
             if (!script) QFAIL(entry.run);
-            QVERIFY2(guidePlaceIn(*script, entry.moment), entry.question);
+            const std::optional<GuidePlace> place = guidePlaceIn(*script, entry);
+            if (!place) QFAIL(entry.id);
+            if (!isChecked(*script, place->answer)) unchecked << entry.id;
+            const bool needsCorrection = entry.grade && entry.grade->truth != Truth::Right;
+            QCOMPARE(!QString(entry.grade.value_or(ClaimGrade()).correction).isEmpty(), needsCorrection);
             QCOMPARE(QString(entry.usual).isEmpty(), entry.verdict == UsualAnswer::Unremarkable);
             if (played.contains(entry.path())) continue;
             played << entry.path();
@@ -37,7 +46,8 @@ private slots:
             const bool holds = run.player.play();
             QVERIFY2(holds, english(run.player.problem()).c_str());
         }
-        for (const QFileInfo& file : QDir(":/questions").entryInfoList())
+        QCOMPARE(unchecked.join(' '), QString());
+        for (const QFileInfo& file : QDir(":/questions").entryInfoList() + QDir(":/claims").entryInfoList())
             QVERIFY2(played.contains(file.filePath()), qPrintable(file.filePath()));
     }
 
@@ -59,7 +69,7 @@ private slots:
     void noRunOpensOnAnAnswer() {
         for (const GuideEntry& entry : guideEntries()) {
             const Script script = guideScript(entry).value_or(Script());
-            const int start = guidePlaceIn(script, entry.moment).value_or(GuidePlace()).start;
+            const int start = guidePlaceIn(script, entry).value_or(GuidePlace()).start;
             int number = 0;
             for (const Statement& statement : script.statements)
                 if (const Say* text = textOf(statement); text && ++number == start)
@@ -67,21 +77,15 @@ private slots:
         }
     }
 
-    void aMomentIsFoundByItsQuestion() {
-        const auto script = std::get<Script>(parseScript(
-            "servers 1\nsay \"1\"\nask \"2\"\nsay \"3\"\nsay \"4\"\nask \"5\"\noption \"a\" holds leader\noption \"b\" holds otherwise\nsay \"6\"\nreveal \"7\"\nask \"8\"\n",
-            "x"));
-        const auto place = [&](GuideMoment::Kind kind, int number) {
-            const GuidePlace found = guidePlaceIn(script, {kind, number}).value_or(GuidePlace{-1, -1});
-            return QPoint(found.question, found.answer);
-        };
-        using enum GuideMoment::Kind;
-        QCOMPARE(place(Answer, 1), QPoint(2, 3));  // not the reveal of the next question
-        QCOMPARE(place(Answer, 2), QPoint(5, 7));
-        QCOMPARE(place(Answer, 3), QPoint(-1, -1));
-        QCOMPARE(place(Text, 1), QPoint(0, 1));
-        QCOMPARE(place(Text, 9), QPoint(-1, -1));
-        QCOMPARE(place(LastText, 0), QPoint(5, 8));
+    void anInsertedCaptionDoesNotMoveAnEntry() {
+        const GuideEntry& entry = *guideEntryNamed("zxid");
+        Script script = guideScript(entry).value_or(Script());
+        const GuidePlace before = guidePlaceIn(script, entry).value_or(GuidePlace());
+        script.statements.insert(script.statements.begin(),
+                                 std::get<Statement>(parseLine("say \"New\"", script.scenario)));
+        const GuidePlace after = guidePlaceIn(script, entry).value_or(GuidePlace());
+        QCOMPARE(after.answer, before.answer + 1);
+        QCOMPARE(after.caption, before.caption);
     }
 
     void enterShowsTheAnswerInTheRun() {
@@ -94,60 +98,142 @@ private slots:
             QVERIFY(answer().contains(inEnglish ? "The usual answer is wrong" : "常见的回答是错的"));
             QCOMPARE(list()->currentItem()->text(1), inEnglish ? "often missed" : "容易答错");
             QTest::keyClick(field(), Qt::Key_Return);
-            watch();
+            playTo(3);
             QVERIFY2(caption().contains(inEnglish ? "C1's znode lasts" : "只要 C1 的会话还在"), qPrintable(caption()));
             QVERIFY(m_page->isHidden());
         }
         QVERIFY(progress().branch.id != BranchInfo::kLesson);  // that waits for L
     }
 
-    void everyEntryPlaysFromBeforeItsEventToItsAnswer() {
+    void everyClaimShowsItsEvidenceWithinSixSteps() {
+        constexpr int kMostSteps = 6;
         begin();
-        for (const GuideEntry& entry : guideEntries()) {
-            const Script script = guideScript(entry).value_or(Script());
-            const GuidePlace place = guidePlaceIn(script, entry.moment).value_or(GuidePlace());
-            QVERIFY2(place.start < place.answer, entry.id);
-            m_page->open(&entry);
-            pageButton(entry.truth ? "guess0" : "guideShow")->click();
-            watch();
-            QVERIFY2(progress().beat == place.answer, entry.id);
-            QVERIFY2(!entry.truth || message("guide").contains(entry.answer), entry.id);
+        QStringList problems;
+        for (const GuideEntry& claim : guideClaims()) {
+            m_page->open(guideEntryNamed(claim.id));
+            pageButton("guess0")->click();
+            rest();
+            QVERIFY2(progress().beat == 1 && progress().beats == 2 && !progress().asksLater, claim.id);
+            for (int steps = 0; steps < kMostSteps; ++steps) trigger("run.next");
+            if (!caption().contains(truthSentence(claim.grade.value_or(ClaimGrade()).truth)))
+                problems << QStringLiteral("%1 has no verdict").arg(claim.id);
+            for (const QString& words : evidenceOf(claim))
+                if (!labelsInView().contains(words)) problems << QStringLiteral("%1 lacks '%2'").arg(claim.id, words);
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join('\n')));
+    }
+
+    void everyQuestionWaitsBeforeItsAnswer() {
+        begin();
+        for (const GuideEntry& question : guideQuestions()) {
+            const GuidePlace place =
+                guidePlaceIn(guideScript(question).value_or(Script()), question).value_or(GuidePlace());
+            m_page->open(guideEntryNamed(question.id));
+            pageButton("guideShow")->click();
+            rest();
+            QVERIFY2(progress().beat == place.start && place.start < place.answer && !progress().playing, question.id);
+            QVERIFY2(message("guide").contains("Click Next or Play"), question.id);
         }
     }
 
-    void aClaimKeepsItsVerdictUntilItIsJudgedAndThenRemembersTheFirstChoice() {
+    void aClaimKeepsItsVerdictUntilItIsJudged() {
         begin();
         const GuideEntry& claim = *guideEntryNamed("old-leader-never");
         QVERIFY(part<ShareCodes>().open("https://example.org/lab/#guide=old-leader-never"));
         QVERIFY(m_page->isVisible() && m_page->chosen() == &claim);
-        QVERIFY(!answer().contains("can win again") && !pageButton("guideShow")->isVisible());
+        QVERIFY(answer().contains(gradingRule()) && !answer().contains("can win again"));
+        QVERIFY(!pageButton("guideShow")->isVisible());
         pageButton("guess0")->click();
-        watch();
-        QVERIFY2(caption().startsWith("S3 leads again") && message("guide").contains("This claim is wrong."),
-                 qPrintable(caption()));
+        playTo(2);
+        QVERIFY2(caption().contains("This claim is wrong. S3 leads again"), qPrintable(caption()));
+        QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "wrong");
+        QVERIFY(message("guide").startsWith("You said “Right”.") && message("guide").contains("Write instead:"));
         shell().messages.takeOffer("guide", 0);
+        rest();
         QCOMPARE(m_page->chosen()->id, "uncommitted-cleared");
+        QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "");
         m_page->open(&claim);
         QVERIFY(answer().contains("Your answer: Right") && list()->currentItem()->font(0).strikeOut());
-        StudyRecord::noteJudged(claim, Truth::Wrong);
-        QCOMPARE(StudyRecord::judgmentOf(claim), Truth::Right);
         QVERIFY(!part<ShareCodes>().open("#guide=nothing"));
     }
 
-    void aRunWaitsAtItsSetupAndKeepsItsVerdictAfterAnAction() {
+    void aStudentCanActOnTheEvidence() {
         begin();
-        run().setReadingPauses(true);
-        m_page->open(guideEntryNamed("old-leader-never"));
+        m_page->open(guideEntryNamed("others-follow"));
+        pageButton("guess0")->click();
+        playTo(2);
+        clickPower(3);
+        trigger("run.play");
+        QCOMPARE(view().leader, ServerId{2});
+        QVERIFY(shell().mode.layout().actionStrip && !caption().contains("This claim"));
+    }
+
+    void aDefensibleAnswerCounts() {
+        begin();
+        m_page->open(guideEntryNamed("myid-weight"));
+        pageButton("guess1")->click();
+        playTo(2);
+        QVERIFY2(message("guide").startsWith("Your answer, “Half right”, counts too."), qPrintable(message("guide")));
+        QCOMPARE(StudyRecord::countClaims(StudyRecord::Result::Right), 1);
+    }
+
+    void aChangedClaimIsAskedAgainAndKeepsTheOldAnswer() {
+        begin();
+        QCOMPARE(
+            StudyRecord::addFile(R"({"zablabProgress": 1, "entries": {"guide/leader-newest": {"said": "right"}}})"),
+            QString());
+        const GuideEntry& claim = *guideEntryNamed("leader-newest");
+        m_page->open(&claim);
+        QVERIFY(answer().contains("changed since you answered “Right”"));
         pageButton("guess2")->click();
+        QCOMPARE(StudyRecord::judgmentOf(claim), Truth::Wrong);
+        QCOMPARE(StudyRecord::earlierJudgmentOf(claim), Truth::Right);
+    }
+
+    void myProgressRetriesTheMissedClaims() {
+        begin();
+        for (const char* id : {"read-local", "reconnect-smaller", "vote-order"})
+            StudyRecord::noteJudged(*guideEntryNamed(id), Truth::Wrong);
+        trigger("study.progress");
+        const auto* map = m_window->findChild<StudyMap*>();
+        QVERIFY(
+            map->findChild<QLabel*>()->text().contains("study guide · Correct: 1. Incorrect: 2. Not asked yet: 47."));
+        map->findChild<QAbstractButton*>("claimsAgain")->click();
+        QCOMPARE(m_page->chosen()->id, "read-local");
+        QVERIFY(!answer().contains("This claim is right."));
+        pageButton("guess0")->click();
+        playTo(2);
+        shell().messages.takeOffer("guide", 0);
+        QCOMPARE(m_page->chosen()->id, "vote-order");
+        QCOMPARE(StudyRecord::countClaims(StudyRecord::Result::Wrong), 1);
+    }
+
+    void theCorrectionsCanBeCopiedSavedAndFollowed() {
+        begin();
+        trigger("guide.corrections");
+        auto* dialog = m_window->findChild<CorrectionsDialog*>();
+        const auto copied = [dialog] {
+            dialog->findChild<QAbstractButton*>("copyCorrections")->click();
+            return QGuiApplication::clipboard()->text();
+        };
+        const QString faults = copied();
+        dialog->findChild<QCheckBox*>()->setChecked(true);
+        const QString summary = copied();
+        for (const GuideEntry& claim : guideClaims()) {
+            const ClaimGrade grade = claim.grade.value_or(ClaimGrade());
+            QCOMPARE(faults.contains(claim.question), grade.truth != Truth::Right);
+            QCOMPARE(faults.contains(QStringLiteral("(#guide=%1)").arg(claim.id)), grade.truth != Truth::Right);
+            QVERIFY2(summary.contains(claim.question) && summary.contains(grade.correction), claim.id);
+        }
+        const QTemporaryDir folder;
+        dialog->savePdf(folder.filePath("note.pdf"));
+        QFile pdf(folder.filePath("note.pdf"));
+        QVERIFY(pdf.open(QIODevice::ReadOnly));
+        const qsizetype pages = pdf.readAll().count("/Type /Page\n");
+        QVERIFY2(pages == 2 || pages == 3, qPrintable(QString::number(pages)));
+        emit dialog->findChild<QTextBrowser*>()->anchorClicked(QUrl("#guide=read-newest"));
         rest();
-        QVERIFY2(caption().startsWith("S3 has restarted") && message("guide").startsWith("Claim:"),
-                 qPrintable(caption()));
-        run().setReadingPauses(false);
-        trigger("write");
-        trigger("undo");
-        for (int texts = 0; texts < 2; ++texts) m_window->client().nextBeat();
-        watch();
-        QVERIFY2(message("guide").startsWith("You got it. This claim is wrong."), qPrintable(message("guide")));
+        QCOMPARE(shell().documents.name(), "read-newest.lab");
     }
 
     void predictingStopsAtTheQuestion() {
@@ -247,8 +333,33 @@ private:
         }
         return QString::fromStdString(problems);
     }
-    void watch() {
-        for (int texts = 0; texts < 8; ++texts) rest();
+    /// An expectation stands directly before or after that caption, or the options of its question do.
+    static bool isChecked(const Script& script, int caption) {
+        const auto& all = script.statements;
+        auto at = std::ranges::find_if(all, [&caption](const Statement& one) { return textOf(one) && --caption == 0; });
+        if (textOf(*at)->kind == Say::Kind::Reveal) return true;
+        const auto keepsTheMoment = [](const Statement& one) { return isRemark(one) || textOf(one); };
+        const auto first = std::find_if_not(std::reverse_iterator(at), all.rend(), keepsTheMoment).base();
+        return std::any_of(first, std::find_if_not(at, all.end(), keepsTheMoment),
+                           [](const Statement& one) { return std::holds_alternative<Expect>(one.what); });
+    }
+    /// The labels that the script's "# Shows:" line asks of its last picture.
+    static QStringList evidenceOf(const GuideEntry& claim) {
+        QFile file(claim.path());
+        const QString script = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+        const QString shown = script.section("# Shows: ", 1).trimmed();
+        return shown.isEmpty() ? QStringList{"a Shows line"} : shown.split(" | ");
+    }
+    QString labelsInView() const {
+        QStringList labels;
+        for (const ShapeGroup& thing : stage().scene().things)
+            for (const Shape& shape : thing.shapes) labels << shape.text;
+        return labels.join(' ').simplified();
+    }
+    void playTo(int caption) {
+        rest();
+        for (int presses = 0; presses < caption && progress().beat < caption; ++presses) trigger("run.play");
+        QCOMPARE(progress().beat, caption);
     }
     QAbstractButton* pageButton(const char* name) const { return m_page->findChild<QAbstractButton*>(name); }
     void begin() {

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page that a student keeps: what to change in the study note, made from the guide's claims.
+#pragma once
+
+#include "ui/features/course/guide.h"
+
+#include <functional>
+
+namespace zab {
+
+struct CorrectionsOptions {
+    /// With the right claims in their places, the page is a summary of ZooKeeper.
+    bool hasRightClaims = false;
+    /// Where the link of a claim leads. By default, it is the claim's own `#guide=` link.
+    std::function<QString(const GuideEntry&)> targetOf = {};
+};
+
+QString correctionsTitle();
+/// Markdown in the present language, without the title.
+QString correctionsMarkdown(const CorrectionsOptions& options);
+/// "#guide=old-leader-never"
+QString guideLinkOf(const GuideEntry& entry);
+
+}  // namespace zab

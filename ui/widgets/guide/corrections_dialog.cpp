@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/guide/corrections_dialog.h"
+
+#include "engine/core/platform/browser.h"
+#include "ui/drawing/theme/markdown_style.h"
+#include "ui/drawing/theme/theme.h"
+#include "ui/features/course/corrections.h"
+#include "ui/features/course/link.h"
+#include "ui/features/files/paged_pdf.h"
+#include "ui/features/files/whole_file.h"
+#include "ui/widgets/controls/save_dialog.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QClipboard>
+#include <QDialogButtonBox>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QPushButton>
+#include <QTextBrowser>
+
+namespace zab {
+
+CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
+    : QDialog(&window),
+      m_hasRightClaims(new QCheckBox(tr("Add the right claims, to make a summary of ZooKeeper"))),
+      m_page(new QTextBrowser),
+      m_status(new QLabel) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Corrections"));
+    m_page->setOpenLinks(false);
+    m_page->setAccessibleName(correctionsTitle());
+    m_page->document()->setDocumentMargin(12);
+    m_status->setWordWrap(true);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    QPushButton* copy = buttons->addButton(tr("Copy as Markdown"), QDialogButtonBox::ActionRole);
+    QPushButton* save = buttons->addButton(tr("Save as PDF…"), QDialogButtonBox::ActionRole);
+    copy->setObjectName(QStringLiteral("copyCorrections"));
+    auto* column = new QVBoxLayout(this);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_page, m_hasRightClaims, m_status, buttons})
+        column->addWidget(part);
+
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    const auto showPage = [this, theme] {
+        m_page->setMarkdown(markdown());
+        styleMarkdown(*m_page->document(), theme);
+    };
+    connect(m_hasRightClaims, &QCheckBox::toggled, this, showPage);
+    connect(copy, &QPushButton::clicked, this, [this] {
+        QGuiApplication::clipboard()->setText(markdown());
+        m_status->setText(tr("Copied."));
+    });
+    connect(save, &QPushButton::clicked, this, [this] {
+        askWhereToSave(*this, tr("Save the corrections"), QStringLiteral("corrections.pdf"), QStringLiteral("pdf"),
+                       [this](const QString& path) { savePdf(path); });
+    });
+    connect(m_page, &QTextBrowser::anchorClicked, this, [this](const QUrl& target) {
+        const LinkTarget read = readLink(target.toString());
+        if (const auto* link = std::get_if<GuideLink>(&read)) {
+            accept();
+            emit runWanted(link->entry);
+        }
+    });
+    showPage();
+    resize((QSize(54, 42) * fontMetrics().height()).boundedTo(window.size() * 0.96));
+}
+
+QString CorrectionsDialog::markdown() const {
+    CorrectionsOptions options{.hasRightClaims = m_hasRightClaims->isChecked()};
+    if constexpr (platform::kIsBrowser)  // only there does ZabLab have an address
+        options.targetOf = [address = platform::page::call("address").toString()](const GuideEntry& claim) {
+            return address + guideLinkOf(claim);
+        };
+    return QStringLiteral("# %1\n\n%2").arg(correctionsTitle(), correctionsMarkdown(options));
+}
+
+void CorrectionsDialog::savePdf(const QString& path) {
+    const QString why = writeWholeFile(path, pagedPdfOfMarkdown(markdown(), correctionsTitle()));
+    m_status->setText(why.isEmpty() ? tr("Saved as %1.").arg(shownPath(path))
+                                    : tr("Cannot write to %1: %2").arg(shownPath(path), why));
+}
+
+}  // namespace zab
