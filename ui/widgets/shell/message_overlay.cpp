@@ -32,9 +32,11 @@ public:
         m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
         m_progress->setTextVisible(false);
         m_progress->setFixedWidth(100);
-        auto* row = new QHBoxLayout(this);
-        row->setContentsMargins(14, 5, 5, 5);
-        row->addWidget(m_text, 1);
+        m_parts->setContentsMargins(14, 5, 5, 5);
+        m_parts->addWidget(m_text, 1);
+        auto* row = new QHBoxLayout;
+        m_parts->addLayout(row);
+        row->setAlignment(Qt::AlignRight);
         row->addWidget(m_progress);
         for (std::size_t i = 0; i < m_offers.size(); ++i) {
             row->addWidget(m_offers.at(i) = new FrameButton);
@@ -64,14 +66,20 @@ public:
     }
 
     QSize sizeWithin(const QSize& most) {
+        constexpr int kLeastLettersBeside = 18;
         ensurePolished();
         layout()->invalidate();
-        const int text = m_text->fontMetrics().size(0, m_text->text()).width() + 16;
+        const int beside = most.width() - m_parts->itemAt(1)->minimumSize().width();
+        const bool isStacked =
+            m_offers.front()->isVisibleTo(this) && beside < kLeastLettersBeside * m_text->fontInfo().pixelSize();
+        m_parts->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+        const int text = m_text->fontMetrics().size(0, m_text->text()).width() + 3 * m_text->fontInfo().pixelSize();
         const int width = std::min(most.width(), layout()->minimumSize().width() + text);
         return {width, std::min(most.height(), std::max(heightForWidth(width), minimumSizeHint().height()))};
     }
 
 private:
+    QHBoxLayout* m_parts = new QHBoxLayout(this);
     QLabel* m_text;
     QProgressBar* m_progress;
     std::array<FrameButton*, 3> m_offers{};
