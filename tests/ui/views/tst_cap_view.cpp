@@ -203,8 +203,8 @@ private slots:
         QCOMPARE(barIn(last, 0b110, Registry::ZooKeeper), QStringList{"agreed"});
         QCOMPARE(barIn(last, 0b001, Registry::Eureka), QStringList{"possibly old"});
         const QString split = textOf(sceneOf(ViewKind::Cap, m_lesson.at(m_lesson.size() - 2)));
-        for (const char* words : {"gives up availability (A)", "consistent (C) and available (A)",
-                                  "gives up consistency (C)", "P: partition tolerance"})
+        for (const char* words : {"gives up availability (A)", "the majority keeps serving", "gives up consistency (C)",
+                                  "P: partition tolerance"})
             QVERIFY2(split.contains(QLatin1String(words)), words);
         QVERIFY(!textOf(sceneOf(ViewKind::Cap, m_lesson.at(2))).contains(u"gives up"));  // the first question is open
         QVERIFY(std::ranges::any_of(m_lesson, [](const tests::Moment& moment) {

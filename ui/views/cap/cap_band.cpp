@@ -43,7 +43,7 @@ void drawCapTrade(Canvas& canvas, const ViewInput& in, const CapSide& side, Regi
         write(ViewText::tr("gives up consistency (C)"), ViewText::tr("gives up C"), Ink::LookingText);
     else if (isCopy) write(ViewText::tr("stays available (A)"), ViewText::tr("keeps A"), Ink::LeadingText);
     else if (hasQuorum)
-        write(ViewText::tr("consistent (C) and available (A)"), ViewText::tr("keeps C and A"), Ink::LeadingText);
+        write(ViewText::tr("the majority keeps serving"), ViewText::tr("keeps serving"), Ink::LeadingText);
     else write(ViewText::tr("serves reads until it notices"), ViewText::tr("still serves reads"), Ink::LookingText);
 }
 
