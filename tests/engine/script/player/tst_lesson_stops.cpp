@@ -48,9 +48,9 @@ private slots:
         QCOMPARE(std::ranges::count(stopsOf(comesBack + "cut S3\nrun 1s\n"), StepTopic::Serve), 0);
     }
     void onlyALessonWithoutQuestionsStopsAtAViolation() {
-        const std::string losesData = "C1 create /a\nrun 1s\ncrash all\nwipe all\nstart all\nrun 5s\n";
+        const std::string losesData = "C1 create /a\nC1 close\nrun 1s\ncrash all\nwipe all\nstart all\nrun 5s\n";
         QVERIFY(std::ranges::count(stopsOf(losesData), StepTopic::Alarm) > 0);
-        QCOMPARE(std::ranges::count(stopsOf(losesData + "ask \"Why?\"\n"), StepTopic::Alarm), 0);
+        QCOMPARE(std::ranges::count(stopsOf("ask \"What is lost?\"\n" + losesData), StepTopic::Alarm), 0);
     }
     void onlyTheFirstWriteIsShownInFull() {
         const std::vector<StepTopic> one = stopsOf("C1 create /a\nrun 1s\n");
