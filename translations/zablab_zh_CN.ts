@@ -6586,14 +6586,6 @@
         <translation>笔记中的其余说法，对 ZooKeeper 3.8 都是正确的。</translation>
     </message>
     <message>
-        <source>To see the run behind a correction, open its link, or paste the link into ZabLab.</source>
-        <translation>想看某条勘误的依据，请打开它的链接，或把链接粘贴到 ZabLab 中。</translation>
-    </message>
-    <message>
-        <source>A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it is true only in some cases. It is wrong if it names the wrong mechanism, or promises something that a run disproves.</source>
-        <translation>照字面成立的说法算“正确”，有所省略也没关系。只有一部分成立，或只在某些情况下成立的，算“只对一半”。说错了机制，或所作的保证被某次运行推翻的，算“错误”。</translation>
-    </message>
-    <message>
         <source>Each client that wants the lock creates its own ephemeral znode under one given parent.</source>
         <translation>每个要加锁的客户端都在指定的父节点下创建自己的临时节点。</translation>
     </message>
@@ -6646,10 +6638,6 @@
         <translation>先比较的是 epoch，而且只要过半服务器参与即可。别的服务器可能有更大的 zxid，但多出来的只会是从未提交的写入。</translation>
     </message>
     <message>
-        <source>The election guarantees that the leader has every committed write. Among the servers that elect it, it has the highest epoch, and then the largest zxid.</source>
-        <translation>选举保证 leader 拥有全部已提交的写入。在选出它的服务器之中，它的 epoch 最大；epoch 相同时，zxid 最大。</translation>
-    </message>
-    <message>
         <source>A zxid has 64 bits. The high 32 are the epoch, and the low 32 are a counter that goes up by 1 with each write.</source>
         <translation>zxid 共 64 位：高 32 位是 epoch，低 32 位是计数器，每写入一次加 1。</translation>
     </message>
@@ -6667,7 +6655,7 @@
     </message>
     <message>
         <source>A new leader commits all writes in its own log, even uncommitted ones. Only the writes that it lacks are removed.</source>
-        <translation>新 leader 会提交自己日志里的全部写入，包括原先未提交的；只有它没有的写入才会被清除。</translation>
+        <translation>新 leader 会提交自己日志里的全部写入，包括原先未提交的；它的日志里没有的写入才会被清除。</translation>
     </message>
     <message>
         <source>The zxid goes up with each write, and that is how sequential consistency is guaranteed.</source>
@@ -6727,7 +6715,7 @@
     </message>
     <message>
         <source>The logical clock counts rounds. It goes up when a server begins a new election, or hears of a newer round, and not with each vote.</source>
-        <translation>逻辑时钟记录的是选举轮次。服务器发起新一轮选举或得知更新的轮次时它才增加，而不是每投一次票就增加。</translation>
+        <translation>逻辑时钟记录的是选举轮次。服务器发起新一轮选举或收到轮次更大的选票时它才增加，而不是每投一次票就增加。</translation>
     </message>
     <message>
         <source>The epoch that ranks the candidates is the logical clock, that is, the number of times that votes were cast.</source>
@@ -6819,7 +6807,7 @@
     </message>
     <message>
         <source>For service discovery, availability often matters more, because an old list usually has an instance that works. If none does, only a current list helps.</source>
-        <translation>对服务发现来说，可用性往往更重要，因为旧列表里通常还有可用的实例；但如果一个都没有，就只能靠最新的列表。</translation>
+        <translation>对服务发现来说，可用性往往更重要，因为旧列表里通常还有可用的实例；但旧列表里的实例全部失效时，就只有最新的列表才有用。</translation>
     </message>
     <message>
         <source>Can the logs skip an epoch?</source>
@@ -6854,8 +6842,20 @@
         <translation>要容忍 n 台故障，需要 2n+1 台服务器。四台和三台一样只能容忍一台故障，每次写入却要多等一块磁盘。第四台是浪费，但不会危及数据。</translation>
     </message>
     <message>
-        <source>On the leader, PrepRequestProcessor validates it, and ProposalRequestProcessor proposes it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor applies it and replies. The Leader, Ack and ToBeApplied processors do smaller jobs.</source>
-        <translation>在 leader 上，PrepRequestProcessor 负责校验，ProposalRequestProcessor 发出提议。SyncRequestProcessor 写日志，同时 CommitProcessor 等待提交。最后 FinalRequestProcessor 应用写入并应答。Leader、Ack 和 ToBeApplied 这三个处理器负责一些较小的工作。</translation>
+        <source>To see the run behind a correction, paste its link into ZabLab, or click it there.</source>
+        <translation>想看某条勘误的依据，请把它的链接粘贴到 ZabLab 中，或直接在 ZabLab 里单击。</translation>
+    </message>
+    <message>
+        <source>A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it depends on the case. It is wrong if it names the wrong mechanism, or says “guarantees”, “certain” or “only” and a run shows an exception. Where a caveat makes two answers defensible, both count.</source>
+        <translation>照字面成立的说法算“正确”，有所省略也没关系。只有一部分成立，或要看情况的，算“只对一半”。说错了机制，或说了“保证”“肯定”“只有”却有反例的，算“错误”。两种答案都说得通时，都算对。</translation>
+    </message>
+    <message>
+        <source>The election guarantees that the leader has every committed write. Its voters first compare currentEpoch, which can be higher than the epoch in the last zxid, and only then the zxid.</source>
+        <translation>选举保证 leader 拥有全部已提交的写入。参与投票的服务器先比较 currentEpoch（它可能大于最后一个 zxid 中的 epoch），相同时才比较 zxid。</translation>
+    </message>
+    <message>
+        <source>On the leader, PrepRequestProcessor validates it, and ProposalRequestProcessor proposes it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor applies it and replies. Three smaller processors are left out here.</source>
+        <translation>在 leader 上，PrepRequestProcessor 负责校验，ProposalRequestProcessor 发出提议。SyncRequestProcessor 写日志，同时 CommitProcessor 等待提交。最后 FinalRequestProcessor 应用写入并应答。这里略去了三个次要的处理器。</translation>
     </message>
 </context>
 <context>
@@ -15795,7 +15795,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>For C2, only Eureka (AP) found a shop. For C4, only ZooKeeper (CP) did.</source>
-        <translation>对 C2，只有 Eureka（AP）找到了商店；对 C4，只有 ZooKeeper（CP）找到了。</translation>
+        <translation>C2 只能通过 Eureka（AP）找到可用的商店，C4 只能通过 ZooKeeper（CP）找到。</translation>
     </message>
     <message>
         <source>What is the P in CAP?</source>
@@ -15990,12 +15990,8 @@ Screenshots: %1, saved in %2</source>
         <translation>ACK 过半后，S3 应用了这次写入，每个队列里都有一个 COMMIT。</translation>
     </message>
     <message>
-        <source>S2 has the largest zxid, 1.9, but S1 and S3 have a higher epoch. Each votes for itself.</source>
-        <translation>S2 的 zxid 最大，是 1.9，但 S1 和 S3 的 epoch 更高。它们都先投给自己。</translation>
-    </message>
-    <message>
         <source>S3 has won with zxid 1.2, although S2 has 1.9, because the epoch is compared first.</source>
-        <translation>S3 的 zxid 是 1.2，却胜过了 1.9 的 S2，因为先比较的是 epoch。</translation>
+        <translation>S3 的 zxid 是 1.2，却胜过了 zxid 为 1.9 的 S2，因为先比较的是 epoch。</translation>
     </message>
     <message>
         <source>What if the leader loses its followers?</source>
@@ -16246,10 +16242,6 @@ Screenshots: %1, saved in %2</source>
         <translation>四台服务器的历史各不相同，它们都先投给自己。</translation>
     </message>
     <message>
-        <source>All vote for S2. It beats S4 by its epoch, S3 by its zxid, and S1 by its myid.</source>
-        <translation>大家都投给了 S2：它凭 epoch 胜过 S4，凭 zxid 胜过 S3，凭 myid 胜过 S1。</translation>
-    </message>
-    <message>
         <source>Does a vote from another round count?</source>
         <translation>其他轮次的选票算数吗？</translation>
     </message>
@@ -16418,12 +16410,8 @@ Screenshots: %1, saved in %2</source>
         <translation>现在 Eureka 的各服务器不一致了：它放弃了一致性（C）。C4 旧列表上的商店都连不上，而 ZooKeeper 已经列出 shop5。</translation>
     </message>
     <message>
-        <source>The links are back. The bars sum up the partition: ZooKeeper&apos;s minority mostly gave no reply, and Eureka risked old lists.</source>
-        <translation>链路已恢复。下方的条形图汇总了分区期间的应答：ZooKeeper 的少数派大多没有应答，Eureka 的列表则可能过时。</translation>
-    </message>
-    <message>
         <source>Click a bar for its details. S1&apos;s ZooKeeper served old reads until it noticed the partition. Ask whether an old reply or no reply is worse, first for finding a shop and then for a lock.</source>
-        <translation>单击条形图可以查看详情。S1 上的 ZooKeeper 在发现分区之前，返回的也是旧数据。问问学生：旧应答和没有应答哪个更糟？先考虑找商店，再考虑锁。</translation>
+        <translation>单击统计条可以查看详情。S1 上的 ZooKeeper 在发现分区之前，返回的也是旧数据。问问学生：旧应答和没有应答哪个更糟？先考虑找商店，再考虑锁。</translation>
     </message>
     <message>
         <source>C1 runs a shop and has registered it. A consumer, C2, watches the list of shops and caches it, as Curator does.</source>
@@ -16476,6 +16464,30 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>S3 crashed with two uncommitted writes, 1.2 and 1.3. S2, which has only 1.2, has just won the election.</source>
         <translation>S3 崩溃时，1.2 和 1.3 都尚未提交。刚刚当选的 S2 只有 1.2。</translation>
+    </message>
+    <message>
+        <source>Does the leader have the largest zxid?</source>
+        <translation>leader 的 zxid 一定最大吗？</translation>
+    </message>
+    <message>
+        <source>S2 has the largest zxid, 1.9. But S3 has been in epoch 2, in which nothing was written.</source>
+        <translation>S2 的 zxid 最大，是 1.9。但 S3 进入过 epoch 2，只是那期间没有任何写入。</translation>
+    </message>
+    <message>
+        <source>All vote for S2. It wins over S4 by its epoch, over S3 by its zxid, and over S1 by its myid.</source>
+        <translation>大家都投给了 S2：它凭 epoch 胜过 S4，凭 zxid 胜过 S3，凭 myid 胜过 S1。</translation>
+    </message>
+    <message>
+        <source>After the heal, C2 found another server. The bars sum up the partition: ZooKeeper&apos;s minority gave up A, and Eureka gave up C.</source>
+        <translation>网络恢复后，C2 连上了另一台服务器。下方的统计条汇总了分区期间的应答：ZooKeeper 的少数派放弃了 A，Eureka 放弃了 C。</translation>
+    </message>
+    <message>
+        <source>Is an old leader out for good?</source>
+        <translation>旧 leader 从此就出局了吗？</translation>
+    </message>
+    <message>
+        <source>What does a watch request carry?</source>
+        <translation>监听请求里带了什么？</translation>
     </message>
 </context>
 <context>
@@ -23363,7 +23375,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Retry missed claims</source>
-        <translation>重做判断错的说法</translation>
+        <translation>重做答错的判断题</translation>
     </message>
 </context>
 <context>
@@ -27613,7 +27625,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>reached %1 on try %2</source>
-        <translation>第 %2 次调通 %1</translation>
+        <translation>试到第 %2 个才调通 %1</translation>
     </message>
     <message>
         <source>no instances</source>
@@ -27713,7 +27725,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>healed after %1</source>
-        <translation>%1 后恢复</translation>
+        <translation>持续了 %1，已恢复</translation>
     </message>
     <message>
         <source>%1 so far</source>
@@ -29851,14 +29863,6 @@ Screenshots: %1, saved in %2</source>
         <translation>放弃 C</translation>
     </message>
     <message>
-        <source>consistent (C) and available (A)</source>
-        <translation>既一致（C）又可用（A）</translation>
-    </message>
-    <message>
-        <source>keeps C and A</source>
-        <translation>保持 C 和 A</translation>
-    </message>
-    <message>
         <source>serves reads until it notices</source>
         <translation>察觉分区之前仍提供读服务</translation>
     </message>
@@ -30241,6 +30245,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>talking to %1; last received:</source>
         <translation>与 %1 通信；最近收到：</translation>
+    </message>
+    <message>
+        <source>the majority keeps serving</source>
+        <translation>多数派照常服务</translation>
+    </message>
+    <message>
+        <source>keeps serving</source>
+        <translation>照常服务</translation>
     </message>
 </context>
 <context>
@@ -34467,10 +34479,6 @@ S%1 多一次写入</translation>
         <translation>%1（答错）</translation>
     </message>
     <message>
-        <source>A popular study note says this. Is it right?</source>
-        <translation>一份流传很广的学习笔记这样说。对吗？</translation>
-    </message>
-    <message>
         <source>This claim has changed since you answered “%1”.</source>
         <translation>你之前选过“%1”，但这条说法后来改过了。</translation>
     </message>
@@ -34489,6 +34497,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Opens the run just before the answer (Enter)</source>
         <translation>打开这次运行，停在答案揭晓之前（Enter）</translation>
+    </message>
+    <message>
+        <source>In other words, a popular study note says this. Is it right?</source>
+        <translation>一份流传很广的学习笔记表达了这个意思。对吗？</translation>
     </message>
 </context>
 <context>
@@ -34510,20 +34522,20 @@ S%1 多一次写入</translation>
         <translation>答对了。</translation>
     </message>
     <message>
-        <source>Your answer, “%1”, counts too.</source>
-        <translation>你选的“%1”也算对。</translation>
-    </message>
-    <message>
-        <source>You said “%1”.</source>
-        <translation>你选的是“%1”。</translation>
-    </message>
-    <message>
         <source>Click Next or Play to find out.</source>
         <translation>单击“下一步”或“播放”查看结果。</translation>
     </message>
     <message>
         <source>Write instead: %1</source>
         <translation>应改为：%1</translation>
+    </message>
+    <message>
+        <source>Your answer counts too.</source>
+        <translation>你的答案也算对。</translation>
+    </message>
+    <message>
+        <source>Not quite.</source>
+        <translation>没答对。</translation>
     </message>
 </context>
 <context>
@@ -36805,7 +36817,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Retry missed claims</source>
-        <translation>重做判断错的说法</translation>
+        <translation>重做答错的判断题</translation>
     </message>
     <message>
         <source>Questions in lessons · %1

@@ -10,6 +10,13 @@
 namespace zab {
 namespace {
 
+/// A right claim keeps its caveat, or the summary would say too much.
+QString statementOf(const GuideEntry& claim, const ClaimGrade& grade) {
+    QStringList sentences{guideWords(claim.question)};
+    if (grade.alsoAccepted) sentences << guideWords(claim.answer);
+    return QStringLiteral("- %1\n").arg(paragraphText(sentences));
+}
+
 QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const CorrectionsOptions& options) {
     const QString link = guideLinkOf(claim);
     return QStringLiteral("- **%1** ~~%2~~\n  - **%3** %4 [%5](%6)\n")
@@ -22,7 +29,9 @@ QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const Cor
 
 QString correctionsTitle() { return QCoreApplication::translate("Guide", "Corrections to the study note"); }
 
-QString guideLinkOf(const GuideEntry& entry) { return QStringLiteral("#guide=") + QLatin1String(entry.id); }
+QString guideLinkOf(const GuideEntry& entry) {
+    return QStringLiteral("#guide=") + QLatin1String(entry.id) + QLatin1String("&run");
+}
 
 QString correctionsMarkdown(const CorrectionsOptions& options) {
     const QString scope =
@@ -31,7 +40,7 @@ QString correctionsMarkdown(const CorrectionsOptions& options) {
                                           "The statements that are not crossed out are right for ZooKeeper 3.8.")
             : QCoreApplication::translate("Guide", "All other statements of the note are right for ZooKeeper 3.8.");
     const QString links = QCoreApplication::translate(
-        "Guide", "To see the run behind a correction, open its link, or paste the link into ZabLab.");
+        "Guide", "To see the run behind a correction, paste its link into ZabLab, or click it there.");
     QString text = QStringLiteral("%1\n\n%2\n").arg(gradingRule(), paragraphText({scope, links}));
     std::optional<GuideTopic> topic;
     for (const GuideEntry& claim : guideEntries()) {
@@ -40,8 +49,7 @@ QString correctionsMarkdown(const CorrectionsOptions& options) {
         if (isRight && !options.hasRightClaims) continue;
         if (std::exchange(topic, claim.topic) != claim.topic)
             text += QStringLiteral("\n## %1\n\n").arg(guideTopicTitle(claim.topic));
-        text += isRight ? QStringLiteral("- %1\n").arg(guideWords(claim.question))
-                        : correctionOf(claim, *claim.grade, options);
+        text += isRight ? statementOf(claim, *claim.grade) : correctionOf(claim, *claim.grade, options);
     }
     return text;
 }

@@ -18,7 +18,7 @@ struct CorrectionsOptions {
 QString correctionsTitle();
 /// Markdown in the present language, without the title.
 QString correctionsMarkdown(const CorrectionsOptions& options);
-/// "#guide=old-leader-never"
+/// "#guide=old-leader-never&run"
 QString guideLinkOf(const GuideEntry& entry);
 
 }  // namespace zab

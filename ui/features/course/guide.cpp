@@ -71,7 +71,7 @@ QString truthSentence(Truth truth) {
 QString gradingRule() {
     return QCoreApplication::translate(
         "Guide",
-        "A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it is true only in some cases. It is wrong if it names the wrong mechanism, or promises something that a run disproves.");
+        "A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it depends on the case. It is wrong if it names the wrong mechanism, or says “guarantees”, “certain” or “only” and a run shows an exception. Where a caveat makes two answers defensible, both count.");
 }
 
 QString guideWords(const char* text) { return QCoreApplication::translate("Guide", text); }

@@ -111,7 +111,7 @@ constexpr GuideEntry kGuideClaims[] = {
      QT_TRANSLATE_NOOP("Guide", "Epochs are compared first, and only a quorum takes part. Another server may have a larger zxid, but only from writes that were never committed."),
      "保证 leader 的 zxid 最大, 选举算法",
      {.truth = Truth::Wrong, .alsoAccepted = Truth::HalfRight, .revision = 2,
-      .correction = QT_TRANSLATE_NOOP("Guide", "The election guarantees that the leader has every committed write. Among the servers that elect it, it has the highest epoch, and then the largest zxid.")}),
+      .correction = QT_TRANSLATE_NOOP("Guide", "The election guarantees that the leader has every committed write. Its voters first compare currentEpoch, which can be higher than the epoch in the last zxid, and only then the zxid.")}),
     guideClaim("zxid-bits", GuideTopic::Recovery,
      QT_TRANSLATE_NOOP("Guide", "A zxid has 64 bits. The high 32 are the epoch, and the low 32 are a counter that goes up by 1 with each write."),
      QT_TRANSLATE_NOOP("Guide", "ZabLab writes the two parts with a dot between them. So 1.5 is the fifth transaction of epoch 1."),

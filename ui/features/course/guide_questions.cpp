@@ -313,7 +313,7 @@ constexpr GuideEntry kGuideQuestions[] = {
      "registry is down, whole cluster is down, local cache, Dubbo, consumer calls provider; 本地缓存, 通信"},
     {"request-processors", GuideTopic::Internals, "questions/request-processors", "reveal1",
      QT_TRANSLATE_NOOP("Guide", "Which request processors does a write pass through?"),
-     QT_TRANSLATE_NOOP("Guide", "On the leader, PrepRequestProcessor validates it, and ProposalRequestProcessor proposes it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor applies it and replies. The Leader, Ack and ToBeApplied processors do smaller jobs."),
+     QT_TRANSLATE_NOOP("Guide", "On the leader, PrepRequestProcessor validates it, and ProposalRequestProcessor proposes it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor applies it and replies. Three smaller processors are left out here."),
      "request processor, processor chain, pipeline, PrepRequestProcessor, SyncRequestProcessor, CommitProcessor, FinalRequestProcessor; 请求处理链, 责任链, 处理器"},
     {"session-buckets", GuideTopic::Internals, "questions/session-buckets", "reveal1",
      QT_TRANSLATE_NOOP("Guide", "Does each session expire on its own timer?"),

@@ -39,7 +39,8 @@ public:
 
     [[nodiscard]] LinkTarget read() const {
         if (m_items.hasQueryItem(QStringLiteral("guide"))) {
-            if (const GuideEntry* entry = guideEntryNamed(item("guide"))) return GuideLink{entry};
+            if (const GuideEntry* entry = guideEntryNamed(item("guide")))
+                return GuideLink{entry, m_items.hasQueryItem(QStringLiteral("run"))};
             return tr("This link is damaged or out of date: the study guide has no entry “%1”.").arg(item("guide"));
         }
         const bool isLesson = m_items.hasQueryItem(QStringLiteral("lesson"));

@@ -114,6 +114,12 @@ QByteArray pagedPdfOfMarkdown(const QString& markdown, const QString& title) {
         document.setDefaultFont(font);
         document.setMarkdown(markdown);
         styleMarkdown(document, Theme::light());
+        QTextBlockFormat compact;  // Paper needs less leading than a screen.
+        compact.setLineHeight(100, QTextBlockFormat::ProportionalHeight);
+        compact.setBottomMargin(2);
+        QTextCursor all(&document);
+        all.select(QTextCursor::Document);
+        all.mergeBlockFormat(compact);
     };
     return pagedPdf(fill, title);
 }

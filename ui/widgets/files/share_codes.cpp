@@ -73,7 +73,7 @@ bool ShareCodes::open(const QString& text) {
         return false;
     }
     if (const auto* guide = std::get_if<GuideLink>(&read)) {
-        m_shell.part<GuidePage>().open(guide->entry);
+        m_shell.part<GuidePage>().follow(*guide);
     } else if (const auto* link = std::get_if<ScriptLink>(&read)) {
         documents.open(link->path);
         if (link->step > 0) m_shell.bench.client.ask(SeekToCaption{link->step});

@@ -2,6 +2,7 @@
 #include "ui/widgets/guide/guide_page.h"
 
 #include "ui/bridge/lab_client.h"
+#include "ui/features/course/link.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
@@ -75,7 +76,7 @@ QString guideEntryHtml(const GuideEntry& entry, bool isOpen, const QString& run,
     QString html = paragraph(guideTopicTitle(entry.topic), soft, "%1") +
                    paragraph(guideWords(entry.question), plain, "<big><b>%1</b></big>");
     if (isOpen) {
-        html += paragraph(GuidePage::tr("A popular study note says this. Is it right?"), plain, "%1");
+        html += paragraph(GuidePage::tr("In other words, a popular study note says this. Is it right?"), plain, "%1");
         if (const std::optional<Truth> said = StudyRecord::earlierJudgmentOf(entry))
             html += paragraph(GuidePage::tr("This claim has changed since you answered “%1”.").arg(truthWord(*said)),
                               plain, "%1");
@@ -191,6 +192,13 @@ void GuidePage::connectParts() {
     connect(m_back, &QToolButton::clicked, this, &GuidePage::leave);
     connect(m_corrections, &QToolButton::clicked, this, &GuidePage::showCorrections);
     connect(m_search, &QLineEdit::textChanged, this, [this] { fill(nullptr); });
+    connect(m_search, &QLineEdit::textEdited, this, [this](const QString& text) {
+        const LinkTarget pasted = hasLink(text) ? readLink(text) : LinkTarget();
+        if (const auto* link = std::get_if<GuideLink>(&pasted)) {
+            m_search->clear();
+            follow(*link);
+        }
+    });
     connect(m_list, &QTreeWidget::currentItemChanged, this,
             [this](const QTreeWidgetItem* row) { choose(guideEntryOf(row)); });
     connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {
@@ -253,6 +261,11 @@ void GuidePage::open(const GuideEntry* entry) {
     m_list->scrollToItem(m_list->currentItem(), QAbstractItemView::PositionAtCenter);
     m_search->setFocus();
     m_search->selectAll();
+}
+
+void GuidePage::follow(const GuideLink& link) {
+    if (link.opensRun) m_run->open(*link.entry);
+    else open(link.entry);
 }
 
 void GuidePage::leave() {

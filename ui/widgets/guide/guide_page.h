@@ -17,6 +17,7 @@ namespace zab {
 class FrameButton;
 class GuideRun;
 class Shell;
+struct GuideLink;
 
 /// It keeps its search and its entry while it is hidden. Enter opens the run, and Shift+Enter its question.
 class GuidePage : public QFrame {
@@ -28,6 +29,7 @@ public:
 
     /// With `entry`, one of guideEntries(), at that one; else as it was left, or at the first claim that is open.
     void open(const GuideEntry* entry = nullptr);
+    void follow(const GuideLink& link);
     /// Asks the missed claims again, one after the other.
     void retryMissedClaims();
     void showCorrections();

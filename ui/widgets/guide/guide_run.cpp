@@ -14,24 +14,21 @@ namespace {
 
 constexpr const char* kGuideMessage = "guide";
 
-CaptionBar::Lead verdictOn(Truth truth, const std::string& caption) {
-    const QString evidence = lessonText(caption);
-    switch (truth) {
-        case Truth::Right: return {evidence, QStringLiteral("✓ ") + truthSentence(truth), "right"};
-        case Truth::HalfRight: return {evidence, QStringLiteral("½ ") + truthSentence(truth), "halfRight"};
-        case Truth::Wrong: break;
-    }
-    return {evidence, QStringLiteral("✕ ") + truthSentence(truth), "wrong"};
+const char* toneOfTruth(Truth truth) {
+    if (truth == Truth::HalfRight) return "halfRight";
+    return truth == Truth::Right ? "right" : "wrong";
 }
 
-/// Empty if the student has not judged the claim.
-QString praiseFor(const GuideEntry& claim, const ClaimGrade& grade) {
-    const std::optional<Truth> said = StudyRecord::judgmentOf(claim);
-    if (!said) return {};
-    if (said == grade.truth) return GuideRun::tr("You got it.");
-    const QString words =
-        grade.accepts(*said) ? GuideRun::tr("Your answer, “%1”, counts too.") : GuideRun::tr("You said “%1”.");
-    return words.arg(truthWord(*said));
+/// The student's own result comes first, so that "wrong" is not taken for their grade.
+CaptionBar::Lead verdictOn(const GuideEntry& claim, const ClaimGrade& grade, const std::string& caption) {
+    QStringList sentences{truthSentence(grade.truth)};
+    if (const std::optional<Truth> said = StudyRecord::judgmentOf(claim)) {
+        if (said == grade.truth) sentences.prepend(GuideRun::tr("You got it."));
+        else
+            sentences.prepend(grade.accepts(*said) ? GuideRun::tr("Your answer counts too.")
+                                                   : GuideRun::tr("Not quite."));
+    }
+    return {lessonText(caption), paragraphText(sentences), toneOfTruth(grade.truth)};
 }
 
 }  // namespace
@@ -77,7 +74,7 @@ void GuideRun::follow() {
         captions.setLead({});
         return m_shell.messages.withdraw(kGuideMessage);
     }
-    if (m_entry->grade) captions.setLead(verdictOn(m_entry->grade->truth, m_place.caption));
+    if (m_entry->grade) captions.setLead(verdictOn(*m_entry, *m_entry->grade, m_place.caption));
     const bool isAnswered = progress.beat >= m_place.answer;
     tell(isAnswered);
     // A lesson goes on to other things after the answer.
@@ -86,19 +83,16 @@ void GuideRun::follow() {
 
 void GuideRun::tell(bool isAnswered) {
     const GuideEntry* entry = m_entry;
-    QStringList sentences{guideWords(entry->question)};
-    UserMessage message{.owner = kGuideMessage, .takesRoom = true};
-    if (entry->grade) sentences.front() = tr("Claim: %1").arg(sentences.front());
+    UserMessage message{.owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true};
+    if (entry->grade) message.text = tr("Claim: %1").arg(message.text);
     if (!isAnswered) {
-        sentences << tr("Click Next or Play to find out.");
+        message.text = paragraphText({message.text, tr("Click Next or Play to find out.")});
     } else if (const auto& grade = entry->grade) {
         const bool isRight = grade->truth == Truth::Right;
-        sentences << (isRight ? guideWords(entry->answer) : tr("Write instead: %1").arg(guideWords(grade->correction)));
-        sentences.prepend(praiseFor(*entry, *grade));
-        sentences.removeAll(QString());
+        message.text +=
+            u'\n' + (isRight ? guideWords(entry->answer) : tr("Write instead: %1").arg(guideWords(grade->correction)));
         message.offers.push_back({tr("Next claim"), [this, entry] { emit nextClaimWanted(entry); }});
     }
-    message.text = paragraphText(sentences);
     message.offers.push_back({tr("Study guide"), [this, entry] { emit entryWanted(entry); }});
     m_shell.messages.post(std::move(message));
 }

@@ -19,8 +19,7 @@ void installGuide(Shell& shell) {
     shell.actions.add(
         {.id = "guide.corrections",
          .label = QT_TRANSLATE_NOOP("Shell", "Corrections…"),
-         .tip = QT_TRANSLATE_NOOP("Shell", "What to change in the study note, to copy or to save as a PDF"),
-         .menu = {"lessons", 41}},
+         .tip = QT_TRANSLATE_NOOP("Shell", "What to change in the study note, to copy or to save as a PDF")},
         [page] { page->showCorrections(); });
     shell.actions.add({.id = "guide.retry", .label = QT_TRANSLATE_NOOP("Shell", "Retry missed claims")},
                       [page] { page->retryMissedClaims(); });

@@ -64,7 +64,7 @@ void installQuestions(Shell& shell) {
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",
                            QT_TRANSLATE_NOOP("Shell", "Scenarios and bug demos"),
-                           {"lessons", 42},
+                           {"lessons", 41},
                            [&shell] { return scenarioEntries(shell); },
                            {},
                            false});

@@ -145,9 +145,9 @@ private slots:
         QVERIFY(!pageButton("guideShow")->isVisible());
         pageButton("guess0")->click();
         playTo(2);
-        QVERIFY2(caption().contains("This claim is wrong. S3 leads again"), qPrintable(caption()));
+        QVERIFY2(caption().startsWith("Not quite. This claim is wrong. S3 leads again"), qPrintable(caption()));
         QCOMPARE(m_window->findChild<QLabel*>("caption")->property("verdict"), "wrong");
-        QVERIFY(message("guide").startsWith("You said “Right”.") && message("guide").contains("Write instead:"));
+        QVERIFY(message("guide").contains("\nWrite instead:"));
         shell().messages.takeOffer("guide", 0);
         rest();
         QCOMPARE(m_page->chosen()->id, "uncommitted-cleared");
@@ -173,7 +173,7 @@ private slots:
         m_page->open(guideEntryNamed("myid-weight"));
         pageButton("guess1")->click();
         playTo(2);
-        QVERIFY2(message("guide").startsWith("Your answer, “Half right”, counts too."), qPrintable(message("guide")));
+        QVERIFY2(caption().startsWith("Your answer counts too. This claim is right."), qPrintable(caption()));
         QCOMPARE(StudyRecord::countClaims(StudyRecord::Result::Right), 1);
     }
 
@@ -222,7 +222,7 @@ private slots:
         for (const GuideEntry& claim : guideClaims()) {
             const ClaimGrade grade = claim.grade.value_or(ClaimGrade());
             QCOMPARE(faults.contains(claim.question), grade.truth != Truth::Right);
-            QCOMPARE(faults.contains(QStringLiteral("(#guide=%1)").arg(claim.id)), grade.truth != Truth::Right);
+            QCOMPARE(faults.contains(QStringLiteral("(#guide=%1&run)").arg(claim.id)), grade.truth != Truth::Right);
             QVERIFY2(summary.contains(claim.question) && summary.contains(grade.correction), claim.id);
         }
         const QTemporaryDir folder;
@@ -230,10 +230,15 @@ private slots:
         QFile pdf(folder.filePath("note.pdf"));
         QVERIFY(pdf.open(QIODevice::ReadOnly));
         const qsizetype pages = pdf.readAll().count("/Type /Page\n");
-        QVERIFY2(pages == 2 || pages == 3, qPrintable(QString::number(pages)));
+        QCOMPARE(pages, 2);
         emit dialog->findChild<QTextBrowser*>()->anchorClicked(QUrl("#guide=read-newest"));
         rest();
         QCOMPARE(shell().documents.name(), "read-newest.lab");
+        m_page->open();
+        QGuiApplication::clipboard()->setText("#guide=epoch-is-clock&run");
+        field()->paste();
+        rest();
+        QVERIFY(m_page->isHidden() && shell().documents.name() == "epoch-is-clock.lab");
     }
 
     void predictingStopsAtTheQuestion() {
