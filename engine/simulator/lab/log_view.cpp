@@ -129,9 +129,9 @@ void showLogs(ClusterView& view, const World& world, const SafetyChecker& checke
     view.committed = checker.lastCommitted();
     for (ServerView& server : view.servers) showLog(server, world.host(server.id).server.replica(), checker);
     for (const ServerView& server : view.servers) {
-        if (server.id != view.leader) continue;
-        addCommitsOf(server, view);
-        clearOpenProposalsOf(server, view);
+        if (server.id == view.leader || (server.serving && server.state == ServerState::Leading))
+            addCommitsOf(server, view);
+        if (server.id == view.leader) clearOpenProposalsOf(server, view);
     }
     for (ServerView& server : view.servers) showRecovery(server, view, world, checker);
 }

@@ -254,6 +254,13 @@ private slots:
         QVERIFY(3 * idle.width() * idle.height() < busy.width() * busy.height());
     }
 
+    void eachOfTwoLeadersHasCommittedItsOwnWrite() {
+        tests::Moments moments;
+        tests::addTextsOfFile(moments, ZAB_SOURCE_DIR "/resources/lessons/20-rolling-change.lab");
+        const QString picture = textOf(sceneOf(ViewKind::Overview, moments.at(4)));
+        QVERIFY2(picture.contains("/b = 2") && !picture.contains("not committed"), qPrintable(picture));
+    }
+
     void theLinesOfClientsNeverCross() {
         std::string commands;
         for (int id = 1; id <= 8; ++id)
