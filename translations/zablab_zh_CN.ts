@@ -6643,7 +6643,7 @@
     </message>
     <message>
         <source>An elected leader that fails before it serves also takes its 1, so the logs can skip an epoch. The first write gets the counter 1.</source>
-        <translation>当选后还没提供服务就失败的 leader 也会加 1，所以日志里的 epoch 可能不连续。之后的第一次写入，计数器是 1。</translation>
+        <translation>当选后还没提供服务就失败的 leader 也会加 1，所以日志里的 epoch 可能不连续。新 epoch 的第一次写入，计数器为 1。</translation>
     </message>
     <message>
         <source>An old leader that restarts is not elected, because its zxid is certain to be smaller than the current leader&apos;s.</source>
@@ -6722,10 +6722,6 @@
         <translation>选票 PK 时比较的 epoch 就是逻辑时钟，也就是投票的次数。</translation>
     </message>
     <message>
-        <source>A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their leader epoch (peerEpoch).</source>
-        <translation>选票中有两个 epoch：逻辑时钟（electionEpoch）只表示选票属于哪一轮；给候选者排名用的是 leader 的任期（peerEpoch）。</translation>
-    </message>
-    <message>
         <source>When the leader crashes, its followers return to LOOKING and vote much as they did at startup.</source>
         <translation>leader 崩溃后，follower 回到 LOOKING 状态重新选举，过程与启动时差不多。</translation>
     </message>
@@ -6739,11 +6735,11 @@
     </message>
     <message>
         <source>Its field is named defaultWatcher. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
-        <translation>对应的字段是 defaultWatcher。连接状态的变化会通知它，没有指定 Watcher 的监听也会通知它。</translation>
+        <translation>对应的字段是 defaultWatcher。连接状态的变化会通知它，用 watch=true 注册的监听也由它处理。</translation>
     </message>
     <message>
         <source>That holds for the watches that reads set. Since 3.6, addWatch can also set a persistent watch, which keeps firing.</source>
-        <translation>读操作设置的监听都是这样。从 3.6 起，还可以用 addWatch 设置一直触发的持久监听。</translation>
+        <translation>读操作设置的监听都是这样。从 3.6 起，还可以用 addWatch 设置可反复触发的持久监听。</translation>
     </message>
     <message>
         <source>A notification is a small WatchedEvent, with a state, an event type and a path, but not the data.</source>
@@ -6787,7 +6783,7 @@
     </message>
     <message>
         <source>CAP stands for consistency, availability, and partition tolerance. P is about a network that splits, not about servers that fail.</source>
-        <translation>CAP 指一致性、可用性和分区容错性。P 说的是网络被分开，而不是服务器故障。</translation>
+        <translation>CAP 指一致性、可用性和分区容错性。P 指的是网络分区，而不是服务器故障。</translation>
     </message>
     <message>
         <source>ZAB keeps the data consistent, and several servers tolerate failures. If more than half are down, the network becomes unavailable, and with it the service.</source>
@@ -6856,6 +6852,14 @@
     <message>
         <source>On the leader, PrepRequestProcessor validates it, and ProposalRequestProcessor proposes it. SyncRequestProcessor logs it while CommitProcessor waits for the commit. FinalRequestProcessor applies it and replies. Three smaller processors are left out here.</source>
         <translation>在 leader 上，PrepRequestProcessor 负责校验，ProposalRequestProcessor 发出提议。SyncRequestProcessor 写日志，同时 CommitProcessor 等待提交。最后 FinalRequestProcessor 应用写入并应答。这里略去了三个次要的处理器。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper in brief: the study note, corrected</source>
+        <translation>ZooKeeper 总结：改正后的学习笔记</translation>
+    </message>
+    <message>
+        <source>A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their currentEpoch, the last term that they took part in (peerEpoch).</source>
+        <translation>选票中有两个 epoch：逻辑时钟（electionEpoch）只表示选票属于哪一轮；给候选者排名用的是它的 currentEpoch，即它最近经历的任期（peerEpoch）。</translation>
     </message>
 </context>
 <context>
@@ -14203,7 +14207,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The SendThread is free, so C1 gets its reply right away. C1 sees the new value of /b even before its watcher is notified.</source>
-        <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
+        <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，主线程就已读到 /b 的新值。</translation>
     </message>
     <message>
         <source>There is no leader. S4 and S5 have 2 votes and need 3. They can&apos;t tell whether the other three are down or just cut off.</source>
@@ -14403,7 +14407,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No links are cut. Next, S3 starts with the five-server configuration. How many leaders will there be?</source>
-        <translation>没有链路被切断。接下来 S3 带着五台的配置启动。会有几个 leader？</translation>
+        <translation>没有链路被切断。接下来 S3 按五台服务器的新配置启动。会有几个 leader？</translation>
     </message>
     <message>
         <source>One</source>
@@ -14563,7 +14567,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Add one server at a time, and restart every server before adding the next. Or use reconfig, which needs old and new quorums.</source>
-        <translation>每次只加一台服务器，所有服务器都按新配置重启后再加下一台。或者使用 reconfig：那时新旧两份配置都必须过半同意。</translation>
+        <translation>每次只加一台服务器，所有服务器都按新配置重启后再加下一台。或者使用 reconfig：新旧配置中都必须有过半服务器同意。</translation>
     </message>
     <message>
         <source>All three writes are committed. They set /a to “one”, “two”, and “new”, in that order. S1 has logged them all but is still applying the first.</source>
@@ -15795,7 +15799,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>For C2, only Eureka (AP) found a shop. For C4, only ZooKeeper (CP) did.</source>
-        <translation>C2 只能通过 Eureka（AP）找到可用的商店，C4 只能通过 ZooKeeper（CP）找到。</translation>
+        <translation>C2 只能通过 Eureka（AP）找到可用的实例，C4 只能通过 ZooKeeper（CP）找到。</translation>
     </message>
     <message>
         <source>What is the P in CAP?</source>
@@ -15879,7 +15883,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S3 had to remove 1.3 before it could serve, so no server has that write anymore.</source>
-        <translation>S3 必须先删除 1.3 才能提供服务，所以没有任何服务器还有这次写入。</translation>
+        <translation>S3 必须先删除 1.3 才能提供服务，所以这次写入在哪台服务器上都不存在了。</translation>
     </message>
     <message>
         <source>When does a follower send its ACK?</source>
@@ -15922,14 +15926,6 @@ Screenshots: %1, saved in %2</source>
         <translation>旧列表的危害有多大？</translation>
     </message>
     <message>
-        <source>C2&apos;s Eureka server and shop3 have both crashed. Next, C2 looks up a shop.</source>
-        <translation>C2 的 Eureka 服务器和 shop3 都崩溃了。接下来 C2 查找商店。</translation>
-    </message>
-    <message>
-        <source>C2&apos;s cached list is wrong about shop3, but C2 just tried the next entry and reached shop1.</source>
-        <translation>C2 缓存的列表里 shop3 已经失效，但它换一个再试，就连上了 shop1。</translation>
-    </message>
-    <message>
         <source>Which thread gets a change?</source>
         <translation>变化会通知到哪个线程？</translation>
     </message>
@@ -15939,7 +15935,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S1&apos;s notification came in through SendThread, and the listener thread, EventThread, is handling it.</source>
-        <translation>S1 的通知经 SendThread 收到，监听线程 EventThread 正在处理它。</translation>
+        <translation>SendThread 收到了 S1 的通知，监听线程 EventThread 正在处理它。</translation>
     </message>
     <message>
         <source>What is in a notification?</source>
@@ -15975,7 +15971,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>S2 got its COMMIT and has /a. S1 has logged the write, but still waits for its COMMIT.</source>
-        <translation>S2 收到 COMMIT 后有了 /a。S1 已把写入记入日志，但还在等它的 COMMIT。</translation>
+        <translation>S2 收到 COMMIT 后才创建 /a。S1 已把写入记入日志，但还在等它的 COMMIT。</translation>
     </message>
     <message>
         <source>What does the leader do with a quorum of ACKs?</source>
@@ -16287,7 +16283,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>C1&apos;s card shows all three stages: registered, triggered by S1, and called.</source>
-        <translation>C1 的卡片上三步都已完成：注册、由 S1 触发、回调。</translation>
+        <translation>三步都已完成：C1 注册，S1 触发，C1 回调。</translation>
     </message>
     <message>
         <source>Where does a write go?</source>
@@ -16402,10 +16398,6 @@ Screenshots: %1, saved in %2</source>
         <translation>第二部分：旧列表会带来什么代价？两个消费者现在每 2 秒查找一次。接下来 S1 的机房再次被隔开。</translation>
     </message>
     <message>
-        <source>As before, only Eureka replies to C2. No shop has changed, so its list still works. Next, shop3 crashes, and shop5 opens.</source>
-        <translation>和刚才一样，只有 Eureka 应答 C2。商店没有变化，所以它的列表还能用。接下来 shop3 崩溃，shop5 开张。</translation>
-    </message>
-    <message>
         <source>Now Eureka&apos;s servers disagree: it has given up consistency (C). All shops on C4&apos;s old list fail, while ZooKeeper has shop5.</source>
         <translation>现在 Eureka 的各服务器不一致了：它放弃了一致性（C）。C4 旧列表上的商店都连不上，而 ZooKeeper 已经列出 shop5。</translation>
     </message>
@@ -16488,6 +16480,18 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>What does a watch request carry?</source>
         <translation>监听请求里带了什么？</translation>
+    </message>
+    <message>
+        <source>During a partition, shop5 has replaced shop3, so Eureka&apos;s servers disagree. Next, C2 looks up a shop.</source>
+        <translation>网络分区期间 shop5 取代了 shop3，Eureka 各服务器的列表不再一致。接下来 C2 查找商店。</translation>
+    </message>
+    <message>
+        <source>C2&apos;s cached list still has shop3, but C2 just tried the next entry and reached shop1.</source>
+        <translation>C2 缓存的列表里还有 shop3，但它换一个再试，就连上了 shop1。</translation>
+    </message>
+    <message>
+        <source>S1 replied until it noticed. Now only Eureka replies to C2, and its list still works. Next, shop3 crashes, and shop5 opens.</source>
+        <translation>S1 在察觉分区之前还应答过。现在只有 Eureka 应答 C2，它的列表还能用。接下来 shop3 崩溃，shop5 开张。</translation>
     </message>
 </context>
 <context>
@@ -29518,7 +29522,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>has %1: a quorum</source>
-        <translation>已有 %1：过半</translation>
+        <translation>已得 %1 票，过半</translation>
     </message>
     <message>
         <source>quorum</source>
@@ -30253,6 +30257,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>keeps serving</source>
         <translation>照常服务</translation>
+    </message>
+    <message>
+        <source>in ZKWatchManager</source>
+        <translation>存于 ZKWatchManager</translation>
     </message>
 </context>
 <context>

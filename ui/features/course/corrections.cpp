@@ -27,7 +27,10 @@ QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const Cor
 
 }  // namespace
 
-QString correctionsTitle() { return QCoreApplication::translate("Guide", "Corrections to the study note"); }
+QString correctionsTitle(bool hasRightClaims) {
+    return hasRightClaims ? QCoreApplication::translate("Guide", "ZooKeeper in brief: the study note, corrected")
+                          : QCoreApplication::translate("Guide", "Corrections to the study note");
+}
 
 QString guideLinkOf(const GuideEntry& entry) {
     return QStringLiteral("#guide=") + QLatin1String(entry.id) + QLatin1String("&run");

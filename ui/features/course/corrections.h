@@ -15,7 +15,7 @@ struct CorrectionsOptions {
     std::function<QString(const GuideEntry&)> targetOf = {};
 };
 
-QString correctionsTitle();
+QString correctionsTitle(bool hasRightClaims);
 /// Markdown in the present language, without the title.
 QString correctionsMarkdown(const CorrectionsOptions& options);
 /// "#guide=old-leader-never&run"

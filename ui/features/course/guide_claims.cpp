@@ -193,7 +193,7 @@ constexpr GuideEntry kGuideClaims[] = {
      QT_TRANSLATE_NOOP("Guide", "A vote has two epochs. The logical clock (electionEpoch) goes up once per attempt, and only groups the votes. Candidates are ranked by the other one (peerEpoch), which is on disk."),
      "Epoch 逻辑时钟, electionEpoch, peerEpoch",
      {.truth = Truth::Wrong, .alsoAccepted = Truth::HalfRight,
-      .correction = QT_TRANSLATE_NOOP("Guide", "A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their leader epoch (peerEpoch).")}),
+      .correction = QT_TRANSLATE_NOOP("Guide", "A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their currentEpoch, the last term that they took part in (peerEpoch).")}),
     guideClaim("vote-order", GuideTopic::Voting,
      QT_TRANSLATE_NOOP("Guide", "Votes are compared by epoch, then by zxid, then by myid, and the larger one wins."),
      QT_TRANSLATE_NOOP("Guide", "A later field matters only if the earlier ones are equal. The epoch here is the candidate's, not the round."),

@@ -96,7 +96,7 @@ void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& se
     if (canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
     QRectF rest = head.adjusted(canvas.userText(head, id, type) + 0.4, 0.1, 0, 0);
     const bool isShielded = server.eureka && server.selfPreserving;
-    const QString state = server.eureka ? leasesWord(static_cast<int>(server.leases.size())) : QStringLiteral("DOWN");
+    const QString state = server.eureka ? leasesWord(static_cast<int>(server.leases.size())) : StageText::tr("DOWN");
     if ((isShielded || !server.eureka) && rest.width() >= 1) {
         canvas.icon({rest.left() + 0.55, head.center().y()}, 1.1, isShielded ? "shield" : "crash", tone.text);
         rest.setLeft(rest.left() + 1.5);

@@ -257,8 +257,9 @@ void drawWatcher(Canvas& canvas, const ViewInput& in, const ClientView& client, 
     canvas.box(box, {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin, 0.4);
     const QRectF line = lineOf(box, 0.2, 1.35, 0.6);
     const double used = canvas.text(line, {name}, strong);
-    canvas.text(line.adjusted(used + 0.6, 0.1, 0, 0), {joinedByDot(pathsOfWatcher(client, watcher), got), got, {}},
-                softType(canvas));
+    const QString paths = pathsOfWatcher(client, watcher);
+    const QString kept = paths.isEmpty() && watcher.empty() ? ViewText::tr("in ZKWatchManager") : paths;
+    canvas.text(line.adjusted(used + 0.6, 0.1, 0, 0), {joinedByDot(kept, got), got, {}}, softType(canvas));
     QRectF room = lineOf(box, 1.65, box.height() - 1.95, 0.6);
     const Type large{TextSize::Large, FontRole::Strong};
     const bool isLarge =

@@ -29,7 +29,7 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Corrections"));
     m_page->setOpenLinks(false);
-    m_page->setAccessibleName(correctionsTitle());
+    m_page->setAccessibleName(windowTitle());
     m_page->document()->setDocumentMargin(12);
     m_status->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
@@ -71,11 +71,12 @@ QString CorrectionsDialog::markdown() const {
         options.targetOf = [address = platform::page::call("address").toString()](const GuideEntry& claim) {
             return address + guideLinkOf(claim);
         };
-    return QStringLiteral("# %1\n\n%2").arg(correctionsTitle(), correctionsMarkdown(options));
+    return QStringLiteral("# %1\n\n%2").arg(correctionsTitle(options.hasRightClaims), correctionsMarkdown(options));
 }
 
 void CorrectionsDialog::savePdf(const QString& path) {
-    const QString why = writeWholeFile(path, pagedPdfOfMarkdown(markdown(), correctionsTitle()));
+    const QString why =
+        writeWholeFile(path, pagedPdfOfMarkdown(markdown(), correctionsTitle(m_hasRightClaims->isChecked())));
     m_status->setText(why.isEmpty() ? tr("Saved as %1.").arg(shownPath(path))
                                     : tr("Cannot write to %1: %2").arg(shownPath(path), why));
 }

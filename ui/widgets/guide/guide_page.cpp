@@ -192,13 +192,16 @@ void GuidePage::connectParts() {
     connect(m_back, &QToolButton::clicked, this, &GuidePage::leave);
     connect(m_corrections, &QToolButton::clicked, this, &GuidePage::showCorrections);
     connect(m_search, &QLineEdit::textChanged, this, [this] { fill(nullptr); });
-    connect(m_search, &QLineEdit::textEdited, this, [this](const QString& text) {
-        const LinkTarget pasted = hasLink(text) ? readLink(text) : LinkTarget();
-        if (const auto* link = std::get_if<GuideLink>(&pasted)) {
-            m_search->clear();
-            follow(*link);
-        }
-    });
+    connect(
+        m_search, &QLineEdit::textEdited, this,
+        [this](const QString& text) {
+            const LinkTarget pasted = hasLink(text) ? readLink(text) : LinkTarget();
+            if (const auto* link = std::get_if<GuideLink>(&pasted)) {
+                m_search->clear();
+                follow(*link);
+            }
+        },
+        Qt::QueuedConnection);  // The search itself must come first, or it would choose another entry.
     connect(m_list, &QTreeWidget::currentItemChanged, this,
             [this](const QTreeWidgetItem* row) { choose(guideEntryOf(row)); });
     connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {

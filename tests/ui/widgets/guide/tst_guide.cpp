@@ -239,6 +239,11 @@ private slots:
         field()->paste();
         rest();
         QVERIFY(m_page->isHidden() && shell().documents.name() == "epoch-is-clock.lab");
+        m_page->open();
+        QGuiApplication::clipboard()->setText("#guide=cap-letters");
+        field()->paste();
+        rest();
+        QCOMPARE(m_page->chosen()->id, "cap-letters");
     }
 
     void predictingStopsAtTheQuestion() {
