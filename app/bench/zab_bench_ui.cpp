@@ -3,9 +3,9 @@
 #include "app/bench/zab_bench.h"
 #include "app/desktop/bench_figures.h"
 #include "engine/script/player/played_run.h"
-#include "engine/teaching/explain/account.h"
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
+#include "engine/teaching/explain/subject_explanation.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -124,7 +124,7 @@ QJsonObject decidingActions() {
 }
 
 /// The result, and each story with its promise, after each of a hundred experiments in one sandbox.
-QJsonValue accounts() {
+QJsonValue explanations() {
     constexpr int kRounds = 25;
     constexpr std::array kExperiments{"C1 lock /l%1\nC2 lock /l%1\nrun 1s\nC1 release /l%1",
                                       "C3 create /a%1\nrun 1s\ncrash all\nrun 1s\nstart all",
@@ -146,7 +146,7 @@ QJsonValue accounts() {
             play(QString::fromLatin1(experiment).arg(round));
             for (const Subject& subject :
                  {Subject(), Subject{Subject::Kind::Server, ServerId{5}}, Subject{Subject::Kind::Client, ClientId{4}}})
-                times.push_back(millisecondsOf([&] { accountOf(lab, subject); }));
+                times.push_back(millisecondsOf([&] { explanationOf(lab, subject); }));
         }
     }
     return medianAndWorst(times);
@@ -174,14 +174,14 @@ QJsonObject explanations(EventId events) {
         for (const Subject& subject : subjects) {
             std::vector<Answer> answers;
             reasons.push_back(millisecondsOf([&] { answers = explain(lab, subject); }));
-            stories.push_back(millisecondsOf([&] { accountOf(lab, subject); }));
+            stories.push_back(millisecondsOf([&] { explanationOf(lab, subject); }));
             outlooks.push_back(millisecondsOf([&] { finishSlices(outlookOf(lab, answers.front())); }));
         }
     }
     return {{"reasonMilliseconds", medianAndWorst(reasons)},
             {"forecastMilliseconds", medianAndWorst(outlooks)},
             {"storyUnderTrafficMilliseconds", medianAndWorst(stories)},
-            {"resultAndStoryMilliseconds", accounts()},
+            {"resultAndStoryMilliseconds", explanations()},
             {"decidingActionsMilliseconds", decidingActions()}};
 }
 

@@ -8,9 +8,9 @@
 #include "engine/script/language/words.h"
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/verdicts/clauses.h"
-#include "engine/teaching/explain/account.h"
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
+#include "engine/teaching/explain/subject_explanation.h"
 #include "ui/words/details/answer_words.h"
 #include "ui/words/text/language.h"
 
@@ -105,7 +105,7 @@ public:
         : m_still(still), m_trace(still.trace), m_isHidden(hasOpenQuestion(still.progress)) {
         if (m_isHidden) return;
         const Lab& run = *still.copyOfRun;
-        m_account = accountOf(run, subject);
+        m_explanation = explanationOf(run, subject);
         for (const Answer& answer : answers)
             m_answers.emplace_back(finishSlices(withDecidingActions(run, subject, answer)),
                                    still.progress.asksLater ? Outlook() : finishSlices(outlookOf(run, answer)));
@@ -152,25 +152,25 @@ public:
                                    {"repairs", repairs}};
         }
         QJsonArray changes, story;
-        for (const StoryLine& line : m_account.story) {
+        for (const StoryLine& line : m_explanation.story) {
             QJsonObject entry = jsonOf(line.fact);
             entry["afterUs"] = qint64{line.after.us};
             entry["repeats"] = line.repeats;
             story << entry;
         }
-        for (const ChangeLine& line : m_account.changes) changes << jsonOf(line.clause);
-        return {
-            {"step", qint64{m_still.view->step}},
-            {"timeUs", qint64{m_still.view->now.us}},
-            {"hasOpenQuestion", m_isHidden},
-            {"hasQuestionAhead", m_still.progress.asksLater},
-            {"hasActionsAhead", m_still.progress.actsLater},
-            {"changes", changes},
-            {"resultLength",
-             m_isHidden ? 0 : qint64(std::min(resultOf(*m_still.copyOfRun).clauses.size(), m_account.changes.size()))},
-            {"story", story},
-            {"promise", m_account.promise ? jsonOf(*m_account.promise) : QJsonValue()},
-            {"answers", answers}};
+        for (const ChangeLine& line : m_explanation.changes) changes << jsonOf(line.clause);
+        return {{"step", qint64{m_still.view->step}},
+                {"timeUs", qint64{m_still.view->now.us}},
+                {"hasOpenQuestion", m_isHidden},
+                {"hasQuestionAhead", m_still.progress.asksLater},
+                {"hasActionsAhead", m_still.progress.actsLater},
+                {"changes", changes},
+                {"resultLength", m_isHidden ? 0
+                                            : qint64(std::min(resultOf(*m_still.copyOfRun).clauses.size(),
+                                                              m_explanation.changes.size()))},
+                {"story", story},
+                {"promise", m_explanation.promise ? jsonOf(*m_explanation.promise) : QJsonValue()},
+                {"answers", answers}};
     }
 
 private:
@@ -194,9 +194,10 @@ private:
 
     QString changesText() const {
         QString text;
-        for (const ChangeLine& line : m_account.changes)
+        for (const ChangeLine& line : m_explanation.changes)
             if (line.rank < Rank::Bystander) text += "  " + printable(words(line.clause)) + '\n';
-        if (const QString bystanders = AnswerWords::bystandersLine(m_account.changes, m_trace); !bystanders.isEmpty())
+        if (const QString bystanders = AnswerWords::bystandersLine(m_explanation.changes, m_trace);
+            !bystanders.isEmpty())
             text += "  " + printable(bystanders) + '\n';
         return text.isEmpty() ? text : AnswerWords::changesHeading() + '\n' + text;
     }
@@ -204,11 +205,12 @@ private:
     QString storyText() const {
         constexpr int kTimeColumns = 9;
         QString text;
-        if (!m_account.story.empty()) text = printable(AnswerWords::storyHeading(m_account.subject, m_trace)) + '\n';
-        for (const StoryLine& line : m_account.story)
+        if (!m_explanation.story.empty())
+            text = printable(AnswerWords::storyHeading(m_explanation.subject, m_trace)) + '\n';
+        for (const StoryLine& line : m_explanation.story)
             text += "  " + AnswerWords::timeOf(line).leftJustified(kTimeColumns) + ' ' +
                     printable(AnswerWords::of(line, m_trace)) + '\n';
-        return m_account.promise ? text + words(*m_account.promise) + '\n' : text;
+        return m_explanation.promise ? text + words(*m_explanation.promise) + '\n' : text;
     }
 
     QJsonObject jsonOf(const Clause& clause) const {
@@ -235,7 +237,7 @@ private:
     const Batch& m_still;
     const Trace& m_trace;
     bool m_isHidden;
-    Account m_account;
+    Explanation m_explanation;
     std::vector<std::pair<Answer, Outlook>> m_answers;
 };
 

@@ -22,8 +22,8 @@ std::vector<Answer> ExplainerClient::explain(const Subject& subject) const {
     return hasRun() ? zab::explain(*m_feed.copyOfRun(), subject) : std::vector<Answer>();
 }
 
-Account ExplainerClient::accountOf(const Subject& subject) const {
-    return hasRun() ? zab::accountOf(*m_feed.copyOfRun(), subject) : Account();
+Explanation ExplainerClient::explanationOf(const Subject& subject) const {
+    return hasRun() ? zab::explanationOf(*m_feed.copyOfRun(), subject) : Explanation();
 }
 
 Answer ExplainerClient::withDecidingActions(const Subject& subject, const Answer& answer) {

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "engine/runtime/host/job.h"
-#include "engine/teaching/explain/account.h"
 #include "engine/teaching/explain/outlook.h"
+#include "engine/teaching/explain/subject_explanation.h"
 
 namespace zab {
 
@@ -22,7 +22,7 @@ public:
     bool hasRun() const;
     /// Both are empty until the first copy has arrived.
     std::vector<Answer> explain(const Subject& subject) const;
-    Account accountOf(const Subject& subject) const;
+    Explanation explanationOf(const Subject& subject) const;
     /// The answer with its deciding actions, once they have been found. Until then, and during play, it is unchanged.
     Answer withDecidingActions(const Subject& subject, const Answer& answer);
     /// Of those that withDecidingActions() was last asked for.

@@ -21,7 +21,7 @@ enum MessageKind : std::int64_t { kVoteMessage, kSyncMessage, kSessionMessage, k
 using MessageKey = std::array<std::int64_t, 6>;
 
 /// The lines of one server about one message.
-struct Sighting {
+struct MessageLines {
     std::size_t server = 0;
     bool isSender = false;
     const Fact* first = nullptr;
@@ -59,9 +59,9 @@ std::optional<std::pair<MessageKey, bool>> messageOf(const Fact& fact, MyId self
     }
 }
 
-std::map<MessageKey, std::vector<Sighting>> sightingsIn(const ServerLogs& logs) {
+std::map<MessageKey, std::vector<MessageLines>> sightingsIn(const ServerLogs& logs) {
     constexpr std::size_t kMostOfAKind = 5000;  // sessions can be millions, and more of them tell nothing new
-    std::map<MessageKey, std::vector<Sighting>> all;
+    std::map<MessageKey, std::vector<MessageLines>> all;
     for (std::size_t i = 0; i < logs.size(); ++i) {
         std::size_t sessions = 0;
         bool sawElectionBegin = false;
@@ -71,7 +71,7 @@ std::map<MessageKey, std::vector<Sighting>> sightingsIn(const ServerLogs& logs) 
             if (!message || (fact.kind == FactKind::SessionOpened && ++sessions > kMostOfAKind)) continue;
             // A vote is repeated for as long as the election lasts, and a fragment may lack the first time.
             if (fact.kind == FactKind::Notification && message->second && !sawElectionBegin) continue;
-            std::vector<Sighting>& seen = all[message->first];
+            std::vector<MessageLines>& seen = all[message->first];
             if (seen.empty() || seen.back().server != i) seen.push_back({i, message->second, &fact, fact.stamp});
             seen.back().last = std::max({seen.back().last, fact.stamp, fact.repeats > 1 ? fact.lastStamp : fact.stamp});
         }
@@ -79,7 +79,7 @@ std::map<MessageKey, std::vector<Sighting>> sightingsIn(const ServerLogs& logs) 
     return all;
 }
 
-std::optional<ClockRange> rangeOf(std::int64_t kind, const Sighting& a, const Sighting& b) {
+std::optional<ClockRange> rangeOf(std::int64_t kind, const MessageLines& a, const MessageLines& b) {
     const bool mayRecur = kind != kSessionMessage && a.first->zxid.value_or(Zxid{}).value <= 0 && a.first->epoch == 0;
     const std::int64_t measured = b.first->stamp - a.first->stamp;
     ClockRange range{measured, measured, measured, kind == kVoteMessage, mayRecur, a.first, b.first};

@@ -7,7 +7,7 @@
 namespace zab::real {
 namespace {
 
-struct Reign {
+struct LeaderTerm {
     WallTime from = 0;
     Evidence begin;
     LeaderlessPeriod after;  ///< as if no other leader came
@@ -24,9 +24,9 @@ LeaderlessPeriod periodFrom(WallTime from, MyId before, Evidence evidence) {
 }
 
 /// A leader that stood still until it was too late counts as none from the start of its pause.
-void endAtPause(const Incident& incident, const Election& election, Reign& reign) {
+void endAtPause(const Incident& incident, const Election& election, LeaderTerm& term) {
     const std::int64_t longestAfterWaking = syncLimitMs(incident) + 2 * std::max(incident.tickTimeMs, kReactionMs);
-    for (const Pause& pause : itemsBetween(incident.paused, &Pause::from, reign.from, election.ended)) {
+    for (const Pause& pause : itemsBetween(incident.paused, &Pause::from, term.from, election.ended)) {
         if (pause.server != election.leader || election.ended - pause.to > longestAfterWaking) continue;
         const auto losses = itemsBetween(incident.lostContacts, &LostContact::at, pause.from, pause.to);
         const auto lost = std::ranges::find(losses, election.leader, &LostContact::peer);
@@ -34,52 +34,52 @@ void endAtPause(const Incident& incident, const Election& election, Reign& reign
         if (!isWitnessed && pause.evidence.certainty == Certainty::Logged &&
             (syncLimitMs(incident) == 0 || pause.to - pause.from < syncLimitMs(incident)))
             continue;
-        reign.after = periodFrom(pause.from, election.leader, inferredFrom(pause.evidence));
-        reign.isEndKnown = true;
+        term.after = periodFrom(pause.from, election.leader, inferredFrom(pause.evidence));
+        term.isEndKnown = true;
         if (pause.evidence.certainty == Certainty::Logged) return;
         // The learners' wait began at the leader's last message, and it sends one every half tick.
         if (isWitnessed && syncLimitMs(incident) > 0)
-            reign.after.latestFrom = std::min(lost->at, pause.from + incident.tickTimeMs / 2);
+            term.after.latestFrom = std::min(lost->at, pause.from + incident.tickTimeMs / 2);
         else if (const Interval* leading = intervalAt(*withId(incident.servers, election.leader), pause.from))
-            reign.after.earliestFrom = std::min(pause.from, leading->servesFrom.value_or(leading->from));
+            term.after.earliestFrom = std::min(pause.from, leading->servesFrom.value_or(leading->from));
         return;
     }
 }
 
-Reign reignOf(const Incident& incident, const Election& election, WallTime established) {
-    Reign reign{established, election.establishedEvidence, periodFrom(election.ended, election.leader, {})};
+LeaderTerm reignOf(const Incident& incident, const Election& election, WallTime established) {
+    LeaderTerm term{established, election.establishedEvidence, periodFrom(election.ended, election.leader, {})};
     const Interval* next = intervalAt(*withId(incident.servers, election.leader), election.ended);
     if (next && next->role != Role::Leading) {
-        reign.after.begin = next->evidence;
+        term.after.begin = next->evidence;
         if (next->role == Role::Unknown && !next->evidence.lines.empty())
-            reign.after.begin.certainty = Certainty::Inferred;
+            term.after.begin.certainty = Certainty::Inferred;
         // Without its own log, a leader's end may show only when somebody hears from it again.
         const bool isSighting =
             election.evidence.certainty != Certainty::Logged && next->evidence.certainty != Certainty::Logged;
-        reign.after.earliestFrom =
+        term.after.earliestFrom =
             std::min(election.ended, next->earliestFrom.value_or(isSighting ? established : election.ended));
-        reign.after.latestFrom = std::max(election.ended, next->latestFrom.value_or(election.ended));
+        term.after.latestFrom = std::max(election.ended, next->latestFrom.value_or(election.ended));
     }
-    reign.isEndKnown = next && next->role != Role::Leading && next->role != Role::Unknown;
+    term.isEndKnown = next && next->role != Role::Leading && next->role != Role::Unknown;
     // A leader looks before it follows, so lines are missing here, and its end was among them.
     if (next && isLearner(next->role) && next->evidence.certainty == Certainty::Logged)
-        reign.after.begin.certainty = Certainty::Unknown;
-    reign.beganEarlier = election.beganEarlier;
-    endAtPause(incident, election, reign);
-    return reign;
+        term.after.begin.certainty = Certainty::Unknown;
+    term.beganEarlier = election.beganEarlier;
+    endAtPause(incident, election, term);
+    return term;
 }
 
-std::vector<Reign> reignsIn(const Incident& incident) {
-    std::vector<Reign> reigns;
+std::vector<LeaderTerm> reignsIn(const Incident& incident) {
+    std::vector<LeaderTerm> terms;
     for (const Election& election : incident.elections)
-        if (election.established) reigns.push_back(reignOf(incident, election, *election.established));
-    std::ranges::stable_sort(reigns, {}, &Reign::from);
+        if (election.established) terms.push_back(reignOf(incident, election, *election.established));
+    std::ranges::stable_sort(terms, {}, &LeaderTerm::from);
     // A learner that serves proves that there is a leader, even if no line names it.
-    std::vector<Reign> unnamed;
+    std::vector<LeaderTerm> unnamed;
     for (const ServerHistory& server : incident.servers) {
         for (const Interval& interval : server.intervals) {
             if (!isLearner(interval.role) || !interval.servesFrom || interval.leader != kNoServer) continue;
-            const Reign* named = lastItemUpTo(reigns, &Reign::from, *interval.servesFrom + kJitterMs);
+            const LeaderTerm* named = lastItemUpTo(terms, &LeaderTerm::from, *interval.servesFrom + kJitterMs);
             if (named && named->after.from >= *interval.servesFrom) continue;
             const Evidence end = &interval == &server.intervals.back() ? Evidence() : (&interval + 1)->evidence;
             unnamed.push_back({*interval.servesFrom, inferredFrom(interval.serves),
@@ -87,9 +87,9 @@ std::vector<Reign> reignsIn(const Incident& incident) {
                                interval.beganEarlier});
         }
     }
-    reigns.insert(reigns.end(), unnamed.begin(), unnamed.end());
-    std::ranges::stable_sort(reigns, {}, &Reign::from);
-    return reigns;
+    terms.insert(terms.end(), unnamed.begin(), unnamed.end());
+    std::ranges::stable_sort(terms, {}, &LeaderTerm::from);
+    return terms;
 }
 
 /// The earliest of the servers' last searches for a leader that began in [from, to].
@@ -182,21 +182,21 @@ void addStall(const Incident& incident, LeaderlessPeriod& period) {
     period.stall = {Certainty::Inferred, {line}};
 }
 
-void addPeriodsBetweenReigns(Incident& incident) {
-    const std::vector<Reign> reigns = reignsIn(incident);
-    if (reigns.empty()) return addPeriodWithoutAnyLeader(incident);
-    const Reign* last = &reigns.front();
-    for (const Reign& reign : std::span(reigns).subspan(1)) {
-        const MyId leader = reign.after.before;
+void addPeriodsBetweenTerms(Incident& incident) {
+    const std::vector<LeaderTerm> terms = reignsIn(incident);
+    if (terms.empty()) return addPeriodWithoutAnyLeader(incident);
+    const LeaderTerm* last = &terms.front();
+    for (const LeaderTerm& term : std::span(terms).subspan(1)) {
+        const MyId leader = term.after.before;
         LeaderlessPeriod period = last->after;
         // Followers notice one loss a moment apart, and the later one does not show that a leader was back in between.
-        const bool isSameLoss = leader == kNoServer && period.before == kNoServer && reign.beganEarlier &&
-                                reign.after.from >= period.from && reign.after.from - period.from <= kReactionMs;
-        if (isSameLoss && period.from < reign.from) continue;
-        if (period.from >= reign.from) {
+        const bool isSameLoss = leader == kNoServer && period.before == kNoServer && term.beganEarlier &&
+                                term.after.from >= period.from && term.after.from - period.from <= kReactionMs;
+        if (isSameLoss && period.from < term.from) continue;
+        if (period.from >= term.from) {
             // A leader that is cut off may notice it only after the others have chosen a new one.
             const bool isChange = leader != kNoServer && period.before != kNoServer && leader != period.before;
-            const Interval* search = isChange ? searchBetween(incident, last->from, reign.from) : nullptr;
+            const Interval* search = isChange ? searchBetween(incident, last->from, term.from) : nullptr;
             if (search) {
                 period = periodFrom(search->from, period.before, inferredFrom(search->evidence));
                 period.earliestFrom =
@@ -204,19 +204,18 @@ void addPeriodsBetweenReigns(Incident& incident) {
             }
         }
         // Between two mere sightings of a leader there may have been one all the time.
-        const bool isShown =
-            last->isEndKnown || !reign.beganEarlier || searchBetween(incident, period.from, reign.from);
-        if (period.from < reign.from && isShown) {
-            period.isUpperBound = reign.beganEarlier;
-            if (reign.beganEarlier && !last->isEndKnown) period.begin.certainty = Certainty::Unknown;
-            period.to = reign.from;
+        const bool isShown = last->isEndKnown || !term.beganEarlier || searchBetween(incident, period.from, term.from);
+        if (period.from < term.from && isShown) {
+            period.isUpperBound = term.beganEarlier;
+            if (term.beganEarlier && !last->isEndKnown) period.begin.certainty = Certainty::Unknown;
+            period.to = term.from;
             period.latestFrom = std::min(period.latestFrom, period.to);
             period.after = leader;
-            period.end = reign.begin;
+            period.end = term.begin;
             incident.withoutLeader.push_back(std::move(period));
         }
         // An old leader that is only sighted while its successor serves does not end the successor's reign.
-        if ((leader != kNoServer && !reign.beganEarlier) || reign.after.from > last->after.from) last = &reign;
+        if ((leader != kNoServer && !term.beganEarlier) || term.after.from > last->after.from) last = &term;
     }
     if (last->isEndKnown || searchBetween(incident, last->after.from, incident.end))
         addOpenPeriod(incident, last->after);
@@ -225,7 +224,7 @@ void addPeriodsBetweenReigns(Incident& incident) {
 }  // namespace
 
 void findLeaderlessPeriods(Incident& incident) {
-    addPeriodsBetweenReigns(incident);
+    addPeriodsBetweenTerms(incident);
     for (LeaderlessPeriod& period : incident.withoutLeader) {
         limitToWitnesses(incident, period);
         addStall(incident, period);

@@ -19,7 +19,7 @@ constexpr EventId kMostPlayedEvents = 1'500'000;
 std::int64_t msSince(std::optional<SimTime> then, SimTime now) { return then ? (now - *then).us / 1000 : 0; }
 
 /// Reads the outcome from the events of the run.
-class Onlooker {
+class OutcomeReader {
 public:
     void see(const Event& event, const MyIds& ids) {
         if (event.actor.isServer()) seeServer(event, ids.of(event.actor.server()), ids);
@@ -293,7 +293,7 @@ private:
     const Plan& m_plan;
     Lab m_lab;
     RecreatedRun& m_run;
-    Onlooker m_onlooker;
+    OutcomeReader m_onlooker;
     EventId m_seen = 0;
     std::int64_t m_nowMs = 0, m_writtenMs = 0, m_written = 0, m_slowDisks = 0;
     std::vector<std::string> m_lines;

@@ -18,9 +18,9 @@ constexpr Instant kNoRest{kNever, 0};
 bool isStuck(Unit unit) { return unit == Unit::Idle || unit == Unit::Waiting || unit == Unit::Quiet; }
 
 /// The events of a copy of a run, one by one and without texts.
-class Foresight {
+class EventLookahead {
 public:
-    explicit Foresight(const PlayedRun& run) : m_run(run), m_next(run.lab.trace().size()) {}
+    explicit EventLookahead(const PlayedRun& run) : m_run(run), m_next(run.lab.trace().size()) {}
     void seek(SimTime time) {
         m_run.player.seek(Instant{time, 0});
         m_next = m_run.lab.trace().size();
@@ -55,7 +55,7 @@ struct Rest {
 
 Slices<std::map<EventKind, Rest>> meetingsAhead(const PlayedRun* run) {
     std::map<EventKind, Rest> first;
-    Foresight ahead(*run);
+    EventLookahead ahead(*run);
     while (const Event* e = ahead.next(run->player.frontierTime() + Lab::kStepLimit)) {
         if (traitsOf(e->kind).meeting > 0) first.try_emplace(e->kind, Rest{ahead->lab.lastStep(), ahead->lab.step()});
         if (run->player.interrupted()) co_yield {};
@@ -119,7 +119,7 @@ Unit unitOfBoth(Unit shown, Unit beside) {
 }  // namespace
 
 Slices<std::optional<Parting>> partingOf(const PlayedRun& a, const PlayedRun& b, SimTime from) {
-    Foresight inA(a), inB(b);
+    EventLookahead inA(a), inB(b);
     inA.seek(from);
     inB.seek(from);
     for (SimTime end = kNever;;) {

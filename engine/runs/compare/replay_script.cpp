@@ -8,9 +8,9 @@ namespace zab {
 namespace {
 
 /// Goes through a run that was played to its end, from its beginning.
-class Reteller {
+class ScriptRebuilder {
 public:
-    explicit Reteller(const PlayedRun& whole) : m_whole(whole), m_lab(whole.lab) { m_lab.reset(); }
+    explicit ScriptRebuilder(const PlayedRun& whole) : m_whole(whole), m_lab(whole.lab) { m_lab.reset(); }
 
     ReplayScript tell(std::int64_t present) {
         ReplayScript told;
@@ -105,7 +105,7 @@ std::optional<ReplayScript> replayScript(const PlayedRun& run) {
         if (whole.lab.step() > run.player.frontier() + kMostSteps) return {};
         whole.player.next();
     }
-    return Reteller(whole).tell(run.lab.step());
+    return ScriptRebuilder(whole).tell(run.lab.step());
 }
 
 }  // namespace zab

@@ -26,7 +26,7 @@ public:
 
     void operator()(const that::Leads&) { ask({Kind::Server, script::leaderOf(m_lab.world())}); }
     void operator()(const that::Leaders&) {
-        const why::Inquiry q(m_lab);
+        const why::Explainer q(m_lab);
         for (const ServerId leader : script::serversLeading(m_lab.world())) {
             const Event* looking = why::lastLooking(q, leader);
             if (q.leading(leader) &&

@@ -22,7 +22,7 @@ bool isAboutToJoin(ActorId server, const World& world) {
 
 /// A lock from an earlier experiment is worth a step only if it ends or changes hands.
 bool isBystanderCarryingOn(const Event& e, const StepTracker::Input& in) {
-    if (!in.experiment || in.experiment->outline().cast.has(in.trace.text(e.text))) return false;
+    if (!in.experiment || in.experiment->outline().participants.has(in.trace.text(e.text))) return false;
     if (e.kind == EventKind::RecipeAcquired) return fields::Acquired{e}.isAgain();
     return e.kind == EventKind::RecipeUnsure || e.kind == EventKind::RecipeWaits;
 }

@@ -8,7 +8,7 @@
 
 namespace zab::verdicts {
 
-bool CallCase::claims(const Event& e, const Hearing& h) {
+bool CallCase::claims(const Event& e, const CaseInput& h) {
     if (m_xid != 0 || e.actor != ActorId(m_client) || fields::Call{e}.op() != m_request.op() ||
         h.trace.text(e.text) != m_request.path())
         return false;
@@ -19,7 +19,7 @@ bool CallCase::claims(const Event& e, const Hearing& h) {
     return true;
 }
 
-void CallCase::see(const Event& e, const Hearing& h) {
+void CallCase::see(const Event& e, const CaseInput& h) {
     const fields::Call call{e};
     const bool isOpen = m_xid != 0 && m_ended == kNever;
     m_fired.see(e, h, m_zxid);
@@ -63,7 +63,7 @@ void CallCase::see(const Event& e, const Hearing& h) {
     }
 }
 
-void CallCase::seeProposal(const Event& e, const Hearing& h) {
+void CallCase::seeProposal(const Event& e, const CaseInput& h) {
     m_zxid = fields::Write{e}.zxid();
     m_proposer = e.actor.server();
     if (const TxnRef txn = h.proposed(e)) m_txnError = bodyOf(*txn).error();
@@ -78,11 +78,12 @@ void CallCase::seeProposal(const Event& e, const Hearing& h) {
 }
 
 // A client that has used its session, a znode or a watch will want to know what a fault does to them.
-void CallCase::noteStakes(const Hearing& h) const {
+void CallCase::trackItems(const CaseInput& h) const {
     Experiment& experiment = h.record.experiment;
-    experiment.touch(sessionStakeOf(h.client(m_client)), h);
+    experiment.touch(sessionItemOf(h.client(m_client)), h);
     if (m_request.watch()) {
-        const Stake::Kind kind = isGetChildren(m_request.op()) ? Stake::Kind::ChildWatch : Stake::Kind::DataWatch;
+        const TrackedItem::Kind kind =
+            isGetChildren(m_request.op()) ? TrackedItem::Kind::ChildWatch : TrackedItem::Kind::DataWatch;
         experiment.touch({kind, m_client, m_request.path()}, h, true);
     }
     if (m_error != ErrorCode::Ok || !isWrite(m_request.op()) || m_request.path().empty()) return;
@@ -90,7 +91,7 @@ void CallCase::noteStakes(const Hearing& h) const {
     experiment.touch({.path = hasCreated ? std::get<std::string>(m_answer->values.at(1)) : m_request.path()}, h, true);
 }
 
-void CallCase::seeReply(const Event& e, const Hearing& h) {
+void CallCase::seeReply(const Event& e, const CaseInput& h) {
     m_replied = e.id;
     m_ended = e.time;
     m_error = fields::Call{e}.error();
@@ -115,7 +116,7 @@ void CallCase::seeReply(const Event& e, const Hearing& h) {
     watches.push_back({m_client, m_request.path(), isOfChildren, h.client(m_client).session()});
 }
 
-Clause CallCase::success(const Reply& reply, const Hearing& h) const {
+Clause CallCase::success(const Reply& reply, const CaseInput& h) const {
     const OpCode op = m_request.op();
     const std::string& path = m_request.path();
     const std::string data = startOfData(op == OpCode::GetData ? h.client(m_client).lastRead().data : m_request.data());
@@ -144,53 +145,53 @@ bool Record::Watch::isFiredBy(const Request& write) const {
     return write.op() != OpCode::SetData && path == parentPath(write.path());
 }
 
-void CallCase::addEndedWatch(Ruling& ruling, const Hearing& h) const {
+void CallCase::addEndedWatch(CaseResult& result, const CaseInput& h) const {
     if (!h.workingLeader) return;
     const DataTree& tree = h.leadersTree();
     const auto ended = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
         return w.isFiredBy(m_request) && w.firedAt.value == 0 && !tree.sessionTimeout(w.session);
     });
     if (ended == h.record.watches.end()) return;
-    ruling.topic = Topic::Znode;
-    ruling.clauses.insert(ruling.clauses.begin(), clauseOf(WatchEnded, ended->client));
+    result.topic = Topic::Znode;
+    result.clauses.insert(result.clauses.begin(), clauseOf(WatchEnded, ended->client));
     h.record.watches.erase(ended);
 }
 
-void CallCase::addStaleness(Ruling& ruling, const Hearing& h) const {
+void CallCase::addStaleness(CaseResult& result, const CaseInput& h) const {
     if (!m_stale) return;
     const Zxid missing = std::get<Zxid>(m_stale->values.back());
-    const Clause read = ruling.clauses.front();
+    const Clause read = result.clauses.front();
     if (read.id == Read)
-        ruling.clauses = {{ReadOldValue, {read.values.at(0), read.values.at(1), read.values.at(3), read.values.at(2)}}};
-    else ruling.clauses.push_back(*m_stale);
+        result.clauses = {{ReadOldValue, {read.values.at(0), read.values.at(1), read.values.at(3), read.values.at(2)}}};
+    else result.clauses.push_back(*m_stale);
     if (m_request.op() == OpCode::Sync && missing <= m_committedBefore) h.record.staleSyncs[m_client] = missing;
-    else if (h.record.staleSyncs[m_client] == missing) ruling.clauses.push_back(clauseOf(SyncAskedNobody, m_client));
+    else if (h.record.staleSyncs[m_client] == missing) result.clauses.push_back(clauseOf(SyncAskedNobody, m_client));
 }
 
-void CallCase::addSlowness(Ruling& ruling, const Hearing& h) const {
+void CallCase::addSlowness(CaseResult& result, const CaseInput& h) const {
     const Event* made = h.trace.find(m_made);
     if (!made || !h.workingLeader || m_error != ErrorCode::Ok || !isWrite(m_request.op())) return;
     const SimTime disks = h.commitDelay().ofDisks, took = m_ended - made->time;
     const bool isByDisks =
         disks >= kSlowDisk && disks > h.world.scenario().disk.fsync && took >= disks && took < disks * 2;
-    if (isByDisks) ruling.clauses.insert(ruling.clauses.begin(), clauseOf(WriteWasSlow, m_client, took));
+    if (isByDisks) result.clauses.insert(result.clauses.begin(), clauseOf(WriteWasSlow, m_client, took));
 }
 
 // Only the first write that a spent watch misses says so.
-void CallCase::addSpentWatch(Ruling& ruling, const Hearing& h) const {
+void CallCase::addSpentWatch(CaseResult& result, const CaseInput& h) const {
     const auto spent = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
         return w.isFiredBy(m_request) && w.firedAt.value != 0 && w.firedAt < m_zxid &&
                !m_fired.clients.contains(w.client) && h.client(w.client).isAlive() &&
                !hasWatch(h.client(w.client), w.path, w.isOfChildren);
     });
-    if (spent == h.record.watches.end()) return addEndedWatch(ruling, h);
-    ruling.topic = Topic::Znode;
-    ruling.clauses.push_back(clauseOf(WatchSpent, spent->client, spent->firedAt));
+    if (spent == h.record.watches.end()) return addEndedWatch(result, h);
+    result.topic = Topic::Znode;
+    result.clauses.push_back(clauseOf(WatchSpent, spent->client, spent->firedAt));
     h.record.watches.erase(spent);
 }
 
 // A watch of the other kind on the znode or its parent is one that students expect to fire.
-void CallCase::addUnmovedWatch(Ruling& ruling, const Hearing& h) const {
+void CallCase::addUnmovedWatch(CaseResult& result, const CaseInput& h) const {
     const bool setsData = m_request.op() == OpCode::SetData;
 
     for (const Record::Watch& w : h.record.watches) {
@@ -199,91 +200,92 @@ void CallCase::addUnmovedWatch(Ruling& ruling, const Hearing& h) const {
         const bool isNear =
             isBelow || (w.isOfChildren ? setsData && (isParent || w.path == m_request.path()) : isParent);
         if (!isNear || w.firedAt.value != 0 || !hasWatch(h.client(w.client), w.path, w.isOfChildren)) continue;
-        return ruling.clauses.push_back(clauseOf(w.isOfChildren ? ChildWatchStays : DataWatchStays, w.client, w.path));
+        return result.clauses.push_back(clauseOf(w.isOfChildren ? ChildWatchStays : DataWatchStays, w.client, w.path));
     }
 }
 
 // A reconfig is answered by the members that it has changed, and not by its reply.
-Ruling CallCase::judge(const Hearing& h) {
+CaseResult CallCase::judge(const CaseInput& h) {
     if (!m_members.empty() && m_isCommitted && h.isUnsettled) return {};  // It may have named another leader.
-    Ruling ruling = judgeCall(h);
-    if (m_request.op() != OpCode::Reconfig || ruling.clauses.empty()) return ruling;
+    CaseResult result = judgeCall(h);
+    if (m_request.op() != OpCode::Reconfig || result.clauses.empty()) return result;
     const bool hasReply = m_answer.has_value();
-    if (ruling.state == Ruling::State::Closed && !m_members.empty() && (m_isCommitted || m_isInherited)) {
-        ruling.topic = Topic::Ensemble;
-        ruling.clauses = m_members;
-        if (!hasReply) ruling.clauses.front() = continued(m_members.front(), WithoutReply, m_client);
-        if (m_isCommitted) ruling.clauses.push_back(clauseOf(CommittedBy, m_zxid, m_acks));
+    if (result.state == CaseResult::State::Closed && !m_members.empty() && (m_isCommitted || m_isInherited)) {
+        result.topic = Topic::Ensemble;
+        result.clauses = m_members;
+        if (!hasReply) result.clauses.front() = continued(m_members.front(), WithoutReply, m_client);
+        if (m_isCommitted) result.clauses.push_back(clauseOf(CommittedBy, m_zxid, m_acks));
     } else if (!hasReply && !h.workingLeader) {
-        ruling.clauses.insert(ruling.isStuck ? ruling.clauses.begin() : ruling.clauses.end(),
+        result.clauses.insert(result.isStuck ? result.clauses.begin() : result.clauses.end(),
                               clauseOf(ReconfigNeedsQuorum));
     } else if (m_error == ErrorCode::ReconfigDisabled) {
-        ruling.clauses.push_back(clauseOf(ReconfigIsOff));
+        result.clauses.push_back(clauseOf(ReconfigIsOff));
     }
-    return ruling;
+    return result;
 }
 
-Ruling CallCase::judgeCall(const Hearing& h) {
+CaseResult CallCase::judgeCall(const CaseInput& h) {
     if (m_ended == kNever && h.client(m_client).state() == Client::State::Dead) m_ended = h.world.now();
     if (m_ended == kNever) {
         if (m_session && h.client(m_client).cleansUp() && !h.isFrozen(m_client)) return {};  // it is about to fail
-        Ruling ruling = Ruling::waiting(h, m_client);
-        m_wasStuck = m_wasStuck || ruling.isStuck;
-        return ruling;
+        CaseResult result = CaseResult::waiting(h, m_client);
+        m_wasStuck = m_wasStuck || result.isStuck;
+        return result;
     }
     if (m_session && (isWrite(m_request.op()) || m_wasStuck) && h.isSettling(m_ended)) return {};
     if (!m_answer) {
-        Ruling ruling = judgeUnanswered(h);
+        CaseResult result = judgeUnanswered(h);
         const bool tellsOnlyOfWrite =
-            m_session && isWrite(m_request.op()) && !ruling.clauses.empty() && m_txnError == ErrorCode::Ok;
+            m_session && isWrite(m_request.op()) && !result.clauses.empty() && m_txnError == ErrorCode::Ok;
         if (tellsOnlyOfWrite && m_error == ErrorCode::ConnectionLoss && !m_request.path().empty())
-            ruling.clauses.push_back(clauseOf(LeftInDoubt, m_client, m_request.path(), m_error));
-        return ruling;
+            result.clauses.push_back(clauseOf(LeftInDoubt, m_client, m_request.path(), m_error));
+        return result;
     }
     const bool isOfTree = m_request.watch() || isGetChildren(m_request.op());
-    Ruling ruling = Ruling::closed(isOfTree ? Topic::Znode : Topic::Write, *m_answer);
-    noteStakes(h);
+    CaseResult result = CaseResult::closed(isOfTree ? Topic::Znode : Topic::Write, *m_answer);
+    trackItems(h);
     const Record::Proposed& rival = h.record.proposed;
-    ruling.wasHeldUp = m_wasStuck;
+    result.wasHeldUp = m_wasStuck;
     const bool hasWonRace = m_error == ErrorCode::Ok && m_proposer && rival.hasFailed && rival.client != m_client &&
                             rival.path == m_request.path() && rival.zxid > m_zxid && rival.request < m_replied;
     if (hasWonRace) {
         const ClauseId id = isCreate(m_request.op()) ? CreatedFirst : WonRace;
-        ruling.clauses = {clauseOf(id, m_client, m_request.path())};
+        result.clauses = {clauseOf(id, m_client, m_request.path())};
     } else if (m_overwrites && m_error == ErrorCode::Ok && rival.zxid == m_zxid) {
-        ruling.clauses = {clauseOf(WroteLast, m_client, m_request.path(), startOfData(m_request.data()))};
+        result.clauses = {clauseOf(WroteLast, m_client, m_request.path(), startOfData(m_request.data()))};
     } else {
-        addSlowness(ruling, h);
+        addSlowness(result, h);
     }
-    addStaleness(ruling, h);
-    m_fired.addTo(ruling, h);
+    addStaleness(result, h);
+    m_fired.addTo(result, h);
     const OpCode op = m_request.op();
     const bool hasChangedZnode =
         m_error == ErrorCode::Ok && (isCreate(op) || op == OpCode::Delete || op == OpCode::SetData);
-    if (hasChangedZnode) addSpentWatch(ruling, h);
-    if (hasChangedZnode && ruling.clauses.size() == 1) addUnmovedWatch(ruling, h);
-    if (ruling.clauses.size() == 1 && m_isCommitted && m_error == ErrorCode::Ok)
-        ruling.clauses.push_back(clauseOf(CommittedBy, m_zxid, m_acks));
-    return ruling;
+    if (hasChangedZnode) addSpentWatch(result, h);
+    if (hasChangedZnode && result.clauses.size() == 1) addUnmovedWatch(result, h);
+    if (result.clauses.size() == 1 && m_isCommitted && m_error == ErrorCode::Ok)
+        result.clauses.push_back(clauseOf(CommittedBy, m_zxid, m_acks));
+    return result;
 }
 
-Ruling CallCase::judgeUnanswered(const Hearing& h) const {
+CaseResult CallCase::judgeUnanswered(const CaseInput& h) const {
     if (!m_session || !isWrite(m_request.op())) {
-        if (m_error == ErrorCode::Ok) return Ruling::closed(clauseOf(Abandoned, m_client));
-        return Ruling::closed(clauseOf(m_session ? NoReply : NeverSent, m_client, m_error));
+        if (m_error == ErrorCode::Ok) return CaseResult::closed(clauseOf(Abandoned, m_client));
+        return CaseResult::closed(clauseOf(m_session ? NoReply : NeverSent, m_client, m_error));
     }
     if (h.isUnsettled) return {};  // the fault and the write that it hit get one verdict
     // The request may still wait behind a cut, or in a frozen server's socket.
-    if (!m_proposer) return Ruling::parked(Topic::Write, clauseOf(NotProposed, m_client));
+    if (!m_proposer) return CaseResult::parked(Topic::Write, clauseOf(NotProposed, m_client));
     if (m_txnError != ErrorCode::Ok)  // it has a zxid, but changes nothing even if it survives
-        return Ruling::closed(Topic::Write, clauseOf(FailedUntold, m_client, m_txnError));
+        return CaseResult::closed(Topic::Write, clauseOf(FailedUntold, m_client, m_txnError));
     if (m_successor) {
         const ClauseId kept = m_isCommitted ? SurvivedCommitted : Survived;
-        return Ruling::closed(Topic::Write, clauseOf(m_isInherited ? kept : Lost, m_zxid, m_successor));
+        return CaseResult::closed(Topic::Write, clauseOf(m_isInherited ? kept : Lost, m_zxid, m_successor));
     }
-    if (m_isCommitted) return Ruling::closed(Topic::Write, clauseOf(CommittedUntold, m_zxid, m_client));
-    if (h.workingLeader != m_proposer) return Ruling::parked(Topic::Recovery, clauseOf(Undecided, m_zxid));
-    return h.overdue.us > 0 ? Ruling::closed(Topic::Write, clauseOf(StillOpen, h.overdue, m_proposer)) : Ruling();
+    if (m_isCommitted) return CaseResult::closed(Topic::Write, clauseOf(CommittedUntold, m_zxid, m_client));
+    if (h.workingLeader != m_proposer) return CaseResult::parked(Topic::Recovery, clauseOf(Undecided, m_zxid));
+    return h.overdue.us > 0 ? CaseResult::closed(Topic::Write, clauseOf(StillOpen, h.overdue, m_proposer))
+                            : CaseResult();
 }
 
 }  // namespace zab::verdicts

@@ -13,7 +13,7 @@ constexpr bool kIsAmong = (std::is_same_v<T, Ts> || ...);
 
 /// There is no catch-all, so a new command does not compile until it has a case.
 struct CaseOpener {
-    const Hearing& h;
+    const CaseInput& h;
     ClientId client;  ///< A command for a range of clients is done when it is done for the last of them.
 
     /// A command that has changed only a client's own links asks about its session, and not about the servers.
@@ -23,7 +23,8 @@ struct CaseOpener {
             const Event& e = h.trace.at(id);
             if (e.kind != LinkCut && e.kind != LinkHealed && e.kind != ClientCut && e.kind != ClientHealed) continue;
             if (e.actor.isServer() && e.peer.isServer()) return FaultCase(h);
-            if (!h.record.experiment.outline().cast.has(cutOff)) cutOff = std::max(e.actor.client(), e.peer.client());
+            if (!h.record.experiment.outline().participants.has(cutOff))
+                cutOff = std::max(e.actor.client(), e.peer.client());
         }
         return cutOff ? AnyCase(SessionCase(cutOff, h)) : FaultCase(h);
     }
@@ -91,23 +92,23 @@ struct CaseOpener {
 
 }  // namespace
 
-MaybeCase caseOf(const CommandTraits& traits, const Hearing& h) {
+MaybeCase caseOf(const CommandTraits& traits, const CaseInput& h) {
     return std::visit(CaseOpener{h, traits.lastClient}, *h.input.command);
 }
 
-Ruling TrafficEndCase::judge(const Hearing& h) const {
+CaseResult TrafficEndCase::judge(const CaseInput& h) const {
     int closed = 0;
     for (int i = 0; i < Traffic::kClients; ++i) {
         const Client& client = h.client(ClientId{h.world.traffic().first.value + i});
         closed += client.answered() == OpCode::CloseSession && client.lastReply().error == ErrorCode::Ok ? 1 : 0;
     }
-    if (h.world.traffic().isOn) return Ruling::closed(clauseOf(TrafficResumed));
+    if (h.world.traffic().isOn) return CaseResult::closed(clauseOf(TrafficResumed));
     const bool isBusy = closed < Traffic::kClients || h.expects([](const PendingInput& in) { return carriesWork(in); });
     if (isBusy && h.world.now() < since + sec(1) && h.overdue.us == 0) return {};
-    return Ruling::closed(clauseOf(TrafficStopped, closed, Traffic::kClients));
+    return CaseResult::closed(clauseOf(TrafficStopped, closed, Traffic::kClients));
 }
 
-bool Hearing::isSettling(SimTime time) const {
+bool CaseInput::isSettling(SimTime time) const {
     const SimTime end = time + msec(30) + world.scenario().network.latency * 10 +
                         (world.traffic().isOn ? world.traffic().delay * 2 : SimTime());
     return world.now() <= end && expects([&](const PendingInput& in) {
@@ -116,7 +117,7 @@ bool Hearing::isSettling(SimTime time) const {
            });
 }
 
-bool Hearing::isLineMoving(const std::string& path, SimTime time) const {
+bool CaseInput::isLineMoving(const std::string& path, SimTime time) const {
     return world.now() < time + sec(5) && std::ranges::any_of(world.clients(), [&](const auto& host) {
                const Client& c = host->client;
                const RecipePart* part = c.recipes().find(path);
@@ -125,7 +126,7 @@ bool Hearing::isLineMoving(const std::string& path, SimTime time) const {
            });
 }
 
-TxnRef Hearing::proposed(const Event& e) const {
+TxnRef CaseInput::proposed(const Event& e) const {
     const Leading* role = leading(e.actor.server());
     if (!role) return nullptr;
     const auto found = std::find_if(role->outstanding.rbegin(), role->outstanding.rend(),
@@ -133,7 +134,7 @@ TxnRef Hearing::proposed(const Event& e) const {
     return found == role->outstanding.rend() ? nullptr : found->txn;
 }
 
-Ruling Ruling::waiting(const Hearing& h, ClientId client) {
+CaseResult CaseResult::waiting(const CaseInput& h, ClientId client) {
     std::optional<Clause> obstacle = obstacleOf(h, client);
     const bool electionKeepsFailing = !h.isUnsettled && !any(h.serving) && any(h.candidates());
     if (electionKeepsFailing && !h.isFrozen(client) && !h.client(client).canBeReadOnly() &&
@@ -146,17 +147,17 @@ Ruling Ruling::waiting(const Hearing& h, ClientId client) {
     return {State::Playing, obstacle->id == LacksAcks ? Topic::Write : Topic::Ensemble, {*obstacle}, true};
 }
 
-void FiredWatches::see(const Event& e, const Hearing& h, Zxid write) {
+void FiredWatches::see(const Event& e, const CaseInput& h, Zxid write) {
     if (e.kind != EventKind::WatchFired || write.value == 0 || h.applied != write) return;
     clients.insert(e.peer.client());
     types.insert(fields::Watch{{e}}.type());
 }
 
-void FiredWatches::addTo(Ruling& ruling, const Hearing& h) const {
+void FiredWatches::addTo(CaseResult& result, const CaseInput& h) const {
     if (std::ranges::all_of(clients, [&h](ClientId c) { return h.record.unheard.contains(c); })) return;
-    ruling.topic = Topic::Znode;
-    if (clients.size() > 1) return ruling.clauses.push_back(clauseOf(ManyNotified, static_cast<int>(clients.size())));
-    ruling.clauses.push_back(clauseOf(types.size() == 1 ? Notified : NotifiedTwice, *clients.begin(),
+    result.topic = Topic::Znode;
+    if (clients.size() > 1) return result.clauses.push_back(clauseOf(ManyNotified, static_cast<int>(clients.size())));
+    result.clauses.push_back(clauseOf(types.size() == 1 ? Notified : NotifiedTwice, *clients.begin(),
                                       std::string(watchEventName(*types.begin())),
                                       std::string(watchEventName(*types.rbegin()))));
 }

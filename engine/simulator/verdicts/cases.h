@@ -50,8 +50,8 @@ struct Record {
 };
 
 /// One step, as all cases see it.
-struct Hearing : Reach {
-    Hearing(const RefereeInput& input, const Trace& trace, Record& record)
+struct CaseInput : Reach {
+    CaseInput(const RefereeInput& input, const Trace& trace, Record& record)
         : Reach(input.world), input(input), trace(trace), record(record) {}
 
     /// Packets, fsyncs or callbacks that follow closely on what happened at `time` are still to come.
@@ -70,7 +70,7 @@ struct Hearing : Reach {
     SimTime overdue;                ///< how long ago the last action was, if that is longer than any timeout; else 0
 };
 
-struct Ruling {
+struct CaseResult {
     enum class State : std::uint8_t {
         Playing,
         Parked,  ///< nothing more comes of it without another action
@@ -82,18 +82,18 @@ struct Ruling {
     bool isStuck = false;
     bool wasHeldUp = false;  ///< The user has been waiting for this request, whatever was done since.
 
-    static Ruling closed(Topic topic, Clause clause) { return {State::Closed, topic, {std::move(clause)}}; }
-    static Ruling closed(Clause clause) { return closed(Topic::Ensemble, std::move(clause)); }
-    static Ruling parked(Topic topic, Clause clause) { return {State::Parked, topic, {std::move(clause)}}; }
+    static CaseResult closed(Topic topic, Clause clause) { return {State::Closed, topic, {std::move(clause)}}; }
+    static CaseResult closed(Clause clause) { return closed(Topic::Ensemble, std::move(clause)); }
+    static CaseResult parked(Topic topic, Clause clause) { return {State::Parked, topic, {std::move(clause)}}; }
     /// Still playing, and stuck if the client's request has an obstacle.
-    static Ruling waiting(const Hearing& h, ClientId client);
+    static CaseResult waiting(const CaseInput& h, ClientId client);
 };
 
 /// The watches that one write has fired.
 struct FiredWatches {
-    void see(const Event& e, const Hearing& h, Zxid write);
+    void see(const Event& e, const CaseInput& h, Zxid write);
     /// It says nothing while no notification has arrived.
-    void addTo(Ruling& ruling, const Hearing& h) const;
+    void addTo(CaseResult& result, const CaseInput& h) const;
 
     std::set<ClientId> clients;
     std::set<WatchEventType> types;
@@ -103,22 +103,22 @@ class CallCase {
 public:
     explicit CallCase(const ClientCall& call) : m_client(call.client), m_request(call.request) {}
     /// Whether `e` is this call being made. A frozen client makes it much later than the action.
-    bool claims(const Event& e, const Hearing& h);
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h);
+    bool claims(const Event& e, const CaseInput& h);
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h);
 
 private:
-    void seeReply(const Event& e, const Hearing& h);
-    void seeProposal(const Event& e, const Hearing& h);
-    Ruling judgeCall(const Hearing& h);
-    void noteStakes(const Hearing& h) const;
-    Clause success(const Reply& reply, const Hearing& h) const;
-    void addStaleness(Ruling& ruling, const Hearing& h) const;
-    void addSlowness(Ruling& ruling, const Hearing& h) const;
-    void addEndedWatch(Ruling& ruling, const Hearing& h) const;
-    void addSpentWatch(Ruling& ruling, const Hearing& h) const;
-    void addUnmovedWatch(Ruling& ruling, const Hearing& h) const;
-    Ruling judgeUnanswered(const Hearing& h) const;
+    void seeReply(const Event& e, const CaseInput& h);
+    void seeProposal(const Event& e, const CaseInput& h);
+    CaseResult judgeCall(const CaseInput& h);
+    void trackItems(const CaseInput& h) const;
+    Clause success(const Reply& reply, const CaseInput& h) const;
+    void addStaleness(CaseResult& result, const CaseInput& h) const;
+    void addSlowness(CaseResult& result, const CaseInput& h) const;
+    void addEndedWatch(CaseResult& result, const CaseInput& h) const;
+    void addSpentWatch(CaseResult& result, const CaseInput& h) const;
+    void addUnmovedWatch(CaseResult& result, const CaseInput& h) const;
+    CaseResult judgeUnanswered(const CaseInput& h) const;
 
     ClientId m_client;
     Request m_request;
@@ -144,8 +144,8 @@ class ConnectCase {
 public:
     ConnectCase(const Client& client, ServerId wanted)
         : m_client(client.id()), m_wanted(wanted), m_session(client.lastSession()) {}
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h) const;
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h) const;
 
 private:
     ClientId m_client;
@@ -159,13 +159,13 @@ private:
 class SessionCase {
 public:
     /// By default, the session that the client has, or had when its process ended.
-    SessionCase(ClientId client, const Hearing& h, SessionId session = {});
+    SessionCase(ClientId client, const CaseInput& h, SessionId session = {});
     bool isSame(const SessionCase& other) const { return m_client == other.m_client && m_session == other.m_session; }
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h);
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h);
 
 private:
-    Ruling judgeEnded(const Hearing& h) const;
+    CaseResult judgeEnded(const CaseInput& h) const;
 
     ClientId m_client;
     SessionId m_session;
@@ -181,11 +181,11 @@ public:
     enum class Step : std::uint8_t { Start, Leave, Use };
     RecipeCase(Step step, ClientId client, std::string path)
         : m_step(step), m_client(client), m_path(std::move(path)) {}
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h);
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h);
 
 private:
-    Ruling standing(const RecipePart& part, const Hearing& h) const;
+    CaseResult standing(const RecipePart& part, const CaseInput& h) const;
 
     Step m_step;
     ClientId m_client;
@@ -198,8 +198,8 @@ private:
 class LookupCase {
 public:
     explicit LookupCase(ClientId client) : m_client(client) {}
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h) const;
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h) const;
 
 private:
     ClientId m_client;
@@ -211,10 +211,10 @@ private:
 /// Everything that is done to servers and links until they have settled. Overlapping faults share one verdict.
 class FaultCase {
 public:
-    explicit FaultCase(const Hearing& h);
+    explicit FaultCase(const CaseInput& h);
     void add(const FaultCase& next);
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h);
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h);
 
 private:
     struct Recovery {
@@ -224,12 +224,12 @@ private:
         bool losesRequest = false;  ///< A client has asked for one of those writes.
     };
     void seeVote(const Event& e);
-    void seeSync(const Event& e, const Hearing& h);
-    bool haveServersSettled(const Hearing& h) const;
-    bool awaitsClients(const Hearing& h) const;
-    void addFailover(Ruling& ruling, const Hearing& h) const;
-    void addReturned(Ruling& ruling, const Hearing& h) const;
-    void addClients(Ruling& ruling, const Hearing& h) const;
+    void seeSync(const Event& e, const CaseInput& h);
+    bool haveServersSettled(const CaseInput& h) const;
+    bool awaitsClients(const CaseInput& h) const;
+    void addFailover(CaseResult& result, const CaseInput& h) const;
+    void addReturned(CaseResult& result, const CaseInput& h) const;
+    void addClients(CaseResult& result, const CaseInput& h) const;
 
     ServerId m_leader;  ///< before the first fault
     ServerId m_winner;  ///< whom a server has last decided for
@@ -249,8 +249,8 @@ private:
 /// After a fault or a repair has played out, each regular consumer makes one more lookup, which shows its effect.
 class ConsumersCase {
 public:
-    void see(const Event& e, const Hearing& h);
-    Ruling judge(const Hearing& h);
+    void see(const Event& e, const CaseInput& h);
+    CaseResult judge(const CaseInput& h);
 
 private:
     std::map<ClientId, std::int64_t> m_lookups;  ///< the number of that lookup at ZooKeeper
@@ -258,15 +258,15 @@ private:
 
 /// The action changes a setting, so its verdict is known at once.
 struct SettingCase {
-    void see(const Event&, const Hearing&) {}
-    Ruling judge(const Hearing&) const { return Ruling::closed(clause); }
+    void see(const Event&, const CaseInput&) {}
+    CaseResult judge(const CaseInput&) const { return CaseResult::closed(clause); }
     Clause clause;
 };
 
 /// Until the clients of the traffic have closed their sessions, or have had enough time for it.
 struct TrafficEndCase {
-    void see(const Event&, const Hearing&) {}
-    Ruling judge(const Hearing& h) const;
+    void see(const Event&, const CaseInput&) {}
+    CaseResult judge(const CaseInput& h) const;
     SimTime since;
 };
 
@@ -275,6 +275,6 @@ using AnyCase = std::variant<FaultCase, CallCase, ConnectCase, SessionCase, Reci
 using MaybeCase = std::optional<AnyCase>;
 
 /// Nothing for a setting that has no outcome of its own, such as the time that a callback takes.
-MaybeCase caseOf(const CommandTraits& traits, const Hearing& h);
+MaybeCase caseOf(const CommandTraits& traits, const CaseInput& h);
 
 }  // namespace zab::verdicts

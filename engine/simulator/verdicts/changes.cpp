@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares each thing at stake with how it was before the latest faults.
 #include "engine/simulator/verdicts/obstacle.h"
-#include "engine/simulator/verdicts/stakes.h"
+#include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/zookeeper/ops/sessions.h"
 
 #include <algorithm>
@@ -15,13 +15,13 @@ public:
     std::vector<Change> find() {
         for (const Baseline::Entry& entry : m_baseline.m_entries) {
             m_entry = &entry;
-            const Standing now = standingOf(entry.stake, m_reach);
-            switch (entry.stake.kind) {
-                case Stake::Kind::Lock: compareLock(entry.before, now); break;
-                case Stake::Kind::Znode: compareZnode(entry.before, now); break;
-                case Stake::Kind::Session: compareSession(entry.before, now); break;
-                case Stake::Kind::DataWatch:
-                case Stake::Kind::ChildWatch: compareWatch(entry.before, now); break;
+            const ItemState now = standingOf(entry.item, m_reach);
+            switch (entry.item.kind) {
+                case TrackedItem::Kind::Lock: compareLock(entry.before, now); break;
+                case TrackedItem::Kind::Znode: compareZnode(entry.before, now); break;
+                case TrackedItem::Kind::Session: compareSession(entry.before, now); break;
+                case TrackedItem::Kind::DataWatch:
+                case TrackedItem::Kind::ChildWatch: compareWatch(entry.before, now); break;
             }
         }
         m_entry = nullptr;
@@ -34,18 +34,18 @@ private:
     using Topic = Verdict::Topic;
 
     void add(Topic topic, Clause clause) {
-        m_changes.push_back({std::move(clause), topic, m_entry ? std::optional(m_entry->stake) : std::nullopt});
+        m_changes.push_back({std::move(clause), topic, m_entry ? std::optional(m_entry->item) : std::nullopt});
     }
-    const std::string& path() const { return m_entry->stake.path; }
+    const std::string& path() const { return m_entry->item.path; }
     const Server& leader() const { return m_reach.server(m_reach.workingLeader); }
 
     /// It is news that something has lasted only if it was in danger.
-    bool wasInDanger(const Standing& before, const Standing& now) const {
+    bool wasInDanger(const ItemState& before, const ItemState& now) const {
         return before.epoch != now.epoch || before.connection != now.connection ||
                m_baseline.m_targets.contains(before.session);
     }
     /// Its client is back in touch with the ensemble, in the same session.
-    bool isSafe(const Standing& before) const {
+    bool isSafe(const ItemState& before) const {
         if (!before.owner) return true;
         const Client& client = m_reach.client(before.owner);
         return client.state() == Client::State::Connected && client.session() == before.session &&
@@ -65,7 +65,7 @@ private:
         }
     }
 
-    void compareWaiters(const Standing& before, const Standing& now) {
+    void compareWaiters(const ItemState& before, const ItemState& now) {
         for (const auto& [waiter, znode] : now.awaited) {
             const auto earlier = before.awaited.find(waiter);
             if (earlier == before.awaited.end() || earlier->second == znode) continue;
@@ -76,7 +76,7 @@ private:
         }
     }
 
-    void compareLock(const Standing& before, const Standing& now) {
+    void compareLock(const ItemState& before, const ItemState& now) {
         const bool hasLeader = static_cast<bool>(m_reach.workingLeader);
         const RecipePart* part = before.owner ? m_reach.client(before.owner).recipes().find(path()) : nullptr;
         const bool keepsPlace = part && (!hasLeader || leader().tree().find(part->znode));
@@ -113,7 +113,7 @@ private:
                                    [this](SessionId one) { return !leader().tree().sessionTimeout(one); });
     }
 
-    void compareZnode(const Standing& before, const Standing& now) {
+    void compareZnode(const ItemState& before, const ItemState& now) {
         if (!m_reach.workingLeader || (!before.exists && !now.exists)) return;
         if (!now.exists) {
             const bool wentWithSession = before.owner && !leader().tree().sessionTimeout(before.session);
@@ -150,7 +150,7 @@ private:
         }
     }
 
-    void compareWatch(const Standing& before, const Standing& now) {
+    void compareWatch(const ItemState& before, const ItemState& now) {
         if (!before.exists || !m_reach.workingLeader) return;
         const ClientId client = before.owner;
         if (m_entry->fired && !now.exists) {
@@ -197,7 +197,7 @@ private:
             add(Topic::Ensemble, clauseOf(HasNewSession, client.id()));
     }
 
-    void compareSession(const Standing& before, const Standing& now) {
+    void compareSession(const ItemState& before, const ItemState& now) {
         if (!before.exists) return;
         const Client& client = m_reach.client(before.owner);
         const bool hasLeader = static_cast<bool>(m_reach.workingLeader);

@@ -10,14 +10,14 @@ namespace {
 using CommandKind = CommandTraits::Kind;
 
 /// This bounds the work for each action.
-constexpr int kMostInCast = 16;
+constexpr int kMostParticipants = 16;
 
 template <class T>
 void moveToFront(std::vector<T>& list, const T& one) {
     if (one == T()) return;
     std::erase(list, one);
     list.insert(list.begin(), one);
-    if (std::ssize(list) > kMostInCast) list.pop_back();
+    if (std::ssize(list) > kMostParticipants) list.pop_back();
 }
 
 /// A new server or a reconfig. No other update is aimed at servers.
@@ -27,9 +27,9 @@ std::string_view topLevelOf(std::string_view path) { return path.substr(0, path.
 
 }  // namespace
 
-bool Cast::has(ClientId client) const { return std::ranges::count(clients, client) > 0; }
+bool Participants::has(ClientId client) const { return std::ranges::count(clients, client) > 0; }
 
-bool Cast::has(std::string_view path) const {
+bool Participants::has(std::string_view path) const {
     return path == "/" || std::ranges::count(paths, topLevelOf(path), topLevelOf) > 0;
 }
 
@@ -43,22 +43,24 @@ bool Experiment::isMadeTogether(const Action& action, SimTime now) const {
 
 bool Experiment::beginsAnother(const Action& action, const Reach& reach) const {
     const CommandTraits& next = action.traits;
-    const Cast& cast = m_outline.cast;
+    const Participants& participants = m_outline.participants;
     if (!m_outline.exists()) return true;
     const bool isUnderWay = action.followsOpenFault || action.followsOpenRequest || !reach.workingLeader;
     if (isUnderWay || (next.role == CommandRole::Repair && m_outline.hasFault())) return false;
     if (action.followsBookmark) return true;
 
-    const bool isRelated = next.path.empty() || cast.paths.empty() || cast.has(next.path) || cast.paths.front() == "/";
+    const bool isRelated = next.path.empty() || participants.paths.empty() || participants.has(next.path) ||
+                           participants.paths.front() == "/";
     // Requests that ended in a race, an error or a handover were an experiment of their own, and not just a set-up.
     const bool hadOwnResult = std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
         return one.line.since >= m_outline.lastActions && one.line.rank < Rank::Outcome;
     });
     if (!m_outline.hasFault() && changesMembers(next)) {
         const bool followsNewServer = changesMembers(m_last) && !m_last.client;
-        return !followsNewServer && (!cast.paths.empty() || std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
-            return one.line.since >= m_outline.first && one.line.rank < Rank::Outcome;
-        }));
+        return !followsNewServer &&
+               (!participants.paths.empty() || std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
+                   return one.line.since >= m_outline.first && one.line.rank < Rank::Outcome;
+               }));
     }
     const bool followsRace = std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
         return one.line.since >= m_outline.first && one.line.rank == Rank::Conflict;
@@ -70,8 +72,8 @@ bool Experiment::beginsAnother(const Action& action, const Reach& reach) const {
     for (const CommandTraits& fault : m_faults) {
         // A fault that needs no repair claims the request that it waits for, and the retries.
         const bool isArmed = fault.kind == CommandKind::Armed && !reach.world.clientFaults().armed.empty();
-        if (isArmed ||
-            (fault.role == CommandRole::Fault && fault.part == CommandTraits::Part::Nothing && cast.has(next.path)))
+        if (isArmed || (fault.role == CommandRole::Fault && fault.part == CommandTraits::Part::Nothing &&
+                        participants.has(next.path)))
             return false;
         const bool isBroken = isInForce(fault, reach.world);
         areServersBroken = areServersBroken || (isBroken && any(fault.servers));
@@ -83,7 +85,7 @@ bool Experiment::beginsAnother(const Action& action, const Reach& reach) const {
     if (areServersBroken || isRealClient(next.client)) return false;
     // A crashed client is often left as it is, so its fault claims only the requests that have to do with it.
     if (next.kind == CommandKind::Connect) return !isSameClient;
-    if (isClientBroken) return !isSameClient && !cast.has(next.path);
+    if (isClientBroken) return !isSameClient && !participants.has(next.path);
     return next.kind != CommandKind::Probe || !isRelated;
 }
 
@@ -100,8 +102,8 @@ bool Experiment::beginsRace(const CommandTraits& next) const {
 void Experiment::begin(const Action& action) {
     if (action.followsBookmark || !m_newcomers.exists()) m_newcomers = {.first = action.event};
     m_outline = std::exchange(m_newcomers, {});
-    if (action.traits.disturbs() && !action.followsBookmark) m_outline.cast = m_sinceFault;
-    m_sinceFault = m_outline.cast;
+    if (action.traits.disturbs() && !action.followsBookmark) m_outline.participants = m_sinceFault;
+    m_sinceFault = m_outline.participants;
     m_faults.clear();
 }
 
@@ -133,22 +135,22 @@ void Experiment::beginLastActions(const Action& action, const Reach& reach, cons
 
 // Whoever acts on a client also acts on what that client holds, and whoever acts on a znode also on those who wait
 // there.
-void Experiment::addToCast(const CommandTraits& traits, const Reach& reach) {
+void Experiment::addParticipants(const CommandTraits& traits, const Reach& reach) {
     const bool aimsAtClients = !traits.isPlainRequest() || traits.kind == CommandKind::Connect;
     const auto ties = m_baseline.ties(reach);
-    Cast touched;
+    Participants touched;
     moveToFront(touched.paths, traits.path);
     if (traits.isFaultOrRepair()) touched.clients = regularConsumers(reach);
     for (const auto& [client, path] : ties)
         if (aimsAtClients && traits.client <= client && client <= traits.lastClient) moveToFront(touched.paths, path);
     for (const auto& [client, path] : ties)
         if (!touched.paths.empty() && touched.has(path)) touched.clients.push_back(client);
-    for (int c = std::min(traits.lastClient.value, traits.client.value + kMostInCast - 1); c >= traits.client.value;
-         --c)
+    for (int c = std::min(traits.lastClient.value, traits.client.value + kMostParticipants - 1);
+         c >= traits.client.value; --c)
         touched.clients.push_back(ClientId{c});
-    for (Cast* cast : {&m_outline.cast, &m_sinceFault, &m_newcomers.cast}) {
-        for (const ClientId client : touched.clients) moveToFront(cast->clients, client);
-        for (const std::string& path : touched.paths) moveToFront(cast->paths, path);
+    for (Participants* participants : {&m_outline.participants, &m_sinceFault, &m_newcomers.participants}) {
+        for (const ClientId client : touched.clients) moveToFront(participants->clients, client);
+        for (const std::string& path : touched.paths) moveToFront(participants->paths, path);
     }
 }
 
@@ -162,11 +164,11 @@ void Experiment::add(const Action& action, const Reach& reach, const ServiceObse
         beginLastActions(action, reach, services);
     } else if (beginsRace(next)) {
         m_outline = {m_opening, kNoEvent, m_outline.lastActions, {{m_last.client}, {m_last.path}}};
-        m_sinceFault = m_outline.cast;
+        m_sinceFault = m_outline.participants;
     }
-    const bool isNewcomer = next.kind == CommandKind::Connect && !m_outline.cast.has(next.client);
+    const bool isNewcomer = next.kind == CommandKind::Connect && !m_outline.participants.has(next.client);
     if (isNewcomer && !m_newcomers.exists()) m_newcomers = {.first = action.event};
-    addToCast(next, reach);
+    addParticipants(next, reach);
     if (!isNewcomer) m_newcomers = {};
     if (next.disturbs() && std::ssize(m_faults) < kMaxServers) m_faults.push_back(next);
     if (!next.isPlainRequest()) m_sinceFault = {};
@@ -174,9 +176,9 @@ void Experiment::add(const Action& action, const Reach& reach, const ServiceObse
     m_lastTime = now;
 }
 
-void Experiment::touch(const Stake& stake, const Reach& reach, bool isChanged) {
-    m_baseline.touch(stake, reach, isChanged);
-    if (!m_outline.cast.has(stake.path)) moveToFront(m_outline.cast.paths, stake.path);
+void Experiment::touch(const TrackedItem& item, const Reach& reach, bool isChanged) {
+    m_baseline.touch(item, reach, isChanged);
+    if (!m_outline.participants.has(item.path)) moveToFront(m_outline.participants.paths, item.path);
 }
 
 }  // namespace zab

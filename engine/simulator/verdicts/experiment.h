@@ -4,7 +4,7 @@
 
 #include "engine/simulator/verdicts/outline.h"
 #include "engine/simulator/verdicts/ranks.h"
-#include "engine/simulator/verdicts/stakes.h"
+#include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/simulator/world/command_traits.h"
 
 namespace zab {
@@ -41,7 +41,7 @@ public:
         std::erase_if(m_outcomes, [source](const Outcome& one) { return one.source == source; });
     }
     /// Puts it at stake and into the cast. `isChanged`: on purpose, so that its present state is no result of a fault.
-    void touch(const Stake& stake, const Reach& reach, bool isChanged = false);
+    void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
 
     const ExperimentOutline& outline() const { return m_outline; }
     Baseline& baseline() { return m_baseline; }
@@ -71,7 +71,7 @@ private:
     bool beginsRace(const CommandTraits& next) const;
     void begin(const Action& action);
     void beginLastActions(const Action& action, const Reach& reach, const ServiceObserver& services);
-    void addToCast(const CommandTraits& traits, const Reach& reach);
+    void addParticipants(const CommandTraits& traits, const Reach& reach);
 
     // The result (result.cpp)
     std::vector<ResultLine> changes(const Reach& reach, const ServiceObserver& services) const;
@@ -82,7 +82,7 @@ private:
     std::vector<Outcome> m_outcomes;      ///< the newest case first
     std::vector<ResultLine> m_known;      ///< the changes as they were before the last actions
     std::vector<CommandTraits> m_faults;  ///< the latest ones that were made together
-    Cast m_sinceFault;                    ///< The requests since then are also the set-up of the next fault.
+    Participants m_sinceFault;            ///< The requests since then are also the set-up of the next fault.
     ExperimentOutline m_newcomers;        ///< Clients that have only just connected belong to whatever comes next.
     EventId m_opening = kNoEvent;         ///< the last actions, or the newcomers just before them
     CommandTraits m_last;

@@ -12,17 +12,17 @@ namespace {
 /// A server that has taken a role this often without a new fault is going in circles.
 constexpr int kMostAttempts = 8;
 
-Clause whyNoLeader(const Hearing& h, ServerId winner, SimTime waited) {
+Clause whyNoLeader(const CaseInput& h, ServerId winner, SimTime waited) {
     if ((h.up - h.candidates()).has(winner) && any(h.candidates())) return clauseOf(WinnerCutOff, winner);
     return obstacleToElection(h).value_or(clauseOf(StillNoLeader, waited));
 }
 
-void addAbsent(Ruling& ruling, const Hearing& h, ServerSet absent) {
-    std::ranges::move(absencesOf(h, absent), std::back_inserter(ruling.clauses));
+void addAbsent(CaseResult& result, const CaseInput& h, ServerSet absent) {
+    std::ranges::move(absencesOf(h, absent), std::back_inserter(result.clauses));
 }
 
 /// Somebody has created a znode. Without one, it would be odd to speak of writes that were kept or sent.
-bool hasData(const Hearing& h) { return h.leadersTree().find("/")->numChildren > 1; }
+bool hasData(const CaseInput& h) { return h.leadersTree().find("/")->numChildren > 1; }
 
 /// The start of the run of uncommitted writes with which the log ends; 0 if there is none.
 Zxid firstUncommitted(const TxnLog& log, const SafetyChecker& checker, bool& hasRequest) {
@@ -38,7 +38,7 @@ Zxid firstUncommitted(const TxnLog& log, const SafetyChecker& checker, bool& has
     return first;
 }
 
-Clause outageOf(const Hearing& h) {
+Clause outageOf(const CaseInput& h) {
     constexpr SimTime kLongestElection = sec(3);
     const SimTime length = h.input.outageTo - h.input.outageFrom;
     if (length >= sec(1) && (h.record.lackedQuorumUntil - h.input.outageFrom) * 2 > length)
@@ -52,7 +52,7 @@ Clause outageOf(const Hearing& h) {
 }
 
 /// A reconfig has given the new leader its role, which may have been before the case was opened.
-bool wasNamed(const Event& established, const Hearing& h) {
+bool wasNamed(const Event& established, const CaseInput& h) {
     const auto givesRole = [](const Event& e) {
         return e.rule == RuleId::DesignatedWithoutElection || e.rule == RuleId::RoundBegins;
     };
@@ -61,7 +61,7 @@ bool wasNamed(const Event& established, const Hearing& h) {
     return e && e->rule == RuleId::DesignatedWithoutElection;
 }
 
-bool isOnOpenConnection(const PendingInput& in, const Hearing& h) {
+bool isOnOpenConnection(const PendingInput& in, const CaseInput& h) {
     if (in.kind != InputKind::Packet || isHttp(in) || !in.from.isServer()) return false;
     if (in.to.isClient()) {
         const Client& client = h.client(in.to.client());
@@ -72,7 +72,7 @@ bool isOnOpenConnection(const PendingInput& in, const Hearing& h) {
 
 }  // namespace
 
-FaultCase::FaultCase(const Hearing& h)
+FaultCase::FaultCase(const CaseInput& h)
     : m_leader(h.record.leader),
       m_before(h.record.inService),
       m_away(h.all - h.record.inService),
@@ -90,7 +90,7 @@ void FaultCase::add(const FaultCase& next) {
     m_attempts.clear();
 }
 
-void FaultCase::see(const Event& e, const Hearing& h) {
+void FaultCase::see(const Event& e, const CaseInput& h) {
     switch (e.kind) {
         case EventKind::ServerStarted:
         case EventKind::ServerRefused:
@@ -133,7 +133,7 @@ void FaultCase::seeVote(const Event& e) {
         rival = beaten;
 }
 
-void FaultCase::seeSync(const Event& e, const Hearing& h) {
+void FaultCase::seeSync(const Event& e, const CaseInput& h) {
     const fields::Sync sync{e};
     Recovery recovery{sync.mode(), sync.peerLast() < sync.maxCommitted(), sync.peerLast().value <= 0};
     const TxnLog& log = h.replica(e.peer.server()).disk().log;
@@ -143,7 +143,7 @@ void FaultCase::seeSync(const Event& e, const Hearing& h) {
     m_recoveries[e.peer.server()] = recovery;
 }
 
-bool FaultCase::haveServersSettled(const Hearing& h) const {
+bool FaultCase::haveServersSettled(const CaseInput& h) const {
     ServerSet circling;
     for (const auto& [server, attempts] : m_attempts)
         if (attempts > (h.hasFullDisk(server) ? 2 : kMostAttempts)) circling.add(server);
@@ -157,7 +157,7 @@ bool FaultCase::haveServersSettled(const Hearing& h) const {
     });
 }
 
-bool FaultCase::awaitsClients(const Hearing& h) const {
+bool FaultCase::awaitsClients(const CaseInput& h) const {
     const auto isAboutToFail = [](const auto& host) {
         const Client& c = host->client;
         return !host->frozen && c.cleansUp() && (!c.pending().empty() || !c.recipes().empty());
@@ -180,26 +180,26 @@ bool FaultCase::awaitsClients(const Hearing& h) const {
     });
 }
 
-void FaultCase::addFailover(Ruling& ruling, const Hearing& h) const {
+void FaultCase::addFailover(CaseResult& result, const CaseInput& h) const {
     const ServerId leader = h.workingLeader;
-    ruling.topic = Topic::Leadership;
-    if (!m_leader) return ruling.clauses.push_back(clauseOf(FirstLeader, leader));
+    result.topic = Topic::Leadership;
+    if (!m_leader) return result.clauses.push_back(clauseOf(FirstLeader, leader));
     Clause won = leader == m_leader ? clauseOf(ElectedAgain, leader) : clauseOf(TookOver, leader, m_leader);
     if (leader == m_named) won = continued(won, BecauseNamed);
     const auto rival = m_rivals.find(leader);
     const bool hasRival = leader != m_named && rival != m_rivals.end() && rival->second.first;
-    ruling.clauses.push_back(hasRival ? continued(won, rival->second.second, rival->second.first) : won);
-    if (m_silence) ruling.clauses.push_back(*m_silence);
+    result.clauses.push_back(hasRival ? continued(won, rival->second.second, rival->second.first) : won);
+    if (m_silence) result.clauses.push_back(*m_silence);
     if (m_lostCommit.value != 0) {
         const Clause lost = clauseOf(LostCommitted, m_lostCommit);
         const bool isByDisk = h.record.hasUnreliableDisk && h.world.config().variants == Variants();
-        return ruling.clauses.push_back(isByDisk ? continued(lost, BecauseDiskForgot) : lost);
+        return result.clauses.push_back(isByDisk ? continued(lost, BecauseDiskForgot) : lost);
     }
     if (h.input.outageTo == kNever || h.input.outageTo < m_since) return;
-    ruling.clauses.push_back(outageOf(h));
+    result.clauses.push_back(outageOf(h));
 }
 
-void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
+void FaultCase::addReturned(CaseResult& result, const CaseInput& h) const {
     const ServerId leader = h.workingLeader;
     std::map<std::pair<ClauseId, Zxid>, ServerSet> groups;
     bool isOldLeaderBack = false;
@@ -216,74 +216,74 @@ void FaultCase::addReturned(Ruling& ruling, const Hearing& h) const {
         if (r.surplus.value != 0) id = Discarded;
         if (s == h.record.deposed) isOldLeaderBack = true;
         if (s == h.record.deposed && id == Rejoined) return;
-        if (id != Rejoined) ruling.topic = Topic::Recovery;
+        if (id != Rejoined) result.topic = Topic::Recovery;
         groups[{id, r.surplus}].add(s);
     });
     for (const auto& [how, servers] : groups)
-        ruling.clauses.insert(ruling.clauses.begin(), clauseOf(how.first, servers, leader, how.second));
+        result.clauses.insert(result.clauses.begin(), clauseOf(how.first, servers, leader, how.second));
     if (!isOldLeaderBack) return;
     const bool losesRequest =
         !groups.empty() && std::ranges::any_of(m_recoveries, [](const auto& one) { return one.second.losesRequest; });
-    ruling.clauses.insert(ruling.clauses.begin() + (losesRequest ? 1 : 0),
+    result.clauses.insert(result.clauses.begin() + (losesRequest ? 1 : 0),
                           clauseOf(OldLeaderFollows, h.record.deposed, leader));
     h.record.deposed = {};
 }
 
-void FaultCase::addClients(Ruling& ruling, const Hearing& h) const {
+void FaultCase::addClients(CaseResult& result, const CaseInput& h) const {
     for (const auto& [id, session] : m_displaced) {
         const Client& client = h.client(id);
-        if (client.state() == Client::State::Expired) ruling.clauses.push_back(clauseOf(LearnedOfExpiry, id));
+        if (client.state() == Client::State::Expired) result.clauses.push_back(clauseOf(LearnedOfExpiry, id));
         if (!m_hasElected && client.state() == Client::State::Connected && client.session() == session &&
             h.inService().has(client.server()) && h.server(h.workingLeader).canExpire(session))
-            ruling.clauses.push_back(clauseOf(KeptSession, id, client.server()));
+            result.clauses.push_back(clauseOf(KeptSession, id, client.server()));
     }
 }
 
-Ruling FaultCase::judge(const Hearing& h) {
+CaseResult FaultCase::judge(const CaseInput& h) {
     const ServerSet out = h.all - h.inService();
     m_away = m_away + out;
     m_lostQuorum = m_lostQuorum || !h.workingLeader;
     m_settled = haveServersSettled(h) ? std::min(m_settled, h.world.now()) : kNever;
     if (h.overdue.us == 0 && (m_settled == kNever || awaitsClients(h))) return {};
 
-    Ruling ruling{Ruling::State::Closed};
+    CaseResult result{CaseResult::State::Closed};
     const ServerId leader = h.workingLeader;
     const bool isRepair = h.record.experiment.lastAction().role == CommandRole::Repair;
     const ServerSet nonmembers = h.world.nonmembers();
     const ServerSet absent = serversWith(
         out, [&](ServerId s) { return m_before.has(s) || m_touched.has(s) || (isRepair && m_attempts.contains(s)); });
     if (!leader || m_hasElected) {
-        if (leader) addFailover(ruling, h);
-        else ruling.clauses.push_back(whyNoLeader(h, m_winner, h.world.now() - m_lastFault));
+        if (leader) addFailover(result, h);
+        else result.clauses.push_back(whyNoLeader(h, m_winner, h.world.now() - m_lastFault));
         if (const auto together = leader ? startedAtOnce(h, h.trace, leader) : std::nullopt)
-            ruling.clauses.push_back(*together);
-        addAbsent(ruling, h, leader ? absent : out);
+            result.clauses.push_back(*together);
+        addAbsent(result, h, leader ? absent : out);
     } else {
-        addReturned(ruling, h);
+        addReturned(result, h);
         // A server to which a reconfig has given another role was never away.
         const bool hasReturned =
-            !ruling.clauses.empty() && (any(m_touched) || h.record.experiment.outline().hasFault());
+            !result.clauses.empty() && (any(m_touched) || h.record.experiment.outline().hasFault());
         // It is no answer that a server which the user has taken away is gone.
         const ServerSet takenAway = serversWith(absent, [&](ServerId s) {
             return m_before.has(s) && (h.world.host(s).life == Life::Down || h.frozen.has(s) || !h.linked(s, leader));
         });
-        addAbsent(ruling, h, absent - takenAway);
+        addAbsent(result, h, absent - takenAway);
         const EnsembleConfig& config = h.world.configOf(leader);
         const ServerSet team = votersOf(config, h.teamOf(leader));
-        if (m_lostQuorum) ruling.clauses.push_back(clauseOf(BackInTime, leader));
+        if (m_lostQuorum) result.clauses.push_back(clauseOf(BackInTime, leader));
         else if (hasReturned && !any(m_touched - nonmembers) && any(m_touched))
-            ruling.clauses.push_back(clauseOf(NotMembers, m_touched));
-        else if (hasReturned && !m_recoveries.empty()) ruling.clauses.push_back(clauseOf(NoElection, leader));
-        else ruling.clauses.push_back(clauseOf(KeepsQuorum, leader, team.count(), quorumSize(config, team)));
-        if (any(takenAway) && !any(takenAway - nonmembers)) ruling.clauses.push_back(clauseOf(NotMembers, takenAway));
-        addAbsent(ruling, h, takenAway);
+            result.clauses.push_back(clauseOf(NotMembers, m_touched));
+        else if (hasReturned && !m_recoveries.empty()) result.clauses.push_back(clauseOf(NoElection, leader));
+        else result.clauses.push_back(clauseOf(KeepsQuorum, leader, team.count(), quorumSize(config, team)));
+        if (any(takenAway) && !any(takenAway - nonmembers)) result.clauses.push_back(clauseOf(NotMembers, takenAway));
+        addAbsent(result, h, takenAway);
         const ServerSet ends = h.record.experiment.lastAction().servers;
         const ServerId a = firstOf(ends), b = firstOf(ends - only(a));
         if (ends.count() == 2 && !any(ends - h.inService()) && !h.linked(a, b))
-            ruling.clauses.push_back(clauseOf(OnlyForVotes, a, b));
+            result.clauses.push_back(clauseOf(OnlyForVotes, a, b));
     }
-    addClients(ruling, h);
-    return ruling;
+    addClients(result, h);
+    return result;
 }
 
 }  // namespace zab::verdicts

@@ -11,11 +11,11 @@
 namespace zab {
 
 /// The clients and znodes that an experiment has touched, the most recent first. All others are bystanders.
-struct Cast {
+struct Participants {
     bool has(ClientId client) const;
     /// A znode takes part together with all others under the same top-level znode. The root always takes part.
     bool has(std::string_view path) const;
-    bool operator==(const Cast&) const = default;
+    bool operator==(const Participants&) const = default;
 
     std::vector<ClientId> clients;
     std::vector<std::string> paths;
@@ -30,7 +30,7 @@ struct ExperimentOutline {
     EventId first = kNoEvent;        ///< The first start of the servers is no experiment.
     EventId firstFault = kNoEvent;   ///< The requests before it are the set-up.
     EventId lastActions = kNoEvent;  ///< The result answers the actions from here on, which were made together.
-    Cast cast = {};
+    Participants participants = {};
 };
 
 }  // namespace zab

@@ -15,7 +15,7 @@ Clause holdingClause(ClientId client, const RecipePart& part) {
 
 }  // namespace
 
-void RecipeCase::see(const Event& e, const Hearing& h) {
+void RecipeCase::see(const Event& e, const CaseInput& h) {
     if (!e.actor.isClient() || h.trace.text(e.text) != m_path) return;
     if (e.actor != ActorId(m_client)) {
         if (e.kind == EventKind::RecipeAcquired && m_hasReleased && !m_handover && !fields::Acquired{e}.isAgain())
@@ -30,56 +30,56 @@ void RecipeCase::see(const Event& e, const Hearing& h) {
     if (e.rule == RuleId::FencingRejects) m_use = clauseOf(TokenRejected, m_client, use.token(), use.highest());
 }
 
-Ruling RecipeCase::judge(const Hearing& h) {
+CaseResult RecipeCase::judge(const CaseInput& h) {
     const Client& client = h.client(m_client);
-    if (m_step == Step::Use && m_use) return Ruling::closed(Topic::Lock, *m_use);
-    if (client.state() == Client::State::Dead) return Ruling::closed(Topic::Lock, clauseOf(Abandoned, m_client));
+    if (m_step == Step::Use && m_use) return CaseResult::closed(Topic::Lock, *m_use);
+    if (client.state() == Client::State::Dead) return CaseResult::closed(Topic::Lock, clauseOf(Abandoned, m_client));
     if (h.isFrozen(m_client) && m_done == kNever) {
-        Ruling ruling = Ruling::waiting(h, m_client);
-        ruling.topic = Topic::Lock;
-        return ruling;
+        CaseResult result = CaseResult::waiting(h, m_client);
+        result.topic = Topic::Lock;
+        return result;
     }
     if (m_step == Step::Use) return {};
     const RecipePart* part = client.recipes().find(m_path);
-    if (!part || !client.isAlive()) return Ruling::closed(Topic::Lock, clauseOf(Finished, m_client, m_path));
+    if (!part || !client.isAlive()) return CaseResult::closed(Topic::Lock, clauseOf(Finished, m_client, m_path));
     const bool isOver = part->state == RecipeState::Done || part->state == RecipeState::Lost;
     const bool hasPlace = part->state == RecipeState::Holding || part->state == RecipeState::Waiting;
     // A release that lost its connection deletes the znode in the background, after reconnecting.
     const bool hasCalls = client.state() != Client::State::Connected || client.outstanding() > 0;
     if (m_done == kNever && m_step == Step::Leave && hasCalls && client.load().outstanding == 0)
-        return Ruling::waiting(h, m_client);
+        return CaseResult::waiting(h, m_client);
     if (m_done == kNever && (isOver || (hasPlace && m_step == Step::Start))) m_done = h.world.now();
-    if (m_done == kNever || (!isOver && !hasPlace)) return Ruling::waiting(h, m_client);
+    if (m_done == kNever || (!isOver && !hasPlace)) return CaseResult::waiting(h, m_client);
     if (m_hasReleased && !m_handover && h.isLineMoving(m_path, m_done)) return {};
     if (h.isSettling(m_done)) return {};
-    h.record.experiment.touch(sessionStakeOf(client), h);
-    if (isChain(part->kind)) h.record.experiment.touch({Stake::Kind::Lock, {}, m_path}, h, true);
+    h.record.experiment.touch(sessionItemOf(client), h);
+    if (isChain(part->kind)) h.record.experiment.touch({TrackedItem::Kind::Lock, {}, m_path}, h, true);
     return standing(*part, h);
 }
 
-Ruling RecipeCase::standing(const RecipePart& part, const Hearing& h) const {
-    if (part.state == RecipeState::Holding) return Ruling::closed(Topic::Lock, holdingClause(m_client, part));
-    if (part.state == RecipeState::Lost) return Ruling::closed(Topic::Lock, clauseOf(LostPlace, m_client, m_path));
+CaseResult RecipeCase::standing(const RecipePart& part, const CaseInput& h) const {
+    if (part.state == RecipeState::Holding) return CaseResult::closed(Topic::Lock, holdingClause(m_client, part));
+    if (part.state == RecipeState::Lost) return CaseResult::closed(Topic::Lock, clauseOf(LostPlace, m_client, m_path));
     if (part.state == RecipeState::Done) {
         const bool wasLock = m_hasReleased && isChain(part.kind) && part.kind != RecipeKind::Election;
-        Ruling ruling = Ruling::closed(Topic::Lock, clauseOf(wasLock ? Released : Finished, m_client, m_path));
-        if (m_handover && isChain(part.kind)) ruling.clauses.push_back(*m_handover);
-        return ruling;
+        CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wasLock ? Released : Finished, m_client, m_path));
+        if (m_handover && isChain(part.kind)) result.clauses.push_back(*m_handover);
+        return result;
     }
-    Ruling ruling = Ruling::closed(Topic::Lock, clauseOf(Waits, m_client, m_path));
+    CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(Waits, m_client, m_path));
     for (const auto& host : h.world.clients()) {
         const RecipePart* other = host->client.recipes().find(m_path);
         if (!other || !isChain(part.kind) || other->znode.empty()) continue;
         if (other->znode == part.watches)
-            ruling.clauses.front() = clauseOf(WaitsBehind, m_client, m_path, host->client.id());
+            result.clauses.front() = clauseOf(WaitsBehind, m_client, m_path, host->client.id());
         // What a client believes counts only while the leader still has its znode.
         if (other->state == RecipeState::Holding && h.workingLeader && h.leadersTree().find(other->znode))
-            ruling.clauses.push_back(holdingClause(host->client.id(), *other));
+            result.clauses.push_back(holdingClause(host->client.id(), *other));
     }
-    return ruling;
+    return result;
 }
 
-void LookupCase::see(const Event& e, const Hearing&) {
+void LookupCase::see(const Event& e, const CaseInput&) {
     if (e.actor != ActorId(m_client)) return;
     const fields::Lookup lookup{e};
     if (e.kind == EventKind::LookupStarted && (m_started == kNever || m_started == e.time)) {
@@ -91,33 +91,33 @@ void LookupCase::see(const Event& e, const Hearing&) {
                                  std::string(registryTitle(static_cast<Registry>(lookup.registry())))));
 }
 
-Ruling LookupCase::judge(const Hearing& h) const {
+CaseResult LookupCase::judge(const CaseInput& h) const {
     if (m_open.empty() && !m_results.empty()) {
-        Ruling ruling{Ruling::State::Closed, Topic::Lookup, m_results};
+        CaseResult result{CaseResult::State::Closed, Topic::Lookup, m_results};
         if (const auto lists = lookupsOf(m_client, h.input.services, {}))
-            ruling.clauses.insert(ruling.clauses.begin(), *lists);
-        return ruling;
+            result.clauses.insert(result.clauses.begin(), *lists);
+        return result;
     }
     const Client::State state = h.client(m_client).state();
     if (state == Client::State::Dead || state == Client::State::Closed)
-        return Ruling::closed(Topic::Lookup, clauseOf(Abandoned, m_client));
-    return h.isFrozen(m_client) || h.overdue.us > 0 ? Ruling::waiting(h, m_client) : Ruling();
+        return CaseResult::closed(Topic::Lookup, clauseOf(Abandoned, m_client));
+    return h.isFrozen(m_client) || h.overdue.us > 0 ? CaseResult::waiting(h, m_client) : CaseResult();
 }
 
-void ConsumersCase::see(const Event& e, const Hearing&) {
+void ConsumersCase::see(const Event& e, const CaseInput&) {
     const fields::Lookup lookup{e};
     if (e.kind == EventKind::LookupStarted && static_cast<Registry>(lookup.registry()) == Registry::ZooKeeper)
         m_lookups.emplace(e.actor.client(), lookup.number());
 }
 
-Ruling ConsumersCase::judge(const Hearing& h) {
+CaseResult ConsumersCase::judge(const CaseInput& h) {
     if (h.areOthersPlaying) m_lookups.clear();
     const bool haveAllAsked = std::ranges::all_of(regularConsumers(h), [&](ClientId client) {
         const LookupAnswer* answer =
             h.input.services.lastAnswer(client, static_cast<std::int32_t>(Registry::ZooKeeper));
         return answer && m_lookups.contains(client) && answer->lookup >= m_lookups.at(client);
     });
-    return {haveAllAsked || h.overdue.us > 0 ? Ruling::State::Closed : Ruling::State::Playing};
+    return {haveAllAsked || h.overdue.us > 0 ? CaseResult::State::Closed : CaseResult::State::Playing};
 }
 
 }  // namespace zab::verdicts

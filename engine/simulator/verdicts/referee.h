@@ -14,7 +14,7 @@ class ServiceObserver;
 class Trace;
 class World;
 struct Command;
-struct Docket;
+struct OpenCases;
 
 /// One step of the run.
 struct RefereeInput {
@@ -43,7 +43,7 @@ public:
     SimTime lastAction() const { return m_lastAction; }
 
 private:
-    std::shared_ptr<Docket> m_docket;  ///< cloned before it is changed, if a copy has it too
+    std::shared_ptr<OpenCases> m_cases;  ///< cloned before it is changed, if a copy has it too
     SimTime m_lastAction;
     bool m_isWaiting = false;
 };

@@ -17,7 +17,7 @@ std::string pathOfLine(const Change& line) {
     const std::span<const ValueType> types = valueTypesOf(line.clause.id);
     for (std::size_t i = 0; i < types.size(); ++i)
         if (types[i] == ValueType::Path) return std::get<std::string>(line.clause.values[i]);
-    return line.stake ? line.stake->path : std::string();
+    return line.item ? line.item->path : std::string();
 }
 
 /// A digest of all that a sentence in the present tense rests on: who serves, and how its client stands.
@@ -33,7 +33,7 @@ std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
         return digest.value();
     }
     const Client& client = reach.client(id);
-    add(standingOf(sessionStakeOf(client), reach).exists);
+    add(standingOf(sessionItemOf(client), reach).exists);
     if (line.clause.id == ClauseId::LearnedOfExpiry || line.topic == Verdict::Topic::Lookup) return digest.value();
     add(client.state(), client.server().value, client.session().value);
     if (const RecipePart* part = client.recipes().find(pathOfLine(line))) {
@@ -46,7 +46,7 @@ std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
 /// A session is not its client, so an ending says "old session" once the client has a new one.
 void nameOldSession(ResultLine& line, const Reach& reach) {
     for (const auto& [usual, ofOld] : kOldSessionWordings)
-        if (line.clause.id == usual && standingOf(sessionStakeOf(reach.client(clientOfLine(line))), reach).exists)
+        if (line.clause.id == usual && standingOf(sessionItemOf(reach.client(clientOfLine(line))), reach).exists)
             line.clause.id = ofOld;
 }
 
@@ -125,14 +125,15 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
     const ClientId client = clientOfLine(line);
     const bool hasSurvived = line.rank == Rank::Survival || line.rank == Rank::Session;
     const bool isBuiltIn =
-        hasSurvived && line.stake && line.stake->kind == Stake::Kind::Znode && line.clause.tail.empty() && !client;
+        hasSurvived && line.item && line.item->kind == TrackedItem::Kind::Znode && line.clause.tail.empty() && !client;
     const bool wasNotAtRisk = line.clause.id == ClauseId::ZnodeStays && !m_outline.hasFault();
     if (line.since < m_outline.first || isBuiltIn || wasNotAtRisk) return Rank::Hidden;
 
-    const bool isInCast = path.empty() ? !client || m_outline.cast.has(client) : m_outline.cast.has(path);
+    const bool isParticipant =
+        path.empty() ? !client || m_outline.participants.has(client) : m_outline.participants.has(path);
     const bool isAimedAt =
         !m_faults.empty() && client && m_faults.back().client <= client && client <= m_faults.back().lastClient;
-    const bool matters = isInCast || isAimedAt || line.isOfRequest || line.rank == Rank::Loss;
+    const bool matters = isParticipant || isAimedAt || line.isOfRequest || line.rank == Rank::Loss;
     const bool isNews = line.since >= m_outline.lastActions;
     if (!matters && hasSurvived) return m_outline.hasFault() ? Rank::Bystander : Rank::Hidden;
     if (!matters) return isNews && line.rank < Rank::Outcome ? Rank::Aside : Rank::Listed;
@@ -162,7 +163,7 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
             std::ranges::find_if(all, [&](const ResultLine& one) { return one.clause.isSameFact(line.clause); });
         if (same == all.end()) return all.push_back(std::move(line));
         // A watch fires on the server first, and is news again when its client hears of it.
-        if (line.stake) std::tie(same->stake, same->since) = std::pair(line.stake, std::max(same->since, line.since));
+        if (line.item) std::tie(same->item, same->since) = std::pair(line.item, std::max(same->since, line.since));
     };
     for (const Outcome& outcome : m_outcomes)
         if (!outcome.circumstances || outcome.circumstances == circumstancesOf(outcome.line, reach)) add(outcome.line);

@@ -10,12 +10,12 @@ namespace zab {
 namespace {
 
 /// The badge is about simulated clients, and none of them takes part in the present experiment.
-bool isAboutBystanders(const Badge& badge, const Cast& cast) {
+bool isAboutBystanders(const Badge& badge, const Participants& participants) {
     bool namesClient = false;
     for (const Clause::Value& value : badge.clause.values) {
         const auto* actor = std::get_if<ActorId>(&value);
         if (!actor || !actor->isClient()) continue;
-        if (cast.has(actor->client()) || isRealClient(actor->client())) return false;
+        if (participants.has(actor->client()) || isRealClient(actor->client())) return false;
         namesClient = true;
     }
     return namesClient;
@@ -35,7 +35,7 @@ std::optional<Badge> BadgePicker::update(const Lab& lab, const ClusterView& view
             held = {std::move(said), view.now, wallUs, false};
         held.isDue = held.isDue || !playing || view.now - held.since >= situation.after ||
                      wallUs - held.sinceWallUs >= kSceneWallUs;
-        if (held.isDue && !shown && held.badge && !isAboutBystanders(*held.badge, view.experiment.cast))
+        if (held.isDue && !shown && held.badge && !isAboutBystanders(*held.badge, view.experiment.participants))
             shown = held.badge;
     }
     return shown;

@@ -19,7 +19,7 @@ bool isReadResult(const Event& e) {
 }
 
 /// The same read of the same session before this one.
-const Event* previousRead(const Inquiry& q, const Event& reply) {
+const Event* previousRead(const Explainer& q, const Event& reply) {
     return q.last(K::ClientReply, reply.actor, &reply, [&](const Event& e) {
         return isReadResult(e) && e.text == reply.text && fields::Call{e}.op() == fields::Call{reply}.op() &&
                fields::Call{e}.session() == fields::Call{reply}.session();
@@ -27,11 +27,11 @@ const Event* previousRead(const Inquiry& q, const Event& reply) {
 }
 
 /// The newest write in (after, upTo] that changes what this read returns.
-TxnRef changeOfRead(const Inquiry& q, const Event& reply, Zxid after, Zxid upTo) {
+TxnRef changeOfRead(const Explainer& q, const Event& reply, Zxid after, Zxid upTo) {
     return lastCommitted(q, after, upTo, changing(q.textOf(reply), isGetChildren(fields::Call{reply}.op())));
 }
 
-Found anomalyOfRead(const Inquiry& q, Anomaly anomaly, const Event& reply) {
+Found anomalyOfRead(const Explainer& q, Anomaly anomaly, const Event& reply) {
     if (!isReadResult(reply)) return {};
     if (anomaly == Anomaly::StaleRead) {
         const Event* sent = sendingOf(q, reply);
@@ -59,7 +59,7 @@ Found anomalyOfRead(const Inquiry& q, Anomaly anomaly, const Event& reply) {
 }
 
 /// The reply that the write's client has got, or else its request. nullptr if no client has asked for it.
-const Event* callOf(const Inquiry& q, const Write& w) {
+const Event* callOf(const Explainer& q, const Write& w) {
     const fields::Proposal proposal{{*w.proposed}};
     const ClientId client = q.ownerOf(proposal.session());
     if (!client || proposal.xid() == 0) return nullptr;
@@ -70,7 +70,7 @@ const Event* callOf(const Inquiry& q, const Write& w) {
 }
 
 /// The servers that had fsynced the write before that event.
-ServerSet disksWith(const Inquiry& q, const Write& w, EventId before) {
+ServerSet disksWith(const Explainer& q, const Write& w, EventId before) {
     ServerSet servers;
     q.trace.newest({{K::FsyncDone}, {}, before, w.proposed->id}, [&](const Event& e) {
         const Zxid synced = fields::Write{e}.zxid();
@@ -80,7 +80,7 @@ ServerSet disksWith(const Inquiry& q, const Write& w, EventId before) {
     return servers;
 }
 
-Found anomalyOfWrite(const Inquiry& q, Anomaly anomaly, const Write& w, const Event& at) {
+Found anomalyOfWrite(const Explainer& q, Anomaly anomaly, const Write& w, const Event& at) {
     const bool hasFate = anomaly == Anomaly::UnacknowledgedWrite ? w.isCommitted : w.isLost();
     const Event* call = hasFate && w.proposed ? callOf(q, w) : nullptr;
     if (!call || (w.txn && bodyOf(*w.txn).error() != ErrorCode::Ok)) return {};
@@ -100,7 +100,7 @@ Found anomalyOfWrite(const Inquiry& q, Anomaly anomaly, const Write& w, const Ev
 }
 
 /// Looks at the writes whose fate the event may have settled. A new leader settles all that it inherits or lacks.
-Found anomalyOfWrites(const Inquiry& q, Anomaly anomaly, const Event& e) {
+Found anomalyOfWrites(const Explainer& q, Anomaly anomaly, const Event& e) {
     if (e.kind == K::ClientReply) return anomalyOfWrite(q, anomaly, writeBehind(q, e), e);
     if (e.kind != K::LeaderEstablished) return anomalyOfWrite(q, anomaly, Write(q, fields::Write{e}.zxid()), e);
     Found found;
@@ -126,7 +126,7 @@ std::optional<AnomalyFound> findAnomaly(const Lab& lab, Anomaly anomaly, EventId
                                      : std::vector{K::ClientReply, K::Committed, K::FsyncDone, K::LeaderEstablished};
     std::optional<AnomalyFound> found;
     lab.trace().newest({kinds, {}, lab.trace().size(), since}, [&](const Event& e) {
-        const why::Inquiry q(lab);
+        const why::Explainer q(lab);
         found = isOfRead ? why::anomalyOfRead(q, anomaly, e) : why::anomalyOfWrites(q, anomaly, e);
         return found.has_value();
     });

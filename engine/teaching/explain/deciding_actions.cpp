@@ -164,7 +164,7 @@ Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int6
     const Findings found = co_await trial;
     for (Answer& answer : answers) dropIdleFaults(answer, found.idle, replays.faults(), lab.trace());
     if (!answers.empty()) addMissedFaults(answers.front(), found.deciding & ~named, replays.faults(), lab.trace());
-    for (Answer& answer : answers) Inquiry(lab).bringUpToDate(answer);
+    for (Answer& answer : answers) Explainer(lab).bringUpToDate(answer);
     co_return answers;
 }
 
@@ -176,7 +176,7 @@ struct CallName {
     std::int64_t xid = 0;
 };
 
-std::optional<CallName> callBehind(const Inquiry& q, const Subject& subject) {
+std::optional<CallName> callBehind(const Explainer& q, const Subject& subject) {
     if (subject.kind == Subject::Kind::Event) {
         const Event* e = q.trace.find(subject.event);
         if (!e || e->kind != K::ClientReply) return {};
@@ -191,7 +191,7 @@ std::optional<CallName> callBehind(const Inquiry& q, const Subject& subject) {
 }
 
 std::vector<Answer> explainCall(const Lab& replay, Subject subject, const CallName& call) {
-    const Inquiry q(replay);
+    const Explainer q(replay);
     const bool isReply = subject.kind == Subject::Kind::Event;
     const Event* e = q.last(isReply ? K::ClientReply : K::ClientRequest, call.client, nullptr,
                             [&](const Event& one) { return fields::Call{one}.xid() == call.xid; });
@@ -225,10 +225,10 @@ namespace zab {
 Slices<Answer> withDecidingActions(const Lab& lab, const Subject& subject, const Answer& answer) {
     using namespace why;
     const bool isOfCall = subject.kind == Subject::Kind::Write || subject.kind == Subject::Kind::Event;
-    const std::optional<CallName> call = isOfCall ? callBehind(Inquiry(lab), subject) : std::nullopt;
+    const std::optional<CallName> call = isOfCall ? callBehind(Explainer(lab), subject) : std::nullopt;
     if ((isOfCall && !call) || needsNoTrial(answer)) return [answer] { return answer; };
     Subject fixed = subject;
-    if (subject.kind == Subject::Kind::Znode && subject.actor == ActorId()) fixed.actor = Inquiry(lab).reference();
+    if (subject.kind == Subject::Kind::Znode && subject.actor == ActorId()) fixed.actor = Explainer(lab).reference();
     const auto raisesQuestion = [fixed, call, question = answer.question](const Lab& replay) {
         return std::ranges::any_of(call ? explainCall(replay, fixed, *call) : explain(replay, fixed),
                                    [&](const Answer& one) { return isSameQuestion(one.question, question); });

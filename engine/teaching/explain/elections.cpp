@@ -18,7 +18,7 @@ bool endsRole(RuleId rule) {
 }
 
 /// Why the server's role ended with that event, or else its start.
-const Event* endOfRole(const Inquiry& q, const Event& looking) {
+const Event* endOfRole(const Explainer& q, const Event& looking) {
     const Event* e = q.trace.newest({{K::Decided, K::StateChanged, K::ServerStarted}, looking.actor, looking.id},
                                     [](const Event& one) { return one.kind != K::Decided || endsRole(one.rule); });
     if (e && e->kind != K::StateChanged) return e;
@@ -27,7 +27,7 @@ const Event* endOfRole(const Inquiry& q, const Event& looking) {
 }
 
 /// Why a leader that was still running had let its learner go.
-Facts whyLeaderLeft(const Inquiry& q, const Event& lost, const Event* joined) {
+Facts whyLeaderLeft(const Explainer& q, const Event& lost, const Event* joined) {
     const auto isReason = [&](const Event& e) {
         if (e.kind == K::StateChanged) return isLooking(e);
         const Event* rule = e.peer == lost.actor ? q.causeOf(e) : nullptr;
@@ -41,7 +41,7 @@ Facts whyLeaderLeft(const Inquiry& q, const Event& lost, const Event* joined) {
 }
 
 /// The vote with which the server began the round that it was in at that event.
-std::optional<Vote> firstVote(const Inquiry& q, ServerId s, const Event* at) {
+std::optional<Vote> firstVote(const Explainer& q, ServerId s, const Event* at) {
     const Event* round = q.last(K::RoundStarted, s, at);
     const Event* begun = round ? q.causeOf(*round) : nullptr;
     if (!begun || begun->rule != RuleId::RoundBegins || fields::Vote{*begun}.candidate() != s) return {};
@@ -55,7 +55,7 @@ Facts meaningOf(Zxid zxid) {
 }
 
 /// Why the vote in `e` beats the one with which `voter` began. Nothing if it does not.
-Facts ranking(const Inquiry& q, const Event& e, ServerId voter) {
+Facts ranking(const Explainer& q, const Event& e, ServerId voter) {
     const Vote winner = fields::Vote{e}.value();
     const std::optional<Vote> own = firstVote(q, voter, &e);
     const Comparison order = own ? compareVotes(q.world.configOf(voter), winner, *own) : Comparison();
@@ -72,13 +72,13 @@ Facts ranking(const Inquiry& q, const Event& e, ServerId voter) {
 }
 
 /// The server's newest decision for a leader, unless it has been LOOKING since.
-const Event* presentDecision(const Inquiry& q, ServerId s) {
+const Event* presentDecision(const Explainer& q, ServerId s) {
     const Event *elected = q.last(K::LeaderElected, s), *looking = lastLooking(q, s);
     return elected && (!looking || looking->id < elected->id) ? elected : nullptr;
 }
 
 /// A reconfiguration or a standalone server gives a role without an election.
-Facts roleWithoutElection(const Inquiry& q, ServerId s) {
+Facts roleWithoutElection(const Explainer& q, ServerId s) {
     const Event* state = q.last(K::StateChanged, s);
     const auto isIt = [](const Event& e) {
         return e.rule == RuleId::DesignatedWithoutElection || e.rule == RuleId::StandaloneServes;
@@ -89,18 +89,18 @@ Facts roleWithoutElection(const Inquiry& q, ServerId s) {
 
 }  // namespace
 
-const Event* lastLooking(const Inquiry& q, ServerId s, const Event* before) {
+const Event* lastLooking(const Explainer& q, ServerId s, const Event* before) {
     return q.last(K::StateChanged, s, before, isLooking);
 }
 
-Facts faultsOfQuorum(const Inquiry& q, ServerId leader, const Event& at) {
+Facts faultsOfQuorum(const Explainer& q, ServerId leader, const Event& at) {
     ServerSet hit;
     const Facts faults = q.faultsBefore(at, leader, q.votersFor(leader), q.last(K::LeaderElected, leader, &at), &hit);
     const ServerSet left = q.votersFor(leader) - hit;
     return q.isQuorumFor(leader, left) ? q.diskTrouble(left) : faults;
 }
 
-Facts whyRoleEnded(const Inquiry& q, const Event* looking) {
+Facts whyRoleEnded(const Explainer& q, const Event* looking) {
     const Event* end = looking ? endOfRole(q, *looking) : nullptr;
     if (!end) return {};
     const ServerId s = end->actor.server(), leader = end->peer.server();
@@ -129,7 +129,7 @@ Facts whyRoleEnded(const Inquiry& q, const Event* looking) {
     return cause.first(2) + fact(end, LostItsLeader, s, leader);
 }
 
-Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor) {
+Facts whyTermEnded(const Explainer& q, const Event* inTerm, const Event* successor) {
     if (!inTerm) return {};
     const ServerId leader = inTerm->actor.server();
     const Event* end = nullptr;
@@ -146,7 +146,7 @@ Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor
     return end->kind == K::ServerCrashed ? fact(end, Crashed, only(leader)) : decided(end);
 }
 
-Facts howLeaderWon(const Inquiry& q, ServerId leader) {
+Facts howLeaderWon(const Explainer& q, ServerId leader) {
     const Event* elected = presentDecision(q, leader);
     if (Facts given = roleWithoutElection(q, leader); !given.empty() || !elected) return given;
     const Vote winner = fields::Vote{*elected}.value();
@@ -175,7 +175,7 @@ Facts howLeaderWon(const Inquiry& q, ServerId leader) {
                 static_cast<int>(second->peerEpoch));
 }
 
-Facts whyChosen(const Inquiry& q, ServerId s) {
+Facts whyChosen(const Explainer& q, ServerId s) {
     if (q.replica(s).state() == ServerState::Looking) {
         const Event* changed = q.trace.newest({{K::VoteChanged, K::StateChanged}, s});
         return changed && changed->kind == K::VoteChanged ? ranking(q, *changed, s) : Facts();
@@ -189,7 +189,7 @@ Facts whyChosen(const Inquiry& q, ServerId s) {
     return ranked.empty() ? decided(rule) : ranked;
 }
 
-Facts electionProgress(const Inquiry& q, ServerId s) {
+Facts electionProgress(const Explainer& q, ServerId s) {
     if (const Leading* role = q.leading(s); role && !role->established) {
         const auto awaits = [&](ClauseId id, ServerSet have) {
             const ServerSet voters = votersOf(q.world.configOf(s), have);
@@ -212,7 +212,7 @@ Facts electionProgress(const Inquiry& q, ServerId s) {
                 q.needed(s, votes));
 }
 
-Answers aboutVoteEvent(const Inquiry& q, const Event& e, ServerId voter) {
+Answers aboutVoteEvent(const Explainer& q, const Event& e, ServerId voter) {
     const fields::Vote vote{e};
     if (q.replica(voter).isObserver()) return q.answer(clauseOf(WhyHappened), fact(IsObserver, voter));
     if (!vote.candidate()) return {};
@@ -225,7 +225,7 @@ Answers aboutVoteEvent(const Inquiry& q, const Event& e, ServerId voter) {
     return q.answer(question, ranked.empty() ? decided(q.causeOf(e)) : ranked);
 }
 
-Answers aboutBallot(const Inquiry& q, ServerId owner, ServerId voter) {
+Answers aboutBallot(const Explainer& q, ServerId owner, ServerId voter) {
     const Event* round = q.last(K::RoundStarted, owner);
     if (!round || !q.runs(owner)) return {};
     if (voter == owner) {
@@ -259,7 +259,7 @@ bool isEmptySynchronization(const Event& planned) {
     return sync.mode() == SyncMode::Diff && (sync.peerLast() == sync.lastProcessed() || sync.peerLast() == sync.zxid());
 }
 
-Answers aboutSynchronization(const Inquiry& q, const Event* planned) {
+Answers aboutSynchronization(const Explainer& q, const Event* planned) {
     const Event* rule = planned ? q.causeOf(*planned) : nullptr;
     if (!rule) return {};
     const fields::Sync sync{*planned};
@@ -296,7 +296,7 @@ Answers aboutSynchronization(const Inquiry& q, const Event* planned) {
     return q.answer(clauseOf(WhySynced, s, std::string(syncName(sync.mode())), leader), facts);
 }
 
-Answers aboutSnapshot(const Inquiry& q, ServerId s) {
+Answers aboutSnapshot(const Explainer& q, ServerId s) {
     const Event* planned = q.last(K::SyncPlanned, {}, nullptr, [s](const Event& e) {
         return e.peer == s && fields::Sync{e}.mode() == SyncMode::Snap;
     });
@@ -307,7 +307,7 @@ Answers aboutSnapshot(const Inquiry& q, ServerId s) {
                     (taken ? fact(taken, TookSnapshot, s) : Facts()) + fact(SnapshotHolds, s, stored));
 }
 
-Answers aboutStartOfEpoch(const Inquiry& q, Zxid zxid) {
+Answers aboutStartOfEpoch(const Explainer& q, Zxid zxid) {
     if (meaningOf(zxid).empty()) return {};
     const Event* term = q.last(K::LeaderEstablished, {}, nullptr,
                                [zxid](const Event& e) { return fields::Established{e}.epoch() == zxid.epoch(); });

@@ -35,7 +35,7 @@ std::optional<int> versionExpectedBy(const Request& request) {
 /// One failed request, or the operation of a multi that has failed.
 class FailedRequest {
 public:
-    FailedRequest(const Inquiry& q, const Event& reply, const Event* request)
+    FailedRequest(const Explainer& q, const Event& reply, const Event* request)
         : q(q),
           m_reply(reply),
           m_sent(sendingOf(q, reply)),
@@ -252,7 +252,7 @@ private:
         return cause.first(2) + byRule(RuleId::ReadOnlyRefuses);
     }
 
-    const Inquiry& q;
+    const Explainer& q;
     const Event& m_reply;
     const Event* m_sent;  ///< nullptr if the client's own library has made the reply
     EventId m_since;
@@ -266,11 +266,11 @@ private:
 
 }  // namespace
 
-Facts whyFailed(const Inquiry& q, const Event& reply, const Event* request) {
+Facts whyFailed(const Explainer& q, const Event& reply, const Event* request) {
     return FailedRequest(q, reply, request).explain();
 }
 
-Facts injectedError(const Inquiry& q, const Event& reply, const Event* request) {
+Facts injectedError(const Explainer& q, const Event& reply, const Event* request) {
     const fields::Call call{reply};
     if (!request || call.error() == ErrorCode::Ok) return {};
     const Event* fault = q.trace.newest({{K::FaultInjected}, reply.actor, reply.id, request->id}, [&](const Event& e) {
@@ -281,7 +281,7 @@ Facts injectedError(const Inquiry& q, const Event& reply, const Event* request) 
     return fault ? fact(fault, ErrorInjected, call.error()) : Facts();
 }
 
-Facts whyAuthFailed(const Inquiry& q, ClientId c) {
+Facts whyAuthFailed(const Explainer& q, ClientId c) {
     const Event* failed = q.lastBy(RuleId::ClientAuthFails, c);
     const Event* refused = failed ? q.lastBy(RuleId::AuthRefused, {}, failed) : nullptr;
     return decided(refused) + decided(failed);

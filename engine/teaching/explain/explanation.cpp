@@ -12,25 +12,26 @@ namespace zab::why {
 namespace {
 
 /// A recipe is left over if its client takes part in the present experiment, but its znode does not.
-Answers aboutRecipes(const Inquiry& q, ClientId c, bool areOver, bool areLeftOver = false) {
+Answers aboutRecipes(const Explainer& q, ClientId c, bool areOver, bool areLeftOver = false) {
     const Recipes& recipes = q.client(c).recipes();
-    const Cast cast = q.lab.experiment() ? q.lab.experiment()->outline().cast : Cast();
+    const Participants participants = q.lab.experiment() ? q.lab.experiment()->outline().participants : Participants();
     Answers answers;
     for (std::size_t i = recipes.size(); i-- > 0;) {
         const RecipePart& part = recipes.part(i);
-        if ((part.state == RecipeState::Done) == areOver && (cast.has(c) && !cast.has(part.path)) == areLeftOver)
+        if ((part.state == RecipeState::Done) == areOver &&
+            (participants.has(c) && !participants.has(part.path)) == areLeftOver)
             answers += aboutWaiter(q, c, part.path);
     }
     return answers;
 }
 
 /// Whoever asks about the znode of a lock or an election wants to know who has it.
-Answers aboutHolder(const Inquiry& q, const std::string& path) {
-    const ClientId holder = standingOf({.kind = Stake::Kind::Lock, .path = path}, q).owner;
+Answers aboutHolder(const Explainer& q, const std::string& path) {
+    const ClientId holder = standingOf({.kind = TrackedItem::Kind::Lock, .path = path}, q).owner;
     return holder ? aboutWaiter(q, holder, path) : Answers();
 }
 
-Answers aboutWatches(const Inquiry& q, ClientId c) {
+Answers aboutWatches(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (!client.isAlive()) return {};
     Answers answers;
@@ -44,7 +45,7 @@ Answers aboutWatches(const Inquiry& q, ClientId c) {
 }
 
 /// A client that has read a znode without a watch may expect to hear of its next change.
-Answers aboutMissingWatch(const Inquiry& q, ClientId c, const Answers& ofReply) {
+Answers aboutMissingWatch(const Explainer& q, ClientId c, const Answers& ofReply) {
     const Client& client = q.client(c);
     if (ofReply.empty() || ofReply.front().goal.kind != Goal::Kind::ReadNew || client.isReal()) return {};
     const Goal& goal = ofReply.front().goal;
@@ -77,7 +78,7 @@ Urgency urgencyOf(const Answer& answer) {
     }
 }
 
-Answers aboutClient(const Inquiry& q, ClientId c) {
+Answers aboutClient(const Explainer& q, ClientId c) {
     using enum Urgency;
     const Client& client = q.client(c);
     const auto ownLast = [&](EventKind kind) {
@@ -127,14 +128,14 @@ Answers aboutClient(const Inquiry& q, ClientId c) {
 }
 
 /// A recipe's requests are means to its end, so the questions about the client cover those.
-Answers aboutLastReply(const Inquiry& q, ClientId c, const std::string& registry) {
+Answers aboutLastReply(const Explainer& q, ClientId c, const std::string& registry) {
     const Event* reply = q.last(K::ClientReply, c);
     const bool isOwn = !reply || !isOfRecipe(q.client(c), q.textOf(*reply));
     return aboutLookups(q, c, registry) + (isOwn ? aboutOpenRequest(q, c) + aboutReply(q, reply) : Answers());
 }
 
 /// Its own rule, or that of the decision that it belongs to, and the action from which it follows.
-Answers aboutAnyEvent(const Inquiry& q, const Event& e) {
+Answers aboutAnyEvent(const Explainer& q, const Event& e) {
     if (e.kind == K::Command) return q.answer(clauseOf(WhyHappened), fact(&e, Acted));
     const Event* root = q.among(e, [](const Event& one) { return one.kind == K::Command || isNoise(one); });
     Facts facts = decided(q.among(
@@ -144,13 +145,13 @@ Answers aboutAnyEvent(const Inquiry& q, const Event& e) {
     return q.answer(clauseOf(WhyHappened), root && root->kind == K::Command ? facts + fact(root, Acted) : facts);
 }
 
-Answers aboutPacketEvent(const Inquiry& q, const Event& e) {
+Answers aboutPacketEvent(const Explainer& q, const Event& e) {
     const Event* sent = q.among(e, ofKind(K::PacketSent));
     return sent && sent->message == e.message ? aboutMessage(q, *sent) : Answers();
 }
 
 /// The question about the thing that the event belongs to, if there is one.
-Answers aboutThingOf(const Inquiry& q, const Event& e) {
+Answers aboutThingOf(const Explainer& q, const Event& e) {
     const ClientId c = e.actor.client();
     const auto happened = [&q](const Facts& facts) {
         return facts.empty() ? Answers() : q.answer(clauseOf(WhyHappened), facts);
@@ -187,7 +188,7 @@ Answers aboutThingOf(const Inquiry& q, const Event& e) {
     }
 }
 
-Answers aboutEvent(const Inquiry& q, EventId id) {
+Answers aboutEvent(const Explainer& q, EventId id) {
     const Event* e = q.trace.find(id);
     if (!e) return id >= 0 && id < q.trace.size() ? q.answer(clauseOf(WhyHappened), {}) : Answers();
     Answers answers = aboutThingOf(q, *e);
@@ -195,7 +196,7 @@ Answers aboutEvent(const Inquiry& q, EventId id) {
     return hasTrait(e->kind, trait::OfWrite) ? answers + aboutWrite(q, fields::Write{*e}.zxid()) : answers;
 }
 
-Answers answersAbout(const Inquiry& q, const Subject& subject) {
+Answers answersAbout(const Explainer& q, const Subject& subject) {
     using Kind = Subject::Kind;
     const ServerId s = subject.actor.server();
     const ClientId c = subject.actor.client();
@@ -254,7 +255,7 @@ std::vector<ActorId> Answer::actors() const {
 std::vector<Answer> explain(const Lab& lab, const Subject& subject) {
     constexpr std::size_t kMostQuestions = 5;
     std::vector<Answer> answers;
-    const why::Inquiry q(lab);
+    const why::Explainer q(lab);
     for (Answer& one : why::answersAbout(q, subject)) {
         q.bringUpToDate(one);
         // A further question is offered only if it has a real answer of its own.
@@ -268,7 +269,7 @@ std::vector<Answer> explain(const Lab& lab, const Subject& subject) {
 }
 
 bool isPathOfRun(const Lab& lab, const std::string& path) {
-    const why::Inquiry q(lab);
+    const why::Explainer q(lab);
     const auto hasIt = [&](ServerId s) { return q.server(s).tree().find(path) != nullptr; };
     return any(serversWith(q.all, hasIt)) ||
            q.trace.newest({{EventKind::ClientRequest, EventKind::ClientReply}},

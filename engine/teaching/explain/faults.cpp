@@ -10,7 +10,7 @@ namespace zab::why {
 namespace {
 
 /// A fault and its repair, if that had come.
-struct Spell {
+struct FaultPeriod {
     const Event *began = nullptr, *ended = nullptr;
 };
 
@@ -19,7 +19,7 @@ bool isBetween(const Event& e, ActorId a, ActorId b) {
 }
 
 /// The newest cut of the way between the two. A client uses the links of the server beside it.
-Spell lastCut(const Inquiry& q, ActorId from, ServerId to, EventId before) {
+FaultPeriod lastCut(const Explainer& q, ActorId from, ServerId to, EventId before) {
     const Event* moved = from.isClient() ? q.trace.newest({{K::ClientStands}, from, before}) : nullptr;
     // A heal also takes the client off its side, so then the place before that counts.
     if (moved && moved->peer == ActorId()) moved = q.last(K::ClientStands, from, moved);
@@ -28,8 +28,8 @@ Spell lastCut(const Inquiry& q, ActorId from, ServerId to, EventId before) {
         const bool isOfNetwork = e.kind == K::ClientCut || e.kind == K::ClientHealed;
         return isOfNetwork ? e.actor == from : isBetween(e, from, to) || isBetween(e, place, to);
     };
-    Spell cut{from.isServer() ? q.trace.newest({{K::LinkCut}, {}, before}, isOnTheWay)
-                              : q.trace.newest({{K::LinkCut, K::ClientCut}, {}, before}, isOnTheWay)};
+    FaultPeriod cut{from.isServer() ? q.trace.newest({{K::LinkCut}, {}, before}, isOnTheWay)
+                                    : q.trace.newest({{K::LinkCut, K::ClientCut}, {}, before}, isOnTheWay)};
     if (!cut.began) return cut;
     const bool isOwn = cut.began->actor.isClient() || cut.began->peer.isClient();
     const auto ends = [&](const Event& e) { return isOnTheWay(e) && isOwn == (e.actor == from || e.peer == from); };
@@ -39,13 +39,13 @@ Spell lastCut(const Inquiry& q, ActorId from, ServerId to, EventId before) {
     return cut;
 }
 
-bool isOfPartition(const Inquiry& q, const Event& cut) {
+bool isOfPartition(const Explainer& q, const Event& cut) {
     const Event* command = q.last(K::Command, {}, &cut);
     return command && std::get_if<Partition>(q.trace.command(*command));
 }
 
 /// The newest time that the process was not running.
-Spell lastStop(const Inquiry& q, ActorId who, const Event& at) {
+FaultPeriod lastStop(const Explainer& q, ActorId who, const Event& at) {
     if (who.isServer()) {
         const Event* stop = q.trace.newest({{K::ServerCrashed, K::ServerExited, K::ServerFrozen}, who, at.id});
         return {stop, stop ? q.trace.newest({{K::ServerStarted, K::ServerThawed}, who, at.id, stop->id}) : nullptr};
@@ -55,7 +55,7 @@ Spell lastStop(const Inquiry& q, ActorId who, const Event& at) {
     return {freeze, freeze ? q.trace.newest({{K::ClientThawed}, who, at.id, freeze->id}) : nullptr};
 }
 
-Facts factOfFault(const Inquiry& q, const Event& e, ActorId from, ServerId to) {
+Facts factOfFault(const Explainer& q, const Event& e, ActorId from, ServerId to) {
     switch (e.kind) {
         case K::ServerCrashed: return fact(&e, Crashed, only(e.actor.server()));
         case K::ServerFrozen: return fact(&e, WereFrozen, only(e.actor.server()));
@@ -79,7 +79,7 @@ EventId actionOf(const Fact& fact, const Trace& trace) {
     return e && e->kind == K::Command ? e->id : kNoEvent;
 }
 
-void Inquiry::bringUpToDate(Answer& answer) const {
+void Explainer::bringUpToDate(Answer& answer) const {
     constexpr std::array kOfFaults{Acted, WereFrozen, ClientWasFrozen, WerePartitioned, WereCut};
     for (Fact& one : answer.facts) {
         if (const Event* expired = one.clause.id == NotHeard ? trace.find(one.event) : nullptr) {
@@ -107,7 +107,7 @@ void Inquiry::bringUpToDate(Answer& answer) const {
     }
 }
 
-Facts Inquiry::stopped(ServerSet servers) const {
+Facts Explainer::stopped(ServerSet servers) const {
     Facts facts;
     (servers - up).forEach([&](ServerId s) {
         const Event* e = trace.newest({{K::ServerCrashed, K::ServerExited, K::ServerRefused, K::ServerFrozen}, s});
@@ -121,12 +121,12 @@ Facts Inquiry::stopped(ServerSet servers) const {
     return facts;
 }
 
-Facts Inquiry::cutOff(ActorId from, ServerSet servers) const {
+Facts Explainer::cutOff(ActorId from, ServerSet servers) const {
     Facts facts;
     const ServerSet cut = servers - linkedWith(from, servers);
     cut.forEach([&](ServerId s) {
-        const Spell spell = lastCut(*this, from, s, trace.size());
-        const Event* e = spell.ended ? nullptr : spell.began;
+        const FaultPeriod period = lastCut(*this, from, s, trace.size());
+        const Event* e = period.ended ? nullptr : period.began;
         if (cut.count() == 1 && passes(s, from)) facts += fact(e, CutOneWay, from, s);
         else if (cut.count() == 1 && passes(from, s)) facts += fact(e, CutOneWay, s, from);
         else facts.group(fact(e, e && isOfPartition(*this, *e) ? PartitionedFrom : CutFrom, only(s), from));
@@ -134,7 +134,7 @@ Facts Inquiry::cutOff(ActorId from, ServerSet servers) const {
     return facts;
 }
 
-Facts Inquiry::delayed(ActorId from, ServerSet servers, SimTime longerThan) const {
+Facts Explainer::delayed(ActorId from, ServerSet servers, SimTime longerThan) const {
     const PendingInput* last = nullptr;
     expects([&](const PendingInput& in) {
         if (in.kind != InputKind::Packet || in.leaves <= std::max(world.now() + longerThan, in.departs)) return false;
@@ -157,7 +157,7 @@ Facts Inquiry::delayed(ActorId from, ServerSet servers, SimTime longerThan) cons
     return fact(lastCut(*this, from, other, trace.size()).ended, Retransmits, from, other, last->leaves - world.now());
 }
 
-Facts Inquiry::apart(ActorId from, ServerSet servers) const {
+Facts Explainer::apart(ActorId from, ServerSet servers) const {
     // A server that was cut off before it stopped was lost by the cut.
     const ServerSet lostByStop = serversWith(servers - up, [&](ServerId s) {
         const Event* cut = linked(from, s) ? nullptr : lastCut(*this, from, s, trace.size()).began;
@@ -168,7 +168,7 @@ Facts Inquiry::apart(ActorId from, ServerSet servers) const {
            stopped(servers - lostByStop);
 }
 
-Facts Inquiry::diskTrouble(ServerSet servers) const {
+Facts Explainer::diskTrouble(ServerSet servers) const {
     Facts facts;
     servers.forEach([&](ServerId s) {
         if (hasFullDisk(s)) facts.group(fact(last(K::DiskFull, s), DisksAreFull, only(s)));
@@ -184,7 +184,7 @@ Facts Inquiry::diskTrouble(ServerSet servers) const {
     return facts;
 }
 
-Facts Inquiry::lackOfQuorum(ServerId s) const {
+Facts Explainer::lackOfQuorum(ServerId s) const {
     const ServerSet near = votersOf(world.configOf(s), linkedWith(s, up)), others = near - only(s);
     if (isQuorumFor(s, near)) return {};
     return (any(others) ? fact(InTouchWithOnly, others, s, near.count(), needed(s, near))
@@ -192,27 +192,27 @@ Facts Inquiry::lackOfQuorum(ServerId s) const {
            apart(s, votersFor(s));
 }
 
-Facts Inquiry::faultsBefore(const Event& at, ActorId from, ServerSet servers, const Event* since,
-                            ServerSet* hit) const {
+Facts Explainer::faultsBefore(const Event& at, ActorId from, ServerSet servers, const Event* since,
+                              ServerSet* hit) const {
     const EventId first = since ? since->id : 0;
-    const auto counts = [&](const Spell& spell) {
-        if (!spell.began || !spell.ended) return spell.began != nullptr;
-        return spell.ended->id > first && at.time - spell.ended->time <= world.config().initTimeout();
+    const auto counts = [&](const FaultPeriod& period) {
+        if (!period.began || !period.ended) return period.began != nullptr;
+        return period.ended->id > first && at.time - period.ended->time <= world.config().initTimeout();
     };
-    const Spell own = lastStop(*this, from, at);
+    const FaultPeriod own = lastStop(*this, from, at);
     std::vector<std::pair<const Event*, ServerId>> causes;
     (servers - only(from.server())).forEach([&](ServerId s) {
         const Event* drop = trace.newest({{K::PacketLost}, {}, at.id, first}, [&](const Event& e) {
             return e.rule == RuleId::PacketDropped && isBetween(e, from, s);
         });
         // Of the faults that still lasted, the first one did the harm. Of the others, the last.
-        const auto rank = [](const Spell& spell) {
-            return std::pair(!spell.ended, spell.began->id * (spell.ended ? 1 : -1));
+        const auto rank = [](const FaultPeriod& period) {
+            return std::pair(!period.ended, period.began->id * (period.ended ? 1 : -1));
         };
-        Spell cause;
-        const Spell cut = lastCut(*this, from, s, at.id);
-        for (const Spell& spell : {lastStop(*this, s, at), own, cut, Spell{drop, drop}})
-            if (counts(spell) && (!cause.began || rank(spell) > rank(cause))) cause = spell;
+        FaultPeriod cause;
+        const FaultPeriod cut = lastCut(*this, from, s, at.id);
+        for (const FaultPeriod& period : {lastStop(*this, s, at), own, cut, FaultPeriod{drop, drop}})
+            if (counts(period) && (!cause.began || rank(period) > rank(cause))) cause = period;
         // A cut that has been healed still did the harm if the next fault came while it lasted.
         if (cause.began && counts(cut) && cut.ended && cut.began->id < cause.began->id &&
             cause.began->id < cut.ended->id)

@@ -2,7 +2,7 @@
 #include "engine/teaching/explain/forecast.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/teaching/explain/inquiry.h"
+#include "engine/teaching/explain/explainer.h"
 
 #include <algorithm>
 #include <utility>

@@ -40,13 +40,13 @@ ClauseId purposeOf(const Event& sent) {
 }
 
 /// nullptr unless it is on the wire, or waits for TCP to resend it.
-const PendingInput* inFlight(const Inquiry& q, const Event& sent) {
+const PendingInput* inFlight(const Explainer& q, const Event& sent) {
     return q.world.pending().find(
         [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.cause == sent.id; });
 }
 
 /// The packet waits at a cut, or in the socket of a frozen process.
-bool isHeld(const Inquiry& q, const Event& sent) {
+bool isHeld(const Explainer& q, const Event& sent) {
     const auto has = [&](const std::vector<PendingInput>& packets) {
         return std::ranges::any_of(
             packets, [&](const PendingInput& in) { return in.kind == InputKind::Packet && in.cause == sent.id; });
@@ -60,7 +60,7 @@ bool isHeld(const Inquiry& q, const Event& sent) {
                                           [&](const auto& host) { return has(host->held) || has(host->arrived); });
 }
 
-Answers aboutHeldMessage(const Inquiry& q, const Event& sent) {
+Answers aboutHeldMessage(const Explainer& q, const Event& sent) {
     const ActorId from = sent.actor, to = sent.peer;
     if (from.isClient() && to.isClient()) return {};
     const Clause question = clauseOf(WhyNotArrived, from, to, sent.message);
@@ -76,7 +76,7 @@ Answers aboutHeldMessage(const Inquiry& q, const Event& sent) {
 }
 
 /// What had happened to the sender of a CLOSE. A rule of its own is told with any message.
-Facts whyClosed(const Inquiry& q, const Event& sent) {
+Facts whyClosed(const Explainer& q, const Event& sent) {
     if (sent.actor.isClient()) {
         const Event* crash = q.crashOf(sent.actor.client(), &sent);
         return crash && crash->time == sent.time ? fact(crash, ClientCrashed, sent.actor) : Facts();
@@ -92,7 +92,7 @@ Facts whyClosed(const Inquiry& q, const Event& sent) {
     return isLooking(*change) ? whyRoleEnded(q, change).last(2) : Facts();
 }
 
-Facts callIn(const Inquiry& q, const Event& sent) {
+Facts callIn(const Explainer& q, const Event& sent) {
     const bool isRequest = sent.actor.isClient();
     const ActorId c = isRequest ? sent.actor : sent.peer;
     const Event* request = q.last(K::ClientRequest, c, &sent,
@@ -102,7 +102,7 @@ Facts callIn(const Inquiry& q, const Event& sent) {
                 q.textOf(*request));
 }
 
-Answers aboutSending(const Inquiry& q, const Event& sent) {
+Answers aboutSending(const Explainer& q, const Event& sent) {
     using M = MessageType;
     if (sent.message == M::Notification)
         if (Answers vote = aboutVoteEvent(q, sent, sent.actor.server()); !vote.empty()) return vote;
@@ -128,7 +128,7 @@ Answers aboutSending(const Inquiry& q, const Event& sent) {
 
 }  // namespace
 
-Answers aboutLink(const Inquiry& q, ServerId a, ServerId b) {
+Answers aboutLink(const Explainer& q, ServerId a, ServerId b) {
     const auto follows = [&q](ServerId s, ServerId leader) {
         return q.runs(s) && q.learning(s) && q.replica(s).leader() == leader;
     };
@@ -160,6 +160,8 @@ Answers aboutLink(const Inquiry& q, ServerId a, ServerId b) {
     return q.answer(clauseOf(WhyCut, a, b), cut + fact(OnlyForVotes, a, b));
 }
 
-Answers aboutMessage(const Inquiry& q, const Event& sent) { return aboutHeldMessage(q, sent) + aboutSending(q, sent); }
+Answers aboutMessage(const Explainer& q, const Event& sent) {
+    return aboutHeldMessage(q, sent) + aboutSending(q, sent);
+}
 
 }  // namespace zab::why

@@ -2,8 +2,8 @@
 #include "engine/teaching/explain/outlook.h"
 
 #include "engine/simulator/lab/lab.h"
+#include "engine/teaching/explain/explainer.h"
 #include "engine/teaching/explain/forecast.h"
-#include "engine/teaching/explain/inquiry.h"
 
 #include <algorithm>
 #include <deque>
@@ -12,7 +12,7 @@ namespace zab::why {
 namespace {
 
 /// One for each fault that is in force, and then their combinations.
-struct Remedies {
+struct RepairChoices {
     std::deque<Repair> single, combined;
 };
 
@@ -27,9 +27,9 @@ std::vector<Command> speedUpsOfDisks(const Reach& reach) {
     return commands;
 }
 
-Remedies undoingsOfFaults(const Reach& reach, const std::vector<ActorId>& named) {
+RepairChoices undoingsOfFaults(const Reach& reach, const std::vector<ActorId>& named) {
     constexpr std::size_t kMostOfAKind = 3;
-    Remedies found;
+    RepairChoices found;
     std::vector<Command> everything;
     std::map<ClauseId, std::size_t> counts;
     const auto add = [&](Clause label, const Command& command) {
@@ -69,11 +69,11 @@ Remedies undoingsOfFaults(const Reach& reach, const std::vector<ActorId>& named)
 }
 
 /// A client that wants a newer value has to ask again, whatever else is repaired.
-Remedies waysToRead(const Goal& goal, const Remedies& faults) {
+RepairChoices waysToRead(const Goal& goal, const RepairChoices& faults) {
     const ClientId c = goal.actor.client();
     const Command read = ClientCall{c, Request(static_cast<OpCode>(goal.number), goal.path)};
     const Command sync = ClientCall{c, Request(OpCode::Sync, goal.path)};
-    Remedies found{{{clauseOf(FixRead), {read}, {}}, {clauseOf(FixSyncAndRead), {sync, read}, {}}}, {}};
+    RepairChoices found{{{clauseOf(FixRead), {read}, {}}, {clauseOf(FixSyncAndRead), {sync, read}, {}}}, {}};
     if (faults.single.empty()) return found;
     std::vector<Command> commands = (faults.combined.empty() ? faults.single : faults.combined).back().commands;
     commands.insert(commands.end(), {sync, read});
@@ -81,10 +81,10 @@ Remedies waysToRead(const Goal& goal, const Remedies& faults) {
     return found;
 }
 
-Remedies remediesFor(const World& world, const Answer& answer) {
+RepairChoices remediesFor(const World& world, const Answer& answer) {
     const Reach reach(world);
     const Goal& goal = answer.goal;
-    Remedies found = undoingsOfFaults(reach, answer.actors());
+    RepairChoices found = undoingsOfFaults(reach, answer.actors());
     if (goal.kind == Goal::Kind::ReadNew) return waysToRead(goal, found);
     if (const ServerId leader = reach.workingLeader; goal.kind == Goal::Kind::Leads && leader && leader != goal.actor)
         found.single.push_back({clauseOf(FixCrash, leader), {powerOff(leader)}, {}});
@@ -159,7 +159,7 @@ private:
     Trace m_trace;
     Answer m_answer;
     std::optional<Forecast> m_copy;
-    Remedies m_remedies;
+    RepairChoices m_remedies;
     Repair m_tried;
     SimTime m_unaided = kNever;
     Outlook m_outlook;
@@ -186,7 +186,7 @@ std::vector<Repair> repairsOf(const World& world) {
     std::vector<ActorId> clients;
     for (const auto& host : world.clients())
         if (host->frozen) clients.emplace_back(host->client.id());
-    const why::Remedies found = why::undoingsOfFaults(Reach(world), clients);
+    const why::RepairChoices found = why::undoingsOfFaults(Reach(world), clients);
     std::vector<Repair> repairs;
     for (const Repair& one : found.single) {
         if (std::ranges::count(repairs, one.label.id, [](const Repair& known) { return known.label.id; }) > 0) continue;

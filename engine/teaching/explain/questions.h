@@ -3,58 +3,58 @@
 // a chain of reasons that several questions share.
 #pragma once
 
-#include "engine/teaching/explain/inquiry.h"
+#include "engine/teaching/explain/explainer.h"
 
 namespace zab::why {
 
 // elections.cpp
 /// The fault, and then how the server noticed it. `looking` is a StateChanged event.
-Facts whyRoleEnded(const Inquiry& q, const Event* looking);
+Facts whyRoleEnded(const Explainer& q, const Event* looking);
 /// The newest StateChanged to LOOKING.
-const Event* lastLooking(const Inquiry& q, ServerId s, const Event* before = nullptr);
+const Event* lastLooking(const Explainer& q, ServerId s, const Event* before = nullptr);
 /// The faults that had taken the leader's quorum away by then. If they had left one, its disks are the only suspects.
-Facts faultsOfQuorum(const Inquiry& q, ServerId leader, const Event& at);
+Facts faultsOfQuorum(const Explainer& q, ServerId leader, const Event& at);
 /// What ended the term in which a leader did `inTerm`. `successor`: the next LeaderEstablished, if there is one.
-Facts whyTermEnded(const Inquiry& q, const Event* inTerm, const Event* successor);
-Facts howLeaderWon(const Inquiry& q, ServerId leader);
+Facts whyTermEnded(const Explainer& q, const Event* inTerm, const Event* successor);
+Facts howLeaderWon(const Explainer& q, ServerId leader);
 /// Why the server has chosen its present leader or candidate.
-Facts whyChosen(const Inquiry& q, ServerId s);
-Facts electionProgress(const Inquiry& q, ServerId s);
-Answers aboutVoteEvent(const Inquiry& q, const Event& e, ServerId voter);
-Answers aboutBallot(const Inquiry& q, ServerId owner, ServerId voter);
+Facts whyChosen(const Explainer& q, ServerId s);
+Facts electionProgress(const Explainer& q, ServerId s);
+Answers aboutVoteEvent(const Explainer& q, const Event& e, ServerId voter);
+Answers aboutBallot(const Explainer& q, ServerId owner, ServerId voter);
 bool isEmptySynchronization(const Event& planned);
-Answers aboutSynchronization(const Inquiry& q, const Event* planned);
-Answers aboutSnapshot(const Inquiry& q, ServerId s);
+Answers aboutSynchronization(const Explainer& q, const Event* planned);
+Answers aboutSnapshot(const Explainer& q, ServerId s);
 /// Nothing unless the zxid is the start of an epoch that has had a leader.
-Answers aboutStartOfEpoch(const Inquiry& q, Zxid zxid);
+Answers aboutStartOfEpoch(const Explainer& q, Zxid zxid);
 
 // unusual.cpp
 /// What is wrong with the server's disks, clock or link to the leader. Nothing if all is as usual.
-Answers aboutOddities(const Inquiry& q, ServerId s);
+Answers aboutOddities(const Explainer& q, ServerId s);
 /// Nothing unless a voter is slow.
-Answers aboutSpeed(const Inquiry& q);
+Answers aboutSpeed(const Explainer& q);
 /// Nothing if the client was granted the timeout that it asked for.
-Answers aboutSessionTimeout(const Inquiry& q, ClientId c);
+Answers aboutSessionTimeout(const Explainer& q, ClientId c);
 /// Nothing unless a notification waits for the client's EventThread.
-Answers aboutQueuedEvent(const Inquiry& q, ClientId c);
+Answers aboutQueuedEvent(const Explainer& q, ClientId c);
 
 // servers.cpp
-Facts whyNoLeader(const Inquiry& q);
+Facts whyNoLeader(const Explainer& q);
 /// The main question only.
-Answers aboutRole(const Inquiry& q, ServerId s);
-Answers aboutServer(const Inquiry& q, ServerId s);
-Answers aboutEnsemble(const Inquiry& q);
+Answers aboutRole(const Explainer& q, ServerId s);
+Answers aboutServer(const Explainer& q, ServerId s);
+Answers aboutEnsemble(const Explainer& q);
 
 // writes.cpp
 /// What is known of one zxid.
 struct Write {
-    Write(const Inquiry& q, Zxid zxid);
+    Write(const Explainer& q, Zxid zxid);
     explicit operator bool() const { return txn || proposed; }
     bool isLost() const;
     /// Whose request it is.
-    Facts origin(const Inquiry& q) const;
+    Facts origin(const Explainer& q) const;
     /// Why it is committed, lost or still open.
-    Facts fate(const Inquiry& q) const;
+    Facts fate(const Explainer& q) const;
 
     Zxid zxid;
     TxnRef txn;  ///< null if no log has it anymore
@@ -65,7 +65,7 @@ struct Write {
     bool isCommitted = false;
 };
 /// The newest committed write that `fits`, in (after, upTo]. `isComplete`: all writes in that range were looked at.
-TxnRef lastCommitted(const Inquiry& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
+TxnRef lastCommitted(const Explainer& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
                      bool* isComplete = nullptr);
 /// Whether it creates, sets or deletes that znode, or else one of its children.
 bool changes(const Txn& txn, std::string_view path, bool isOfChildren);
@@ -73,75 +73,75 @@ inline auto changing(std::string_view path, bool isOfChildren = false) {
     return [path, isOfChildren](const Txn& txn) { return changes(txn, path, isOfChildren); };
 }
 /// Why the server has not applied that committed write.
-Facts whyBehind(const Inquiry& q, ServerId s, Zxid zxid);
-Answers aboutWrite(const Inquiry& q, Zxid zxid, ServerId holder = {}, ServerId voter = {});
+Facts whyBehind(const Explainer& q, ServerId s, Zxid zxid);
+Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder = {}, ServerId voter = {});
 
 // sessions.cpp
 /// The fault, and then how the connection ended. `lost` is a ClientDisconnected event.
-Facts whyDisconnected(const Inquiry& q, const Event& lost);
-Facts whyNotConnected(const Inquiry& q, ClientId c);
+Facts whyDisconnected(const Explainer& q, const Event& lost);
+Facts whyNotConnected(const Explainer& q, ClientId c);
 /// What keeps the client from keeping its session alive; nothing if all is well.
-Facts troubleOf(const Inquiry& q, ClientId c);
+Facts troubleOf(const Explainer& q, ClientId c);
 /// The trouble, and how long the session still lasts.
-Facts whySessionLasts(const Inquiry& q, ClientId c);
-Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session);
+Facts whySessionLasts(const Explainer& q, ClientId c);
+Facts whySessionEnded(const Explainer& q, ClientId c, SessionId session);
 /// The client cannot keep its session alive, not even by moving to another server.
-bool isSessionDoomed(const Inquiry& q, ClientId c);
-bool isSessionAlive(const Inquiry& q, SessionId session);
+bool isSessionDoomed(const Explainer& q, ClientId c);
+bool isSessionAlive(const Explainer& q, SessionId session);
 /// Why the client has not heard of the end of its session.
-Facts whyUnaware(const Inquiry& q, ClientId c);
-Answers aboutSession(const Inquiry& q, ClientId c);
+Facts whyUnaware(const Explainer& q, ClientId c);
+Answers aboutSession(const Explainer& q, ClientId c);
 /// Nothing unless the client's previous session has ended.
-Answers aboutNewSession(const Inquiry& q, ClientId c);
-Answers aboutConnection(const Inquiry& q, ClientId c);
+Answers aboutNewSession(const Explainer& q, ClientId c);
+Answers aboutConnection(const Explainer& q, ClientId c);
 
 // errors.cpp
 /// The reason for a ClientReply's error. `request` is its ClientRequest event, if that is still kept.
-Facts whyFailed(const Inquiry& q, const Event& reply, const Event* request);
+Facts whyFailed(const Explainer& q, const Event& reply, const Event* request);
 /// Nothing unless a test has made the server send this error.
-Facts injectedError(const Inquiry& q, const Event& reply, const Event* request);
-Facts whyAuthFailed(const Inquiry& q, ClientId c);
+Facts injectedError(const Explainer& q, const Event& reply, const Event* request);
+Facts whyAuthFailed(const Explainer& q, ClientId c);
 
 // requests.cpp
 /// Why the client's own library has failed a request.
-Facts whyUnanswered(const Inquiry& q, const Event& reply);
+Facts whyUnanswered(const Explainer& q, const Event& reply);
 /// The ReplySent behind a ClientReply; nullptr if the client's own library has made the reply.
-const Event* sendingOf(const Inquiry& q, const Event& reply);
+const Event* sendingOf(const Explainer& q, const Event& reply);
 /// The newest write to the znode that was committed when the server replied without it.
-TxnRef writeMissedBy(const Inquiry& q, const Event& sent, const std::string& path, bool isOfChildren);
+TxnRef writeMissedBy(const Explainer& q, const Event& sent, const std::string& path, bool isOfChildren);
 /// The write of a ClientRequest or ClientReply event; not valid if no leader has made one.
-Write writeBehind(const Inquiry& q, const Event& e);
-Answers aboutOpenRequest(const Inquiry& q, ClientId c);
-Answers aboutReply(const Inquiry& q, const Event* reply);
+Write writeBehind(const Explainer& q, const Event& e);
+Answers aboutOpenRequest(const Explainer& q, ClientId c);
+Answers aboutReply(const Explainer& q, const Event* reply);
 
 // znodes.cpp
 
 /// `deletion` is the committed write that removed the znode.
-Facts whyDeleted(const Inquiry& q, const Txn& deletion, const std::string& path);
+Facts whyDeleted(const Explainer& q, const Txn& deletion, const std::string& path);
 /// The client's last read of the znode asked for a watch, and failed.
-Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path);
+Answers aboutWatchNeverSet(const Explainer& q, ClientId c, const std::string& path);
 /// The client's last watch on the znode, or on any if `path` is empty, ended with its session before it fired.
-Answers aboutEndedWatch(const Inquiry& q, ClientId c, const std::string& path);
-Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path);
-Answers aboutNotification(const Inquiry& q, const Event& received);
-Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path);
+Answers aboutEndedWatch(const Explainer& q, ClientId c, const std::string& path);
+Answers aboutZnode(const Explainer& q, ServerId s, const std::string& path);
+Answers aboutNotification(const Explainer& q, const Event& received);
+Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path);
 /// The watch has fired, and the znode has changed again unnoticed.
-Answers aboutSpentWatch(const Inquiry& q, const Event* received);
+Answers aboutSpentWatch(const Explainer& q, const Event* received);
 
 // recipes.cpp
 /// -1 if the name does not end like that of a sequential znode.
 int sequenceNumberOf(std::string_view name);
-Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path);
+Answers aboutWaiter(const Explainer& q, ClientId c, const std::string& path);
 /// Whether a recipe of the client works at that path, so that the requests and watches there are not the user's own.
 bool isOfRecipe(const Client& client, std::string_view path);
-Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path);
+Answers aboutRecipeWatch(const Explainer& q, ClientId c, const std::string& path);
 /// `first`: the name of the registry whose answer comes first. Without it, those that went wrong do.
-Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first = {});
-Answers aboutScore(const Inquiry& q, LookupShare share);
-Answers aboutEureka(const Inquiry& q, ServerId s);
+Answers aboutLookups(const Explainer& q, ClientId c, std::string_view first = {});
+Answers aboutScore(const Explainer& q, LookupShare share);
+Answers aboutEureka(const Explainer& q, ServerId s);
 
 // messages.cpp
-Answers aboutLink(const Inquiry& q, ServerId a, ServerId b);
-Answers aboutMessage(const Inquiry& q, const Event& sent);
+Answers aboutLink(const Explainer& q, ServerId a, ServerId b);
+Answers aboutMessage(const Explainer& q, const Event& sent);
 
 }  // namespace zab::why

@@ -21,19 +21,19 @@ std::vector<std::string> znodesAhead(const DataTree& tree, const RecipePart& par
     return ahead;
 }
 
-Facts lastDecisionAt(const Inquiry& q, ClientId c, const std::string& path) {
+Facts lastDecisionAt(const Explainer& q, ClientId c, const std::string& path) {
     return decided(q.trace.newest({{K::Decided, K::RecipeCreated, K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure,
                                     K::RecipeReleased, K::RecipeLost},
                                    c},
                                   [&](const Event& e) { return e.rule != RuleId::None && q.textOf(e) == path; }));
 }
 
-Facts whyRecipeWaits(const Inquiry& q, ClientId c) {
+Facts whyRecipeWaits(const Explainer& q, ClientId c) {
     if (!troubleOf(q, c).empty() && q.client(c).state() != Client::State::Connected) return whyNotConnected(q, c);
     return troubleOf(q, c) + Facts(aboutQueuedEvent(q, c) + aboutOpenRequest(q, c));
 }
 
-Facts whyBehindInLine(const Inquiry& q, ClientId c, const RecipePart& part, const std::vector<std::string>& ahead,
+Facts whyBehindInLine(const Explainer& q, ClientId c, const RecipePart& part, const std::vector<std::string>& ahead,
                       ClientId holder, SessionId session) {
     const Event* waits = q.last(K::RecipeWaits, c);
     const int own = static_cast<int>(part.number);
@@ -50,7 +50,7 @@ Facts whyBehindInLine(const Inquiry& q, ClientId c, const RecipePart& part, cons
 }
 
 /// Why the znode that the holder had waited for is gone. Nothing if it did not have to wait.
-Facts whyLineMoved(const Inquiry& q, const RecipePart& part, const Event* acquired) {
+Facts whyLineMoved(const Explainer& q, const RecipePart& part, const Event* acquired) {
     const Event* seen = acquired ? q.last(K::ClientReply, acquired->actor, acquired) : nullptr;
     const TxnRef gone = !seen ? nullptr : lastCommitted(q, part.token, fields::Call{*seen}.zxid(), [&](const Txn& txn) {
         return !isCreate(bodyOf(txn).op()) && changes(txn, part.path, true);
@@ -60,7 +60,7 @@ Facts whyLineMoved(const Inquiry& q, const RecipePart& part, const Event* acquir
     return before ? whySessionEnded(q, before, gone->session) : Write(q, gone->zxid).origin(q);
 }
 
-Answers aboutPlaceInLine(const Inquiry& q, ClientId c, const RecipePart& part, const DataTree& tree) {
+Answers aboutPlaceInLine(const Explainer& q, ClientId c, const RecipePart& part, const DataTree& tree) {
     const bool isHolding = part.state == RecipeState::Holding;
     Goal goal{Goal::Kind::Acquire, c, {}, part.path};
     const Clause notItsTurn = clauseOf(WhyNotItsTurn, c, part.path);
@@ -104,7 +104,7 @@ Answers aboutPlaceInLine(const Inquiry& q, ClientId c, const RecipePart& part, c
 }
 
 /// Why a registry still has an instance whose process has ended.
-Facts whyStillListed(const Inquiry& q, Registry registry, const std::string& address, const Event& answered) {
+Facts whyStillListed(const Explainer& q, Registry registry, const std::string& address, const Event& answered) {
     const Event* ended =
         q.last(K::ServiceEnded, {}, &answered, [&](const Event& e) { return q.textOf(e).ends_with(' ' + address); });
     if (!ended) return {};
@@ -136,7 +136,7 @@ Facts factOfLookups(const LookupTally::Count& count) {
     return {};
 }
 
-Facts whyLookupEnded(const Inquiry& q, ClientId c, Registry registry, const LookupAnswer& answer) {
+Facts whyLookupEnded(const Explainer& q, ClientId c, Registry registry, const LookupAnswer& answer) {
     const auto ofLookup = [&](const Event& e) { return fields::Lookup{e}.number() == answer.lookup; };
     const Event* e = q.trace.newest({{K::LookupAnswered, K::LookupRefused}, c}, ofLookup);
     if (!e) return {};
@@ -160,7 +160,7 @@ int sequenceNumberOf(std::string_view name) {
     return name.size() >= kDigits && std::from_chars(end - kDigits, end, number).ptr == end ? number : -1;
 }
 
-Answers aboutWaiter(const Inquiry& q, ClientId c, const std::string& path) {
+Answers aboutWaiter(const Explainer& q, ClientId c, const std::string& path) {
     const RecipePart* part = q.client(c).recipes().find(path);
     const ServerId s = q.reference();
     if (!part) {  // a real client's, or that of a process that has ended
@@ -194,7 +194,7 @@ bool isOfRecipe(const Client& client, std::string_view path) {
     return false;
 }
 
-Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path) {
+Answers aboutRecipeWatch(const Explainer& q, ClientId c, const std::string& path) {
     const RecipePart* part = q.client(c).recipes().find(path);
     const int number = part && isChain(part->kind) ? sequenceNumberOf(part->watches) : -1;
     const Answers watch =
@@ -204,7 +204,7 @@ Answers aboutRecipeWatch(const Inquiry& q, ClientId c, const std::string& path) 
     return part ? watch + aboutWaiter(q, c, path) : watch;
 }
 
-Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first) {
+Answers aboutLookups(const Explainer& q, ClientId c, std::string_view first) {
     Answers answers;
     for (const Registry registry : {Registry::Eureka, Registry::ZooKeeperCache, Registry::ZooKeeper}) {
         const LookupAnswer* answer = q.lab.services().lastAnswer(c, static_cast<std::int32_t>(registry));
@@ -218,7 +218,7 @@ Answers aboutLookups(const Inquiry& q, ClientId c, std::string_view first) {
     return answers;
 }
 
-Answers aboutScore(const Inquiry& q, LookupShare share) {
+Answers aboutScore(const Explainer& q, LookupShare share) {
     const LookupTally* tally = q.lab.services().score().of(share.side, share.registry);
     if (!tally) return {};
     Facts facts;
@@ -229,7 +229,7 @@ Answers aboutScore(const Inquiry& q, LookupShare share) {
     return q.answer(clauseOf(WhyLookups, registry), facts);
 }
 
-Answers aboutEureka(const Inquiry& q, ServerId s) {
+Answers aboutEureka(const Explainer& q, ServerId s) {
     const CapView cap = q.lab.view().cap;
     const CapServerView* server = findBy(cap.servers, s, &CapServerView::id);
     if (!server) return {};

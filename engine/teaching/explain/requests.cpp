@@ -8,12 +8,12 @@
 namespace zab::why {
 namespace {
 
-const Event* requestOf(const Inquiry& q, ClientId c, std::int64_t xid, const Event* before) {
+const Event* requestOf(const Explainer& q, ClientId c, std::int64_t xid, const Event* before) {
     return q.last(K::ClientRequest, c, before, [xid](const Event& e) { return fields::Call{e}.xid() == xid; });
 }
 
 /// The write that a leader has made of the request; not valid if there is none.
-Write writeOf(const Inquiry& q, const Event* request, SessionId session) {
+Write writeOf(const Explainer& q, const Event* request, SessionId session) {
     const auto isIt = [&](const Event& e) {
         return fields::Proposal{{e}}.session() == session &&
                fields::Proposal{{e}}.xid() == fields::Call{*request}.xid();
@@ -24,13 +24,13 @@ Write writeOf(const Inquiry& q, const Event* request, SessionId session) {
 }
 
 /// The newest thing of that kind that the server has done with the request.
-const Event* stepOf(const Inquiry& q, EventKind kind, ServerId s, const Event& request, SessionId session) {
+const Event* stepOf(const Explainer& q, EventKind kind, ServerId s, const Event& request, SessionId session) {
     return q.trace.newest({{kind}, s, q.trace.size(), request.id}, [&](const Event& e) {
         return fields::Call{e}.xid() == fields::Call{request}.xid() && fields::Call{e}.session() == session;
     });
 }
 
-Facts whereRequestIs(const Inquiry& q, ClientId c, const Event* request, const Write& write) {
+Facts whereRequestIs(const Explainer& q, ClientId c, const Event* request, const Write& write) {
     const ServerId s = q.client(c).server(), leader = q.replica(s).leader();
     const auto lastStep = [&](EventKind kind) { return stepOf(q, kind, s, *request, q.client(c).session()); };
     const Facts toServer = q.apart(c, only(s));
@@ -50,7 +50,7 @@ Facts whereRequestIs(const Inquiry& q, ClientId c, const Event* request, const W
 }
 
 /// Nothing unless a fault has held the write up.
-Answers aboutDelay(const Inquiry& q, const Event* request, const Event& reply, const Write& write) {
+Answers aboutDelay(const Explainer& q, const Event* request, const Event& reply, const Write& write) {
     if (!request || !write.proposed || reply.time - request->time < sec(1)) return {};
     const ServerId s = reply.peer.server(), leader = write.proposed->actor.server();
     Facts cause =
@@ -65,7 +65,7 @@ Answers aboutDelay(const Inquiry& q, const Event* request, const Event& reply, c
                     cause.first() + (repair ? fact(repair, Acted) : Facts()) + write.fate(q).first());
 }
 
-Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
+Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
     const ClientId c = reply.actor.client();
     const ServerId s = sent.actor.server();
     const fields::Call call{reply};
@@ -97,7 +97,7 @@ Answers aboutRead(const Inquiry& q, const Event& reply, const Event& sent) {
 
 }  // namespace
 
-Facts whyUnanswered(const Inquiry& q, const Event& reply) {
+Facts whyUnanswered(const Explainer& q, const Event& reply) {
     const ClientId c = reply.actor.client();
     const fields::Call call{reply};
     const Event* request = requestOf(q, c, call.xid(), &reply);
@@ -129,19 +129,19 @@ Facts whyUnanswered(const Inquiry& q, const Event& reply) {
     return cause.first(2) + fact(OutcomeUnknown, call.error());
 }
 
-TxnRef writeMissedBy(const Inquiry& q, const Event& sent, const std::string& path, bool isOfChildren) {
+TxnRef writeMissedBy(const Explainer& q, const Event& sent, const std::string& path, bool isOfChildren) {
     const Event *commit = q.last(K::Committed, {}, &sent), *term = q.last(K::LeaderEstablished, {}, &sent);
     const Zxid committed = std::max(commit ? fields::Write{*commit}.zxid() : Zxid(),
                                     term ? fields::Established{*term}.lastZxid() : Zxid());
     return lastCommitted(q, fields::Call{sent}.zxid(), committed, changing(path, isOfChildren));
 }
 
-const Event* sendingOf(const Inquiry& q, const Event& reply) {
+const Event* sendingOf(const Explainer& q, const Event& reply) {
     const std::int64_t xid = fields::Call{reply}.xid();
     return q.among(reply, [xid](const Event& e) { return e.kind == K::ReplySent && fields::Call{e}.xid() == xid; });
 }
 
-Write writeBehind(const Inquiry& q, const Event& e) {
+Write writeBehind(const Explainer& q, const Event& e) {
     const ClientId c = e.actor.client();
     const fields::Call call{e};
     const Event* request = e.kind == K::ClientRequest ? &e : requestOf(q, c, call.xid(), &e);
@@ -149,7 +149,7 @@ Write writeBehind(const Inquiry& q, const Event& e) {
                               : Write(q, {});
 }
 
-Answers aboutOpenRequest(const Inquiry& q, ClientId c) {
+Answers aboutOpenRequest(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (client.outstanding() == 0 || client.state() == Client::State::Dead) return {};
     const bool isSent = !client.pending().empty();
@@ -169,7 +169,7 @@ Answers aboutOpenRequest(const Inquiry& q, ClientId c) {
            aboutWrite(q, write.zxid);
 }
 
-Answers aboutReply(const Inquiry& q, const Event* reply) {
+Answers aboutReply(const Explainer& q, const Event* reply) {
     if (!reply) return {};
     const ClientId c = reply->actor.client();
     const fields::Call call{*reply};

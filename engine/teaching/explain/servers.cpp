@@ -9,7 +9,7 @@ namespace {
 using enum Goal::Kind;
 
 /// What set off the election that gave the server its role. An ensemble's first start needs no telling.
-Facts triggerOf(const Inquiry& q, ServerId s) {
+Facts triggerOf(const Explainer& q, ServerId s) {
     const Event *looking = lastLooking(q, s), *role = q.last(K::StateChanged, s);
     if (role != looking && q.last(K::StateChanged, s, role) != looking) return {};  // It got the role without one.
     const Facts facts = whyRoleEnded(q, looking).first();
@@ -18,7 +18,7 @@ Facts triggerOf(const Inquiry& q, ServerId s) {
     return isFirstStart ? Facts() : facts;
 }
 
-bool isEstablished(const Inquiry& q, ServerId s) { return q.leading(s) && q.leading(s)->established; }
+bool isEstablished(const Explainer& q, ServerId s) { return q.leading(s) && q.leading(s)->established; }
 
 /// Those that the first fact is about.
 ServerSet serversIn(const Facts& one) {
@@ -26,7 +26,7 @@ ServerSet serversIn(const Facts& one) {
     return servers ? *servers : ServerSet();
 }
 
-Facts whyQuorumIsGone(const Inquiry& q, ServerId leader) {
+Facts whyQuorumIsGone(const Explainer& q, ServerId leader) {
     const ServerSet team = q.activeTeam(leader), missing = q.votersFor(leader) - team;
     Facts cause = q.apart(leader, missing);
     if (cause.empty()) cause = fact(NotFollowing, missing - q.followersOf(leader), leader);
@@ -34,22 +34,22 @@ Facts whyQuorumIsGone(const Inquiry& q, ServerId leader) {
            cause.first(!any(missing - serversIn(cause)) ? 1 : 2);
 }
 
-Facts quorumOf(const Inquiry& q, ServerId leader) {
+Facts quorumOf(const Explainer& q, ServerId leader) {
     ServerSet team = q.activeTeam(leader);
     if (const ServerSet serving = team - (q.all - q.serving); q.isQuorumFor(leader, serving)) team = serving;
     return fact(KeepsQuorum, leader, team.count(), q.needed(leader, team));
 }
 
-Facts timeoutOrUnaware(const Inquiry& q, ServerId s) {
+Facts timeoutOrUnaware(const Explainer& q, ServerId s) {
     const Facts timeout = q.timeoutOf(s);
     return timeout.empty() ? fact(HasNotNoticed, s) : timeout;
 }
 
-Facts ifNonmember(const Inquiry& q, ServerId s) {
+Facts ifNonmember(const Explainer& q, ServerId s) {
     return q.world.nonmembers().has(s) ? fact(NotMembers, only(s)) : Facts();
 }
 
-Answers aboutStopped(const Inquiry& q, ServerId s) {
+Answers aboutStopped(const Explainer& q, ServerId s) {
     const Goal goal{Serves, s};
     if (q.frozen.has(s)) return q.answer(clauseOf(WhyFrozen, s), q.stopped(only(s)) + fact(FrozenMeans, s), goal);
     const Event* stop = q.trace.newest({{K::ServerCrashed, K::ServerExited, K::ServerRefused}, s});
@@ -60,7 +60,7 @@ Answers aboutStopped(const Inquiry& q, ServerId s) {
     return q.answer(clauseOf(WhyDown, s), facts + ifNonmember(q, s), goal);
 }
 
-Facts whyLooking(const Inquiry& q, ServerId s) {
+Facts whyLooking(const Explainer& q, ServerId s) {
     const Facts ended = whyRoleEnded(q, lastLooking(q, s));
     const bool isObserver = q.replica(s).isObserver();
     if (Facts lack = q.lackOfQuorum(s); !lack.empty()) return lack;
@@ -87,7 +87,7 @@ Facts whyLooking(const Inquiry& q, ServerId s) {
 }
 
 /// What became of the previous leader, and of the servers that would have won a tie against this one.
-Facts whyElectionWasOpen(const Inquiry& q, ServerId s) {
+Facts whyElectionWasOpen(const Explainer& q, ServerId s) {
     const Event *term = q.last(K::LeaderEstablished, s), *elected = q.last(K::LeaderElected, s);
     const Event* previous = term ? q.last(K::LeaderEstablished, {}, term) : nullptr;
     if (previous && (!elected || elected->id < previous->id)) return {};  // A reconfiguration has named this leader.
@@ -99,7 +99,7 @@ Facts whyElectionWasOpen(const Inquiry& q, ServerId s) {
     return facts;
 }
 
-Answers aboutLeader(const Inquiry& q, ServerId s) {
+Answers aboutLeader(const Explainer& q, ServerId s) {
     const Goal goal{Leads, s};
     if (!isEstablished(q, s)) {
         const Facts lack = q.lackOfQuorum(s);
@@ -118,7 +118,7 @@ Answers aboutLeader(const Inquiry& q, ServerId s) {
     return q.answer(clauseOf(WhyLeads, s), (isForgotten ? fact(Forgotten) : opening + won) + quorumOf(q, s));
 }
 
-Answers aboutLearner(const Inquiry& q, ServerId s) {
+Answers aboutLearner(const Explainer& q, ServerId s) {
     const ServerId leader = q.replica(s).leader();
     const Goal goal{Serves, s};
     Facts lost = q.apart(s, only(leader));
@@ -147,7 +147,7 @@ Answers aboutLearner(const Inquiry& q, ServerId s) {
 }
 
 /// A server that keeps starting over is in the middle of some attempt at any moment, which explains nothing.
-Facts whyItKeepsFailing(const Inquiry& q, ServerId s) {
+Facts whyItKeepsFailing(const Explainer& q, ServerId s) {
     constexpr int kFewest = 3, kMostCounted = 100;
     const Facts disks = q.diskTrouble(only(s));
     if (disks.empty()) return {};
@@ -160,7 +160,7 @@ Facts whyItKeepsFailing(const Inquiry& q, ServerId s) {
     return disks.first() + whyRoleEnded(q, lastLooking(q, s)).first() + fact(KeepsFailing, s, attempts);
 }
 
-Answers aboutNotLeading(const Inquiry& q, ServerId s) {
+Answers aboutNotLeading(const Explainer& q, ServerId s) {
     if (q.leading(s) || !q.up.has(s)) return {};
     const Clause question = clauseOf(WhyNotLeader, s);
     if (const Facts outside = ifNonmember(q, s); !outside.empty()) return q.answer(question, outside);
@@ -178,13 +178,13 @@ Answers aboutNotLeading(const Inquiry& q, ServerId s) {
 }
 
 /// The oldest write that a leader has not committed.
-Answers aboutOpenWrite(const Inquiry& q, ServerId s) {
+Answers aboutOpenWrite(const Explainer& q, ServerId s) {
     const Leading* role = q.leading(s);
     return role && !role->outstanding.empty() ? aboutWrite(q, role->outstanding.front().txn->zxid) : Answers();
 }
 
 /// Of those that may win, the one with the best vote.
-ServerId frontRunner(const Inquiry& q) {
+ServerId frontRunner(const Explainer& q) {
     const auto progress = [&q](ServerId s) {
         return std::pair(q.leading(s) && !q.leading(s)->established, q.replica(s).state() == ServerState::Looking);
     };
@@ -203,7 +203,7 @@ ServerId frontRunner(const Inquiry& q) {
 
 }  // namespace
 
-Facts whyNoLeader(const Inquiry& q) {
+Facts whyNoLeader(const Explainer& q) {
     if (const std::optional<Clause> obstacle = obstacleToElection(q)) {
         const ServerId first = firstOf(q.up);
         Facts cuts = obstacle->id == TooFewLinked ? q.cutOff(first, q.up).first() : Facts();
@@ -224,7 +224,7 @@ Facts whyNoLeader(const Inquiry& q) {
                           : role.last(role.has(Restarted) || role.has(LostItsLeader) ? role.all().size() - 1 : 2));
 }
 
-Answers aboutRole(const Inquiry& q, ServerId s) {
+Answers aboutRole(const Explainer& q, ServerId s) {
     if (!q.up.has(s)) return aboutStopped(q, s);
     if (const Facts loop = whyItKeepsFailing(q, s); !loop.empty())
         return q.answer(clauseOf(WhyNotServing, s), loop, {Serves, s});
@@ -235,7 +235,7 @@ Answers aboutRole(const Inquiry& q, ServerId s) {
     return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
 }
 
-Answers aboutServer(const Inquiry& q, ServerId s) {
+Answers aboutServer(const Explainer& q, ServerId s) {
     const Answers role = aboutRole(q, s), oddities = aboutOddities(q, s);
     const bool isInUsualRole = role.front().question.id == WhyLeads || role.front().question.id == WhyFollows;
     Answers answers = (isInUsualRole ? oddities + role : role + oddities) + aboutNotLeading(q, s);
@@ -254,7 +254,7 @@ Answers aboutServer(const Inquiry& q, ServerId s) {
     return answers + aboutStartOfEpoch(q, q.replica(s).lastProcessed());
 }
 
-Answers aboutEnsemble(const Inquiry& q) {
+Answers aboutEnsemble(const Explainer& q) {
     const ServerId leader = q.workingLeader;
     Answers answers = leader ? aboutRole(q, leader) : q.answer(clauseOf(WhyNoLeader), whyNoLeader(q), {AnyLeader});
     const ServerSet absent = leader ? q.all - q.inService() - q.world.nonmembers() : ServerSet();

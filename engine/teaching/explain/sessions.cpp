@@ -6,7 +6,7 @@ namespace zab::why {
 namespace {
 
 /// The faults that had cut the server off from a working quorum by then.
-Facts faultsBehindServer(const Inquiry& q, ServerId s, const Event& at) {
+Facts faultsBehindServer(const Explainer& q, ServerId s, const Event& at) {
     const Event* state = q.last(K::StateChanged, s, &at);
     if (!state) return {};
     if (isLooking(*state)) return whyRoleEnded(q, state).first();
@@ -16,7 +16,7 @@ Facts faultsBehindServer(const Inquiry& q, ServerId s, const Event& at) {
 }
 
 /// Why the leader did not hear of the client before it expired its session.
-Facts whySilent(const Inquiry& q, ClientId c, SessionId session, const Event& expired) {
+Facts whySilent(const Explainer& q, ClientId c, SessionId session, const Event& expired) {
     const Event* connected = q.last(K::ClientConnected, c, &expired, ofSession(session));
     if (!connected) return {};
     const ServerId s = connected->peer.server(), leader = expired.actor.server();
@@ -32,12 +32,12 @@ Facts whySilent(const Inquiry& q, ClientId c, SessionId session, const Event& ex
     return facts.first();
 }
 
-Facts whyNoServerServes(const Inquiry& q, ClientId c) {
+Facts whyNoServerServes(const Explainer& q, ClientId c) {
     if (!any(q.linkedWith(c, q.all))) return q.cutOff(c, q.all);
     return q.workingLeader ? q.apart(c, q.inService()) : whyNoLeader(q);
 }
 
-Answers aboutWorkingConnection(const Inquiry& q, ClientId c) {
+Answers aboutWorkingConnection(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     const ServerId s = client.server();
     const Clause question = clauseOf(WhyConnected, c, s);
@@ -56,7 +56,7 @@ Answers aboutWorkingConnection(const Inquiry& q, ClientId c) {
 }
 
 /// The newest refusal of a server that is still behind what the client has seen.
-Facts refusalAsAhead(const Inquiry& q, ClientId c) {
+Facts refusalAsAhead(const Explainer& q, ClientId c) {
     const Event* connected = q.last(K::ClientConnected, c);
     const Event* refusal = nullptr;
     int attemptsLeft = 2 * q.all.count();
@@ -72,7 +72,7 @@ Facts refusalAsAhead(const Inquiry& q, ClientId c) {
 }
 
 /// A session that nobody has ended is missing if the leader's history lacks the write that opened it.
-Facts whySessionIsMissing(const Inquiry& q, ClientId c, SessionId session) {
+Facts whySessionIsMissing(const Explainer& q, ClientId c, SessionId session) {
     const ServerId leader = q.workingLeader;
     if (!leader || q.server(leader).tree().sessionTimeout(session) || q.trace.firstKept() > 0) return {};
     const Event* term = q.last(K::LeaderEstablished, leader);
@@ -83,7 +83,7 @@ Facts whySessionIsMissing(const Inquiry& q, ClientId c, SessionId session) {
 }
 
 /// Nothing unless the session has lived through an outage that was longer than its timeout.
-Facts whyItOutlastedOutage(const Inquiry& q, ClientId c) {
+Facts whyItOutlastedOutage(const Explainer& q, ClientId c) {
     const std::vector<Outage>& outages = q.lab.commits().outages;
     const Event* term = q.last(K::LeaderEstablished, q.workingLeader);
     if (outages.empty() || !outages.back().isOver() || !term || term->time < outages.back().from) return {};
@@ -93,7 +93,7 @@ Facts whyItOutlastedOutage(const Inquiry& q, ClientId c) {
     return fact(NobodyCouldExpire, length) + fact(term, TimeoutRestarted, q.workingLeader);
 }
 
-Facts whatKeepsItOut(const Inquiry& q, ClientId c) {
+Facts whatKeepsItOut(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (const std::optional<Clause> obstacle = obstacleOf(q, c);
         obstacle && (client.isLinked() || obstacle->id == NoServer)) {
@@ -121,7 +121,7 @@ Facts whatKeepsItOut(const Inquiry& q, ClientId c) {
 
 }  // namespace
 
-Facts whyDisconnected(const Inquiry& q, const Event& lost) {
+Facts whyDisconnected(const Explainer& q, const Event& lost) {
     const ClientId c = lost.actor.client();
     const ServerId s = lost.peer.server();
     const Event* attempt = q.last(K::ClientConnecting, c, &lost);
@@ -164,14 +164,14 @@ Facts whyDisconnected(const Inquiry& q, const Event& lost) {
     return fault + fact(reason, reason->kind == K::Command ? Acted : Followed) + ended;
 }
 
-Facts whyNotConnected(const Inquiry& q, ClientId c) {
+Facts whyNotConnected(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (q.isFrozen(c) || client.state() == Client::State::Dead) return troubleOf(q, c);
     if (client.state() == Client::State::Idle) return fact(NeverConnected, c);
     return refusalAsAhead(q, c) + whatKeepsItOut(q, c);
 }
 
-Facts troubleOf(const Inquiry& q, ClientId c) {
+Facts troubleOf(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (client.state() == Client::State::Dead) return fact(q.crashOf(c), ClientHasCrashed, c);
     if (q.isFrozen(c)) return fact(q.last(K::ClientFrozen, c), ClientIsFrozen, c);
@@ -185,11 +185,11 @@ Facts troubleOf(const Inquiry& q, ClientId c) {
     return toServer.empty() && q.workingLeader ? q.apart(s, only(q.workingLeader)) : toServer;
 }
 
-bool isSessionDoomed(const Inquiry& q, ClientId c) {
+bool isSessionDoomed(const Explainer& q, ClientId c) {
     return !q.client(c).isAlive() || q.isFrozen(c) || (q.workingLeader && !any(q.linkedWith(c, q.inService())));
 }
 
-bool isSessionAlive(const Inquiry& q, SessionId session) {
+bool isSessionAlive(const Explainer& q, SessionId session) {
     const ServerId s = q.reference();
     if (!session || !s || q.server(s).tree().sessionTimeout(session)) return static_cast<bool>(session);
     if (q.workingLeader) return false;
@@ -200,7 +200,7 @@ bool isSessionAlive(const Inquiry& q, SessionId session) {
     return close.txn && bodyOf(*close.txn).op() == OpCode::CloseSession && !close.isCommitted && !close.successor;
 }
 
-Facts whySessionLasts(const Inquiry& q, ClientId c) {
+Facts whySessionLasts(const Explainer& q, ClientId c) {
     const Facts trouble = troubleOf(q, c).first();
     const SessionId session = q.client(c).lastSession();
     const SimTime timeout = q.client(c).negotiated();
@@ -220,7 +220,7 @@ Facts whySessionLasts(const Inquiry& q, ClientId c) {
     return trouble + wait + q.sessionTimeoutOf(c);
 }
 
-Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session) {
+Facts whySessionEnded(const Explainer& q, ClientId c, SessionId session) {
     const auto isIt = ofSession(session);
     const Event* closed = nullptr;
     q.last(K::SessionClosed, {}, nullptr, [&](const Event& e) {
@@ -242,9 +242,9 @@ Facts whySessionEnded(const Inquiry& q, ClientId c, SessionId session) {
            fact(expired, NotHeard, c, expired->actor, fields::Expiry{{*expired}}.timeout());
 }
 
-Facts whyUnaware(const Inquiry& q, ClientId c) { return fact(q.isFrozen(c) ? FrozenUnaware : DoesNotKnow, c); }
+Facts whyUnaware(const Explainer& q, ClientId c) { return fact(q.isFrozen(c) ? FrozenUnaware : DoesNotKnow, c); }
 
-Answers aboutSession(const Inquiry& q, ClientId c) {
+Answers aboutSession(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     const SessionId session = client.lastSession();
     if (!session) return {};
@@ -264,7 +264,7 @@ Answers aboutSession(const Inquiry& q, ClientId c) {
     return q.answer(clauseOf(WhySessionEnded, c), facts, client.isReal() ? Goal() : Goal{Goal::Kind::Connected, c});
 }
 
-Answers aboutNewSession(const Inquiry& q, ClientId c) {
+Answers aboutNewSession(const Explainer& q, ClientId c) {
     const SessionId present = q.client(c).session();
     const Event* earlier = !present ? nullptr : q.last(K::ClientConnected, c, nullptr, [present](const Event& e) {
         return fields::Session{e}.session() != present;
@@ -281,7 +281,7 @@ Answers aboutNewSession(const Inquiry& q, ClientId c) {
     return facts.empty() ? Answers() : q.answer(clauseOf(WhyNewSession, c), facts);
 }
 
-Answers aboutConnection(const Inquiry& q, ClientId c) {
+Answers aboutConnection(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     const Goal goal{Goal::Kind::Connected, c};
     if (client.state() == Client::State::AuthFailed)

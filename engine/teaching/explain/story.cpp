@@ -173,7 +173,7 @@ private:
         add(e, clauseOfEvent(e));
     }
 
-    const Inquiry q;
+    const Explainer q;
     const Subject& m_subject;
     std::set<SessionId> m_sessions;     ///< those of the client, or of the znode's owner
     const Event* m_proposed = nullptr;  ///< of the write

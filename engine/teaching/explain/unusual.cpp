@@ -7,7 +7,7 @@
 namespace zab::why {
 namespace {
 
-Facts slowLinkOf(const Inquiry& q, ServerId s) {
+Facts slowLinkOf(const Explainer& q, ServerId s) {
     const ServerId leader = q.workingLeader;
     const SimTime latency = leader && leader != s ? q.world.line(leader, s).latency : SimTime();
     if (latency <= q.world.scenario().network.latency) return {};
@@ -16,17 +16,17 @@ Facts slowLinkOf(const Inquiry& q, ServerId s) {
 }
 
 /// Whether the slow voters hold up the writes.
-bool holdsUpWrites(const Inquiry& q, const CommitDelay& delay) {
+bool holdsUpWrites(const Explainer& q, const CommitDelay& delay) {
     return !q.isQuorumFor(q.workingLeader, q.teamOf(q.workingLeader) - delay.slow);
 }
 
-Facts effectOnWrites(const Inquiry& q, const CommitDelay& delay) {
+Facts effectOnWrites(const Explainer& q, const CommitDelay& delay) {
     return holdsUpWrites(q, delay) ? fact(QuorumIsSlow, delay.total) : fact(QuorumIsFast);
 }
 
 }  // namespace
 
-Answers aboutOddities(const Inquiry& q, ServerId s) {
+Answers aboutOddities(const Explainer& q, ServerId s) {
     if (!q.up.has(s)) return {};
     const Host& host = q.world.host(s);
 
@@ -40,7 +40,7 @@ Answers aboutOddities(const Inquiry& q, ServerId s) {
     return facts.empty() ? Answers() : q.answer(clauseOf(WhatIsUnusual, s), facts);
 }
 
-Answers aboutSpeed(const Inquiry& q) {
+Answers aboutSpeed(const Explainer& q) {
     if (!q.workingLeader) return {};
     const CommitDelay delay = q.commitDelay();
     Facts causes = q.diskTrouble(delay.slow);
@@ -50,7 +50,7 @@ Answers aboutSpeed(const Inquiry& q) {
                     causes.first(2) + effectOnWrites(q, delay));
 }
 
-Answers aboutSessionTimeout(const Inquiry& q, ClientId c) {
+Answers aboutSessionTimeout(const Explainer& q, ClientId c) {
     const Event* connected = q.last(K::ClientConnected, c);
     const Event* attempt = connected ? q.last(K::ClientConnecting, c, connected) : nullptr;
     if (!attempt) return {};
@@ -60,7 +60,7 @@ Answers aboutSessionTimeout(const Inquiry& q, ClientId c) {
                     fact(connected, asked < granted ? TimeoutRaised : TimeoutCut, c, asked, granted));
 }
 
-Answers aboutQueuedEvent(const Inquiry& q, ClientId c) {
+Answers aboutQueuedEvent(const Explainer& q, ClientId c) {
     const EventThread& thread = q.client(c).events();
     const bool holdsNotification = std::ranges::any_of(
         thread.waiting(), [](const WaitingEvent& one) { return !one.reply && one.event.type != WatchEventType::None; });

@@ -25,12 +25,12 @@ Subject subjectOfChange(const ResultLine& change) {
     Subject named = subjectOfClause(change.clause);
     const bool isReply = change.isOfRequest && change.topic == Verdict::Topic::Write && named.actor.isClient();
     if (isReply) named.kind = Subject::Kind::Reply;
-    if (!change.stake) return named;
-    const std::string& path = change.stake->path;
-    if (change.stake->kind == Stake::Kind::Session) return named;
-    if (change.stake->kind == Stake::Kind::Znode || !named.actor.isClient())
+    if (!change.item) return named;
+    const std::string& path = change.item->path;
+    if (change.item->kind == TrackedItem::Kind::Session) return named;
+    if (change.item->kind == TrackedItem::Kind::Znode || !named.actor.isClient())
         return {.kind = Subject::Kind::Znode, .path = path};
-    if (change.stake->kind != Stake::Kind::Lock) return named;
+    if (change.item->kind != TrackedItem::Kind::Lock) return named;
     return {.kind = Subject::Kind::Waiter, .actor = named.actor, .path = path};
 }
 

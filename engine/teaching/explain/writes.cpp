@@ -28,7 +28,7 @@ TxnRef recordOf(const TxnLog& log, Zxid zxid) {
 }
 
 /// A leader's zxids ascend, so its events are bisected. `term` is its LeaderEstablished event.
-const Event* eventOfWrite(const Inquiry& q, EventKind kind, Zxid zxid, const Event& term) {
+const Event* eventOfWrite(const Explainer& q, EventKind kind, Zxid zxid, const Event& term) {
     for (EventId low = term.id, high = q.trace.size(), middle = high; low < high; middle = low + (high - low + 1) / 2) {
         const Event* e = q.trace.newest({{kind}, term.actor, middle, low});
         if (e && fields::Write{*e}.zxid() == zxid) return e;
@@ -38,7 +38,7 @@ const Event* eventOfWrite(const Inquiry& q, EventKind kind, Zxid zxid, const Eve
     return nullptr;
 }
 
-bool hasOnDisk(const Inquiry& q, ServerId s, Zxid zxid) {
+bool hasOnDisk(const Explainer& q, ServerId s, Zxid zxid) {
     const TxnLog& log = q.replica(s).disk().log;
     return recordOf(log, zxid) && log.lastSynced() >= zxid;
 }
@@ -58,7 +58,7 @@ bool bodyChanges(const TxnBody& body, std::string_view path, bool isOfChildren) 
 }
 
 /// Where the ACKs of these servers are. All of them follow the leader and are in touch with it.
-Facts ackProgress(const Inquiry& q, const Write& w, ServerSet servers) {
+Facts ackProgress(const Explainer& q, const Write& w, ServerSet servers) {
     Facts facts;
     servers.forEach([&](ServerId s) {
         const auto isFor = [&](const PendingInput& in, ActorId from, ActorId to, MessageType type) {
@@ -80,7 +80,7 @@ Facts ackProgress(const Inquiry& q, const Write& w, ServerSet servers) {
     return disks.empty() && delays.empty() ? facts : facts.first() + delays + disks;
 }
 
-Facts whyNoAcks(const Inquiry& q, const Write& w, ServerSet missing) {
+Facts whyNoAcks(const Explainer& q, const Write& w, ServerSet missing) {
     const ServerSet near = q.linkedWith(w.leader, q.up), team = q.followersOf(w.leader) + w.leader;
     const ServerSet working = missing - (missing - team), strangers = missing - team - (missing - near);
     const Facts faults =
@@ -90,7 +90,7 @@ Facts whyNoAcks(const Inquiry& q, const Write& w, ServerSet missing) {
     return canCommit && any(working) ? ackProgress(q, w, working) : faults + ackProgress(q, w, working);
 }
 
-Facts whyOutstanding(const Inquiry& q, const Write& w) {
+Facts whyOutstanding(const Explainer& q, const Write& w) {
     const EnsembleConfig& config = q.world.configOf(w.leader);
     const ServerSet acks = w.outstanding->other ? w.outstanding->acks : votersOf(config, w.outstanding->acks);
     const AckTally tally = ackTally(config, w.outstanding->other.get(), acks);
@@ -101,7 +101,7 @@ Facts whyOutstanding(const Inquiry& q, const Write& w) {
     return count + whyNoAcks(q, w, q.votersFor(w.leader) - acks);
 }
 
-ServerSet acksOf(const Inquiry& q, const Write& w) {
+ServerSet acksOf(const Explainer& q, const Write& w) {
     ServerSet acks;
     q.trace.newest({{K::AckCounted}, w.committed->actor, w.committed->id, w.proposed->id}, [&](const Event& e) {
         if (fields::Write{e}.zxid() == w.zxid) acks.add(e.peer.server());
@@ -110,7 +110,7 @@ ServerSet acksOf(const Inquiry& q, const Write& w) {
     return acks;
 }
 
-Facts whyCommitted(const Inquiry& q, const Write& w) {
+Facts whyCommitted(const Explainer& q, const Write& w) {
     if (w.committed && w.committed->rule != RuleId::AckQuorumCommits) return decided(w.committed);
     if (w.committed && w.proposed) {
         const ServerSet acks = acksOf(q, w);
@@ -126,7 +126,7 @@ Facts whyCommitted(const Inquiry& q, const Write& w) {
     return fact(w.successor, Survived, w.zxid, w.successor->actor) + fact(AdoptsHistory);
 }
 
-Facts whyLost(const Inquiry& q, const Write& w) {
+Facts whyLost(const Explainer& q, const Write& w) {
     const Facts lost = fact(w.successor, Lost, w.zxid, w.successor->actor);
     if (w.committed) {
         const Event* wipe = q.lastCommand<WipeDisk>([](const auto&) { return true; }, w.successor->id, w.committed->id);
@@ -141,13 +141,13 @@ Facts whyLost(const Inquiry& q, const Write& w) {
            (any(holders) ? fact(StillHolds, holders, w.zxid) : never);
 }
 
-Facts whyUndecided(const Inquiry& q, const Write& w) {
+Facts whyUndecided(const Explainer& q, const Write& w) {
     const ServerSet holders = serversWith(q.all, [&](ServerId s) { return hasOnDisk(q, s, w.zxid); });
     return whyTermEnded(q, w.proposed, w.successor).first() + fact(w.proposed, Undecided, w.zxid) +
            (any(holders) ? fact(LoggedBy, holders, w.zxid) : fact(LoggedByNobody, w.zxid));
 }
 
-Answers aboutMissingAck(const Inquiry& q, const Write& w, ServerId voter) {
+Answers aboutMissingAck(const Explainer& q, const Write& w, ServerId voter) {
     const Clause question = clauseOf(WhyNoAck, voter, w.zxid);
     if (q.replica(voter).isObserver()) return q.answer(question, fact(IsObserver, voter));
     if (w.outstanding && !w.outstanding->acks.has(voter))
@@ -160,7 +160,7 @@ Answers aboutMissingAck(const Inquiry& q, const Write& w, ServerId voter) {
 
 }  // namespace
 
-Write::Write(const Inquiry& q, Zxid zxid) : zxid(zxid) {
+Write::Write(const Explainer& q, Zxid zxid) : zxid(zxid) {
     if (zxid.value <= 0 || zxid.counter() == 0) return;
     q.all.forEach([&](ServerId s) {
         if (!txn) txn = recordOf(q.replica(s).disk().log, zxid);
@@ -200,7 +200,7 @@ Write::Write(const Inquiry& q, Zxid zxid) : zxid(zxid) {
 
 bool Write::isLost() const { return *this && successor && !isCommitted; }
 
-Facts Write::origin(const Inquiry& q) const {
+Facts Write::origin(const Explainer& q) const {
     const ClientId client = q.ownerOf(txn        ? txn->session
                                       : proposed ? fields::Proposal{{*proposed}}.session()
                                                  : SessionId());
@@ -221,7 +221,7 @@ Facts Write::origin(const Inquiry& q) const {
                                : fact(proposed, WriteIs, zxid, client, std::string(opName(body.op())), body.path());
 }
 
-Facts Write::fate(const Inquiry& q) const {
+Facts Write::fate(const Explainer& q) const {
     if (!*this) return {};
     if (isCommitted) return whyCommitted(q, *this);
     if (successor) return whyLost(q, *this);
@@ -232,7 +232,7 @@ bool changes(const Txn& txn, std::string_view path, bool isOfChildren) {
     return bodyChanges(bodyOf(txn), path, isOfChildren);
 }
 
-TxnRef lastCommitted(const Inquiry& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
+TxnRef lastCommitted(const Explainer& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
                      bool* isComplete) {
     constexpr int kMostRecords = 20'000;  // about a millisecond
     // Between two leaders, the newest committed write may be only in the log of a server that lags or is down.
@@ -265,7 +265,7 @@ TxnRef lastCommitted(const Inquiry& q, Zxid after, Zxid upTo, const std::functio
     return nullptr;
 }
 
-Facts whyBehind(const Inquiry& q, ServerId s, Zxid zxid) {
+Facts whyBehind(const Explainer& q, ServerId s, Zxid zxid) {
     if (!q.up.has(s)) return q.stopped(only(s));
     const ServerId own = q.replica(s).leader(), newest = q.workingLeader;
     const Facts fromNewest = newest ? q.apart(s, only(newest)) : Facts();
@@ -280,7 +280,7 @@ Facts whyBehind(const Inquiry& q, ServerId s, Zxid zxid) {
     return facts;
 }
 
-Answers aboutWrite(const Inquiry& q, Zxid zxid, ServerId holder, ServerId voter) {
+Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder, ServerId voter) {
     const Write w(q, zxid);
     if (!w) return {};
     const Answers ofAck = voter ? aboutMissingAck(q, w, voter) : Answers();

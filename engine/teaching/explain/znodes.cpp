@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Why a znode is as a server has it, and why a watch on it has fired or has not.
-#include "engine/simulator/verdicts/stakes.h"
+#include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/teaching/explain/questions.h"
 #include "engine/zookeeper/ops/create.h"
 
@@ -12,7 +12,7 @@ namespace {
 constexpr EventId kRecentEvents = 100'000;  ///< under traffic, an older reply or notification is not worth the search
 
 /// `isLogComplete`: the log has all committed writes, and none of them is of that znode.
-Facts whyNotCreated(const Inquiry& q, const std::string& path, bool isLogComplete) {
+Facts whyNotCreated(const Explainer& q, const std::string& path, bool isLogComplete) {
     const Event* attempt = q.trace.newest({{K::ClientRequest, K::ClientReply}}, [&](const Event& e) {
         const OpCode op = fields::Call{e}.op();
         return op == OpCode::Multi || (isCreate(op) && path.starts_with(q.textOf(e)) &&
@@ -33,7 +33,7 @@ Facts whyNotCreated(const Inquiry& q, const std::string& path, bool isLogComplet
 }
 
 /// The oldest write to the znode that a leader has not committed yet; not valid if there is none.
-Write openWriteTo(const Inquiry& q, ServerId s, const std::string& path) {
+Write openWriteTo(const Explainer& q, ServerId s, const std::string& path) {
     for (const ServerId other : {q.replica(s).leader(), q.world.leader()}) {
         const Leading* role = other && q.up.has(other) ? q.leading(other) : nullptr;
         if (!role) continue;
@@ -44,7 +44,7 @@ Write openWriteTo(const Inquiry& q, ServerId s, const std::string& path) {
     return {q, Zxid()};
 }
 
-Facts whyZnodeIsMissing(const Inquiry& q, ServerId s, const std::string& path) {
+Facts whyZnodeIsMissing(const Explainer& q, ServerId s, const std::string& path) {
     bool isComplete = false;
     const TxnRef last = lastCommitted(q, {}, Zxid{INT64_MAX}, changing(path), &isComplete);
     if (!last) return whyNotCreated(q, path, isComplete);
@@ -65,7 +65,7 @@ Facts lifetimeOf(const std::string& path, const Znode& znode, const Event* creat
 }
 
 /// Nothing unless the leader has appended the number to the name that the client asked for.
-Answers aboutSequenceNumber(const Inquiry& q, const std::string& path, const Znode& znode) {
+Answers aboutSequenceNumber(const Explainer& q, const std::string& path, const Znode& znode) {
     const int number = sequenceNumberOf(path);
     if (number < 0) return {};
     const Write write(q, znode.czxid);
@@ -75,7 +75,7 @@ Answers aboutSequenceNumber(const Inquiry& q, const std::string& path, const Zno
                     fact(write.proposed, CountsChildren, std::string(parentPath(path)), number));
 }
 
-Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path, const Znode& znode) {
+Answers aboutExistingZnode(const Explainer& q, ServerId s, const std::string& path, const Znode& znode) {
     const Clause question = clauseOf(WhyValue, s, path);
     if (znode.mzxid.value == 0) return q.answer(question, fact(BuiltIn, path));
     const Write write(q, znode.mzxid);
@@ -114,7 +114,7 @@ Answers aboutExistingZnode(const Inquiry& q, ServerId s, const std::string& path
 bool isChildEvent(const Event& e) { return fields::Watch{{e}}.type() == WatchEventType::NodeChildrenChanged; }
 
 /// The WatchFired behind a ClientWatchEvent, and the write that the server was applying then.
-std::pair<const Event*, Zxid> firingOf(const Inquiry& q, const Event& received) {
+std::pair<const Event*, Zxid> firingOf(const Explainer& q, const Event& received) {
     const Event* fired = q.among(received, ofKind(K::WatchFired));
     if (!fired || fired->rule == RuleId::WatchMissedMeanwhile) return {fired, {}};
     const Event* applied = q.last(K::TxnApplied, fired->actor, fired);
@@ -127,7 +127,7 @@ bool isWatching(const Client& client, const std::string& path, bool isOfChildren
 }
 
 /// The committed write that the server's copy of the znode lacks; 0 if there is none.
-Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isOfChildren) {
+Zxid missedWrite(const Explainer& q, ServerId s, const std::string& path, bool isOfChildren) {
     const TxnRef missed = lastCommitted(q, q.server(s).applied(), Zxid{INT64_MAX}, changing(path, isOfChildren));
     if (missed) return missed->zxid;
     // A log that begins after a snapshot does not have it, but the tree tells of a znode that still exists.
@@ -137,7 +137,7 @@ Zxid missedWrite(const Inquiry& q, ServerId s, const std::string& path, bool isO
 
 }  // namespace
 
-Facts whyDeleted(const Inquiry& q, const Txn& deletion, const std::string& path) {
+Facts whyDeleted(const Explainer& q, const Txn& deletion, const std::string& path) {
     const Write write(q, deletion.zxid);
     const OpCode op = bodyOf(deletion).op();
     const ClientId owner = op == OpCode::CloseSession ? q.ownerOf(deletion.session) : ClientId();
@@ -150,7 +150,7 @@ Facts whyDeleted(const Inquiry& q, const Txn& deletion, const std::string& path)
                                                                       : write.origin(q));
 }
 
-Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path) {
+Answers aboutWatchNeverSet(const Explainer& q, ClientId c, const std::string& path) {
     const Event* reply = q.trace.newest({{K::ClientReply}, c, q.trace.size(), q.trace.size() - kRecentEvents},
                                         [&](const Event& e) { return q.textOf(e) == path; });
     const Event* next = reply ? q.trace.find(reply->id + 1) : nullptr;
@@ -161,7 +161,7 @@ Answers aboutWatchNeverSet(const Inquiry& q, ClientId c, const std::string& path
                         (error == ErrorCode::NoNode ? fact(OnlyExistsWatches) : Facts(aboutReply(q, reply))));
 }
 
-Answers aboutEndedWatch(const Inquiry& q, ClientId c, const std::string& path) {
+Answers aboutEndedWatch(const Explainer& q, ClientId c, const std::string& path) {
     const Event* last =
         q.trace.newest({{K::WatchSet, K::WatchFired}, {}, q.trace.size(), q.trace.size() - kRecentEvents},
                        [&](const Event& e) { return e.peer == c && (path.empty() || q.textOf(e) == path); });
@@ -172,7 +172,7 @@ Answers aboutEndedWatch(const Inquiry& q, ClientId c, const std::string& path) {
                     whySessionEnded(q, c, session).first(2) + fact(WatchLost, c, q.textOf(*last)));
 }
 
-Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path) {
+Answers aboutZnode(const Explainer& q, ServerId s, const std::string& path) {
     if (!s) s = q.reference();
     if (!s) return q.answer(clauseOf(WhyNoLeader), whyNoLeader(q), {Goal::Kind::AnyLeader});
     if (!q.runs(s)) return aboutRole(q, s);
@@ -205,7 +205,7 @@ Answers aboutZnode(const Inquiry& q, ServerId s, const std::string& path) {
     return answers;
 }
 
-Answers aboutNotification(const Inquiry& q, const Event& received) {
+Answers aboutNotification(const Explainer& q, const Event& received) {
     const ClientId c = received.actor.client();
     const std::string& path = q.textOf(received);
     const auto [fired, zxid] = firingOf(q, received);
@@ -218,7 +218,7 @@ Answers aboutNotification(const Inquiry& q, const Event& received) {
     return q.answer(clauseOf(WhyNotified, c, path), facts);
 }
 
-Answers aboutSpentWatch(const Inquiry& q, const Event* received) {
+Answers aboutSpentWatch(const Explainer& q, const Event* received) {
     if (!received) return {};
     const ClientId c = received->actor.client();
     const Client& client = q.client(c);
@@ -237,7 +237,7 @@ Answers aboutSpentWatch(const Inquiry& q, const Event* received) {
         {Goal::Kind::ReadNew, c, missed->zxid, path, static_cast<std::int64_t>(read)});
 }
 
-Answers aboutWatch(const Inquiry& q, ClientId c, const std::string& path) {
+Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path) {
     const Client& client = q.client(c);
     const ClientWatches& watches = client.watches();
     const bool ofData = watches.data().contains(path) || watches.exist().contains(path),

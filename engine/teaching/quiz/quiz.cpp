@@ -122,7 +122,7 @@ QuizAttempt quizOf(const PlayedRun& run, QuizKind kind, std::uint64_t variation,
     return attemptQuiz(here, kind, variation, wording);
 }
 
-std::variant<std::vector<Statement>, Phrase> Quizmaster::ask(const PlayedRun& run, const Wording& wording) {
+std::variant<std::vector<Statement>, Phrase> QuizMaker::ask(const PlayedRun& run, const Wording& wording) {
     PlayedRun here(run);
     here.player.goOnWith({});
     const std::uint64_t inputs = here.lab.world().events();

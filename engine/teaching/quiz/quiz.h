@@ -58,7 +58,7 @@ struct QuizAttempt {
 QuizAttempt quizOf(const PlayedRun& run, QuizKind kind, std::uint64_t variation, const Wording& wording);
 
 /// Chooses the kind, and remembers what it has asked.
-class Quizmaster {
+class QuizMaker {
 public:
     /// No further kind is tried after so many steps.
     static constexpr std::int64_t kMostSteps = 60'000;

@@ -14,17 +14,17 @@
 namespace zab::recording {
 namespace {
 
-struct Pasts {
+struct PastDigests {
     std::vector<std::uint64_t> before;  ///< each command, and last what comes next
     std::int64_t texts = 0;
 };
 
-Pasts pastsOf(const Scenario& scenario, const Trace& trace) {
+PastDigests pastDigestsOf(const Scenario& scenario, const Trace& trace) {
     Scenario unadorned = scenario;
     unadorned.shown = {};
     Digest digest;
     digest.add(std::string_view(formatScript(unadorned, {}, {})));
-    Pasts pasts{{digest.value()}};
+    PastDigests pasts{{digest.value()}};
     const auto& moments = trace.moments();
     for (std::size_t i = moments.first(); i < moments.end() && moments[i].id < trace.size(); ++i) {
         const Event& e = moments[i];
@@ -83,7 +83,7 @@ void takeRemarks(RecordedRun& recordedRun, const ScriptPlayer& player) {
 
 RecordedRun takenApart(const PlayedRun& run) {
     RecordedRun recordedRun{run.lab.scenario(), run.player.script().title, {}, {}, {}, {}};
-    const Pasts pasts = pastsOf(recordedRun.scenario, run.lab.trace());
+    const PastDigests pasts = pastDigestsOf(recordedRun.scenario, run.lab.trace());
     for (const LoggedCommand& logged : run.lab.commands()) {
         if (logged.step >= run.lab.step()) break;
         const Moment at{logged.step - std::ssize(recordedRun.texts), logged.time,
@@ -100,7 +100,7 @@ RecordedRun takenApart(const PlayedRun& run) {
 }  // namespace
 
 Moment momentOf(const Scenario& scenario, const Trace& trace, std::int64_t step, SimTime now) {
-    const Pasts pasts = pastsOf(scenario, trace);
+    const PastDigests pasts = pastDigestsOf(scenario, trace);
     return {step - pasts.texts, now, pasts.before.back()};
 }
 

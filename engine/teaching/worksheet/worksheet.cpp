@@ -69,12 +69,12 @@ public:
     }
 
 private:
-    struct Looker {
+    struct ElectionVoter {
         Worksheet::Election::Voter voter;
         ServerId choice;
         EventId began = 0, decided = kNoEvent;
     };
-    struct Reign {
+    struct LeaderTerm {
         int election = 0;
         Zxid last;
     };
@@ -141,20 +141,20 @@ private:
             const fields::Vote own{e};
             const Epoch accepted =
                 m_run.lab.world().host(at).server.replica().disk().acceptedEpoch.value_or(own.epoch());
-            m_lookers[at] = {{at, own.epoch(), accepted, own.zxid()}, at, e.id};
+            m_voters[at] = {{at, own.epoch(), accepted, own.zxid()}, at, e.id};
         }
-        const auto looker = m_lookers.find(at);
+        const auto looker = m_voters.find(at);
         switch (e.kind) {
             case EventKind::VoteChanged:
             case EventKind::LeaderElected:
-                if (looker == m_lookers.end()) break;
+                if (looker == m_voters.end()) break;
                 looker->second.choice = fields::Vote{e}.candidate();
                 if (e.kind == EventKind::LeaderElected) looker->second.decided = e.id;
                 break;
             case EventKind::LeaderEstablished: readLeader(e); break;
             case EventKind::ServerServing:
             case EventKind::ServerExited:
-            case EventKind::ServerCrashed: m_lookers.erase(at); break;
+            case EventKind::ServerCrashed: m_voters.erase(at); break;
             case EventKind::SessionOpened: m_clients[fields::Session{e}.session().value] = e.peer.client(); break;
             case EventKind::RequestReceived:
                 m_request = {fields::Call{e}.session().value, fields::Call{e}.xid(), fields::Call{e}.op(),
@@ -192,13 +192,13 @@ private:
 
     void readLeader(const Event& e) {
         const ServerId leader = e.actor.server();
-        const auto own = m_lookers.find(leader);
-        if (own == m_lookers.end()) return;  // it runs standalone
+        const auto own = m_voters.find(leader);
+        if (own == m_voters.end()) return;  // it runs standalone
         if (m_partAsks) fold();
         Worksheet::Election election{++m_elections, e.time, {}, leader, fields::Established{e}.epoch(), true, false};
         const auto voteOf = [](const Worksheet::Election::Voter& v) { return Vote{v.id, v.zxid, v.epoch}; };
         Epoch promised = 0;
-        for (const auto& [id, looker] : m_lookers) {
+        for (const auto& [id, looker] : m_voters) {
             if (looker.choice != leader || looker.began > own->second.decided) continue;  // it has only joined
             election.voters.push_back(looker.voter);
             promised = std::max(promised, looker.voter.acceptedEpoch);
@@ -220,7 +220,7 @@ private:
         if (m_partAsks) fold();
         Worksheet::Write write;
         write.time = e.time, write.zxid = fields::Write{e}.zxid();
-        Reign& reign = m_reigns[e.actor.server()];
+        LeaderTerm& reign = m_reigns[e.actor.server()];
         write.zxidFollows = write.zxid == std::exchange(reign.last, write.zxid).next();
         write.olderElection = reign.election < m_elections ? reign.election : 0;
         const std::int64_t session = fields::Proposal{e}.session().value, xid = fields::Proposal{e}.xid();
@@ -289,9 +289,9 @@ private:
     std::string m_context;
     std::optional<std::size_t> m_answerAt;
     std::set<std::pair<Mention::Kind, std::int64_t>> m_blanks;  ///< since the last fold
-    std::map<ServerId, Looker> m_lookers;  ///< voters that have looked for a leader, and do not serve yet
+    std::map<ServerId, ElectionVoter> m_voters;  ///< voters that have looked for a leader, and do not serve yet
     std::map<std::pair<Zxid, ServerId>, OpenWrite> m_open;  ///< two leaders may give out one zxid
-    std::map<ServerId, Reign> m_reigns;
+    std::map<ServerId, LeaderTerm> m_reigns;
     /// The newest that a server has received: a leader proposes in the same step.
     struct {
         std::int64_t session = 0, xid = 0;

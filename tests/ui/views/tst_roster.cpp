@@ -137,7 +137,7 @@ private slots:
         QVERIFY(widthOf(5) > 3 * widthOf(6));
     }
 
-    void theCastHasTheRowsAndTellsThisExperiment() {
+    void participantsHaveTheRowsAndTellThisExperiment() {
         const std::string earlier =
             settled(5) + "C3-C6 connect S2\nrun 1s\nC1 create /a\nrun 1s\nC3-C5 crash\nrun 60s\n";
         const tests::Moment race = tests::momentAfter(earlier + "C2 create /x\nrun 2ms\nC6 create /x\nrun 1s\n");

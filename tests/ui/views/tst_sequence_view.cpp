@@ -82,13 +82,15 @@ class TestSequenceView : public ViewFixture {
     /// The view leaves out bystanders, traffic, and a lookup that fails once more.
     static bool isOfExperiment(const Event& e, const tests::Moment& moment) {
         const ExperimentOutline& experiment = moment.cluster.experiment;
-        if (e.rule == RuleId::SessionsRestarted && (experiment.cast.clients.empty() || fields::all(e).front() == 0))
+        if (e.rule == RuleId::SessionsRestarted &&
+            (experiment.participants.clients.empty() || fields::all(e).front() == 0))
             return false;
         if (e.kind == EventKind::LookupRefused && moment.trace.newest({{e.kind}, e.actor, e.id})) return false;
         const ClientId client = e.actor.isClient() ? e.actor.client() : e.peer.client();
         const std::string& text = moment.trace.text(e.text);
-        return e.id >= experiment.first && !moment.cluster.traffic.first && (!client || experiment.cast.has(client)) &&
-               (!text.starts_with('/') || experiment.cast.has(text));
+        return e.id >= experiment.first && !moment.cluster.traffic.first &&
+               (!client || experiment.participants.has(client)) &&
+               (!text.starts_with('/') || experiment.participants.has(text));
     }
 
     /// A waiter gets its mark once its watch is set, which is one round trip after it has decided to wait.
@@ -400,7 +402,7 @@ private slots:
     void aBystanderThatReconnectsHasAGapInItsLane() {
         const tests::Moment moment = tests::momentAfter(m_start + m_earlier + "crash S2\nrun 3s\n");
         const StageScene scene = sceneOf(ViewKind::Sequence, moment);
-        QVERIFY(!moment.cluster.experiment.cast.has(ClientId{1}) && !toldIn(scene).contains("reconnected"));
+        QVERIFY(!moment.cluster.experiment.participants.has(ClientId{1}) && !toldIn(scene).contains("reconnected"));
         const ShapeGroup* row = scene.find({.kind = HitKind::Client, .client = ClientId{1}});
         QVERIFY(row);
         QStringList bands;

@@ -12,7 +12,7 @@ namespace {
 const RecipeView* lockOfAllView(const ClusterView& cluster) {
     if (cluster.traffic.isOn) return recipeIn(cluster, kTrafficLock);
     const auto rankOf = [&cluster](const RecipeView& recipe) {
-        return std::pair(cluster.experiment.cast.has(recipe.path), recipe.lastEvent);
+        return std::pair(cluster.experiment.participants.has(recipe.path), recipe.lastEvent);
     };
     const RecipeView* newest = nullptr;
     for (const RecipeView& recipe : cluster.recipes)
@@ -44,7 +44,7 @@ AllWaiters allWaitersOf(const ViewInput& in, const RecipeView& lock, std::size_t
 void drawAllWaiter(Canvas& canvas, const ViewInput& in, const RecipeView& lock, const LockColumn& column,
                    const QRectF& card) {
     const ClientView& client = *clientIn(in.cluster, column.client);
-    const LockStanding standing = standingInLock(canvas, lock, column, client);
+    const LockStatus standing = standingInLock(canvas, lock, column, client);
     const QString id = clientWord(client.id);
     canvas.begin(keyOf("lock part", client.id.value),
                  {.kind = HitKind::RecipePart, .client = client.id, .path = lock.path}, card);

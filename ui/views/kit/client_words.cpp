@@ -31,9 +31,9 @@ std::optional<LastCall> recipeWordsOf(const ViewInput& in, const ClientView& cli
     for (const RecipeView& recipe : in.cluster.recipes) {
         const RecipePartView* part = findBy(recipe.parts, client.id, &RecipePartView::client);
         if (!part || part->state == RecipeState::Done || isLeftOver(in, recipe.path)) continue;
-        const std::vector<std::string>& cast = in.cluster.experiment.cast.paths;
-        const bool isNewer =
-            in.hasEarlierExperiments && std::ranges::find(cast, path) < std::ranges::find(cast, recipe.path);
+        const std::vector<std::string>& participants = in.cluster.experiment.participants.paths;
+        const bool isNewer = in.hasEarlierExperiments &&
+                             std::ranges::find(participants, path) < std::ranges::find(participants, recipe.path);
         const bool isBusyElsewhere = !path.empty() && !path.starts_with(recipe.path) &&
                                      (open != client.pending.end() || in.isFocus(client.id) || isNewer);
         if (!isBusyElsewhere) return standingInRecipe(recipe, *part);
@@ -70,10 +70,10 @@ LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
     const bool isOk = answer.error == ErrorCode::Ok;
     // The winner of a race has not seen the loser's zxid, but its reply is half of the result.
     const ExperimentOutline& experiment = in.cluster.experiment;
-    const bool isOfLastActions =
-        experiment.cast.has(client.id) && in.trace.newest({.kinds = {EventKind::ClientRequest},
-                                                           .actor = client.id,
-                                                           .from = std::max(experiment.lastActions, in.oldestEvent())});
+    const bool isOfLastActions = experiment.participants.has(client.id) &&
+                                 in.trace.newest({.kinds = {EventKind::ClientRequest},
+                                                  .actor = client.id,
+                                                  .from = std::max(experiment.lastActions, in.oldestEvent())});
     return {.call = call,
             .outcome = QString::fromStdString(std::string(errorName(answer.error))),
             .hasFailed = !isOk,

@@ -27,12 +27,13 @@ void dropEarlierReplies(ClusterView& cluster, const Trace& trace) {
     for (ClientView& client : cluster.clients) {
         if (client.loading || cluster.traffic.has(client.id)) continue;
         const Event* reply =
-            experiment.cast.has(client.id)
+            experiment.participants.has(client.id)
                 ? trace.newest({.kinds = {EventKind::ClientReply}, .actor = client.id, .from = experiment.first},
                                isToCall)
                 : nullptr;
         // The recipe of an old lock makes calls of its own whenever its client reconnects.
-        if (reply && (trace.text(reply->text).empty() || experiment.cast.has(trace.text(reply->text)))) continue;
+        if (reply && (trace.text(reply->text).empty() || experiment.participants.has(trace.text(reply->text))))
+            continue;
         client.answer = client.newest = client.read = {};
     }
 }
@@ -67,7 +68,7 @@ bool changesHands(const Event& e, bool isLine) {
 
 bool isLeftOver(const ViewInput& in, std::string_view path) {
     const ExperimentOutline& experiment = in.cluster.experiment;
-    if (!in.hasEarlierExperiments || in.cluster.traffic.isOn || experiment.cast.has(path)) return false;
+    if (!in.hasEarlierExperiments || in.cluster.traffic.isOn || experiment.participants.has(path)) return false;
     return std::ranges::none_of(in.cluster.recipes, [&](const RecipeView& recipe) {
         return path.starts_with(recipe.path) && std::ranges::any_of(recipe.parts, [&](const RecipePartView& part) {
                    const Event* reason = part.reason >= experiment.first ? in.trace.find(part.reason) : nullptr;

@@ -143,7 +143,7 @@ void dimLeftovers(StageScene& scene, const ViewInput& in, const Theme& theme) {
         const bool isOfZnode = !t.path.empty() && std::ranges::count(kOfZnode, t.kind) > 0;
         if (!isOfZnode || thing.isFocus || t.path == in.options.selected.path || !isLeftOver(in, t.path)) continue;
         grayOut(thing, theme);
-        if (t.kind != RecipePart || in.cluster.experiment.cast.has(t.client)) continue;
+        if (t.kind != RecipePart || in.cluster.experiment.participants.has(t.client)) continue;
         for (ShapeGroup& card : scene.things)
             if (card.target.kind == Client && !card.isFocus && card.bounds.contains(thing.bounds.center()))
                 grayOut(card, theme);

@@ -11,7 +11,7 @@
 namespace zab {
 namespace {
 
-LockStanding standingOfHolder(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
+LockStatus standingOfHolder(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
     const Tone card = canvas.tinted(Ink::Leading), plate = canvas.solid(Ink::Leading, Ink::OnLeading);
     if (!isChain(recipe.kind))
         return {recipePartWord(recipe, *column.part), recipeStateWord(recipe.kind, RecipeState::Holding), card, plate};
@@ -48,7 +48,7 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : QStringLiteral("%1 \"%2\"").arg(role, detail);
 }
 
-void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStanding& standing, const QString& note) {
+void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& standing, const QString& note) {
     canvas.box(plate, standing.plate, Edge::Thin, 0.4);
     const bool hasNote = !note.isEmpty() && plate.height() >= 2.5;
     QRectF line = lineOf(plate, hasNote ? 0.1 : 0, plate.height() * (hasNote ? 0.52 : 1), 0.2);
@@ -111,7 +111,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
                   const QRectF& card) {
     const ViewInput& in = picture.in;
     const RecipeView& recipe = picture.recipe;
-    const LockStanding standing = standingInLock(canvas, recipe, column, client);
+    const LockStatus standing = standingInLock(canvas, recipe, column, client);
     const bool obeys = in.options.powerButtons && !isRealClient(client.id), isLow = card.height() < 8.1;
     const bool isFocus = in.isFocus(client.id) && !picture.isFocusOnWake() && !picture.isFocusOnResource();
     const double margin = isLow || card.width() < 10 ? 0.35 : 0.6;
@@ -156,7 +156,7 @@ void drawLiveLockCard(Canvas& canvas, const RecipeView& recipe, const LockColumn
     const RecipePartView& part = *column.part;
     ClientView client;
     client.id = part.client;
-    LockStanding standing = standingInLock(canvas, recipe, column, client);
+    LockStatus standing = standingInLock(canvas, recipe, column, client);
     const bool isFirst = part.state == RecipeState::Holding;
     for (QString* words : {&standing.full, &standing.brief})
         if (isFirst && !words->isEmpty()) *words = doubtedWord(*words);
@@ -192,11 +192,11 @@ void drawLockFold(Canvas& canvas, const QString& key, const QRectF& box, int cou
 
 }  // namespace
 
-LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
-                            const ClientView& client) {
+LockStatus standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                          const ClientView& client) {
     const auto quiet = [&canvas](const QString& full, const QString& brief, const Tone& card,
                                  const char* icon = nullptr) {
-        return LockStanding{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
+        return LockStatus{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
     };
     const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
     if (!client.alive && client.closes) return quiet(ViewText::tr("closed"), {}, canvas.crashed());

@@ -29,13 +29,13 @@ private:
 };
 
 /// A client's state in a recipe, in words and colors.
-struct LockStanding {
+struct LockStatus {
     QString full, brief;
     Tone card, plate;
     const char* icon = nullptr;
 };
-LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
-                            const ClientView& client);
+LockStatus standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                          const ClientView& client);
 
 void drawLockZnodes(Canvas& canvas, const LockPicture& picture);
 void drawLockCards(Canvas& canvas, const LockPicture& picture);

@@ -22,7 +22,7 @@ const RecipeView* shownRecipe(const ClusterView& cluster, const HitTarget& selec
         if (const RecipeView* lock = recipeOfTarget(cluster, {.kind = HitKind::RecipeZnode, .path = selected.path}))
             return lock;
     const auto rankOf = [&cluster](const RecipeView& recipe) {
-        return std::pair(cluster.experiment.cast.has(recipe.path), recipe.lastEvent);
+        return std::pair(cluster.experiment.participants.has(recipe.path), recipe.lastEvent);
     };
     return cluster.recipes.empty() ? nullptr : &*std::ranges::max_element(cluster.recipes, {}, rankOf);
 }

@@ -126,8 +126,9 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
     for (const auto& [home, all] : clients)
         for (const ClientView* client : all) ordered.emplace_back(home, client);
     if (in.hasEarlierExperiments)
-        std::stable_partition(ordered.begin(), ordered.end(),
-                              [&in](const auto& one) { return in.cluster.experiment.cast.has(one.second->id); });
+        std::stable_partition(ordered.begin(), ordered.end(), [&in](const auto& one) {
+            return in.cluster.experiment.participants.has(one.second->id);
+        });
     for (const auto& [home, client] : ordered) {
         const bool isLarge = areFew || in.options.selected.client == client->id;
         const bool isShown = isLarge || (clients.at(home).size() <= kMostClientsAtServer && floor.cards.size() <= 7);

@@ -74,7 +74,7 @@ void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
     for (EventId id = in.trace.size() - 1; id >= std::max(in.oldestEvent(), in.cluster.experiment.first); --id) {
         const Event& e = in.trace.at(id);
         const bool isCall = e.kind == EventKind::ClientRequest && fields::Call{e}.xid() > 0 &&
-                            in.cluster.experiment.cast.has(e.actor.client());
+                            in.cluster.experiment.participants.has(e.actor.client());
         if (isCall || e.kind == EventKind::WatchFired || e.kind == EventKind::RecipeLost)
             lastActed.try_emplace((e.actor.isClient() ? e.actor : e.peer).client(), id);
     }
@@ -83,15 +83,16 @@ void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
         const bool isBusy = client->loading || in.cluster.traffic.has(client->id);
         const bool isInTrouble = (!client->alive && !client->closes) || client->frozen || client->cut;
         const bool isWaiting = !isBusy && client->outstanding > 0;
-        const bool isInCast = in.cluster.experiment.cast.has(client->id);
-        return std::tuple(isInCast, isWaiting, isInCast && isInTrouble, !isBusy, isBusy ? 0 : lastActed[client->id]);
+        const bool isParticipant = in.cluster.experiment.participants.has(client->id);
+        return std::tuple(isParticipant, isWaiting, isParticipant && isInTrouble, !isBusy,
+                          isBusy ? 0 : lastActed[client->id]);
     });
 }
 
 void placeClients(Roster& roster, const ViewInput& in, const QRectF& column) {
     std::vector<const ClientView*> clients;
     for (const ClientView& client : in.cluster.clients)
-        if (isOnStage(client) || (client.closes && in.cluster.experiment.cast.has(client.id)))
+        if (isOnStage(client) || (client.closes && in.cluster.experiment.participants.has(client.id)))
             clients.push_back(&client);
     const auto rows =
         std::min(clients.size(), static_cast<std::size_t>(std::max(0.0, (column.height() + 0.1) / kLowestClientPitch)));

@@ -155,7 +155,7 @@ void SequenceReader::takeClientPacket(const Event& e) {
                                      .call = call->made},
                                     e);
     } else if (e.message == MessageType::ClientWatchEvent && m_previous && m_previous->kind == EventKind::WatchFired) {
-        if (isOfTraffic(e.peer) || (!isAboutCast(*m_previous) && !isInCast(e.peer))) return;
+        if (isOfTraffic(e.peer) || (!isAboutParticipants(*m_previous) && !isParticipant(e.peer))) return;
         const auto type = static_cast<std::int64_t>(fields::Watch{{*m_previous}}.type());
         const QString path = shortPathWord(m_in.trace.text(m_previous->text));
         addPacket({Role::Message,
@@ -277,7 +277,7 @@ void SequenceReader::takeSessionEnd(const Event& e, SessionId session) {
 void SequenceReader::takeConnection(const Event& e) {
     const SessionId session = fields::Session{e}.session();
     m_owners[session] = e.actor.client();
-    if (e.id < m_start || !isInCast(e.actor)) return;
+    if (e.id < m_start || !isParticipant(e.actor)) return;
     const auto add = [&](const QString& label, std::int64_t value, Depth depth) {
         addArrow({Role::Message, Chapter::Clients, label, {value}, depth}, e, {e.peer, e.actor});
     };
@@ -303,7 +303,7 @@ void SequenceReader::takeSession(const Event& e) {
         }
     } else if (e.kind == EventKind::SessionClosed) {
         takeSessionEnd(e, fields::Session{e}.session());
-    } else if (e.kind == EventKind::ClientSessionExpired && isInCast(e.actor)) {
+    } else if (e.kind == EventKind::ClientSessionExpired && isParticipant(e.actor)) {
         addMark({Role::Loss, Chapter::Clients, QStringLiteral("SESSIONEXPIRED"), {}, Depth::Outline, "close"}, e,
                 e.actor, m_story.together);
     } else if (e.kind == EventKind::ClientConnected) {

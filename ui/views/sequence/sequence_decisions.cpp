@@ -100,11 +100,12 @@ void SequenceReader::takeRule(const Event& e) {
     const bool isEnd = e.kind == EventKind::ServerExited || e.kind == EventKind::ServerRefused;
     const RuleMark* mark = e.rule == RuleId::None || e.id < m_start || isEnd ? nullptr : ruleMarkOf(e.rule);
     if (!mark) return;
-    const bool hasSessions = !m_in.cluster.experiment.cast.clients.empty() && fields::all(e).front() > 0;
+    const bool hasSessions = !m_in.cluster.experiment.participants.clients.empty() && fields::all(e).front() > 0;
     if (e.rule == RuleId::SessionsRestarted && !hasSessions) return;
     const ActorId client = e.actor.isClient() ? e.actor : e.peer;
     const bool namesZnode = m_in.trace.text(e.text).starts_with('/');
-    if (client.isClient() && (isOfTraffic(client) || !(namesZnode ? isAboutCast(e) : isInCast(client)))) return;
+    if (client.isClient() && (isOfTraffic(client) || !(namesZnode ? isAboutParticipants(e) : isParticipant(client))))
+        return;
     // A client retries until something changes, and so does a server whose disk is full.
     const bool isRetried = mark->role == Role::Loss || (mark->role == Role::Wait && client.isClient());
     if (isRetried && !m_told.insert({e.rule, e.actor, e.peer}).second) return;
@@ -125,7 +126,7 @@ void SequenceReader::takeRecipe(const Event& e) {
     const std::string& path = m_in.trace.text(e.text);
     const RecipeView* recipe = recipeIn(m_in.cluster, path);
     const bool isLine = recipe && isChain(recipe->kind);
-    if ((!isAboutCast(e) && !changesHands(e, isLine)) || ruleMarkOf(e.rule)) return;
+    if ((!isAboutParticipants(e) && !changesHands(e, isLine)) || ruleMarkOf(e.rule)) return;
     const QString name = shortPathWord(path);
     const auto mark = [&](Role role, const QString& words, const char* icon, ActorId other = {}) {
         addMark({role, Chapter::Clients, words, {e.text, other.value}, Depth::Outline, icon}, e, e.actor);

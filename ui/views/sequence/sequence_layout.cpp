@@ -9,9 +9,9 @@ namespace {
 constexpr double kSequenceLabelHeight = 1.3, kSequenceGap = 0.3;
 
 /// How far to the right each height is taken.
-class Skyline {
+class OccupiedWidths {
 public:
-    explicit Skyline(const Roster& roster)
+    explicit OccupiedWidths(const Roster& roster)
         : m_top(roster.heading.top()),
           m_taken(indexOf(roster.footer.bottom() + 2) + 1, roster.lanes.left() - kSequenceGap) {}
 
@@ -168,7 +168,7 @@ std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roste
                                        std::span<const SequenceColumn> columns, const MyIds& ids, double right) {
     // Narrow lanes show fewer columns rather than shortened labels.
     const double widestLabel = std::max(roster.lanes.width() * 0.6, std::min(17.0, roster.lanes.width() - 3.5));
-    Skyline skyline(roster);
+    OccupiedWidths skyline(roster);
     std::vector<PlacedColumn> all;
     for (const SequenceColumn& column : columns) {
         const double width = ownWidthOf(canvas, roster, column);

@@ -82,9 +82,11 @@ private:
     bool isOfTraffic(ActorId client) const;
     /// One of so many clients without a lane that they are told of together.
     bool isOfCrowd(ActorId client) const;
-    bool isInCast(ActorId client) const { return m_in.cluster.experiment.cast.has(client.client()); }
+    bool isParticipant(ActorId client) const { return m_in.cluster.experiment.participants.has(client.client()); }
     /// Whether the znode that the event names is in the cast.
-    bool isAboutCast(const Event& e) const { return m_in.cluster.experiment.cast.has(m_in.trace.text(e.text)); }
+    bool isAboutParticipants(const Event& e) const {
+        return m_in.cluster.experiment.participants.has(m_in.trace.text(e.text));
+    }
 
     void takeRule(const Event& e);
     void takeRecipe(const Event& e);

@@ -68,7 +68,7 @@ std::vector<SequenceColumn> earlierFaultsOf(const ViewInput& in, EventId start) 
             faults[{traits.part, lane}] = action.role == CommandRole::Fault ? e : nullptr;
         };
         traits.servers.forEach(note);
-        if (in.cluster.experiment.cast.has(traits.client)) note(traits.client);
+        if (in.cluster.experiment.participants.has(traits.client)) note(traits.client);
     }
     std::vector<SequenceColumn> columns;
     for (const auto& [place, e] : faults) {

@@ -137,7 +137,7 @@ void sortByRelevance(std::vector<const ClientView*>& clients, const ViewInput& i
     std::ranges::stable_sort(clients, std::greater(), [&](const ClientView* client) {
         return std::tuple(
             client == opened, client->id == in.options.selected.client, notified.contains(client->id.value),
-            in.hasEarlierExperiments && in.cluster.experiment.cast.has(client->id),
+            in.hasEarlierExperiments && in.cluster.experiment.participants.has(client->id),
             owners.contains(client->lastSession), owners.contains(client->lastSession) || client->connected);
     });
 }

@@ -71,7 +71,7 @@ std::vector<std::string> activePaths(const ViewInput& in, const ServerView& show
     list.allow(4);
     for (const std::string& path : in.options.paths)
         if (!isLeftOver(in, path)) list.add(path);
-    for (const std::string& path : in.cluster.experiment.cast.paths)
+    for (const std::string& path : in.cluster.experiment.participants.paths)
         if (in.hasEarlierExperiments && shown.tree.find(path)) list.add(path);
     list.allow(3);
     for (const PendingWrite& write : writes) list.add(write.path);

@@ -109,8 +109,8 @@ void AnswerPage::update(bool isWanted) {
     m_shown = chosen == m_answers.end() ? 0 : static_cast<std::size_t>(chosen - m_answers.begin());
     m_explainer.lookAhead(m_shell.progress().asksLater ? nullptr : shown());
     if (!m_answers.empty()) m_answers[m_shown] = m_explainer.withDecidingActions(m_subject, m_answers[m_shown]);
-    m_account = m_answers.empty() ? Account() : m_explainer.accountOf(m_subject);
-    std::erase_if(m_account.changes, [](const ChangeLine& line) { return line.rank == Rank::Hidden; });
+    m_explanation = m_answers.empty() ? Explanation() : m_explainer.explanationOf(m_subject);
+    std::erase_if(m_explanation.changes, [](const ChangeLine& line) { return line.rank == Rank::Hidden; });
     highlight();
 }
 
@@ -126,12 +126,12 @@ QString AnswerPage::reasonText() const {
     if (!answer) return {};
     const Trace& trace = m_shell.bench.feed.trace();
     QStringList sentences;
-    if (!m_account.changes.empty()) sentences << AnswerWords::changesHeading();
-    for (const ChangeLine& line : m_account.changes)
+    if (!m_explanation.changes.empty()) sentences << AnswerWords::changesHeading();
+    for (const ChangeLine& line : m_explanation.changes)
         if (line.rank != Rank::Bystander) sentences << AnswerWords::of(line.clause, trace);
     sentences << AnswerWords::of(answer->question, trace);
     for (const Fact& fact : answer->facts) sentences << AnswerWords::of(fact, trace);
-    if (m_account.promise) sentences << AnswerWords::of(*m_account.promise, trace);
+    if (m_explanation.promise) sentences << AnswerWords::of(*m_explanation.promise, trace);
     return paragraphText(sentences);
 }
 
@@ -143,14 +143,15 @@ QString AnswerPage::html() const {
                    paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)), "question");
     for (const Fact& fact : answer->facts)
         page += paragraphHtml(stepLinkHtml(AnswerWords::of(fact, trace), fact.event));
-    return page + outlookHtml() + storyHtml() + (m_account.changes.empty() ? promiseHtml() : QString()) + relatedHtml();
+    return page + outlookHtml() + storyHtml() + (m_explanation.changes.empty() ? promiseHtml() : QString()) +
+           relatedHtml();
 }
 
 QString AnswerPage::storyHtml() const {
-    if (m_account.story.empty()) return {};
+    if (m_explanation.story.empty()) return {};
     const Trace& trace = m_shell.bench.feed.trace();
-    QString page = paragraphHtml(AnswerWords::storyHeading(m_account.subject, trace).toHtmlEscaped(), "heading");
-    for (const StoryLine& line : m_account.story)
+    QString page = paragraphHtml(AnswerWords::storyHeading(m_explanation.subject, trace).toHtmlEscaped(), "heading");
+    for (const StoryLine& line : m_explanation.story)
         page += paragraphHtml(
             QStringLiteral("<span class='soft'>%1</span>&nbsp; %2")
                 .arg(AnswerWords::timeOf(line), stepLinkHtml(AnswerWords::of(line, trace), line.fact.event)));
@@ -158,23 +159,23 @@ QString AnswerPage::storyHtml() const {
 }
 
 QString AnswerPage::promiseHtml() const {
-    if (!m_account.promise) return {};
+    if (!m_explanation.promise) return {};
     return paragraphHtml(tr("The promise").toHtmlEscaped(), "heading") +
-           paragraphHtml(sentenceMarkup(AnswerWords::of(*m_account.promise, m_shell.bench.feed.trace())));
+           paragraphHtml(sentenceMarkup(AnswerWords::of(*m_explanation.promise, m_shell.bench.feed.trace())));
 }
 
 QString AnswerPage::changesHtml() const {
-    if (m_account.changes.empty()) return {};
+    if (m_explanation.changes.empty()) return {};
     const Trace& trace = m_shell.bench.feed.trace();
     QString page = paragraphHtml(AnswerWords::changesHeading().toHtmlEscaped(), "question");
-    for (std::size_t i = 0; i < m_account.changes.size() && m_account.changes[i].rank != Rank::Bystander; ++i) {
-        QString line = sentenceMarkup(AnswerWords::of(m_account.changes[i].clause, trace));
-        if (m_account.changes[i].subject != Subject())
+    for (std::size_t i = 0; i < m_explanation.changes.size() && m_explanation.changes[i].rank != Rank::Bystander; ++i) {
+        QString line = sentenceMarkup(AnswerWords::of(m_explanation.changes[i].clause, trace));
+        if (m_explanation.changes[i].subject != Subject())
             line = QStringLiteral("<a class='plain' href='change:%1'>%2<span class='mark'>&nbsp;%3</span></a>")
                        .arg(QString::number(i), line, tr("Why?").toHtmlEscaped());
         page += paragraphHtml(line);
     }
-    if (const QString bystanders = AnswerWords::bystandersLine(m_account.changes, trace); !bystanders.isEmpty())
+    if (const QString bystanders = AnswerWords::bystandersLine(m_explanation.changes, trace); !bystanders.isEmpty())
         page += paragraphHtml(sentenceMarkup(bystanders), "soft");
     return page + paragraphHtml(linkHtml(QStringLiteral("view:sequence"), tr("Show the sequence")), "related") +
            promiseHtml() + QStringLiteral("<hr>");
@@ -247,9 +248,10 @@ void AnswerPage::follow(const QUrl& link) {
         update(true);
         emit changed();
     }
-    if (link.scheme() == QLatin1String("change") && index < m_account.changes.size()) {
+    if (link.scheme() == QLatin1String("change") && index < m_explanation.changes.size()) {
         const ServerId leader = m_shell.bench.feed.view()->leader;
-        m_shell.bench.lens.select(selectionOfSubject(m_account.changes[index].subject, leader ? leader : ServerId{1}));
+        m_shell.bench.lens.select(
+            selectionOfSubject(m_explanation.changes[index].subject, leader ? leader : ServerId{1}));
     }
     if (link.scheme() == QLatin1String("view")) m_shell.show(link.path().toStdString());
     if (link.scheme() == QLatin1String("button") && outlook() && index < outlook()->repairs.size())

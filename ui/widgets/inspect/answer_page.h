@@ -58,7 +58,7 @@ private:
     ExplainerClient m_explainer;
     Subject m_subject;
     std::vector<Answer> m_answers;
-    Account m_account;
+    Explanation m_explanation;
     std::optional<Clause> m_chosen;  ///< a related question that the user has clicked
     std::size_t m_shown = 0;
     struct Place {

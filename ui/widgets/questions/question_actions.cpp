@@ -26,7 +26,7 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
          .keys = "A; ?",
          .menu = {"tools", 10},
          .isOnViewMenu = true},
-        [&client, master = std::make_shared<Quizmaster>()] {
+        [&client, master = std::make_shared<QuizMaker>()] {
             client.ask(BranchOff{[master](const PlayedRun& run) { return master->ask(run, inPresentLanguage); }});
         });
     actions.addMenu({"question", QT_TRANSLATE_NOOP("Shell", "This question"), {"tools", 11}, {}, [&poll] {

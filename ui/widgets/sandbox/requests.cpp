@@ -132,10 +132,10 @@ void Requests::follow() {
     if (!verdict) return;
     // The engine pauses by itself, except under load or with real clients.
     if (std::exchange(m_plays, false) && m_shell.progress().playing) m_shell.bench.client.post(Pause{});
-    offerRemedy(*verdict);
+    offerRepair(*verdict);
 }
 
-void Requests::offerRemedy(const Verdict& verdict) {
+void Requests::offerRepair(const Verdict& verdict) {
     const Clause& result = verdict.clauses.front();
     const auto* call = std::get_if<ClientCall>(&*m_request);
     if (!call || (result.id != ClauseId::NoZnode && result.id != ClauseId::NoParent)) return;

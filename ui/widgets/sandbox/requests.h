@@ -32,7 +32,7 @@ private:
     /// Whether Play is on for a load or a real client, which a request must not stop.
     bool playsForOthers() const;
     void follow();
-    void offerRemedy(const Verdict& verdict);
+    void offerRepair(const Verdict& verdict);
     void dismiss();
 
     Shell& m_shell;

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/runtime/host/batch.h"
-#include "engine/teaching/explain/account.h"
+#include "engine/teaching/explain/subject_explanation.h"
 
 #include <QCoreApplication>
 

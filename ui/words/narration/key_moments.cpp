@@ -7,8 +7,8 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/narration/narrator.h"
+#include "ui/words/text/command_source.h"
 #include "ui/words/text/command_words.h"
-#include "ui/words/text/doer.h"
 
 #include <algorithm>
 #include <array>
@@ -24,7 +24,8 @@ bool isCommandedCall(const Trace& trace, const Event& e) {
     if (e.kind != EventKind::ClientRequest) return false;
     if (isRealClient(e.actor.client())) return isRealCall(e);
     const Event* cause = trace.find(e.cause);
-    return cause && (cause->kind == EventKind::ClientThawed || doerOf(trace.command(*cause)) == Doer::Caller);
+    return cause &&
+           (cause->kind == EventKind::ClientThawed || sourceOfCommand(trace.command(*cause)) == CommandSource::Caller);
 }
 
 bool isRefusal(const Event& e) {
@@ -89,7 +90,7 @@ std::optional<Weight> KeyMomentFinder::weighTurn(const Event& e) {
         return fields::Call{e}.error() == ErrorCode::Ok ? Weight::Call : Weight::Error;
     if (isRealCall(e) || m_lookups.isNews(e, m_trace)) return Weight::Call;
     if (e.kind == EventKind::Command)
-        return doerOf(m_trace.command(e)) == Doer::Lecturer ? Weight::UserAction : Weight::Call;
+        return sourceOfCommand(m_trace.command(e)) == CommandSource::Lecturer ? Weight::UserAction : Weight::Call;
     if (isOutcome(e)) return Weight::Outcome;
     return isRefusal(e) ? std::optional(Weight::Error) : std::nullopt;
 }

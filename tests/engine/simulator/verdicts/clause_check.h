@@ -3,13 +3,13 @@
 #pragma once
 
 #include "engine/zookeeper/ops/sessions.h"
-#include "tests/engine/simulator/verdicts/stake_check.h"
+#include "tests/engine/simulator/verdicts/change_check.h"
 
 namespace zab::tests {
 
-class ClauseCheck : StakeCheck {
+class ClauseCheck : ChangeCheck {
 public:
-    using StakeCheck::StakeCheck;
+    using ChangeCheck::ChangeCheck;
 
     /// A result may tell of any action of its experiment, so the clause has to fit one of them.
     static bool isTrueInExperiment(const Lab& lab, const Clause& clause, EventId oldestAction = INT64_MAX) {
@@ -29,7 +29,7 @@ private:
                 return leader().tree.sessionTimeout(client().lastSession) &&
                        ClauseCheck(m_lab, m_from, {usual, m_clause.values}).isTrue();
         if (const std::optional<bool> holds = ofMembers()) return *holds;
-        if (m_clause.id > StillOpen) return ofStakes();
+        if (m_clause.id > StillOpen) return ofItems();
         if (m_clause.id < CommittedBy) return ofReply();
         if (m_clause.id < Connected) return ofWriteOrObstacle();
         if (m_clause.id < Holds) return ofSession();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The result answers the last action, the story and the promise give the reason, and experiments end where they should.
-#include "engine/teaching/explain/account.h"
 #include "engine/teaching/explain/deciding_actions.h"
+#include "engine/teaching/explain/subject_explanation.h"
 #include "tests/engine/teaching/explain/told.h"
 
 #include <QtTest>
@@ -131,9 +131,9 @@ private slots:
         QStringList sentences;
         for (const Clause& clause : resultOf(run.own).clauses) sentences << wholeEnglishOf(clause);
         QVERIFY2(matches(sentences.join(' '), result), qPrintable(sentences.join(' ')));
-        const Account account = accountOf(run.own, {});
-        QTEST(account.promise ? QString::fromUtf8(publicNameOf(account.promise->id)) : QString(), "promise");
-        for (const ChangeLine& line : account.changes)
+        const Explanation explanation = explanationOf(run.own, {});
+        QTEST(explanation.promise ? QString::fromUtf8(publicNameOf(explanation.promise->id)) : QString(), "promise");
+        for (const ChangeLine& line : explanation.changes)
             QVERIFY2(!explain(run.own, line.subject).front().isGeneric(), qPrintable(englishOf(line.clause)));
     }
 

@@ -2,7 +2,7 @@
 // A run grows and shrinks: what the result and the explainer say, and that such a run can be saved and rewound.
 #include "engine/script/language/script.h"
 #include "engine/simulator/lab/lab.h"
-#include "engine/teaching/explain/account.h"
+#include "engine/teaching/explain/subject_explanation.h"
 #include "tests/engine/simulator/verdicts/clause_check.h"
 #include "tests/engine/teaching/explain/told.h"
 

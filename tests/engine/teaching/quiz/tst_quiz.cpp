@@ -33,13 +33,13 @@ private slots:
         QFETCH(QString, lines);
         QFETCH(QString, asked);
         const PlayedRun run = played(lines.toStdString());
-        const QString all = textOfQuestion(run, std::get<std::vector<Statement>>(Quizmaster().ask(run, english)));
+        const QString all = textOfQuestion(run, std::get<std::vector<Statement>>(QuizMaker().ask(run, english)));
         QVERIFY2(all.contains(asked), qPrintable(all));
     }
 
     void askingAgainGivesAnotherKind() {
         const PlayedRun run = played(kServing);
-        Quizmaster master;
+        QuizMaker master;
         std::set<std::string> beginnings;
         for (int turn = 0; turn < 9; ++turn)
             beginnings.insert(std::get<std::vector<Statement>>(master.ask(run, english)).front().source.substr(0, 40));
@@ -75,7 +75,7 @@ private slots:
     }
 
     void whereNothingCanBeAskedASentenceSaysWhatToDo() {
-        const auto answer = Quizmaster().ask(played(kServing + "freeze all\n"), english);
+        const auto answer = QuizMaker().ask(played(kServing + "freeze all\n"), english);
         QVERIFY(english(std::get<Phrase>(answer)).find("thaw") != std::string::npos);
     }
 
@@ -86,7 +86,7 @@ private slots:
             QVERIFY(attempt.steps <=
                     QuizAttempt::kMostSteps * (attempt.outcome == Outcome::Unfit ? 1 : 2 + Question::kOtherSeeds));
         }
-        QVERIFY(std::holds_alternative<std::vector<Statement>>(Quizmaster().ask(run, english)));
+        QVERIFY(std::holds_alternative<std::vector<Statement>>(QuizMaker().ask(run, english)));
         const PlayedRun crowd = played("servers 5\nstart all\nrun 1s\nC1-C200 connect\nrun 1s\n");
         QCOMPARE(quizOf(crowd, QuizKind::Crashes, 1, english).outcome, Outcome::Unfit);
         QCOMPARE(quizOf(crowd, QuizKind::Applied, 1, english).outcome, Outcome::Asked);

@@ -60,9 +60,10 @@ class TestOneVoice : public QObject {
                              place + ": not in the past: " + sentence);
     }
 
-    void hearAccount(const Account& account, const Trace& trace, const QString& place) {
-        for (const ChangeLine& line : account.changes) hear([&] { return AnswerWords::of(line.clause, trace); }, place);
-        for (const StoryLine& line : account.story) {
+    void takeExplanation(const Explanation& explanation, const Trace& trace, const QString& place) {
+        for (const ChangeLine& line : explanation.changes)
+            hear([&] { return AnswerWords::of(line.clause, trace); }, place);
+        for (const StoryLine& line : explanation.story) {
             hear([&] { return AnswerWords::of(line, trace); }, place);
             failUnlessPast(AnswerWords::of(line, trace), place);
             if (line.fact.clause.id != ClauseId::Decided)
@@ -80,7 +81,7 @@ class TestOneVoice : public QObject {
             subjects.push_back({Subject::Kind::Client, host->client.id()});
         subjects.push_back({.kind = Subject::Kind::Znode, .path = "/a"});
         for (const Subject& subject : subjects) {
-            hearAccount(accountOf(lab, subject), trace, place);
+            takeExplanation(explanationOf(lab, subject), trace, place);
             for (const Answer& answer : explain(lab, subject)) {
                 hear([&] { return AnswerWords::of(answer.question, trace); }, place);
                 for (const Fact& fact : answer.facts) {

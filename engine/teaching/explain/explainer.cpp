@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/teaching/explain/inquiry.h"
+#include "engine/teaching/explain/explainer.h"
 
 #include <algorithm>
 
@@ -65,16 +65,16 @@ Answers& operator+=(Answers& some, const Answers& more) {
     return some;
 }
 
-Answers Inquiry::answer(Clause question, const Facts& facts, Goal goal) const {
+Answers Explainer::answer(Clause question, const Facts& facts, Goal goal) const {
     const Facts told = facts.empty() ? fact(trace.firstKept() > 0 ? Forgotten : Unexplained) : facts;
     return {{std::move(question), told.first(Answer::kMostFacts).all(), std::move(goal)}};
 }
 
-const Event* Inquiry::last(EventKind kind, ActorId actor, const Event* before, const Fits& fits) const {
+const Event* Explainer::last(EventKind kind, ActorId actor, const Event* before, const Fits& fits) const {
     return trace.newest({{kind}, actor, before ? before->id : trace.size()}, fits);
 }
 
-const Event* Inquiry::among(const Event& e, const Fits& fits) const {
+const Event* Explainer::among(const Event& e, const Fits& fits) const {
     constexpr int kLongestChain = 24;
     const Event* link = &e;
     for (int links = 0; link && links < kLongestChain; ++links, link = causeOf(*link))
@@ -82,13 +82,13 @@ const Event* Inquiry::among(const Event& e, const Fits& fits) const {
     return nullptr;
 }
 
-ServerSet Inquiry::activeTeam(ServerId leader) const {
+ServerSet Explainer::activeTeam(ServerId leader) const {
     const SimTime oneRetry = world.scenario().network.retransmit;  // as for any lost packet
     return serversWith(votersOf(world.configOf(leader), teamOf(leader)),
                        [&](ServerId s) { return s == leader || delayed(leader, only(s), oneRetry).empty(); });
 }
 
-ServerId Inquiry::reference() const {
+ServerId Explainer::reference() const {
     if (workingLeader) return mostAdvanced(*this);  // a follower may apply a write before the leader does
     const auto rank = [this](ServerId s) { return std::pair(replica(s).disk().currentEpoch, server(s).applied()); };
     ServerId best;
@@ -98,7 +98,7 @@ ServerId Inquiry::reference() const {
     return best;
 }
 
-ClientId Inquiry::ownerOf(SessionId session) const {
+ClientId Explainer::ownerOf(SessionId session) const {
     if (!session) return {};
     for (const auto& one : world.clients()) {
         const Client& c = one->client;
@@ -109,14 +109,14 @@ ClientId Inquiry::ownerOf(SessionId session) const {
     return opened ? opened->peer.client() : ClientId();
 }
 
-const Event* Inquiry::crashOf(ClientId c, const Event* before) const {
+const Event* Explainer::crashOf(ClientId c, const Event* before) const {
     const auto hits = [c](const CrashClient& crash) {
         return crash.client <= c && c <= std::max(crash.client, crash.last);
     };
     return lastCommand<CrashClient>(hits, before ? before->id : trace.size());
 }
 
-Facts Inquiry::timeoutOf(ActorId owner, bool isOfSession) const {
+Facts Explainer::timeoutOf(ActorId owner, bool isOfSession) const {
     if (!m_countdowns) m_countdowns = countdownsOf(world);
     for (const Countdown& one : *m_countdowns) {
         if (one.owner != owner || isOfSession != (one.kind == Countdown::Kind::SessionExpires)) continue;

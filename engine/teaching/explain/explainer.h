@@ -68,8 +68,8 @@ using Answers = std::vector<Answer>;
 Answers& operator+=(Answers& some, const Answers& more);
 inline Answers operator+(Answers some, const Answers& more) { return some += more; }
 
-struct Inquiry : Reach {
-    explicit Inquiry(const Lab& lab) : Reach(lab.world()), lab(lab), trace(lab.trace()) {}
+struct Explainer : Reach {
+    explicit Explainer(const Lab& lab) : Reach(lab.world()), lab(lab), trace(lab.trace()) {}
 
     Answers answer(Clause question, const Facts& facts, Goal goal = {}) const;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/teaching/explain/account.h"
+#include "engine/teaching/explain/subject_explanation.h"
 
 #include "engine/simulator/verdicts/experiment.h"
 #include "engine/teaching/explain/questions.h"
@@ -43,7 +43,7 @@ const std::vector<PromiseRow>& promiseRows() {
     return rows;
 }
 
-bool isLineAbout(const ChangeLine& line, const Subject& subject, const Inquiry& q) {
+bool isLineAbout(const ChangeLine& line, const Subject& subject, const Explainer& q) {
     const auto names = [&line](const Clause::Value& value) {
         return std::ranges::count(line.clause.values, value) > 0;
     };
@@ -52,17 +52,17 @@ bool isLineAbout(const ChangeLine& line, const Subject& subject, const Inquiry& 
     if (subject.kind != Subject::Kind::Write)
         return line.subject.actor == subject.actor ||
                (subject.actor.isClient() ? names(subject.actor) : line.subject == Subject());
-    const Standing znode =
-        line.subject.kind == Subject::Kind::Znode ? standingOf({.path = line.subject.path}, q) : Standing();
+    const ItemState znode =
+        line.subject.kind == Subject::Kind::Znode ? standingOf({.path = line.subject.path}, q) : ItemState();
     return names(subject.zxid) || (znode.exists && znode.version == subject.zxid);
 }
 
-std::optional<Clause> promiseOf(const Account& account, const Subject& subject, const Inquiry& q) {
+std::optional<Clause> promiseOf(const Explanation& explanation, const Subject& subject, const Explainer& q) {
     // A run with a disabled rule or a known bug does not show what ZooKeeper promises.
     const Variants& variants = q.world.config().variants;
     if (variants.broken != Variants().broken || variants.defects != Variants().defects) return {};
     const SimTime outage = outageOfExperiment(q.lab);
-    for (const ChangeLine& line : account.changes) {
+    for (const ChangeLine& line : explanation.changes) {
         if (line.rank == Rank::Hidden || !isLineAbout(line, subject, q)) continue;
         const auto isShownBy = [&line](ClauseId id) {
             return line.clause.id == id || std::ranges::count(line.clause.tail, id, &Clause::id) > 0;
@@ -72,7 +72,7 @@ std::optional<Clause> promiseOf(const Account& account, const Subject& subject, 
                 (!row.needsLongOutage || outage > q.lab.scenario().clientTimeout))
                 return clauseOf(row.promise);
     }
-    for (const StoryLine& line : account.story) {
+    for (const StoryLine& line : explanation.story) {
         const Event& e = *q.trace.find(line.fact.event);
         const ErrorCode error = e.kind == K::ClientReply ? fields::Call{e}.error() : ErrorCode::Ok;
         for (const PromiseRow& row : promiseRows())
@@ -87,17 +87,17 @@ std::optional<Clause> promiseOf(const Account& account, const Subject& subject, 
 
 namespace zab {
 
-Account accountOf(const Lab& lab, const Subject& subject) {
+Explanation explanationOf(const Lab& lab, const Subject& subject) {
     const bool isOfEnsemble = subject == Subject();
     const bool namesSomething =
         subject.actor != ActorId() || !subject.path.empty() || subject.kind == Subject::Kind::Write;
     if (!lab.experiment() || (!isOfEnsemble && !namesSomething)) return {};
-    Account account{whatChanged(lab), subject};
-    if (isOfEnsemble && !account.changes.empty()) account.subject = account.changes.front().subject;
-    account.story = storyOf(lab, account.subject);
-    account.promise = why::promiseOf(account, subject, why::Inquiry(lab));
-    if (!isOfEnsemble) account.changes.clear();
-    return account;
+    Explanation explanation{whatChanged(lab), subject};
+    if (isOfEnsemble && !explanation.changes.empty()) explanation.subject = explanation.changes.front().subject;
+    explanation.story = storyOf(lab, explanation.subject);
+    explanation.promise = why::promiseOf(explanation, subject, why::Explainer(lab));
+    if (!isOfEnsemble) explanation.changes.clear();
+    return explanation;
 }
 
 }  // namespace zab

@@ -14,17 +14,17 @@ namespace zab {
 class ServiceObserver;
 
 /// Something that the user has made or touched.
-struct Stake {
+struct TrackedItem {
     enum class Kind : std::uint8_t { Znode, Session, DataWatch, ChildWatch, Lock };
     Kind kind = Kind::Znode;
     ClientId client = {};  ///< of a session or a watch
     std::string path = {};
     SessionId session = {};  ///< A client that restarts has one stake for each of its sessions.
-    bool operator==(const Stake&) const = default;
+    bool operator==(const TrackedItem&) const = default;
 };
 
 /// The facts about a stake at one moment.
-struct Standing {
+struct ItemState {
     bool exists = false;  ///< the znode is there, the session is alive, the watch is set, or the lock is held
     Zxid version = {};    ///< the znode's last change
     ClientId owner = {};  ///< whose session it depends on, if anyone's
@@ -38,7 +38,7 @@ struct Standing {
 struct Change {
     Clause clause;
     Verdict::Topic topic = Verdict::Topic::Ensemble;
-    std::optional<Stake> stake = {};  ///< none for a change of the servers
+    std::optional<TrackedItem> item = {};  ///< none for a change of the servers
 };
 
 /// Everything that the user has touched in any experiment, and how it stood before the latest faults.
@@ -52,10 +52,10 @@ public:
     SimTime time() const { return m_time; }
 
     /// The user has touched it. `isChanged`: on purpose, so that its present state is no result of a fault.
-    void touch(const Stake& stake, const Reach& reach, bool isChanged = false);
+    void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
     /// A fault was aimed at the session, so it is news if that lasts.
     void aimAt(SessionId session) { m_targets.insert(session); }
-    void noteFiredWatch(const Stake& watch, WatchEventType type);
+    void noteFiredWatch(const TrackedItem& watch, WatchEventType type);
     /// A leader has begun its term without a write that had been committed.
     void noteLostCommit() { m_hasLostCommit = true; }
 
@@ -69,8 +69,8 @@ public:
 private:
     friend class ChangeFinder;
     struct Entry {
-        Stake stake;
-        Standing before;
+        TrackedItem item;
+        ItemState before;
         std::optional<WatchEventType> fired = {};
     };
 
@@ -85,13 +85,13 @@ private:
 };
 
 /// Without a working leader, no tree speaks for the ensemble, and only what the clients know is filled in.
-Standing standingOf(const Stake& stake, const Reach& reach);
+ItemState standingOf(const TrackedItem& item, const Reach& reach);
 
 /// Whether the client has a one-time watch of that kind on the znode.
 bool hasWatch(const Client& client, const std::string& path, bool isOfChildren);
 /// The session that the client has, or had when its process ended.
-inline Stake sessionStakeOf(const Client& client) {
-    return {Stake::Kind::Session, client.id(), {}, client.lastSession()};
+inline TrackedItem sessionItemOf(const Client& client) {
+    return {TrackedItem::Kind::Session, client.id(), {}, client.lastSession()};
 }
 
 /// The first few running clients that look a service up again and again.

@@ -7,13 +7,13 @@
 
 namespace zab {
 
-struct Account {
+struct Explanation {
     std::vector<ChangeLine> changes = {};  ///< only for the ensemble
     Subject subject = {};                  ///< The ensemble's story is that of whatever the result begins with.
     std::vector<StoryLine> story = {};
     std::optional<Clause> promise = {};  ///< a guarantee that was put to the test, or one that ZooKeeper never gave
 };
 
-Account accountOf(const Lab& lab, const Subject& subject);
+Explanation explanationOf(const Lab& lab, const Subject& subject);
 
 }  // namespace zab

@@ -6,12 +6,12 @@
 
 namespace zab {
 
-enum class Doer : std::uint8_t {
+enum class CommandSource : std::uint8_t {
     Lecturer,  ///< a fault, its repair, the end of a client
     Caller,    ///< a client makes one call
     Client,    ///< a client connects, plays a recipe or a load
 };
 /// The lecturer, if the trace does not know the command.
-Doer doerOf(const Command* command);
+CommandSource sourceOfCommand(const Command* command);
 
 }  // namespace zab

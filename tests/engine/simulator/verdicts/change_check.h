@@ -11,9 +11,9 @@
 
 namespace zab::tests {
 
-class StakeCheck {
+class ChangeCheck {
 public:
-    StakeCheck(const Lab& lab, EventId action, const Clause& clause)
+    ChangeCheck(const Lab& lab, EventId action, const Clause& clause)
         : m_lab(lab), m_trace(lab.trace()), m_view(lab.view()), m_from(action), m_clause(clause) {}
 
 protected:
@@ -180,7 +180,7 @@ protected:
     }
 
     /// Also the few clauses of badges that a verdict shares.
-    bool ofStakes() const {
+    bool ofItems() const {
         const auto znode = [this] { return leader().tree.find(text(1)); };
         const auto isLive = [this] { return leader().tree.sessionTimeout(client().lastSession).has_value(); };
         const auto holds = [this](const RecipePartView& part) {

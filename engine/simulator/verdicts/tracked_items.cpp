@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/simulator/verdicts/stakes.h"
+#include "engine/simulator/verdicts/tracked_items.h"
 
 #include "engine/simulator/check/service_observer.h"
 
@@ -46,30 +46,30 @@ bool hasWatch(const Client& client, const std::string& path, bool isOfChildren) 
                         : watches.data().contains(path) || watches.exist().contains(path);
 }
 
-Standing standingOf(const Stake& stake, const Reach& reach) {
+ItemState standingOf(const TrackedItem& item, const Reach& reach) {
     const ServerId leader = reach.workingLeader;
     const DataTree* tree = leader ? &reach.server(leader).tree() : nullptr;
-    Standing now{.owner = stake.client, .epoch = leader ? reach.leading(leader)->epoch : 0};
-    switch (stake.kind) {
-        case Stake::Kind::Znode:
-            if (const Znode* znode = tree ? tree->find(stake.path) : nullptr) {
+    ItemState now{.owner = item.client, .epoch = leader ? reach.leading(leader)->epoch : 0};
+    switch (item.kind) {
+        case TrackedItem::Kind::Znode:
+            if (const Znode* znode = tree ? tree->find(item.path) : nullptr) {
                 now.exists = true;
                 now.version = znode->mzxid;
                 if (znode->isEphemeral()) now.owner = clientWith(znode->ephemeralOwner, reach);
             }
             break;
-        case Stake::Kind::Session: now.exists = tree && tree->sessionTimeout(stake.session); break;
-        case Stake::Kind::DataWatch: now.exists = hasWatch(reach.client(stake.client), stake.path, false); break;
-        case Stake::Kind::ChildWatch: now.exists = hasWatch(reach.client(stake.client), stake.path, true); break;
-        case Stake::Kind::Lock:
-            now.owner = tree ? holderOf(stake.path, *tree, reach) : ClientId();
+        case TrackedItem::Kind::Session: now.exists = tree && tree->sessionTimeout(item.session); break;
+        case TrackedItem::Kind::DataWatch: now.exists = hasWatch(reach.client(item.client), item.path, false); break;
+        case TrackedItem::Kind::ChildWatch: now.exists = hasWatch(reach.client(item.client), item.path, true); break;
+        case TrackedItem::Kind::Lock:
+            now.owner = tree ? holderOf(item.path, *tree, reach) : ClientId();
             now.exists = static_cast<bool>(now.owner);
-            if (now.exists) now.inLine = tree->find(stake.path)->numChildren;
-            now.awaited = awaitedAt(stake.path, reach);
+            if (now.exists) now.inLine = tree->find(item.path)->numChildren;
+            now.awaited = awaitedAt(item.path, reach);
             break;
     }
     if (now.owner) {
-        now.session = stake.session ? stake.session : reach.client(now.owner).lastSession();
+        now.session = item.session ? item.session : reach.client(now.owner).lastSession();
         now.connection = reach.client(now.owner).connection();
     }
     return now;
@@ -77,7 +77,7 @@ Standing standingOf(const Stake& stake, const Reach& reach) {
 
 void Baseline::take(const Reach& reach) {
     ZAB_CHECK(reach.workingLeader);
-    for (Entry& entry : m_entries) entry = {entry.stake, standingOf(entry.stake, reach)};
+    for (Entry& entry : m_entries) entry = {entry.item, standingOf(entry.item, reach)};
     m_targets.clear();
     m_time = reach.world.now();
     m_leader = reach.workingLeader;
@@ -86,37 +86,37 @@ void Baseline::take(const Reach& reach) {
     m_hasLostCommit = false;
 }
 
-void Baseline::touch(const Stake& stake, const Reach& reach, bool isChanged) {
-    constexpr std::size_t kMostStakes = 32;  // bounds the work for each action
-    const auto known = std::ranges::find(m_entries, stake, &Entry::stake);
+void Baseline::touch(const TrackedItem& item, const Reach& reach, bool isChanged) {
+    constexpr std::size_t kMostItems = 32;  // bounds the work for each action
+    const auto known = std::ranges::find(m_entries, item, &Entry::item);
     if (known != m_entries.end()) {
         std::rotate(m_entries.begin(), known, known + 1);
-        if (isChanged && reach.workingLeader) m_entries.front() = {stake, standingOf(stake, reach)};
+        if (isChanged && reach.workingLeader) m_entries.front() = {item, standingOf(item, reach)};
     } else if (reach.workingLeader) {
-        m_entries.insert(m_entries.begin(), {stake, standingOf(stake, reach)});
-        if (m_entries.size() > kMostStakes) m_entries.pop_back();
+        m_entries.insert(m_entries.begin(), {item, standingOf(item, reach)});
+        if (m_entries.size() > kMostItems) m_entries.pop_back();
     }
 }
 
-void Baseline::noteFiredWatch(const Stake& watch, WatchEventType type) {
-    if (const auto known = std::ranges::find(m_entries, watch, &Entry::stake); known != m_entries.end())
+void Baseline::noteFiredWatch(const TrackedItem& watch, WatchEventType type) {
+    if (const auto known = std::ranges::find(m_entries, watch, &Entry::item); known != m_entries.end())
         known->fired = type;
 }
 
 std::vector<std::string> Baseline::locks() const {
     std::vector<std::string> paths;
     for (const Entry& entry : m_entries)
-        if (entry.stake.kind == Stake::Kind::Lock) paths.push_back(entry.stake.path);
+        if (entry.item.kind == TrackedItem::Kind::Lock) paths.push_back(entry.item.path);
     return paths;
 }
 
 std::vector<std::pair<ClientId, std::string>> Baseline::ties(const Reach& reach) const {
     std::vector<std::pair<ClientId, std::string>> ties;
     for (const Entry& entry : m_entries) {
-        if (entry.stake.path.empty()) continue;
-        const Standing now = reach.workingLeader ? standingOf(entry.stake, reach) : entry.before;
-        if (now.exists && now.owner) ties.emplace_back(now.owner, entry.stake.path);
-        for (const auto& waiter : now.awaited) ties.emplace_back(waiter.first, entry.stake.path);
+        if (entry.item.path.empty()) continue;
+        const ItemState now = reach.workingLeader ? standingOf(entry.item, reach) : entry.before;
+        if (now.exists && now.owner) ties.emplace_back(now.owner, entry.item.path);
+        for (const auto& waiter : now.awaited) ties.emplace_back(waiter.first, entry.item.path);
     }
     return ties;
 }
