@@ -52,7 +52,7 @@ public:
         grades.reserve(submissions.size());
         for (const Submission& submission : submissions)
             grades.push_back(
-                {submission, Grade::Verdict::NotGraded, {.problem = tr("Grading has not reached this submission.")}});
+                {submission, Grade::Status::NotGraded, {.problem = tr("Grading has not reached this submission.")}});
         // The table is written before the first grade and after each, so an error or Ctrl+C loses no work.
         if (!save(grades)) return badInput(m_problem);
         line(tr("Each file or folder in '%1' is one submission. Submissions: %2.")
@@ -77,8 +77,8 @@ private:
     static void line(const QString& text) { platform::ConsoleStream(stdout) << printable(text) << '\n'; }
 
     static int reportUnfinished(const std::vector<Grade>& grades) {
-        const auto notGraded = std::ranges::count(grades, Grade::Verdict::NotGraded, &Grade::verdict);
-        const auto sampled = std::ranges::count(grades, Grade::Verdict::Sampled, &Grade::verdict);
+        const auto notGraded = std::ranges::count(grades, Grade::Status::NotGraded, &Grade::verdict);
+        const auto sampled = std::ranges::count(grades, Grade::Status::Sampled, &Grade::verdict);
         if (notGraded + sampled > 0)
             platform::ConsoleStream(stderr)
                 << tr("Not every submission has a final result. Not graded: %1. Incomplete: %2.")
@@ -178,17 +178,17 @@ private:
     }
 
     static int printVerdict(const Grade& grade) {
-        if (grade.verdict == Grade::Verdict::NotGraded) return badInput(grade.sweep.problem);
-        if (grade.verdict == Grade::Verdict::Passed)
+        if (grade.verdict == Grade::Status::NotGraded) return badInput(grade.sweep.problem);
+        if (grade.verdict == Grade::Status::Passed)
             line(tr("Passed. The solution passes the basic test, also with each of %1 faults.").arg(grade.runs() - 1));
-        else if (grade.verdict == Grade::Verdict::Sampled)
+        else if (grade.verdict == Grade::Status::Sampled)
             line(tr("Incomplete. No run failed, but not every fault was tried. Leave out --only, or raise --budget."));
         else if (grade.runs() == 1) line(tr("Not passed. Fix this first, and the grader will go on to try faults."));
         else
             line(
                 tr("Not passed. Runs that failed: %1 of %2.").arg(grade.runs() - grade.passedRuns()).arg(grade.runs()));
-        if (grade.verdict == Grade::Verdict::Sampled) return kGradingIncomplete;
-        return grade.verdict == Grade::Verdict::Failed ? kExpectationFailed : kAllGood;
+        if (grade.verdict == Grade::Status::Sampled) return kGradingIncomplete;
+        return grade.verdict == Grade::Status::Failed ? kExpectationFailed : kAllGood;
     }
 
     const AssignmentOptions& m_options;

@@ -113,7 +113,7 @@ private:
 
     void tell(const LessonCheck& check) {
         platform::ConsoleStream out(stdout);
-        for (const LessonCheck::Finding& finding : check.findings) {
+        for (const LessonCheck::Problem& finding : check.findings) {
             QStringList branches;
             for (const std::string& name : finding.branches) branches << lessonText(name);
             const QString sentence = engineSentence(finding.text);

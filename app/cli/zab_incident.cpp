@@ -175,7 +175,7 @@ real::LoadedIncident loadWithProgress(const QStringList& paths) {
 real::IncidentRemarks remarksOn(const real::LoadedIncident& loaded) {
     real::IncidentRemarks remarks;
     const real::Summary summary = real::summarize(loaded.incident);
-    for (const real::Finding& finding : summary.causes().findings)
+    for (const real::SummaryLine& finding : summary.causes().findings)
         if (!finding.isDetail) remarks.causes.push_back({finding.text.toStdString(), finding.at, finding.evidence});
     for (const real::ReadProblem& warning : loaded.warnings)
         remarks.warnings.push_back(real::problemText(warning).toStdString());

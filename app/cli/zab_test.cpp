@@ -88,20 +88,20 @@ private:
 
     void printNotPlaced() {
         constexpr int kMostListed = 10;
-        const int count = countOf(SweepCase::Verdict::NotPlaced);
+        const int count = countOf(SweepCase::Status::NotPlaced);
         if (count == 0) return;
         line(tr("%n faults could not be placed, because the program did not send the request again:", nullptr, count));
         int listed = 0;
         for (const SweepCase& one : m_result.cases)
-            if (one.fault && one.verdict == SweepCase::Verdict::NotPlaced && ++listed <= kMostListed)
+            if (one.fault && one.verdict == SweepCase::Status::NotPlaced && ++listed <= kMostListed)
                 line("  " + QString::fromStdString(script::faultText(*one.fault)));
         if (count > kMostListed) line("  " + tr("and %1 more (--junit lists all)").arg(count - kMostListed));
         m_out << '\n';
     }
 
     void printTotals() {
-        const int passed = countOf(SweepCase::Verdict::Passed) - 1, failed = countOf(SweepCase::Verdict::Failed),
-                  hung = countOf(SweepCase::Verdict::Hung);
+        const int passed = countOf(SweepCase::Status::Passed) - 1, failed = countOf(SweepCase::Status::Failed),
+                  hung = countOf(SweepCase::Status::Hung);
         line(tr("Requests: %1. Faults tried: %2. Passed: %3. Failed: %4. Hung: %5.")
                  .arg(m_result.requests)
                  .arg(passed + failed + hung)
@@ -119,7 +119,7 @@ private:
 
     /// What "passed" means, because many programs check nothing themselves.
     void printScope() {
-        if (countOf(SweepCase::Verdict::Passed) <= 1) return;
+        if (countOf(SweepCase::Status::Passed) <= 1) return;
         const auto hasWarning = [](const SweepCase& one) { return one.warning >= 0; };
         if (const auto runs = std::ranges::count_if(m_result.cases, hasWarning); runs > 0)
             line(tr("Runs that passed with a warning: %1. Warnings do not change the exit code, "
@@ -144,7 +144,7 @@ private:
                      .arg(runs));
     }
 
-    int countOf(SweepCase::Verdict verdict) const {
+    int countOf(SweepCase::Status verdict) const {
         return static_cast<int>(std::ranges::count(m_result.cases, verdict, &SweepCase::verdict));
     }
 
@@ -164,9 +164,7 @@ QString whyNothingWasTested(const SweepResult& result, int clientPort) {
             "zab",
             "The program sent no requests. Make it connect to the servers in the environment "
             "variable ZK_HOSTS, or give its fixed port with --client-port.");
-    const auto wasTried = [](const SweepCase& one) {
-        return one.fault && one.verdict != SweepCase::Verdict::NotPlaced;
-    };
+    const auto wasTried = [](const SweepCase& one) { return one.fault && one.verdict != SweepCase::Status::NotPlaced; };
     if (std::ranges::any_of(result.cases, wasTried)) return {};
     return QCoreApplication::translate("zab", "No fault could be tried, so the program was not tested.");
 }

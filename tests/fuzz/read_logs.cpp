@@ -44,7 +44,7 @@ void checkLogFacts(const real::LogFacts& facts) {
         demand(server.id > before, "the servers are not in the order of their ids", {});
         before = server.id;
         demand(!server.facts.empty() && server.facts.back().kind == real::FactKind::LastLine, "no last line", {});
-        for (const real::Fact& fact : server.facts) {
+        for (const real::LogFact& fact : server.facts) {
             demand(fact.line && fact.line->number >= 1 && fact.line->number <= counts.lines, "no such line", fact.text);
             demand(isPrintableLogText(fact.line->text) && isPrintableLogText(fact.text), "not printable", fact.text);
             demand(fact.stamp >= server.firstStamp && fact.stamp <= server.lastStamp, "outside its log",

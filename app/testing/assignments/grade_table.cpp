@@ -33,13 +33,13 @@ QString guardedForSpreadsheet(const QString& cell) {
     return isFormula || wouldChangeAsNumber(cell) ? u'\'' + cell : cell;
 }
 
-QString verdictWord(Grade::Verdict verdict) {
+QString verdictWord(Grade::Status verdict) {
     switch (verdict) {
-        case Grade::Verdict::Passed: return GradeText::tr("passed");
-        case Grade::Verdict::Sampled: return GradeText::tr("incomplete");
-        case Grade::Verdict::Failed: return GradeText::tr("failed");
-        case Grade::Verdict::Missing: return GradeText::tr("no solution file");
-        case Grade::Verdict::NotGraded: return GradeText::tr("not graded");
+        case Grade::Status::Passed: return GradeText::tr("passed");
+        case Grade::Status::Sampled: return GradeText::tr("incomplete");
+        case Grade::Status::Failed: return GradeText::tr("failed");
+        case Grade::Status::Missing: return GradeText::tr("no solution file");
+        case Grade::Status::NotGraded: return GradeText::tr("not graded");
     }
     return {};
 }

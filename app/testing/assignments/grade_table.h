@@ -10,7 +10,7 @@ namespace zab {
 QString guardedForSpreadsheet(const QString& cell);
 
 /// "passed", "failed", and so on, in the current language.
-QString verdictWord(Grade::Verdict verdict);
+QString verdictWord(Grade::Status verdict);
 
 /// With a header, in the current language. It is made for spreadsheets: UTF-8 with a byte order mark, and no cell
 /// that could be taken for a formula. Every text from a submission goes through `printable`.

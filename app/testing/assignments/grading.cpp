@@ -44,7 +44,7 @@ void noteMissingVerdicts(SweepResult& sweep) {
         SweepFailure& failure = sweep.failures[static_cast<std::size_t>(i)];
         if (!failure.reason.isEmpty()) continue;
         const bool hasHung = std::ranges::any_of(sweep.cases, [i](const SweepCase& one) {
-            return one.failure == i && one.verdict == SweepCase::Verdict::Hung;
+            return one.failure == i && one.verdict == SweepCase::Status::Hung;
         });
         const QString error = lastWordsOf(failure.output);
         if (hasHung) failure.sentence = AssignmentGrader::tr("The grader did not finish in time.");
@@ -59,7 +59,7 @@ void noteMissingVerdicts(SweepResult& sweep) {
 SweepResult compileFailure(const JavaBuild& build) {
     SweepResult result;
     SweepCase& only = result.cases.emplace_back();
-    only.verdict = SweepCase::Verdict::Failed;
+    only.verdict = SweepCase::Status::Failed;
     only.failure = 0;
     SweepFailure& failure = result.failures.emplace_back();
     failure.sentence = failure.reason = only.sentence = build.failure;
@@ -85,11 +85,11 @@ QString findPythonWithKazoo(const QString& wanted, QString& problem) {
 
 int Grade::runs() const {
     return static_cast<int>(std::ssize(sweep.cases) -
-                            std::ranges::count(sweep.cases, SweepCase::Verdict::NotPlaced, &SweepCase::verdict));
+                            std::ranges::count(sweep.cases, SweepCase::Status::NotPlaced, &SweepCase::verdict));
 }
 
 int Grade::passedRuns() const {
-    return static_cast<int>(std::ranges::count(sweep.cases, SweepCase::Verdict::Passed, &SweepCase::verdict));
+    return static_cast<int>(std::ranges::count(sweep.cases, SweepCase::Status::Passed, &SweepCase::verdict));
 }
 
 QString AssignmentGrader::prepare(const Assignment& assignment, const QString& python, const QString& language,
@@ -118,25 +118,25 @@ Grade AssignmentGrader::grade(const Submission& submission, const QString& recor
                               const std::function<void(const SweepProgress&)>& progress) const {
     if (submission.file.isEmpty())
         return {submission,
-                submission.isMissing ? Grade::Verdict::Missing : Grade::Verdict::NotGraded,
+                submission.isMissing ? Grade::Status::Missing : Grade::Status::NotGraded,
                 {.problem = submission.problem}};
     SweepOptions options = m_options;
     options.outFolder = recordFolder;
     options.environment.insert(QStringLiteral("ZAB_SOLUTION"), QFileInfo(submission.file).absoluteFilePath());
     if (submission.file.endsWith(QLatin1String(".java"))) {
         const JavaBuild build = buildJava(m_search.python, m_search.scratch, submission.file, options.environment);
-        if (!build.problem.isEmpty()) return {submission, Grade::Verdict::NotGraded, {.problem = build.problem}};
-        if (!build.failure.isEmpty()) return {submission, Grade::Verdict::Failed, compileFailure(build)};
+        if (!build.problem.isEmpty()) return {submission, Grade::Status::NotGraded, {.problem = build.problem}};
+        if (!build.failure.isEmpty()) return {submission, Grade::Status::Failed, compileFailure(build)};
         options.environment.insert(QStringLiteral("ZAB_JAVA"), build.command);
     }
-    Grade grade{submission, Grade::Verdict::Passed, runSweep(options, progress)};
+    Grade grade{submission, Grade::Status::Passed, runSweep(options, progress)};
     SweepResult& sweep = grade.sweep;
     noteMissingVerdicts(sweep);
     if (sweep.problem.isEmpty() && sweep.failures.empty() && grade.runs() < 2)
         sweep.problem = tr("No fault could be tried, so the solution was not graded.");
-    if (!sweep.problem.isEmpty()) grade.verdict = Grade::Verdict::NotGraded;
-    else if (!sweep.failures.empty()) grade.verdict = Grade::Verdict::Failed;
-    else if (sweep.skipped > 0 || options.only) grade.verdict = Grade::Verdict::Sampled;
+    if (!sweep.problem.isEmpty()) grade.verdict = Grade::Status::NotGraded;
+    else if (!sweep.failures.empty()) grade.verdict = Grade::Status::Failed;
+    else if (sweep.skipped > 0 || options.only) grade.verdict = Grade::Status::Sampled;
     return grade;
 }
 

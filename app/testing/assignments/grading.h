@@ -15,7 +15,7 @@ namespace zab {
 QString findPythonWithKazoo(const QString& wanted, QString& problem);
 
 struct Grade {
-    enum class Verdict {
+    enum class Status {
         Passed,
         Sampled,  ///< it passed each run, but the budget did not suffice for all faults
         Failed,
@@ -23,7 +23,7 @@ struct Grade {
         NotGraded,  ///< see SweepResult::problem
     };
     Submission submission;
-    Verdict verdict = Verdict::Missing;
+    Status verdict = Status::Missing;
     SweepResult sweep{};
 
     /// The first run, and those whose fault found its request.

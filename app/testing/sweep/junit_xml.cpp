@@ -43,13 +43,13 @@ void writeUntriedCases(QXmlStreamWriter& xml, const SweepResult& result) {
 
 void writeJunitCase(QXmlStreamWriter& xml, const SweepCase& one, const SweepResult& result) {
     startJunitCase(xml, one.fault ? junitNameOf(*one.fault) : QStringLiteral("no fault"), one.seconds);
-    if (one.verdict == SweepCase::Verdict::NotPlaced) xml.writeEmptyElement("skipped");
+    if (one.verdict == SweepCase::Status::NotPlaced) xml.writeEmptyElement("skipped");
     if (one.warning >= 0) xml.writeTextElement("system-out", withoutControls(one.sentence));
     if (one.failure >= 0) {
         const SweepFailure& failure = result.failures.at(static_cast<std::size_t>(one.failure));
         xml.writeStartElement("failure");
         xml.writeAttribute("message", withoutControls(one.sentence));
-        xml.writeAttribute("type", one.verdict == SweepCase::Verdict::Hung ? "hang" : "failure");
+        xml.writeAttribute("type", one.verdict == SweepCase::Status::Hung ? "hang" : "failure");
         if (one.sentence == failure.sentence)  // the record and the output are those of the first run of a cause
             xml.writeCharacters(withoutControls(failure.record + "\n\n" + failure.output));
         xml.writeEndElement();
@@ -63,7 +63,7 @@ QByteArray junitXml(const SweepResult& result, const QString& suiteName) {
     const auto& cases = result.cases;
     double seconds = 0;
     for (const SweepCase& one : cases) seconds += one.seconds;
-    const auto notPlaced = std::ranges::count(cases, SweepCase::Verdict::NotPlaced, &SweepCase::verdict);
+    const auto notPlaced = std::ranges::count(cases, SweepCase::Status::NotPlaced, &SweepCase::verdict);
     const int errors = result.problem.isEmpty() ? 0 : 1;
     QByteArray bytes;
     QXmlStreamWriter xml(&bytes);

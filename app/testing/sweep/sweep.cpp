@@ -120,7 +120,7 @@ private:
             m_groups.clear();
             m_warnings.clear();
             m_cases.erase(std::next(m_cases.begin()), m_cases.end());
-            m_cases[FaultPlan::Site()] = {{}, SweepCase::Verdict::Failed, again->seconds};
+            m_cases[FaultPlan::Site()] = {{}, SweepCase::Status::Failed, again->seconds};
             return addFailure(FaultPlan::Site(), std::move(*again));
         }
         for (auto& [cause, group] : m_groups) {
@@ -162,10 +162,10 @@ private:
     }
 
     void take(const Place& place, TrialResult trial) {
-        using Verdict = SweepCase::Verdict;
+        using Status = SweepCase::Status;
         const bool isPlaced = !place || trial.log.hit();
         if (!trial.hasPassed) {
-            m_cases[place] = {trial.log.fault(), trial.hasHung ? Verdict::Hung : Verdict::Failed, trial.seconds};
+            m_cases[place] = {trial.log.fault(), trial.hasHung ? Status::Hung : Status::Failed, trial.seconds};
             if (!place) countRequests(trial.log);
             return addFailure(place, std::move(trial));
         }
@@ -176,7 +176,7 @@ private:
             if (m_plan->faultAt(*place) != trial.log.fault() || m_missed.insert(*place).second)
                 return m_plan->putBack(*place);
         }
-        m_cases[place] = {trial.log.fault(), isPlaced ? Verdict::Passed : Verdict::NotPlaced, trial.seconds};
+        m_cases[place] = {trial.log.fault(), isPlaced ? Status::Passed : Status::NotPlaced, trial.seconds};
         if (isPlaced) addWarnings(place, trial);
         if (place) {
             m_cases[place].endsBeforeExpiry = endsBeforeExpiry(trial.log);

@@ -51,9 +51,9 @@ struct SweepOptions {
 
 /// One run of the program with one fault, or the first run.
 struct SweepCase {
-    enum class Verdict : std::uint8_t { Passed, Failed, Hung, NotPlaced };
+    enum class Status : std::uint8_t { Passed, Failed, Hung, NotPlaced };
     std::optional<RequestFault> fault;
-    Verdict verdict = Verdict::Passed;
+    Status verdict = Status::Passed;
     double seconds = 0;
     int failure = -1;               ///< its place in SweepResult::failures
     QString sentence{};             ///< why it failed, or its warning

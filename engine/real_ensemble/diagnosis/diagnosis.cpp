@@ -15,7 +15,7 @@ Diagnosis caseOf(Cause cause, const IncidentEvent& symptom) {
 }
 
 /// Two servers that both took themselves for the winner, by their own logs.
-Verdict twoWinners(const std::vector<Election>& elections) {
+CauseMatch twoWinners(const std::vector<Election>& elections) {
     for (std::size_t i = 1; i < elections.size(); ++i) {
         const Election &first = elections[i - 1], &second = elections[i];
         const auto isLogged = [](auto& one) {
@@ -31,9 +31,9 @@ Verdict twoWinners(const std::vector<Election>& elections) {
 }
 
 /// Epochs only grow, so a smaller one means that a quorum has lost its history.
-Verdict dataLost(const std::vector<IncidentEvent>& all) {
+CauseMatch dataLost(const std::vector<IncidentEvent>& all) {
     const IncidentEvent* last = nullptr;
-    Verdict found;
+    CauseMatch found;
     for (const IncidentEvent& one : all) {
         if (one.what == IncidentEventKind::Established && one.epoch > 0) {
             if (!found && last && last->evidence.certainty != Certainty::Unknown &&
@@ -193,7 +193,7 @@ bool isOnlyRestartOfLoneServer(const Incident& incident, const std::vector<Diagn
 }
 
 /// A server ignores a misspelled server line. With none left, it runs alone and only warns.
-Verdict severalRanAlone(const Incident& incident) {
+CauseMatch severalRanAlone(const Incident& incident) {
     Diagnosis found{Cause::RanAlone, {}, {}, 0, incident.begin, incident.end};
     for (const ServerHistory& server : incident.servers) {
         const auto runsAtSameTime = [&server](const ServerHistory& other) {
@@ -205,7 +205,7 @@ Verdict severalRanAlone(const Incident& incident) {
         for (const Interval& interval : server.intervals)
             if (!found.shownBy && !interval.evidence.lines.empty()) found.shownBy = interval.evidence.lines.front();
     }
-    return found.servers.empty() ? Verdict() : found;
+    return found.servers.empty() ? CauseMatch() : found;
 }
 
 Diagnosis quietCase(const Incident& incident, const std::vector<IncidentEvent>& all) {
@@ -245,14 +245,14 @@ std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Inci
         outages.push_back(explainOutage(incident, incidentEvents, period));
     std::ranges::stable_sort(outages, std::greater(), [](auto& found) { return found.outage->gravity(); });
 
-    const Verdict lost = dataLost(incidentEvents);
+    const CauseMatch lost = dataLost(incidentEvents);
     if (lost) causes.push_back(*lost);
     for (const Diagnosis& outage : outages) {
         addCases(causes, {outage});
-        const Verdict delay = explainDelay(incident, incidentEvents, *outage.outage);
+        const CauseMatch delay = explainDelay(incident, incidentEvents, *outage.outage);
         if (delay && outage.cause != Cause::NotJoined) addCases(causes, {*delay});
     }
-    if (const Verdict winners = twoWinners(incident.elections)) causes.push_back(*winners);
+    if (const CauseMatch winners = twoWinners(incident.elections)) causes.push_back(*winners);
 
     Explained explained(incidentEvents, patienceOf(incident));
     for (const Diagnosis& outage : outages) explained.addOutage(outage);
@@ -263,7 +263,7 @@ std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Inci
     for (Diagnosis& found : causes) addContext(found, incidentEvents, patienceOf(incident));
     if (isOnlyRestartOfLoneServer(incident, causes))
         causes = {{Cause::NothingWrong, {}, causes.front().clues, 0, causes.front().from, causes.front().to}};
-    if (const Verdict alone = severalRanAlone(incident)) causes.insert(causes.begin(), *alone);
+    if (const CauseMatch alone = severalRanAlone(incident)) causes.insert(causes.begin(), *alone);
     if (causes.empty()) causes.push_back(quietCase(incident, incidentEvents));
     addKnownCauses(incident, causes);
     return causes;

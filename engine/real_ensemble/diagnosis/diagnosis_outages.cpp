@@ -85,7 +85,7 @@ struct Onset {
     }
 };
 
-Verdict leaderFrozen(const Onset& o) {
+CauseMatch leaderFrozen(const Onset& o) {
     const Clues frozen = o.find(IncidentEventKind::Froze, o.earliest - 3 * o.patience, o.latest + kSlackMs,
                                 [&](auto& h) { return involves(h, o.leader) && h.at + h.number > o.outage.from; });
     if (frozen.empty()) return {};
@@ -102,7 +102,7 @@ Verdict leaderFrozen(const Onset& o) {
     return found;
 }
 
-Verdict fatalTrouble(const Onset& o) {
+CauseMatch fatalTrouble(const Onset& o) {
     std::vector<MyId> needed = serversOf(o.followersDown());
     if (!o.breaksQuorum(needed)) needed.clear();
     // A leader that loses its quorum often logs errors as a result.
@@ -114,11 +114,11 @@ Verdict fatalTrouble(const Onset& o) {
     const Clues after = joined(o.wentDown(o.leader), o.stepDown());
     Diagnosis found{Cause::FatalTrouble, errors.front().servers, after};
     found.problem = findBy(o.incident.problems, errors.front().problem, &FoundProblem::known);
-    return found.problem ? found : Verdict();
+    return found.problem ? found : CauseMatch();
 }
 
 /// The leader lived to log the loss of its quorum, and went down before it could step down.
-Verdict followersFirst(const Onset& o) {
+CauseMatch followersFirst(const Onset& o) {
     if (!o.downTime(o.leader)) return {};
     Clues lost = o.contacts(IncidentEventKind::LeaderLost);
     const std::vector<MyId> down = serversOf(o.followersDown());
@@ -128,7 +128,7 @@ Verdict followersFirst(const Onset& o) {
     return Diagnosis{Cause::FollowersFirst, down, joined(joined(lost, o.wentDown(o.leader)), starts)};
 }
 
-Verdict allDown(const Onset& o) {
+CauseMatch allDown(const Onset& o) {
     IncidentEvent down{IncidentEventKind::WentDown, o.latest, {}, {Certainty::Logged}};
     WallTime last = 0;
     for (const ServerHistory& server : o.incident.servers) {
@@ -148,7 +148,7 @@ Verdict allDown(const Onset& o) {
 }
 
 /// Nobody saw the leader go, because those with a log were down at some time as well. Any of them may have been first.
-Verdict downWithLeader(const Onset& o) {
+CauseMatch downWithLeader(const Onset& o) {
     Clues down;
     for (const ServerHistory& server : o.incident.servers) {
         const Interval* time = roleDuring(server, Role::Down, o.earliest, o.latest);
@@ -160,12 +160,12 @@ Verdict downWithLeader(const Onset& o) {
     return Diagnosis{Cause::SeveralDown, serversOf(down), down};
 }
 
-Verdict leaderDown(const Onset& o) {
+CauseMatch leaderDown(const Onset& o) {
     if (!o.downTime(o.leader)) return {};
     const Clues timeouts = o.contacts(IncidentEventKind::TimedOutOnLeader), restart = o.leaderRestart();
     if (!timeouts.empty() && restart.empty()) return {};  // it may be frozen to this day
     const Clues lost = timeouts.empty() ? o.contacts(IncidentEventKind::LostLeader) : timeouts;
-    if (Verdict several = lost.empty() ? downWithLeader(o) : Verdict()) return several;
+    if (CauseMatch several = lost.empty() ? downWithLeader(o) : CauseMatch()) return several;
     // Other servers that were down matter only if no quorum was left without them.
     Clues others = o.followersDown();
     std::vector<MyId> gone = serversOf(others);
@@ -176,7 +176,7 @@ Verdict leaderDown(const Onset& o) {
                      joined(joined(lost, restart.empty() ? o.wentDown(o.leader) : restart), others)};
 }
 
-Verdict followersGone(const Onset& o) {
+CauseMatch followersGone(const Onset& o) {
     const Clues gone = joined(o.followersDown(), o.stalls(IncidentEventKind::Froze));
     if (gone.empty() || !o.breaksQuorum(serversOf(gone))) return {};
     // Servers that were never reached may run well, and listen at another address.
@@ -185,7 +185,7 @@ Verdict followersGone(const Onset& o) {
     return Diagnosis{Cause::FollowersGone, serversOf(gone), joined(gone, o.stepDown())};
 }
 
-Verdict slowDisks(const Onset& o) {
+CauseMatch slowDisks(const Onset& o) {
     const Clues slow = o.stalls(IncidentEventKind::SlowFsync);
     if (slow.empty()) return {};
     Diagnosis found{Cause::SlowDisks, serversOf(slow)};
@@ -204,7 +204,7 @@ Verdict slowDisks(const Onset& o) {
     return found;
 }
 
-Verdict leaderResigned(const Onset& o) {
+CauseMatch leaderResigned(const Onset& o) {
     const Clues reasons = o.stepDown();
     if (reasons.empty() || reasons.front().text.empty()) return {};
     for (const char* quorumWord : {"sufficient", "followers", "synced"})
@@ -212,7 +212,7 @@ Verdict leaderResigned(const Onset& o) {
     return Diagnosis{Cause::LeaderResigned, {o.leader}, {reasons.front()}};
 }
 
-Verdict quorumLost(const Onset& o) {
+CauseMatch quorumLost(const Onset& o) {
     const Clues leaderSide = joined(o.contacts(IncidentEventKind::LeaderTimedOut), o.stepDown());
     if (leaderSide.empty()) return {};
     Clues broken = o.contacts(IncidentEventKind::LostLeader);
@@ -230,15 +230,15 @@ Verdict quorumLost(const Onset& o) {
     return Diagnosis{Cause::QuorumLost, {o.leader}, joined(leaderSide, o.contacts(IncidentEventKind::LeaderLost))};
 }
 
-Verdict leaderOutOfSight(const Onset& o) {
+CauseMatch leaderOutOfSight(const Onset& o) {
     if (const Clues timeouts = o.contacts(IncidentEventKind::TimedOutOnLeader); !timeouts.empty())
         return Diagnosis{Cause::LeaderSilent, {o.leader}, timeouts};
     const Clues closed = o.contacts(IncidentEventKind::LostLeader);
-    return closed.empty() ? Verdict() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
+    return closed.empty() ? CauseMatch() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
 }
 
 /// For logs in which the servers look for a leader, and none ever serves.
-Verdict noElection(const Onset& o) {
+CauseMatch noElection(const Onset& o) {
     constexpr WallTime kUsualElectionMs = 2000;
     if (!o.outage.isOpen || o.leader != kNoServer || o.outage.to - o.outage.from < kUsualElectionMs) return {};
     Diagnosis found{Cause::NoElection};
@@ -254,11 +254,11 @@ Verdict noElection(const Onset& o) {
         claims = joined(std::move(claims), o.find(what, o.outage.from, o.outage.to, [](auto&) { return true; }));
     if (!claims.empty() && !found.servers.empty()) found = {Cause::NotJoined, serversOf(claims), found.clues};
     found.clues = joined(joined(claims, o.followersDown()), found.clues);
-    return found.servers.empty() ? Verdict() : found;
+    return found.servers.empty() ? CauseMatch() : found;
 }
 
 /// The first rule that applies wins, so those that need more evidence come first.
-constexpr Verdict (*kOutageRules[])(const Onset&) = {
+constexpr CauseMatch (*kOutageRules[])(const Onset&) = {
     leaderFrozen, fatalTrouble,   followersFirst, allDown,          leaderDown, followersGone,
     slowDisks,    leaderResigned, quorumLost,     leaderOutOfSight, noElection,
 };
@@ -268,7 +268,7 @@ constexpr Verdict (*kOutageRules[])(const Onset&) = {
 Diagnosis explainOutage(const Incident& incident, const std::vector<IncidentEvent>& all,
                         const LeaderlessPeriod& outage) {
     const Onset onset{incident, all, outage};
-    Verdict verdict;
+    CauseMatch verdict;
     for (const auto rule : kOutageRules)
         if (!verdict) verdict = rule(onset);
     Diagnosis found = verdict.value_or(Diagnosis{Cause::Unexplained, outage.onlyFor});
@@ -278,7 +278,8 @@ Diagnosis explainOutage(const Incident& incident, const std::vector<IncidentEven
     return found;
 }
 
-Verdict explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all, const LeaderlessPeriod& outage) {
+CauseMatch explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all,
+                        const LeaderlessPeriod& outage) {
     const Onset o{incident, all, outage};
     const Clues wins = o.find(IncidentEventKind::FailedToLead, outage.from, outage.to, [](auto&) { return true; });
     Diagnosis found{Cause::FailedElections};

@@ -9,7 +9,7 @@
 namespace zab::real {
 
 using Clues = std::vector<IncidentEvent>;
-using Verdict = std::optional<Diagnosis>;
+using CauseMatch = std::optional<Diagnosis>;
 
 /// For lines that two servers write about one event.
 constexpr WallTime kSlackMs = 500;
@@ -37,7 +37,8 @@ inline bool stopsAServer(const IncidentEvent& one) {
 Diagnosis explainOutage(const Incident& incident, const std::vector<IncidentEvent>& all,
                         const LeaderlessPeriod& outage);
 /// Why it took so long to get the next one, if elections failed.
-Verdict explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all, const LeaderlessPeriod& outage);
+CauseMatch explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all,
+                        const LeaderlessPeriod& outage);
 /// Drops the causes that say less.
 void addKnownCauses(const Incident& incident, std::vector<Diagnosis>& causes);
 

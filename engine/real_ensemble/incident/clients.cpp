@@ -8,7 +8,7 @@ namespace zab::real {
 namespace {
 
 struct SessionLine {
-    const Fact* fact = nullptr;
+    const LogFact* fact = nullptr;
     const ServerHistory* server = nullptr;
     bool closesAtOwnServer = false;  ///< since 3.6 the client's server logs a close, before that the leader did
 };
@@ -88,7 +88,7 @@ void addFirstServer(const Incident& incident, SessionHistory& session) {
         addConnection(session, std::ranges::find_if(incident.servers, isOpener)->id);
 }
 
-void endSession(SessionHistory& session, SessionEnd why, const Fact& fact) {
+void endSession(SessionHistory& session, SessionEnd why, const LogFact& fact) {
     session.why = why;
     session.end = fact.stamp;
     session.endEvidence = loggedIn(fact);
@@ -102,7 +102,7 @@ SessionHistory sessionOf(Incident& incident, std::span<const SessionLine> lines)
     for (const SessionLine& line : lines)
         if (line.fact->kind == FactKind::SessionClosed || line.fact->kind == FactKind::SessionExpiring) lastEnd = &line;
     for (const SessionLine& line : lines) {
-        const Fact& fact = *line.fact;
+        const LogFact& fact = *line.fact;
         const bool hasTimeout = fact.kind == FactKind::SessionOpened || fact.kind == FactKind::SessionExpiring;
         if (hasTimeout && fact.number > 0) session.timeoutMs = fact.number;
         if (session.address.empty()) session.address = hostOfClient(fact.text);
@@ -158,7 +158,7 @@ void findSessions(Incident& incident, const ServerLogs& logs) {
     std::vector<SessionLine> lines;
     for (std::size_t i = 0; i < logs.size(); ++i) {
         const bool isRecent = hasFact(logs[i], {FactKind::Phase});
-        for (const Fact& fact : logs[i].facts)
+        for (const LogFact& fact : logs[i].facts)
             if (fact.session) lines.push_back({&fact, &incident.servers[i], isRecent});
     }
     std::ranges::stable_sort(lines, {},
@@ -175,7 +175,7 @@ void findSessions(Incident& incident, const ServerLogs& logs) {
 void findRefusedClients(Incident& incident, const ServerLogs& logs) {
     std::map<std::pair<std::string, Zxid>, RefusedClient> clients;
     for (const ServerLog& log : logs) {
-        for (const Fact& fact : log.facts) {
+        for (const LogFact& fact : log.facts) {
             if (fact.kind != FactKind::ClientRefused || !fact.zxid) continue;
             const std::string host = hostOfClient(fact.text);
             const RefusedClient first{host, *fact.zxid, fact.stamp, fact.stamp, {}, 0, {Certainty::Logged}};

@@ -24,7 +24,7 @@ using MessageKey = std::array<std::int64_t, 6>;
 struct MessageLines {
     std::size_t server = 0;
     bool isSender = false;
-    const Fact* first = nullptr;
+    const LogFact* first = nullptr;
     WallTime last = 0;
 };
 
@@ -33,7 +33,7 @@ struct ClockRange {
     std::int64_t low = 0, high = 0, measured = 0;
     bool isVote = false;
     bool mayRecur = false;  ///< servers without data say the same after each start
-    const Fact *first = nullptr, *second = nullptr;
+    const LogFact *first = nullptr, *second = nullptr;
 
     [[nodiscard]] bool admits(std::int64_t offset) const { return low <= offset && offset <= high; }
 };
@@ -44,7 +44,7 @@ struct ClockLink {
     Evidence evidence;
 };
 
-std::optional<std::pair<MessageKey, bool>> messageOf(const Fact& fact, MyId self) {
+std::optional<std::pair<MessageKey, bool>> messageOf(const LogFact& fact, MyId self) {
     const std::int64_t zxid = fact.zxid.value_or(Zxid{}).value;
     switch (fact.kind) {
         case FactKind::Notification:
@@ -65,7 +65,7 @@ std::map<MessageKey, std::vector<MessageLines>> sightingsIn(const ServerLogs& lo
     for (std::size_t i = 0; i < logs.size(); ++i) {
         std::size_t sessions = 0;
         bool sawElectionBegin = false;
-        for (const Fact& fact : logs[i].facts) {
+        for (const LogFact& fact : logs[i].facts) {
             sawElectionBegin = sawElectionBegin || beginsElection(fact);
             const auto message = messageOf(fact, logs[i].id);
             if (!message || (fact.kind == FactKind::SessionOpened && ++sessions > kMostOfAKind)) continue;

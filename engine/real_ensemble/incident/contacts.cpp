@@ -20,7 +20,7 @@ auto* learnerIntervalAt(History& server, WallTime at) {
 /// When a leader dies, its connection for elections breaks at the same moment.
 MyId onlyBrokenChannel(const ServerLog& log, WallTime at) {
     MyId peer = kNoServer;
-    for (const Fact& fact : factsBetween(log, at - kJitterMs, at + kJitterMs)) {
+    for (const LogFact& fact : factsBetween(log, at - kJitterMs, at + kJitterMs)) {
         if (fact.kind != FactKind::ChannelBroken) continue;
         if (peer != kNoServer && peer != fact.peer) return kNoServer;
         peer = fact.peer;
@@ -91,9 +91,9 @@ bool outlastsNetworkFault(const Incident& incident, const LostContact& lost, Wal
 /// do that together only after they waited for it in vain.
 void citeDeparture(Evidence& evidence, const ServerLog& log, WallTime awake) {
     std::map<MyId, LineRef> hungUp, left;
-    for (const Fact& fact : factsBetween(log, awake, awake + kJitterMs))
+    for (const LogFact& fact : factsBetween(log, awake, awake + kJitterMs))
         if (fact.kind == FactKind::LostLearner && mentions(fact.text, "EOFException")) hungUp[fact.peer] = fact.line;
-    for (const Fact& fact : factsBetween(log, awake, awake + kJitterMs))
+    for (const LogFact& fact : factsBetween(log, awake, awake + kJitterMs))
         if (fact.kind == FactKind::Notification && fact.state == ServerState::Looking && hungUp.contains(fact.peer))
             left[fact.peer] = fact.line;
     if (left.size() < 2) return;
@@ -105,7 +105,7 @@ void citeDeparture(Evidence& evidence, const ServerLog& log, WallTime awake) {
 
 /// A quiet log alone means nothing. But a server that others waited for in vain, and that noticed nothing, stood still.
 void inferPauses(Incident& incident, const ServerHistory& server, const ServerLog& log) {
-    for (const Fact& silence : log.facts) {
+    for (const LogFact& silence : log.facts) {
         if (silence.kind != FactKind::Silence && silence.kind != FactKind::LastLine) continue;
         const bool wakes = silence.kind == FactKind::Silence;
         const WallTime quietFrom = silence.stamp - (wakes ? silence.number : 0);
@@ -142,10 +142,10 @@ void inferPauses(Incident& incident, const ServerHistory& server, const ServerLo
 /// A leader logs the error first and "GOODBYE" after it, but an excerpt or a log at level ERROR has only the error.
 void addTimeoutsWithoutGoodbye(Incident& incident, const ServerLog& log) {
     constexpr std::int64_t kLongestGoodbyeMs = 30'000;
-    for (const Fact& fact : log.facts) {
+    for (const LogFact& fact : log.facts) {
         if (fact.kind != FactKind::ReadTimeout || !fact.before || !mentions(fact.before->text, "LearnerHandler"))
             continue;
-        const auto isGoodbye = [](const Fact& other) { return other.kind == FactKind::LostLearner; };
+        const auto isGoodbye = [](const LogFact& other) { return other.kind == FactKind::LostLearner; };
         if (std::ranges::any_of(factsBetween(log, fact.stamp, fact.stamp + kLongestGoodbyeMs), isGoodbye)) continue;
         incident.lostContacts.push_back(
             {fact.stamp, log.id, kNoServer, true, true, fact.text, {Certainty::Logged, {fact.before, fact.line}}});
@@ -153,8 +153,8 @@ void addTimeoutsWithoutGoodbye(Incident& incident, const ServerLog& log) {
 }
 
 /// For a log without stack traces.
-bool followsFailedConnect(const ServerLog& log, const Fact& lost) {
-    const Fact* before = &lost;
+bool followsFailedConnect(const ServerLog& log, const LogFact& lost) {
+    const LogFact* before = &lost;
     while (before != log.facts.data() && (--before)->kind == FactKind::Silence) {}
     return before->kind == FactKind::SeekingLeader && mentions(before->line->text, "Unexpected exception");
 }
@@ -173,7 +173,8 @@ void backdateReplacedLeaders(Incident& incident, ServerLogs& logs) {
         };
         if (std::ranges::none_of(incident.servers, hasTakenOver)) continue;
         const WallTime first = logs[i].firstStamp;
-        Fact silence{{.stamp = first, .kind = FactKind::Silence, .number = first - incident.begin, .lastStamp = first}};
+        LogFact silence{
+            {.stamp = first, .kind = FactKind::Silence, .number = first - incident.begin, .lastStamp = first}};
         silence.line = logs[i].firstLine;
         logs[i].facts.insert(logs[i].facts.begin(), std::move(silence));
         leading.servesFrom = leading.from = incident.begin;
@@ -183,7 +184,7 @@ void backdateReplacedLeaders(Incident& incident, ServerLogs& logs) {
 
 void nameLeaders(Incident& incident, const ServerLogs& logs) {
     for (const ServerLog& log : logs) {
-        for (const Fact& fact : log.facts) {
+        for (const LogFact& fact : log.facts) {
             if (fact.kind != FactKind::LearnerJoined || fact.peer == log.id) continue;
             ServerHistory* learner = withId(incident.servers, fact.peer);
             Interval* interval = learner ? intervalAt(*learner, fact.stamp) : nullptr;
@@ -206,7 +207,7 @@ void nameLeaders(Incident& incident, const ServerLogs& logs) {
 
 void findLostContacts(Incident& incident, const ServerLogs& logs) {
     for (std::size_t i = 0; i < logs.size(); ++i) {
-        for (const Fact& fact : logs[i].facts) {
+        for (const LogFact& fact : logs[i].facts) {
             const bool isLeader = fact.kind == FactKind::LostLearner || fact.kind == FactKind::LeaderShutdown;
             if (!isLeader && fact.kind != FactKind::LostLeader) continue;
             MyId peer = fact.kind == FactKind::LostLearner ? fact.peer : kNoServer;
@@ -232,7 +233,7 @@ void findPauses(Incident& incident, const ServerLogs& logs) {
         const auto first = std::ssize(incident.paused);
         inferPauses(incident, incident.servers[i], logs[i]);
         const auto count = std::ssize(incident.paused) - first;
-        for (const Fact& fact : logs[i].facts) {
+        for (const LogFact& fact : logs[i].facts) {
             if (fact.kind != FactKind::JvmPause) continue;
             Pause measured{logs[i].id, fact.stamp - fact.number, fact.stamp, loggedIn(fact)};
             const auto inferred = std::span(incident.paused).subspan(first, count);

@@ -36,7 +36,7 @@ Election electionOf(const Incident& incident, const Interval& leading, const Ser
     election.evidence = leading.evidence;
     election.establishedEvidence = leading.serves;
     election.beganEarlier = leading.beganEarlier;
-    for (const Fact& fact : factsBetween(log, leading.from, leading.to)) {
+    for (const LogFact& fact : factsBetween(log, leading.from, leading.to)) {
         if (fact.kind != FactKind::QuorumFormed || !fact.zxid) continue;
         election.epoch = fact.zxid->epoch();
         cite(election.establishedEvidence, fact.line);
@@ -58,7 +58,7 @@ Election electionOf(const Incident& incident, const Interval& leading, const Ser
 void addEpochOfWrites(const Incident& incident, const ServerLogs& logs, Election& election) {
     if (election.epoch || !election.established) return;
     for (std::size_t i = 0; i < logs.size(); ++i) {
-        for (const Fact& fact : factsBetween(logs[i], *election.established, election.ended)) {
+        for (const LogFact& fact : factsBetween(logs[i], *election.established, election.ended)) {
             if ((fact.kind != FactKind::FirstProposal && fact.kind != FactKind::NewLogFile) || !fact.zxid) continue;
             const Interval* interval = intervalAt(incident.servers[i], fact.stamp);
             const bool isOfLeader = logs[i].id == election.leader || (interval && interval->leader == election.leader);

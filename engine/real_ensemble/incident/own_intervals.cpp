@@ -21,7 +21,7 @@ public:
         open(Role::Unknown, m_log.firstStamp, {});
         m_lastStamp = m_log.firstStamp;
         m_lastLine = m_log.firstLine;
-        for (const Fact& fact : m_log.facts) {
+        for (const LogFact& fact : m_log.facts) {
             if (fact.kind == FactKind::Silence) continue;
             readRole(fact);
             readService(fact);
@@ -52,7 +52,7 @@ private:
         m_isAnnounced = false;
     }
 
-    void start(const Fact& fact) {
+    void start(const LogFact& fact) {
         if (!isBlank()) {
             // A dead server writes nothing, so it died at some time between its last line and this one.
             const bool isOrderly = m_stopping && m_lastStamp - m_stopping->stamp <= kReactionMs;
@@ -68,7 +68,7 @@ private:
     }
 
     /// The line that begins a state. Other lines may have announced it a moment before.
-    void enter(const Fact& fact) {
+    void enter(const LogFact& fact) {
         if (m_isAnnounced && now().role == roleOf(fact.state)) {
             if (m_intervals.size() > 1) m_intervals[m_intervals.size() - 2].to = fact.stamp;
             now().from = fact.stamp;
@@ -82,7 +82,7 @@ private:
     }
 
     /// A line that only a server in that role writes.
-    void show(Role role, const Fact& fact, Certainty certainty = Certainty::Inferred) {
+    void show(Role role, const LogFact& fact, Certainty certainty = Certainty::Inferred) {
         if (now().role == role || (isLearner(role) && isLearner(now().role))) {
             m_confirmed = fact.stamp;
             return;
@@ -104,18 +104,18 @@ private:
     }
 
     /// For lines of other threads, which may go on for a while after the role has ended.
-    void suggest(Role role, const Fact& fact) {
+    void suggest(Role role, const LogFact& fact) {
         const bool isSettled = fact.stamp - now().from > kReactionMs;
         if (now().role == Role::Unknown || now().role == role || (m_hasOnlyWarnings && isSettled)) show(role, fact);
     }
 
-    void giveUp(Role role, const Fact& fact) {
+    void giveUp(Role role, const LogFact& fact) {
         show(role, fact);
         open(Role::Looking, fact.stamp, inferredFrom(fact));
         m_isAnnounced = true;
     }
 
-    void readPhase(const Fact& fact) {
+    void readPhase(const LogFact& fact) {
         const Role role = roleOf(fact.state);
         if (now().role == role) return;
         if (fact.phase != Phase::Election) return show(role, fact, Certainty::Logged);
@@ -123,7 +123,7 @@ private:
         m_isAnnounced = true;
     }
 
-    void readRole(const Fact& fact) {
+    void readRole(const LogFact& fact) {
         switch (fact.kind) {
             case FactKind::Started: return start(fact);
             case FactKind::Stopping: m_stopping = &fact; return;
@@ -171,7 +171,7 @@ private:
         now().serves = std::move(evidence);
     }
 
-    void readService(const Fact& fact) {
+    void readService(const LogFact& fact) {
         if (now().role != Role::Leading && !isLearner(now().role)) return;
         const bool isPhase = fact.kind == FactKind::Phase;
 
@@ -194,7 +194,7 @@ private:
     }
 
     /// A server follows whom it voted for last, or whom those name that are no longer looking.
-    void readChoice(const Fact& fact) {
+    void readChoice(const LogFact& fact) {
         if (fact.kind == FactKind::SeekingLeader && fact.peer != kNoServer && isLearner(now().role))
             now().leader = fact.peer;
         if (fact.kind != FactKind::Notification || now().role != Role::Looking) return;
@@ -209,7 +209,7 @@ private:
     bool m_isAnnounced = false;  ///< the line that names the present state may still come
     WallTime m_confirmed = 0;    ///< the last sign of the present state
     MyId m_choice = kNoServer;
-    const Fact* m_stopping = nullptr;
+    const LogFact* m_stopping = nullptr;
     WallTime m_lastStamp = 0;
     LineRef m_lastLine;
 };

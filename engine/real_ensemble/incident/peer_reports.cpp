@@ -17,15 +17,15 @@ struct Sign {
     bool beganEarlier = false;
     WallTime noticed = 0;  ///< later than `at` after a timeout
     bool isTimeout = false;
-    const Fact* vote = nullptr;  ///< the notification, if it is one
-    bool isHangUp = false;       ///< its system closed a connection, which it does the moment that a process ends
+    const LogFact* vote = nullptr;  ///< the notification, if it is one
+    bool isHangUp = false;          ///< its system closed a connection, which it does the moment that a process ends
     MyId witness = kNoServer;
 
     [[nodiscard]] bool isLoss() const { return role == Role::Down || role == Role::Unknown; }
 };
 using Signs = std::vector<Sign>;
 
-std::optional<Sign> signIn(const Fact& fact, const ServerHistory& writer, const ServerHistory& subject) {
+std::optional<Sign> signIn(const LogFact& fact, const ServerHistory& writer, const ServerHistory& subject) {
     Sign sign{fact.stamp, Role::Unknown, kNoServer, fact.line, false, fact.stamp};
     switch (fact.kind) {
         case FactKind::Notification:
@@ -104,7 +104,7 @@ Signs withoutMisleadingSigns(const Signs& signs) {
             if (nextLife[i] && nextLife[i]->at - sign.at < 2 * kJitterMs) continue;
             heard.clear();
         } else if (sign.vote && sign.role == Role::Looking) {
-            const Fact& vote = *sign.vote;
+            const LogFact& vote = *sign.vote;
             const bool isNew = heard.emplace(vote.round, vote.candidate, vote.zxid, vote.epoch).second;
             const Sign* next = nextRole[i];
             if (!isNew || (next && next->vote && next->vote->round == vote.round && next->at - sign.at < kJitterMs))
@@ -120,7 +120,7 @@ std::map<MyId, Signs> signsIn(const Incident& incident, const ServerLogs& logs) 
     for (std::size_t i = 0; i < logs.size(); ++i) {
         const ServerHistory& writer = incident.servers[i];
         std::set<MyId> heardFrom;
-        for (const Fact& fact : logs[i].facts) {
+        for (const LogFact& fact : logs[i].facts) {
             const ServerHistory* subject = fact.peer == writer.id ? nullptr : withId(incident.servers, fact.peer);
             const std::optional<Sign> sign = subject ? signIn(fact, writer, *subject) : std::nullopt;
             if (!sign) continue;

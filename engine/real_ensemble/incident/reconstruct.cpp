@@ -12,17 +12,18 @@ namespace {
 void correctStamps(ServerLog& log, std::int64_t offset) {
     log.firstStamp -= offset;
     log.lastStamp = std::max(log.firstStamp, log.lastStamp - offset);
-    for (Fact& fact : log.facts) {
+    for (LogFact& fact : log.facts) {
         fact.lastStamp = (fact.repeats > 1 ? std::max(fact.stamp, fact.lastStamp) : fact.stamp) - offset;
         fact.stamp -= offset;
         log.firstStamp = std::min(log.firstStamp, fact.stamp);
         log.lastStamp = std::max(log.lastStamp, fact.lastStamp);
     }
     // Threads take their stamps before they get their turn to write.
-    if (!std::ranges::is_sorted(log.facts, {}, &Fact::stamp)) std::ranges::stable_sort(log.facts, {}, &Fact::stamp);
+    if (!std::ranges::is_sorted(log.facts, {}, &LogFact::stamp))
+        std::ranges::stable_sort(log.facts, {}, &LogFact::stamp);
 }
 
-bool showsObserver(const Fact& fact) {
+bool showsObserver(const LogFact& fact) {
     const bool hasState = fact.kind == FactKind::Member || fact.kind == FactKind::LearnerJoined ||
                           fact.kind == FactKind::State || fact.kind == FactKind::Phase;
     return hasState && fact.state == ServerState::Observing;
@@ -35,13 +36,13 @@ void listServers(Incident& incident, ServerLogs& logs, const std::vector<ServerC
     for (std::size_t i = 0; i < logs.size(); ++i)
         servers[logs[i].id] = {logs[i].id,      false,     true, logs[i].identity, logs[i].files,
                                logs[i].release, clocks[i], {},   logs[i].name,     logs[i].isStandalone};
-    const auto mention = [&](MyId id, const Fact& fact) {
+    const auto mention = [&](MyId id, const LogFact& fact) {
         if (id < 0 || servers.contains(id) || servers.size() >= kMostServers) return;
         servers[id].id = id;
         servers[id].identity = loggedIn(fact);
     };
     for (const ServerLog& log : logs) {
-        for (const Fact& fact : log.facts) {
+        for (const LogFact& fact : log.facts) {
             mention(fact.peer, fact);
             if (fact.kind == FactKind::Notification) mention(fact.candidate, fact);
             for (const MyId id : fact.servers) mention(id, fact);
@@ -58,7 +59,7 @@ void listServers(Incident& incident, ServerLogs& logs, const std::vector<ServerC
     std::ranges::sort(logs, {}, &ServerLog::id);
 }
 
-void copySetting(Incident& incident, const Fact& fact) {
+void copySetting(Incident& incident, const LogFact& fact) {
     constexpr std::int64_t kLargest = 1'000'000;  // keeps the product of two settings in range
     if (fact.number <= 0 || fact.number > kLargest) return;
     if (fact.text == "tickTime") incident.tickTimeMs = fact.number;
@@ -68,7 +69,7 @@ void copySetting(Incident& incident, const Fact& fact) {
 
 void copyPlainFacts(Incident& incident, const ServerLogs& logs) {
     for (const ServerLog& log : logs) {
-        for (const Fact& fact : log.facts) {
+        for (const LogFact& fact : log.facts) {
             if (fact.kind == FactKind::Setting) copySetting(incident, fact);
             if (fact.kind == FactKind::SlowFsync)
                 incident.slowFsyncs.push_back({log.id, fact.stamp, fact.number, loggedIn(fact)});

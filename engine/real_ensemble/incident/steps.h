@@ -34,8 +34,8 @@ void findLeaderlessPeriods(Incident& incident);
 void findSessions(Incident& incident, const ServerLogs& logs);
 void findRefusedClients(Incident& incident, const ServerLogs& logs);
 
-inline Evidence loggedIn(const Fact& fact) { return {Certainty::Logged, {fact.line}}; }
-inline Evidence inferredFrom(const Fact& fact) { return {Certainty::Inferred, {fact.line}}; }
+inline Evidence loggedIn(const LogFact& fact) { return {Certainty::Logged, {fact.line}}; }
+inline Evidence inferredFrom(const LogFact& fact) { return {Certainty::Inferred, {fact.line}}; }
 
 /// Adds a line, unless it is there or a reader has enough to look at.
 inline void cite(Evidence& evidence, const LineRef& line) {
@@ -72,8 +72,8 @@ auto* lastItemUpTo(Items& items, Time time, WallTime at) {
     return after == items.begin() ? nullptr : &*(after - 1);
 }
 
-inline std::span<const Fact> factsBetween(const ServerLog& log, WallTime from, WallTime to) {
-    return itemsBetween(log.facts, &Fact::stamp, from, to);
+inline std::span<const LogFact> factsBetween(const ServerLog& log, WallTime from, WallTime to) {
+    return itemsBetween(log.facts, &LogFact::stamp, from, to);
 }
 
 template <class History>
@@ -89,13 +89,14 @@ auto* withId(Servers& servers, MyId id) {
 }
 
 inline bool hasFact(const ServerLog& log, std::initializer_list<FactKind> kinds) {
-    return std::ranges::any_of(log.facts, [&](const Fact& fact) { return std::ranges::count(kinds, fact.kind) > 0; });
+    return std::ranges::any_of(log.facts,
+                               [&](const LogFact& fact) { return std::ranges::count(kinds, fact.kind) > 0; });
 }
 
 inline bool mentions(const std::string& text, std::string_view words) { return text.find(words) != std::string::npos; }
 
 /// "Notification time out" shows that an election goes on, and not where it began.
-inline bool beginsElection(const Fact& fact) { return fact.kind == FactKind::NewElection && fact.number == 0; }
+inline bool beginsElection(const LogFact& fact) { return fact.kind == FactKind::NewElection && fact.number == 0; }
 
 /// By the exception's class or ZooKeeper's own words, because the system words its errors in its own language.
 inline bool isTimeoutText(const std::string& reason) {

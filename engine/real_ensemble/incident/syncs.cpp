@@ -12,7 +12,7 @@ namespace {
 /// Such a zxid is no transaction, so a leader never truncates the learner's log because of it.
 bool hadOnlyAnEpoch(const std::optional<Zxid>& had) { return had && had->counter() == 0; }
 
-void takeSentLine(LearnerSync& sync, const Fact& sent) {
+void takeSentLine(LearnerSync& sync, const LogFact& sent) {
     // Releases 3.6 to 3.8 log TRUNC for the empty DIFF that such a learner gets. The lines of 3.4 have no zxid.
     const bool isMislabeled = sent.sync == SyncMode::Trunc && sent.zxid && hadOnlyAnEpoch(sync.had);
     sync.sync = isMislabeled ? SyncMode::Diff : sent.sync;
@@ -23,7 +23,7 @@ void takeSentLine(LearnerSync& sync, const Fact& sent) {
 void addLeadersLines(Election& election, const ServerLog& log) {
     std::map<MyId, std::size_t> waiting;  // compared, but not yet sent anything
     std::map<MyId, std::size_t> queued;   // a DIFF or TRUNC, which a gap in the leader's log can still turn into a SNAP
-    for (const Fact& fact : factsBetween(log, election.decided, election.ended)) {
+    for (const LogFact& fact : factsBetween(log, election.decided, election.ended)) {
         if (fact.kind == FactKind::SyncCompared && fact.peer != kNoServer) {
             // A TRUNC to a learner above all that is committed is logged only at the level DEBUG.
             const bool isAhead =
@@ -53,7 +53,7 @@ void addLeadersLines(Election& election, const ServerLog& log) {
 using SyncsByLearner = std::map<MyId, std::vector<std::pair<WallTime, LearnerSync*>>>;
 
 /// Completes the leader's record by the learner's line. Returns false if there is no such record.
-bool completeSync(SyncsByLearner& known, MyId learner, const Interval& interval, const Fact& received) {
+bool completeSync(SyncsByLearner& known, MyId learner, const Interval& interval, const LogFact& received) {
     const auto* entry =
         lastItemUpTo(known[learner], &std::pair<WallTime, LearnerSync*>::first, received.stamp + kJitterMs);
     if (!entry || entry->first < interval.from - kJitterMs) return false;
@@ -75,13 +75,13 @@ void addLearnersLines(Incident& incident, const ServerLogs& logs) {
     for (auto& [id, syncs] : known) std::ranges::stable_sort(syncs, {}, &std::pair<WallTime, LearnerSync*>::first);
     std::vector<std::pair<Election*, LearnerSync>> added;
     for (std::size_t i = 0; i < logs.size(); ++i) {
-        const Fact* proposed = nullptr;
-        for (const Fact& fact : logs[i].facts) {
+        const LogFact* proposed = nullptr;
+        for (const LogFact& fact : logs[i].facts) {
             if (beginsElection(fact)) proposed = fact.zxid && fact.zxid->value >= 0 ? &fact : nullptr;
             const Interval* interval =
                 fact.kind == FactKind::SyncReceived ? intervalAt(incident.servers[i], fact.stamp) : nullptr;
             if (!interval) continue;
-            const Fact* had = std::exchange(proposed, nullptr);
+            const LogFact* had = std::exchange(proposed, nullptr);
             if (completeSync(known, logs[i].id, *interval, fact)) continue;
             const auto* election = lastItemUpTo(electionsOf[interval->leader], &Election::decided, fact.stamp);
             if (!election || (*election)->ended < fact.stamp) continue;

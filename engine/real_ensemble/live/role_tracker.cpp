@@ -32,8 +32,8 @@ QString notWhitelistedSentence(FourLetterWord word, const QString& hosts) {
 
 std::vector<Observation> RoleTracker::take(std::size_t host, const WordReply& reply) {
     bool& forbids = m_hosts[host].forbids.at(static_cast<std::size_t>(reply.word));
-    if (reply.outcome == WordReply::Outcome::Answered) forbids = false;
-    if (reply.outcome == WordReply::Outcome::NotWhitelisted && !std::exchange(forbids, true))
+    if (reply.outcome == WordReply::Status::Answered) forbids = false;
+    if (reply.outcome == WordReply::Status::NotWhitelisted && !std::exchange(forbids, true))
         add(host, Observed::Note, reply.cite({""}), notWhitelistedSentence(reply.word, reply.host));
     if (reply.word == FourLetterWord::Srvr) takeStatus(host, reply);
     if (reply.word == FourLetterWord::Mntr) takeMetrics(host, reply);
@@ -116,18 +116,18 @@ void RoleTracker::takeStatus(std::size_t host, const WordReply& reply) {
         if (see(host, sight, reply)) add(host, Observed::OutOfSight, reply.cite({""}), why);
     };
     switch (reply.outcome) {
-        case WordReply::Outcome::Refused:
+        case WordReply::Status::Refused:
             if (see(host, Sight::Down, reply)) add(host, Observed::Down, reply.cite({""}));
             return;
-        case WordReply::Outcome::NotServing:
+        case WordReply::Status::NotServing:
             known.roleLines = reply.cite({""});
             if (see(host, Sight::NotServing, reply)) add(host, Observed::NotServing, known.roleLines);
             return;
-        case WordReply::Outcome::Unreachable:
+        case WordReply::Status::Unreachable:
             return lose(Sight::Unreachable, QCoreApplication::translate("Live", "%1 does not reply.").arg(reply.host));
-        case WordReply::Outcome::NotWhitelisted:
+        case WordReply::Status::NotWhitelisted:
             return lose(Sight::Secretive, notWhitelistedSentence(reply.word, reply.host));
-        case WordReply::Outcome::Answered: break;
+        case WordReply::Status::Answered: break;
     }
     bool hasZxid = false;
     const Zxid zxid{static_cast<std::int64_t>(reply.value("Zxid:").toULongLong(&hasZxid, 16))};

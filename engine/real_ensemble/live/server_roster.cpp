@@ -12,7 +12,7 @@ ServerRoster::ServerRoster(std::vector<HostAddress> addresses)
     : m_addresses(std::move(addresses)), m_told(m_addresses.size()), m_naming(naming()) {}
 
 bool ServerRoster::take(std::size_t host, const WordReply& reply) {
-    if (reply.outcome != WordReply::Outcome::Answered) return false;
+    if (reply.outcome != WordReply::Status::Answered) return false;
     Told& told = m_told[host];
     if (reply.word == FourLetterWord::Srvr) told.isObserver = reply.value("Mode:") == QLatin1String("observer");
     if (reply.word == FourLetterWord::Srvr) told.isStandalone = reply.value("Mode:") == QLatin1String("standalone");

@@ -109,8 +109,7 @@ void Watcher::onReply(std::size_t host, const WordReply& reply) {
     noteOwnPause();
     m_isRenamed = m_roster.take(host, reply) || m_isRenamed;
     if (!std::exchange(m_polls[host].hasReplied, true))
-        m_polls[host].needsConf =
-            !reply.value("Mode:").isEmpty() || reply.outcome == WordReply::Outcome::NotWhitelisted;
+        m_polls[host].needsConf = !reply.value("Mode:").isEmpty() || reply.outcome == WordReply::Status::NotWhitelisted;
     if (m_hasBegun) digest(host, reply);
     else m_firstReplies.emplace_back(host, reply);
 }

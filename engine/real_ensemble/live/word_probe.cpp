@@ -48,7 +48,7 @@ void WordProbe::onError(QAbstractSocket::SocketError error) {
     if (!isBusy()) return;
     if (!m_bytes.isEmpty()) return finish(WordReply::ofBytes(m_address.text(), m_word, m_bytes));
     const bool isRefused = error == QAbstractSocket::ConnectionRefusedError;
-    const WordReply::Outcome outcome = isRefused ? WordReply::Outcome::Refused : WordReply::Outcome::Unreachable;
+    const WordReply::Status outcome = isRefused ? WordReply::Status::Refused : WordReply::Status::Unreachable;
     finish({m_address.text(), m_word, outcome, {m_socket.errorString()}});
 }
 

@@ -20,7 +20,7 @@ QString nameOf(FourLetterWord word) {
 
 WordReply WordReply::ofBytes(const QString& host, FourLetterWord word, const QByteArray& bytes) {
     constexpr qsizetype kLongestLine = 400;
-    WordReply reply{host, word, Outcome::Answered};
+    WordReply reply{host, word, Status::Answered};
     for (const QByteArray& raw : bytes.split('\n')) {
         QString line = QString::fromUtf8(raw.left(kLongestLine));
         for (QChar& c : line)
@@ -28,8 +28,8 @@ WordReply WordReply::ofBytes(const QString& host, FourLetterWord word, const QBy
         reply.lines << line.trimmed();
     }
     const QString first = reply.lines.value(0);
-    if (first.contains(QLatin1String("not in the whitelist"))) reply.outcome = Outcome::NotWhitelisted;
-    if (first.contains(QLatin1String("not currently serving requests"))) reply.outcome = Outcome::NotServing;
+    if (first.contains(QLatin1String("not in the whitelist"))) reply.outcome = Status::NotWhitelisted;
+    if (first.contains(QLatin1String("not currently serving requests"))) reply.outcome = Status::NotServing;
     return reply;
 }
 

@@ -13,7 +13,7 @@ enum class FourLetterWord : std::uint8_t { Srvr, Conf, Mntr };
 QString nameOf(FourLetterWord word);
 
 struct WordReply {
-    enum class Outcome : std::uint8_t {
+    enum class Status : std::uint8_t {
         Answered,
         NotServing,
         NotWhitelisted,
@@ -22,14 +22,14 @@ struct WordReply {
     };
     QString host;
     FourLetterWord word = FourLetterWord::Srvr;
-    Outcome outcome = Outcome::Unreachable;
+    Status outcome = Status::Unreachable;
     QStringList lines = {};  ///< without control characters; for the last two outcomes, one line that says why
     QString request = {};    ///< how the lines were asked for, if not by the word
     bool isSilent = false;   ///< the host has accepted the connection, and sent nothing in time
 
     static WordReply ofBytes(const QString& host, FourLetterWord word, const QByteArray& bytes);
 
-    bool isFromServer() const { return outcome != Outcome::Refused && outcome != Outcome::Unreachable; }
+    bool isFromServer() const { return outcome != Status::Refused && outcome != Status::Unreachable; }
     /// What follows `key` in the first line that begins with it; a null string if there is none.
     QString value(const char* key) const;
     /// The first line that begins with each of the keys. The key "" stands for the reply's first line.

@@ -15,7 +15,7 @@ constexpr std::size_t kFactKinds = static_cast<std::size_t>(FactKind::LastLine) 
 std::size_t bytesOfFact(const FactDraft& draft, const LogPiece& piece) {
     constexpr std::size_t kAllocations = 80;
     const std::size_t quotes = draft.beforeNumber != 0 ? 2 : 1;
-    return sizeof(Fact) + draft.size() + quotes * (sizeof(SourceLine) + kAllocations + piece.file.size());
+    return sizeof(LogFact) + draft.size() + quotes * (sizeof(SourceLine) + kAllocations + piece.file.size());
 }
 
 constexpr std::size_t kRoutine = 64;

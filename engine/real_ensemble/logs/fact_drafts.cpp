@@ -53,8 +53,8 @@ void FactDrafts::cutTo(std::size_t drafts, std::size_t bytes) {
     if (m_buffer.capacity() > kMostSlack * bytes) m_buffer.shrink_to_fit();
 }
 
-std::vector<Fact> FactDrafts::finish(const std::string& file) {
-    std::vector<Fact> facts;
+std::vector<LogFact> FactDrafts::finish(const std::string& file) {
+    std::vector<LogFact> facts;
     facts.reserve(m_drafts.size());
     LineRef reason;
     for (const FactDraft& draft : m_drafts) {
@@ -63,7 +63,7 @@ std::vector<Fact> FactDrafts::finish(const std::string& file) {
         const auto takeQuote = [&](std::int64_t number, std::size_t size) {
             return std::make_shared<SourceLine>(SourceLine{file, number, take(size)});
         };
-        Fact& fact = facts.emplace_back(Fact{draft.fact});
+        LogFact& fact = facts.emplace_back(LogFact{draft.fact});
         fact.line = takeQuote(draft.lineNumber, draft.lineSize);
         if (draft.beforeNumber != 0) fact.before = takeQuote(draft.beforeNumber, draft.beforeSize);
         fact.thread = take(draft.threadSize);

@@ -18,7 +18,7 @@ struct NumberedLine {
     std::string_view text = {};
 };
 
-/// What a Fact has beyond its values. `text` and `thread` must be quotable already.
+/// What a LogFact has beyond its values. `text` and `thread` must be quotable already.
 struct FactTexts {
     NumberedLine line, before = {};
     std::string_view text = {}, thread = {};
@@ -65,7 +65,7 @@ public:
     }
 
     /// No draft is left.
-    std::vector<Fact> finish(const std::string& file);
+    std::vector<LogFact> finish(const std::string& file);
 
 private:
     void cutTo(std::size_t drafts, std::size_t bytes);

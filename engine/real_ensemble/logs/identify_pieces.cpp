@@ -111,7 +111,7 @@ void identifyByName(LogPieces& pieces) {
         const std::int64_t offset = !seen.empty() ? *seen.begin() : fromZero.contains(name->shape) ? 1 : 0;
         if (seen.size() > 1 || offset < 0 || offset > 1000) continue;
         const MyId id = name->number + offset;
-        const auto isAboutIt = [&](const Fact& f) { return f.kind == FactKind::CannotReach && f.peer == id; };
+        const auto isAboutIt = [&](const LogFact& f) { return f.kind == FactKind::CannotReach && f.peer == id; };
         const auto collides = [&](const LogPiece* other) { return overlapInTime(*other, piece); };
         if (std::ranges::none_of(piece.facts, isAboutIt) && std::ranges::none_of(known[id], collides))
             inferId(piece, id);
@@ -124,7 +124,7 @@ void giveStandIns(LogPieces& pieces) {
     for (const LogPiece& piece : pieces) {
         if (piece.origin.empty()) sourcesOfFile[piece.file].insert(piece.source);
         taken.insert(piece.id);
-        for (const Fact& fact : piece.facts) {
+        for (const LogFact& fact : piece.facts) {
             taken.insert({fact.peer, fact.candidate});
             taken.insert(fact.servers.begin(), fact.servers.end());
         }
@@ -144,9 +144,9 @@ void giveStandIns(LogPieces& pieces) {
 /// Two copies of one log, such as a file and the console, have lines of the same millisecond.
 bool sharesAStamp(const LogPiece& a, const LogPiece& b) {
     std::set<WallTime> stamps{a.firstStamp, a.lastStamp};
-    for (const Fact& fact : a.facts) stamps.insert(fact.stamp);
+    for (const LogFact& fact : a.facts) stamps.insert(fact.stamp);
     return stamps.contains(b.firstStamp) || stamps.contains(b.lastStamp) ||
-           std::ranges::any_of(b.facts, [&](const Fact& fact) { return stamps.contains(fact.stamp); });
+           std::ranges::any_of(b.facts, [&](const LogFact& fact) { return stamps.contains(fact.stamp); });
 }
 
 /// Hosts or containers that log the same id at the same time are two servers. Merged, they would seem to crash.

@@ -14,10 +14,10 @@ namespace {
 /// Without a limit, thousands of overlapping pieces would take hours.
 constexpr std::ptrdiff_t kMostFactsCompared = 2000;
 
-bool isEarlierFact(const Fact& a, const Fact& b) { return a.stamp < b.stamp; }
+bool isEarlierFact(const LogFact& a, const LogFact& b) { return a.stamp < b.stamp; }
 
 /// Not partition_point, since stamps are only nearly sorted.
-std::ptrdiff_t countBefore(const std::vector<Fact>& facts, WallTime stamp) {
+std::ptrdiff_t countBefore(const std::vector<LogFact>& facts, WallTime stamp) {
     std::size_t low = 0;
     for (std::size_t high = facts.size(); low < high;) {
         const std::size_t middle = (low + high) / 2;
@@ -28,17 +28,17 @@ std::ptrdiff_t countBefore(const std::vector<Fact>& facts, WallTime stamp) {
 }
 
 /// Removes from `later` what `known` has too. Each known line cancels one line only.
-void dropKnownFacts(std::span<Fact> known, std::vector<Fact>& later) {
-    std::multimap<WallTime, Fact*> single;
-    std::vector<const Fact*> folded;
-    for (Fact& fact : known) {
+void dropKnownFacts(std::span<LogFact> known, std::vector<LogFact>& later) {
+    std::multimap<WallTime, LogFact*> single;
+    std::vector<const LogFact*> folded;
+    for (LogFact& fact : known) {
         if (fact.repeats == 1) single.emplace(fact.stamp, &fact);
         else if (std::ssize(folded) < kMostFactsCompared) folded.push_back(&fact);
     }
-    std::erase_if(later, [&](const Fact& fact) {
+    std::erase_if(later, [&](const LogFact& fact) {
         auto it = single.lower_bound(fact.stamp);
         for (std::ptrdiff_t n = 0; it != single.end() && it->first == fact.stamp && n < kMostFactsCompared; ++it, ++n) {
-            Fact& other = *it->second;
+            LogFact& other = *it->second;
             // An excerpt may lack the exception below a line, or the reason above it.
             const bool isSameLine = other.kind == fact.kind && other.line->text == fact.line->text;
             if (fact.repeats > 1 || !(isSameLine || saysTheSame(other, fact))) continue;
@@ -47,19 +47,19 @@ void dropKnownFacts(std::span<Fact> known, std::vector<Fact>& later) {
             single.erase(it);
             return true;
         }
-        return std::ranges::any_of(folded, [&](const Fact* run) {
+        return std::ranges::any_of(folded, [&](const LogFact* run) {
             return run->stamp <= fact.stamp && fact.lastStamp <= run->lastStamp && saysTheSame(*run, fact);
         });
     });
 }
 
 void addOverlapping(ServerLog& log, LogPiece& piece, bool isWrittenLater) {
-    std::vector<Fact>& facts = log.facts;
+    std::vector<LogFact>& facts = log.facts;
     const std::ptrdiff_t start = countBefore(facts, piece.firstStamp - kShortestSilence);
     const std::ptrdiff_t end = std::max(start, countBefore(facts, piece.lastStamp + kShortestSilence));
     const auto from = facts.begin() + start;
     // Where both have lines, a gap is one only if the fuller piece has it, and the earlier one is taken for that.
-    std::erase_if(piece.facts, [&](const Fact& fact) {
+    std::erase_if(piece.facts, [&](const LogFact& fact) {
         return fact.kind == FactKind::Silence && fact.stamp - fact.number < log.lastStamp;
     });
     dropKnownFacts({from - std::min(start, kMostFactsCompared), facts.begin() + end}, piece.facts);
@@ -68,17 +68,17 @@ void addOverlapping(ServerLog& log, LogPiece& piece, bool isWrittenLater) {
     constexpr WallTime kDisorder = 50;
     if (piece.facts.front().stamp >= log.lastStamp - kDisorder) isWrittenLater = true;
     if (!isWrittenLater) {
-        const auto isDisproved = [&](const Fact& gap) {
+        const auto isDisproved = [&](const LogFact& gap) {
             if (gap.kind != FactKind::Silence) return false;
             const auto next = piece.facts.begin() + countBefore(piece.facts, gap.stamp - gap.number + 1);
             return next != piece.facts.end() && next->stamp < gap.stamp;
         };
         facts.erase(std::remove_if(from, facts.end(), isDisproved), facts.end());
     }
-    std::vector<Fact> tail(std::make_move_iterator(facts.begin() + start), std::make_move_iterator(facts.end()));
+    std::vector<LogFact> tail(std::make_move_iterator(facts.begin() + start), std::make_move_iterator(facts.end()));
     facts.erase(facts.begin() + start, facts.end());
     auto next = piece.facts.begin();
-    for (Fact& fact : tail) {
+    for (LogFact& fact : tail) {
         for (; !isWrittenLater && next != piece.facts.end() && isEarlierFact(*next, fact); ++next)
             facts.push_back(std::move(*next));
         facts.push_back(std::move(fact));
@@ -88,12 +88,12 @@ void addOverlapping(ServerLog& log, LogPiece& piece, bool isWrittenLater) {
 
 void addFollowing(ServerLog& log, LogPiece& piece) {
     const WallTime gap = piece.firstStamp - log.lastStamp;
-    Fact* const first = piece.facts.empty() ? nullptr : &piece.facts.front();
+    LogFact* const first = piece.facts.empty() ? nullptr : &piece.facts.front();
     if (first != nullptr && first->kind == FactKind::Started && !first->before) {
         first->before = log.lastLine;
         first->number = gap;
     } else if (gap >= kShortestSilence) {
-        Fact silence{
+        LogFact silence{
             {.stamp = piece.firstStamp, .kind = FactKind::Silence, .number = gap, .lastStamp = piece.firstStamp}};
         silence.line = piece.firstLine;
         silence.before = log.lastLine;
@@ -105,8 +105,8 @@ void addFollowing(ServerLog& log, LogPiece& piece) {
 /// A LearnerHandler names its learner once. Without thread names, the sync answers the comparison before it.
 void nameLearners(ServerLog& log) {
     std::map<std::string, MyId> ofThread;
-    std::vector<const Fact*> unanswered;
-    for (Fact& fact : log.facts) {
+    std::vector<const LogFact*> unanswered;
+    for (LogFact& fact : log.facts) {
         if (fact.kind == FactKind::State) unanswered.clear();
         if (fact.kind == FactKind::Member && fact.peer == kNoServer) fact.peer = log.id;
         if (!fact.thread.empty() && fact.peer != kNoServer) ofThread[fact.thread] = fact.peer;
@@ -114,25 +114,25 @@ void nameLearners(ServerLog& log) {
         if (fact.kind != FactKind::SyncSent && fact.kind != FactKind::LostLearner) continue;
         if (const auto found = ofThread.find(fact.thread); found != ofThread.end()) fact.peer = found->second;
         if (fact.kind != FactKind::SyncSent) continue;
-        const auto fits = [&](const Fact* asked) { return !fact.had || asked->had == fact.had; };
+        const auto fits = [&](const LogFact* asked) { return !fact.had || asked->had == fact.had; };
         if (const auto first = std::ranges::find_if(unanswered, fits);
             fact.peer == kNoServer && first != unanswered.end())
             fact.peer = (*first)->peer;
-        std::erase_if(unanswered, [&](const Fact* asked) { return asked->peer == fact.peer; });
+        std::erase_if(unanswered, [&](const LogFact* asked) { return asked->peer == fact.peer; });
     }
 }
 
 /// A Started fact comes with the line before it, and with the gap as its number.
 void addLastLines(ServerLog& log) {
     const auto lastLine = [](WallTime stamp, const LineRef& line) {
-        Fact fact{{.stamp = stamp, .kind = FactKind::LastLine, .lastStamp = stamp}};
+        LogFact fact{{.stamp = stamp, .kind = FactKind::LastLine, .lastStamp = stamp}};
         fact.line = line;
         return fact;
     };
-    const auto endsProcess = [](const Fact& fact) { return fact.kind == FactKind::Started && fact.before; };
-    std::vector<Fact> facts;
+    const auto endsProcess = [](const LogFact& fact) { return fact.kind == FactKind::Started && fact.before; };
+    std::vector<LogFact> facts;
     facts.reserve(log.facts.size() + static_cast<std::size_t>(std::ranges::count_if(log.facts, endsProcess)) + 1);
-    for (Fact& fact : log.facts) {
+    for (LogFact& fact : log.facts) {
         if (endsProcess(fact)) facts.push_back(lastLine(fact.stamp - fact.number, fact.before));
         facts.push_back(std::move(fact));
     }
@@ -149,11 +149,11 @@ void dropShiftedCopies(std::vector<LogPiece*>& pieces) {
         const std::pair shape(piece->facts.back().stamp - piece->facts.front().stamp, piece->facts.size());
         const LogPiece& first = *byShape.try_emplace(shape, piece).first->second;
         const WallTime shift = piece->facts.front().stamp - first.facts.front().stamp;
-        const auto isShifted = [&](const Fact& a, const Fact& b) {
+        const auto isShifted = [&](const LogFact& a, const LogFact& b) {
             return a.kind == b.kind && a.stamp + shift == b.stamp;
         };
         return shift != 0 && first.file != piece->file && std::ranges::equal(first.facts, piece->facts, isShifted) &&
-               std::ranges::any_of(piece->facts, [](const Fact& fact) { return fact.kind == FactKind::State; });
+               std::ranges::any_of(piece->facts, [](const LogFact& fact) { return fact.kind == FactKind::State; });
     });
 }
 
@@ -176,7 +176,7 @@ ServerLog joinPiecesOfServer(std::vector<LogPiece*>& pieces) {
             const bool isBelow = piece->source == before->source && piece->lastNumber > before->lastNumber;
             addOverlapping(log, *piece, isBelow);
         }
-        piece->facts = std::vector<Fact>();
+        piece->facts = std::vector<LogFact>();
         if (before == nullptr || piece->lastStamp > log.lastStamp) {
             log.lastStamp = piece->lastStamp;
             log.lastLine = piece->lastLine();

@@ -72,7 +72,7 @@ struct FactValues {
     WallTime lastStamp = 0;    ///< of the last of them
 };
 
-struct Fact : FactValues {
+struct LogFact : FactValues {
     std::vector<MyId> servers = {};
     std::string text = {};
     std::string thread = {};  ///< only that of a leader's LearnerHandler, which is named after the learner's address
@@ -90,7 +90,7 @@ struct ServerLog {
     bool hasZone = false;  ///< the stamps name their time zone
     WallTime firstStamp = 0, lastStamp = 0;
     LineRef firstLine, lastLine;
-    std::vector<Fact> facts;  ///< in the order in which they were written
+    std::vector<LogFact> facts;  ///< in the order in which they were written
 };
 
 struct LineCounts {

@@ -12,7 +12,7 @@ namespace zab::real {
 struct LogPattern {
     /// What becomes of a line, beyond a fact of `kind`.
     enum class Use : std::uint8_t {
-        Fact,
+        LogFact,
         FactWithException,  ///< the exception below it becomes the fact's text
         LateStart,          ///< a start, unless the first line of the process is there
         Identity,           ///< no fact; it only tells who wrote it
@@ -24,10 +24,10 @@ struct LogPattern {
     };
 
     /// The beginning of a message. A blank stands for any number of blanks, {*} for anything, {end} for the end, and
-    /// any other name in braces for the field of Fact that it fills; {me} is the writer's id.
+    /// any other name in braces for the field of LogFact that it fills; {me} is the writer's id.
     std::string_view words;
     FactKind kind = FactKind::Trouble;
-    Use use = Use::Fact;
+    Use use = Use::LogFact;
     std::string_view text = {};  ///< the fact's text if `words` has no {text}; "=" stands for the whole message
 };
 

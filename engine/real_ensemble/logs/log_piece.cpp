@@ -68,7 +68,9 @@ LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_v
 
 std::string_view addressWithoutPort(std::string_view address) { return address.substr(0, address.rfind(':')); }
 
-bool saysTheSame(const Fact& a, const Fact& b) { return saysTheSame(a, a.text, b, b.text) && a.servers == b.servers; }
+bool saysTheSame(const LogFact& a, const LogFact& b) {
+    return saysTheSame(a, a.text, b, b.text) && a.servers == b.servers;
+}
 
 bool saysTheSame(const FactValues& a, std::string_view textOfA, const FactValues& b, std::string_view textOfB) {
     // Its text gets the exception only with the next line.

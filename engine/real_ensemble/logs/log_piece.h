@@ -33,7 +33,7 @@ struct LogPiece {
     std::int64_t records = 0, lastNumber = 0;
     std::string lastText;  ///< not yet a SourceLine, since nearly every line replaces it
     FactDrafts drafts;
-    std::vector<Fact> facts;  ///< made of the drafts once all input is read
+    std::vector<LogFact> facts;  ///< made of the drafts once all input is read
 
     LineRef lastLine() const;
 };
@@ -48,7 +48,7 @@ std::string quotableText(std::string_view text);
 void appendQuotable(std::string& result, std::string_view text);
 LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_view text);
 /// Whether two facts say the same, at whatever time and in whatever form. A client's port does not count.
-bool saysTheSame(const Fact& a, const Fact& b);
+bool saysTheSame(const LogFact& a, const LogFact& b);
 bool saysTheSame(const FactValues& a, std::string_view textOfA, const FactValues& b, std::string_view textOfB);
 std::string_view addressWithoutPort(std::string_view address);
 

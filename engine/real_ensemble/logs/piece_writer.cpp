@@ -36,7 +36,7 @@ std::string_view withoutShutdownWrapper(std::string_view exception) {
 bool PieceWriter::isStart(const LogMatch* match) const {
     if (match == nullptr || match->fact.kind != FactKind::Started) return false;
     if (match->pattern->use == LogPattern::Use::LateStart) return !m_awaitsPeer;
-    return match->pattern->use == LogPattern::Use::Fact && !m_rereadsConfiguration;
+    return match->pattern->use == LogPattern::Use::LogFact && !m_rereadsConfiguration;
 }
 
 void PieceWriter::addRecord(const LogLine& line, std::int64_t number, LogMatch* match) {
@@ -101,7 +101,7 @@ void PieceWriter::addMatchedFact(const LogLine& line, std::int64_t number, LogMa
     const std::string thread = learnerThreadOf(line);
     FactTexts texts{{number, line.text}, {}, m_text, thread, match.servers};
     if (fact.kind == FactKind::Started) {
-        m_awaitsPeer = match.pattern->use == LogPattern::Use::Fact;
+        m_awaitsPeer = match.pattern->use == LogPattern::Use::LogFact;
         m_isLeading = piece.isStandalone = false;
         if (piece.records > 1) texts.before = lastRecord();
         fact.number = piece.records > 1 ? m_stamp - piece.lastStamp : 0;

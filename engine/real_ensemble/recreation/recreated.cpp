@@ -134,7 +134,7 @@ Slices<RecreatedRun> playAsIn(const Plan& plan, const TimeMap& times, const std:
     RecreatedRun run;
     run.release = release;
     writeSetup(plan, run);
-    const Outcome outcome = co_await play(plan, times, run);
+    const PlayedHistory outcome = co_await play(plan, times, run);
     if (run.problem == RecreatedRun::Problem::None) run.comparison = compare(plan, times, outcome);
     co_return run;
 }

@@ -65,7 +65,7 @@ void compareSyncs(const Plan& plan, const Term& real, const PlayedTerm& played, 
     }
 }
 
-void compareTerms(const Plan& plan, const TimeMap& times, const Outcome& outcome, RecreatedComparison& result) {
+void compareTerms(const Plan& plan, const TimeMap& times, const PlayedHistory& outcome, RecreatedComparison& result) {
     result.aspects.insert(Aspect::Leaders);
     Difference leaders;
     for (const Term& term : plan.terms) leaders.realLeaders.push_back(term.leader);
@@ -102,7 +102,7 @@ void compareTerms(const Plan& plan, const TimeMap& times, const Outcome& outcome
 }
 
 /// A dropped write that stays in a server's log is not gone: it can come back when that server restarts.
-void compareKeepers(const Plan& plan, const Outcome& outcome, RecreatedComparison& result) {
+void compareKeepers(const Plan& plan, const PlayedHistory& outcome, RecreatedComparison& result) {
     Difference kept{Difference::Kind::KeptWrites};
     for (const MyId server : outcome.keepers)
         if (std::ranges::none_of(plan.incident.neverCommitted, [&](const NeverCommitted& writes) {
@@ -114,7 +114,7 @@ void compareKeepers(const Plan& plan, const Outcome& outcome, RecreatedCompariso
 
 }  // namespace
 
-RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Outcome& outcome) {
+RecreatedComparison compare(const Plan& plan, const TimeMap& times, const PlayedHistory& outcome) {
     RecreatedComparison result;
     compareTerms(plan, times, outcome, result);
     // How long a minority went without a leader says nothing about the ensemble.

@@ -59,7 +59,7 @@ struct PlayedTerm {
     std::map<MyId, std::vector<SyncMode>> syncs = {};
 };
 
-struct Outcome {
+struct PlayedHistory {
     std::vector<PlayedTerm> terms;
     std::int64_t openOutageMs = 0;  ///< at the end
     std::int64_t expiries = 0, voidExpiries = 0, lostWrites = 0;
@@ -80,8 +80,8 @@ private:
 };
 
 /// Plays the plan, and writes its lines into `run`. How many writes a step needs depends on the run so far.
-Slices<Outcome> play(const Plan& plan, const TimeMap& times, RecreatedRun& run);
-RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Outcome& outcome);
+Slices<PlayedHistory> play(const Plan& plan, const TimeMap& times, RecreatedRun& run);
+RecreatedComparison compare(const Plan& plan, const TimeMap& times, const PlayedHistory& outcome);
 /// Whether two runs differ from the logs in the same ways, apart from fractions of a second.
 bool turnOutAlike(const RecreatedComparison& one, const RecreatedComparison& other);
 

@@ -40,7 +40,7 @@ public:
         return m_connected.contains(client) ? m_connected.at(client) : kNoServer;
     }
 
-    Outcome finish(const World& world) {
+    PlayedHistory finish(const World& world) {
         m_outcome.openOutageMs = msSince(m_lostAt, world.now());
         for (int rank = 1; rank <= world.config().serverCount(); ++rank)
             if (keepsLostWrite(world.host(ServerId{rank}).server.replica().disk()))
@@ -128,7 +128,7 @@ private:
         else m_logged.insert(zxid);
     }
 
-    Outcome m_outcome;
+    PlayedHistory m_outcome;
     std::optional<SimTime> m_lostAt, m_cutAt;
     bool m_isLeading = false;
     bool m_wasLeft = false;  ///< an election has begun since the leader froze
@@ -164,7 +164,7 @@ public:
     }
     [[nodiscard]] bool isFull() const { return m_lab.trace().size() > kMostPlayedEvents; }
     [[nodiscard]] std::string runLine() const { return "run to " + secondsWord(m_nowMs); }
-    Outcome finish() { return m_onlooker.finish(m_lab.world()); }
+    PlayedHistory finish() { return m_onlooker.finish(m_lab.world()); }
 
     /// Leaves out a step that is impossible or needless in this run.
     void add(Step step) {
@@ -305,7 +305,7 @@ private:
 
 }  // namespace
 
-Slices<Outcome> play(const Plan& plan, const TimeMap& times, RecreatedRun& run) {
+Slices<PlayedHistory> play(const Plan& plan, const TimeMap& times, RecreatedRun& run) {
     std::string setup;
     for (const std::string& line : run.setup) setup += line + "\n";
     const auto parsed = parseScript(setup, "recreation.lab");

@@ -52,17 +52,17 @@ bool Experiment::beginsAnother(const Action& action, const Reach& reach) const {
     const bool isRelated = next.path.empty() || participants.paths.empty() || participants.has(next.path) ||
                            participants.paths.front() == "/";
     // Requests that ended in a race, an error or a handover were an experiment of their own, and not just a set-up.
-    const bool hadOwnResult = std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
+    const bool hadOwnResult = std::ranges::any_of(m_outcomes, [this](const CaseLine& one) {
         return one.line.since >= m_outline.lastActions && one.line.rank < Rank::Outcome;
     });
     if (!m_outline.hasFault() && changesMembers(next)) {
         const bool followsNewServer = changesMembers(m_last) && !m_last.client;
         return !followsNewServer &&
-               (!participants.paths.empty() || std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
+               (!participants.paths.empty() || std::ranges::any_of(m_outcomes, [this](const CaseLine& one) {
                    return one.line.since >= m_outline.first && one.line.rank < Rank::Outcome;
                }));
     }
-    const bool followsRace = std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
+    const bool followsRace = std::ranges::any_of(m_outcomes, [this](const CaseLine& one) {
         return one.line.since >= m_outline.first && one.line.rank == Rank::Conflict;
     });
     if (!m_outline.hasFault() && followsRace && next.kind != CommandKind::Probe) return true;
@@ -93,7 +93,7 @@ bool Experiment::beginsAnother(const Action& action, const Reach& reach) const {
 bool Experiment::beginsRace(const CommandTraits& next) const {
     const bool isRace = next.kind == CommandKind::Update && m_last.kind == CommandKind::Update &&
                         next.client != m_last.client && !next.path.empty() && next.path == m_last.path;
-    return isRace && !m_outline.hasFault() && std::ranges::any_of(m_outcomes, [this](const Outcome& one) {
+    return isRace && !m_outline.hasFault() && std::ranges::any_of(m_outcomes, [this](const CaseLine& one) {
                return m_outline.first <= one.line.action && one.line.action < m_opening &&
                       one.line.topic != Verdict::Topic::Ensemble;
            });
@@ -123,7 +123,7 @@ void Experiment::beginLastActions(const Action& action, const Reach& reach, cons
     }
     const bool endsSetUp = isFirstFault && isNewBaseline;
     std::erase_if(m_outcomes,
-                  [endsSetUp](const Outcome& one) { return one.circumstances || (endsSetUp && one.source == 0); });
+                  [endsSetUp](const CaseLine& one) { return one.circumstances || (endsSetUp && one.source == 0); });
     m_known = changes(reach, services);
     for (ResultLine& line : m_known) line.since = std::min(line.since, action.event - 1);
     m_outline.lastActions = action.event;

@@ -38,7 +38,7 @@ public:
     /// Replaces what the same case has said before.
     void report(const Report& report, const Reach& reach);
     void withdraw(int source) {
-        std::erase_if(m_outcomes, [source](const Outcome& one) { return one.source == source; });
+        std::erase_if(m_outcomes, [source](const CaseLine& one) { return one.source == source; });
     }
     /// Puts it at stake and into the cast. `isChanged`: on purpose, so that its present state is no result of a fault.
     void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
@@ -59,7 +59,7 @@ public:
     static Verdict::Topic topicOf(std::span<const ResultLine> result);
 
 private:
-    struct Outcome {
+    struct CaseLine {
         ResultLine line;
         int source = 0;                              ///< the case, until that is closed
         std::optional<std::uint64_t> circumstances;  ///< A passing line holds as long as these stay the same.
@@ -79,7 +79,7 @@ private:
 
     ExperimentOutline m_outline;
     Baseline m_baseline;
-    std::vector<Outcome> m_outcomes;      ///< the newest case first
+    std::vector<CaseLine> m_outcomes;     ///< the newest case first
     std::vector<ResultLine> m_known;      ///< the changes as they were before the last actions
     std::vector<CommandTraits> m_faults;  ///< the latest ones that were made together
     Participants m_sinceFault;            ///< The requests since then are also the set-up of the next fault.

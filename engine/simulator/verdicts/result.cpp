@@ -80,7 +80,7 @@ bool isCoveredBy(const Clause& line, Clause wider) {
 
 void Experiment::report(const Report& report, const Reach& reach) {
     constexpr std::size_t kMostOutcomes = 24;
-    std::erase_if(m_outcomes, [&](const Outcome& old) {
+    std::erase_if(m_outcomes, [&](const CaseLine& old) {
         const auto supersedes = [&old](const ResultLine& line) {
             return old.circumstances && line.clause.id == old.line.clause.id && !clientOfLine(line);
         };
@@ -88,14 +88,14 @@ void Experiment::report(const Report& report, const Reach& reach) {
     });
     auto place = m_outcomes.begin();
     for (const ResultLine& line : report.lines) {
-        Outcome outcome{line, report.isFinal ? 0 : report.source, {}};
+        CaseLine outcome{line, report.isFinal ? 0 : report.source, {}};
         if (report.isFinal && isPassing(line.clause.id)) outcome.circumstances = circumstancesOf(line, reach);
         place = m_outcomes.insert(place, std::move(outcome)) + 1;
     }
     // The oldest of the least important ones goes.
     while (m_outcomes.size() > kMostOutcomes) {
         const auto spare =
-            std::max_element(m_outcomes.rbegin(), m_outcomes.rend(), [this](const Outcome& a, const Outcome& b) {
+            std::max_element(m_outcomes.rbegin(), m_outcomes.rend(), [this](const CaseLine& a, const CaseLine& b) {
                 return std::pair(a.line.since < m_outline.lastActions, a.line.rank) <
                        std::pair(b.line.since < m_outline.lastActions, b.line.rank);
             });
@@ -165,7 +165,7 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         // A watch fires on the server first, and is news again when its client hears of it.
         if (line.item) std::tie(same->item, same->since) = std::pair(line.item, std::max(same->since, line.since));
     };
-    for (const Outcome& outcome : m_outcomes)
+    for (const CaseLine& outcome : m_outcomes)
         if (!outcome.circumstances || outcome.circumstances == circumstancesOf(outcome.line, reach)) add(outcome.line);
     std::ranges::for_each(changes(reach, services), add);
 
@@ -197,7 +197,7 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
 }
 
 bool Experiment::areElectionsFailing() const {
-    return std::ranges::any_of(m_outcomes, [](const Outcome& one) {
+    return std::ranges::any_of(m_outcomes, [](const CaseLine& one) {
         return one.line.clause.id == ClauseId::StillNoLeader || one.line.clause.id == ClauseId::WinnerCutOff;
     });
 }

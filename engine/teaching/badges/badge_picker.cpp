@@ -26,7 +26,7 @@ bool isAboutBystanders(const Badge& badge, const Participants& participants) {
 std::optional<Badge> BadgePicker::update(const Lab& lab, const ClusterView& view, bool playing, std::int64_t wallUs) {
     constexpr std::int64_t kSceneWallUs = 1'000'000;  // in slow motion a state of 2 ms is a scene
     if (std::exchange(m_run, lab.run()) != lab.run()) m_held.assign(std::size(badges::kSituations), {});
-    const badges::Facts facts(lab, view);
+    const badges::BadgeInput facts(lab, view);
     std::optional<Badge> shown;
     for (std::size_t i = 0; i < m_held.size(); ++i) {
         const badges::Situation& situation = badges::kSituations[i];

@@ -8,7 +8,7 @@
 namespace zab::badges {
 namespace {
 
-bool isAtRest(const Facts& f) {
+bool isAtRest(const BadgeInput& f) {
     const DataTree& tree = f.leader->tree;
     const auto isEqual = [&](const ServerView& s) {
         return s.tree.digest() == tree.digest() && s.tree.sessionsDigest() == tree.sessionsDigest();
@@ -26,7 +26,7 @@ ServerSet setOf(const std::vector<ServerId>& servers) {
     return set;
 }
 
-Facts::Facts(const Lab& lab, const ClusterView& view)
+BadgeInput::BadgeInput(const Lab& lab, const ClusterView& view)
     : Reach(lab.world()), lab(lab), trace(lab.trace()), view(view), config(&lab.world().config()) {
     const ServerSet nonmembers = lab.world().nonmembers(), running = up + frozen - nonmembers;
     if (const ServerId first = firstOf(any(running) ? running : up + frozen)) config = &lab.world().configOf(first);
@@ -47,7 +47,7 @@ Facts::Facts(const Lab& lab, const ClusterView& view)
     joined = those(linkedWith(l, serving), [&](const ServerView& s) { return s.leader == l; });
 }
 
-bool Facts::is(Given given) const {
+bool BadgeInput::is(Given given) const {
     if (any(dissenters)) return given == Given::Anything;
     switch (given) {
         case Given::Anything:
@@ -62,14 +62,14 @@ bool Facts::is(Given given) const {
 }
 
 // The learner itself knows it only between two packets that come together.
-SyncMode Facts::planFor(ServerId s) const {
+SyncMode BadgeInput::planFor(ServerId s) const {
     const Learner* known = learnerAt(leader->id, s);
     return known ? known->mode : SyncMode::None;
 }
 
 // A write that was acknowledged before the cut can still be committed after it, and so can one whose ACK a one-way cut
 // will let through.
-bool Facts::isAlone(const ServerView& crowned) const {
+bool BadgeInput::isAlone(const ServerView& crowned) const {
     ServerSet help = followersOf(crowned.id) + crowned.id;
     if (!lacksQuorum(help)) return false;
     for (const ProposalView& p : crowned.outstanding) help = help + setOf(p.acks);
@@ -82,22 +82,22 @@ bool Facts::isAlone(const ServerView& crowned) const {
     return lacksQuorum(help);
 }
 
-Zxid Facts::inherited() const {
+Zxid BadgeInput::inherited() const {
     const Event* e = trace.lastMoment(EventKind::LeaderEstablished, view.events);
     return e && e->actor == ActorId(leader->id) ? fields::Established{*e}.lastZxid()
                                                 : std::get<Leading>(replica(leader->id).role()).startZxid;
 }
 
-bool Facts::lacksData(const ServerView& s) const {
+bool BadgeInput::lacksData(const ServerView& s) const {
     return s.lastProcessed < leader->lastCommitted && replica(s.id).history() != replica(leader->id).history() &&
            s.tree.digest() != leader->tree.digest();
 }
 
-bool Facts::hasSurplus(const ServerView& s) const {
+bool BadgeInput::hasSurplus(const ServerView& s) const {
     return s.diskLast.epoch() < leader->currentEpoch && s.diskLast > inherited();
 }
 
-bool Facts::isNews(EventId event) const {
+bool BadgeInput::isNews(EventId event) const {
     const Event* command = trace.lastMoment(EventKind::Command, view.events);
     return !command || command->id <= event;
 }

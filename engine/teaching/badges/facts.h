@@ -20,15 +20,15 @@ enum class Given : std::uint8_t {
     NoCrown,        ///< no server that is up thinks that it leads
     NobodyElected,  ///< nor is one about to
     Election,       ///< and yet a quorum could come together
-    Leader,         ///< Facts::leader is there
+    Leader,         ///< BadgeInput::leader is there
     Rest,           ///< all serve under it with the same data, and no write or call waits
 };
 
 ServerSet setOf(const std::vector<ServerId>& servers);
 
 /// Lives for one look at a lab and its view.
-struct Facts : Reach {
-    Facts(const Lab& lab, const ClusterView& view);
+struct BadgeInput : Reach {
+    BadgeInput(const Lab& lab, const ClusterView& view);
     bool is(Given given) const;
 
     const ServerView& server(ServerId s) const { return view.servers[static_cast<std::size_t>(s.value - 1)]; }

@@ -14,7 +14,7 @@ bool changesZnode(OpCode op) { return isWrite(op) && op != OpCode::CloseSession;
 
 /// The CONNECTIONLOSS with which its last call, a write, has ended. The doubt lasts for ever and would hide all that is
 /// done later: so it is told only until the first command under a leader.
-const Event* lostReply(const Facts& f, const Client& c) {
+const Event* lostReply(const BadgeInput& f, const Client& c) {
     if (!c.isAlive() || c.outstanding() > 0 || !changesZnode(c.lastCall().op()) || c.answered() != c.lastCall().op() ||
         c.lastReply().error != ErrorCode::ConnectionLoss)
         return nullptr;
@@ -26,9 +26,9 @@ const Event* lostReply(const Facts& f, const Client& c) {
 }
 
 /// May the disk of that server hold the end of the session, later than `known`?
-bool mayHaveClosed(const Facts& f, const ServerView& s, SessionId session, Zxid known) {
+bool mayHaveClosed(const BadgeInput& f, const ServerView& s, SessionId session, Zxid known) {
     const auto& files = f.replica(s.id).disk().log.files();
-    int left = Facts::kLookBack;
+    int left = BadgeInput::kLookBack;
     for (auto file = files.rbegin(); file != files.rend(); ++file) {
         for (std::size_t i = file->readable(); i-- > 0;) {
             const Txn& txn = *file->records[i];
@@ -40,13 +40,13 @@ bool mayHaveClosed(const Facts& f, const ServerView& s, SessionId session, Zxid 
 }
 
 /// Not once the leader has decided to expire it, even if that is not committed yet.
-bool staysAlive(const Facts& f, SessionId session) {
+bool staysAlive(const BadgeInput& f, SessionId session) {
     return f.lives(session) && f.world.host(f.leader->id).server.canExpire(session);
 }
 
 }  // namespace
 
-Said noLeaderNoEnd(const Facts& f) {
+Said noLeaderNoEnd(const BadgeInput& f) {
     if (!f.config->variants.holds(Seal::LeaderExpires)) return {};
     for (const ClientView& view : f.view.clients) {
         const Client& c = f.client(view.id);
@@ -63,11 +63,11 @@ Said noLeaderNoEnd(const Facts& f) {
 }
 
 // A simulated client's write gets a verdict instead.
-Said doneWithoutAnswer(const Facts& f) {
+Said doneWithoutAnswer(const BadgeInput& f) {
     const CommittedLog& done = f.replica(f.leader->id).committedLog();
     for (const ClientView& c : f.view.clients) {
         const Event* reply = isRealClient(c.id) ? lostReply(f, f.client(c.id)) : nullptr;
-        for (std::size_t back = 1; reply && back <= std::min<std::size_t>(done.size(), Facts::kLookBack); ++back) {
+        for (std::size_t back = 1; reply && back <= std::min<std::size_t>(done.size(), BadgeInput::kLookBack); ++back) {
             const Txn& txn = *done[done.size() - back];
             if (txn.session == fields::Call{*reply}.session() && txn.xid == fields::Call{*reply}.xid() &&
                 changesZnode(typeOf(txn)))
@@ -77,13 +77,13 @@ Said doneWithoutAnswer(const Facts& f) {
     return {};
 }
 
-Said noAnswer(const Facts& f) {
+Said noAnswer(const BadgeInput& f) {
     for (const ClientView& c : f.view.clients)
         if (lostReply(f, f.client(c.id))) return tell(NoAnswer, c.id);
     return {};
 }
 
-Said clientAhead(const Facts& f) {
+Said clientAhead(const BadgeInput& f) {
     if (!f.config->variants.holds(Seal::ClientNotAhead)) return {};
     for (const ClientView& c : f.view.clients) {
         const bool triesAgain = c.nextServer || f.client(c.id).state() == Client::State::Cleaning;
@@ -93,7 +93,7 @@ Said clientAhead(const Facts& f) {
     return {};
 }
 
-Said registriesDiffer(const Facts& f) {
+Said registriesDiffer(const BadgeInput& f) {
     for (const CapClientView& c : f.view.cap.clients) {
         const auto was = [&](Registry registry, bool refused) {
             const LookupSample* last = f.lab.services().last(c.id, static_cast<std::int32_t>(registry));
@@ -105,7 +105,7 @@ Said registriesDiffer(const Facts& f) {
     return {};
 }
 
-Said eurekaNamesTheDead(const Facts& f) {
+Said eurekaNamesTheDead(const BadgeInput& f) {
     const CapView& cap = f.view.cap;
     const auto leader = std::ranges::find(cap.servers, f.leader->id, &CapServerView::id);
     if (leader == cap.servers.end()) return {};
@@ -118,7 +118,7 @@ Said eurekaNamesTheDead(const Facts& f) {
     return {};
 }
 
-Said watchLate(const Facts& f) {
+Said watchLate(const BadgeInput& f) {
     for (const ClientView& c : f.view.clients) {
         if (!f.client(c.id).isAlive() || c.lastZxid >= f.leader->lastProcessed) continue;
         for (const ClientWatchView& w : c.watches) {
@@ -130,12 +130,12 @@ Said watchLate(const Facts& f) {
     return {};
 }
 
-Said refusesClients(const Facts& f) {
+Said refusesClients(const BadgeInput& f) {
     const auto refuses = [&](const ServerView& s) { return f.lab.world().clientFaults().refusing.contains(s.id); };
     return tellOfAll(RefusesClients, f.those(f.up, refuses));
 }
 
-Said clientFindsNobody(const Facts& f) {
+Said clientFindsNobody(const BadgeInput& f) {
     for (const ClientView& c : f.view.clients) {
         const ServerSet inReach = (c.at ? f.linkedWith(c.at, f.serving) : f.serving) - setOf(c.cutFrom);
         // Of a client without any network there is more to say: what becomes of its session.
@@ -146,7 +146,7 @@ Said clientFindsNobody(const Facts& f) {
     return {};
 }
 
-Said sessionOverUntold(const Facts& f) {
+Said sessionOverUntold(const BadgeInput& f) {
     // Not of a real program, which may be long dead. Without that rule a client may have a session that the leader does
     // not have yet.
     if (!f.config->variants.holds(Seal::ApplyOnCommit) && !f.leader->outstanding.empty()) return {};
@@ -159,7 +159,7 @@ Said sessionOverUntold(const Facts& f) {
     return {};
 }
 
-Said deadClientStands(const Facts& f) {
+Said deadClientStands(const BadgeInput& f) {
     for (const ClientView& view : f.view.clients) {
         const Client& c = f.client(view.id);
         if (c.state() != Client::State::Dead || !staysAlive(f, c.lastSession())) continue;
@@ -169,13 +169,13 @@ Said deadClientStands(const Facts& f) {
     return {};
 }
 
-Said clientFrozen(const Facts& f) {
+Said clientFrozen(const BadgeInput& f) {
     for (const ClientView& c : f.view.clients)
         if (c.frozen && staysAlive(f, c.session)) return tell(FrozenButAlive, c.id);
     return {};
 }
 
-Said clientCut(const Facts& f) {
+Said clientCut(const BadgeInput& f) {
     for (const ClientView& c : f.view.clients) {
         if (c.cut && staysAlive(f, c.session)) return tell(CutButAlive, c.id);
         if (c.connected && (setOf(c.cutFrom).has(c.server) || (c.at && !f.linked(c.at, c.server))))
@@ -184,14 +184,14 @@ Said clientCut(const Facts& f) {
     return {};
 }
 
-Said clientDelayed(const Facts& f) {
+Said clientDelayed(const BadgeInput& f) {
     for (const auto& [client, delay] : f.lab.world().clientFaults().delays)
         if (f.client(client).isAlive() && delay >= msec(1))
             return tell(ClientDelayed, client, static_cast<int>(delay.us / 1000));
     return {};
 }
 
-Said callbackBlocks(const Facts& f) {
+Said callbackBlocks(const BadgeInput& f) {
     for (const ClientView& c : f.view.clients)
         if (c.calling && c.waitingSize > 0 && !c.frozen)
             return tell(CallbackBlocks, c.id, static_cast<int>(c.waitingSize));

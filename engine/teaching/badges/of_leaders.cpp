@@ -7,16 +7,16 @@
 namespace zab::badges {
 namespace {
 
-ServerSet lonelyCrowns(const Facts& f) {
+ServerSet lonelyCrowns(const BadgeInput& f) {
     return f.those(f.crowns, [&](const ServerView& s) { return f.isAlone(s); });
 }
 
-ServerSet frozenCrowns(const Facts& f) {
+ServerSet frozenCrowns(const BadgeInput& f) {
     return f.those(f.frozen, [](const ServerView& s) { return s.serving && s.state == ServerState::Leading; });
 }
 
 /// Names the first of `leaders` that some of `among` follow, and these.
-Said tellFollowed(const Facts& f, ClauseId id, ServerSet leaders, ServerSet among) {
+Said tellFollowed(const BadgeInput& f, ClauseId id, ServerSet leaders, ServerSet among) {
     const ServerId first = firstOf(f.those(among, [&](const ServerView& s) { return leaders.has(s.leader); }));
     if (!first) return {};
     const ServerId l = f.server(first).leader;
@@ -24,65 +24,65 @@ Said tellFollowed(const Facts& f, ClauseId id, ServerSet leaders, ServerSet amon
 }
 
 /// With groups and weights no number says what a quorum is.
-bool countsHeads(const Facts& f) {
+bool countsHeads(const BadgeInput& f) {
     return std::ranges::all_of(f.config->members, [](const MemberConfig& m) { return m.group == 0; });
 }
 
-bool anyFinalizes(const Facts& f, ServerSet among) {
+bool anyFinalizes(const BadgeInput& f, ServerSet among) {
     return any(f.those(among, [](const ServerView& s) { return s.finalizing; }));
 }
 
 }  // namespace
 
-Said twoLeadOneQuorum(const Facts& f) {
+Said twoLeadOneQuorum(const BadgeInput& f) {
     const int crowns = f.crowns.count();
     if (crowns < 2 || lonelyCrowns(f) + f.leader->id != f.crowns) return {};
     return crowns == 2 ? tell(TwoLeadOneQuorum, f.leader->id) : tell(ManyLeadOneQuorum, f.leader->id, crowns);
 }
 
-Said frozenReplaced(const Facts& f) { return tellOfFirst(FrozenReplaced, frozenCrowns(f), f.leader->id); }
+Said frozenReplaced(const BadgeInput& f) { return tellOfFirst(FrozenReplaced, frozenCrowns(f), f.leader->id); }
 
-Said twoLeadNoQuorum(const Facts& f) {
+Said twoLeadNoQuorum(const BadgeInput& f) {
     const int crowns = f.crowns.count();
     if (crowns < 2 || lonelyCrowns(f) != f.crowns) return {};
     return crowns == 2 ? tell(TwoLeadNoQuorum) : tell(ManyLeadNoQuorum, crowns);
 }
 
-Said aloneWithAWrite(const Facts& f) {
+Said aloneWithAWrite(const BadgeInput& f) {
     if (f.crowns.count() != 1 || f.server(firstOf(f.crowns)).outstanding.empty()) return {};
     return tellOfFirst(AloneWithWrite, lonelyCrowns(f));
 }
 
-Said alone(const Facts& f) {
+Said alone(const BadgeInput& f) {
     if (f.crowns.count() != 1) return {};
     return tellOfFirst(Alone, lonelyCrowns(f));
 }
 
-Said frozenFollowed(const Facts& f) { return tellFollowed(f, FrozenFollowed, frozenCrowns(f), f.serving); }
+Said frozenFollowed(const BadgeInput& f) { return tellFollowed(f, FrozenFollowed, frozenCrowns(f), f.serving); }
 
-Said goneUnnoticed(const Facts& f) {
+Said goneUnnoticed(const BadgeInput& f) {
     if (Said said = tellFollowed(f, GoneUnnoticed, f.all - f.up - f.frozen, f.serving)) return said;
     return tellFollowed(f, DeposedUnnoticed, f.up - f.elected, f.serving);
 }
 
-Said nothingRuns(const Facts& f) {
+Said nothingRuns(const BadgeInput& f) {
     if (any(f.up)) return {};
     return tell(NothingRuns);
 }
 
-Said tooFewWork(const Facts& f) {
+Said tooFewWork(const BadgeInput& f) {
     if (!any(f.up) || !f.lacksQuorum(f.up)) return {};
     const int working = votersOf(*f.config, f.up).count();
     return countsHeads(f) && working > 0 ? tell(TooFewWork, working, f.voters, quorumSize(*f.config))
                                          : tell(NoQuorumWorks);
 }
 
-Said noSideIsEnough(const Facts& f) {
+Said noSideIsEnough(const BadgeInput& f) {
     if (f.lacksQuorum(f.up) || f.canGather()) return {};
     return countsHeads(f) ? tell(NoSideIsEnough, quorumSize(*f.config), f.voters) : tell(NoSideIsQuorum);
 }
 
-Said electedOutOfReach(const Facts& f) {
+Said electedOutOfReach(const BadgeInput& f) {
     const ServerSet willing = f.those(
         f.up, [](const ServerView& s) { return s.state == ServerState::Following && s.phase == Phase::Discovery; });
     if (Said said = tellFollowed(f, WantedIsDown, f.all - f.up - f.frozen, willing)) return said;
@@ -91,13 +91,13 @@ Said electedOutOfReach(const Facts& f) {
                         f.those(willing, [&](const ServerView& s) { return !f.linked(s.id, s.leader); }));
 }
 
-Said electedWaits(const Facts& f) {
+Said electedWaits(const BadgeInput& f) {
     return tellOfFirst(ElectedWaits, f.those(f.elected, [&](const ServerView& s) {
         return f.lacksQuorum(f.followersOf(s.id) + s.id);
     }));
 }
 
-Said electionSilent(const Facts& f) {
+Said electionSilent(const BadgeInput& f) {
     if (!any(f.looking) || anyFinalizes(f, f.looking)) return {};
     const SimTime soon = f.view.now + msec(500);
     bool stirs = std::ranges::any_of(f.view.packets, [&](const PacketView& p) {
@@ -112,6 +112,6 @@ Said electionSilent(const Facts& f) {
     return tell(ElectionSilent);
 }
 
-Said electionOpen(const Facts& f) { return tellOfAll(ElectionOpen, f.looking); }
+Said electionOpen(const BadgeInput& f) { return tellOfAll(ElectionOpen, f.looking); }
 
 }  // namespace zab::badges

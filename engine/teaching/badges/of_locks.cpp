@@ -17,12 +17,12 @@ const RecipePartView* partIn(const RecipeView& r, RecipeState state) {
 }
 
 /// The part that has the lowest znode; nullptr also where that is a znode of which no client knows.
-const RecipePartView* trueHolder(const Facts& f, const RecipeView& r) {
+const RecipePartView* trueHolder(const BadgeInput& f, const RecipeView& r) {
     if (!isChain(r.kind)) return nullptr;
     const DataTree& tree = f.leader->tree;
     const auto first =
         std::ranges::find_if(r.parts, [&](const RecipePartView& p) { return !p.znode.empty() && tree.find(p.znode); });
-    if (first == r.parts.end() || tree.find(r.path)->numChildren > Facts::kLookBack) return nullptr;
+    if (first == r.parts.end() || tree.find(r.path)->numChildren > BadgeInput::kLookBack) return nullptr;
     const Zxid made = tree.find(first->znode)->czxid;
     for (const std::string& child : tree.children(r.path))
         if (const Znode* z = tree.find(joinPath(r.path, child)); z->isEphemeral() && z->czxid < made) return nullptr;
@@ -31,7 +31,7 @@ const RecipePartView* trueHolder(const Facts& f, const RecipeView& r) {
 
 }  // namespace
 
-Said lockTwoHolders(const Facts& f) {
+Said lockTwoHolders(const BadgeInput& f) {
     for (const RecipeView& r : f.view.recipes) {
         for (const RecipePartView& p : r.parts) {
             if (p.state != RecipeState::Holding || p.znode.empty() || f.leader->tree.find(p.znode)) continue;
@@ -45,7 +45,7 @@ Said lockTwoHolders(const Facts& f) {
     return {};
 }
 
-Said lockDeadHolder(const Facts& f) {
+Said lockDeadHolder(const BadgeInput& f) {
     for (const RecipeView& r : f.view.recipes) {
         const RecipePartView* holder =
             partIn(r, RecipeState::Lost) && partIn(r, RecipeState::Waiting) ? trueHolder(f, r) : nullptr;
@@ -55,7 +55,7 @@ Said lockDeadHolder(const Facts& f) {
     return {};
 }
 
-Said lockSleepingHolder(const Facts& f) {
+Said lockSleepingHolder(const BadgeInput& f) {
     const auto sleeps = [&](const RecipePartView& p) {
         return p.state == RecipeState::Holding && !isRealClient(p.client) &&
                f.view.clients[static_cast<std::size_t>(p.client.value - 1)].frozen;
@@ -69,7 +69,7 @@ Said lockSleepingHolder(const Facts& f) {
     return {};
 }
 
-Said lockUnsureHolder(const Facts& f) {
+Said lockUnsureHolder(const BadgeInput& f) {
     for (const RecipeView& r : f.view.recipes)
         if (const RecipePartView* p = partIn(r, RecipeState::Unsure); p && isChain(r.kind) && !isRealClient(p->client))
             return tell(lockOrJob(r, LockUnsureHolder, JobUnsureHolder), p->client);

@@ -25,7 +25,7 @@ static_assert(std::size(kWithoutRule) == static_cast<std::size_t>(Seal::Count_))
 
 }  // namespace
 
-Said propertyViolated(const Facts& f) {
+Said propertyViolated(const BadgeInput& f) {
     const auto& found = f.lab.checker().violations();
     if (found.empty() || !f.isNews(found.back().event)) return {};
     // One event may violate several: the first of them is the plainest.
@@ -40,12 +40,12 @@ Said propertyViolated(const Facts& f) {
     return said;
 }
 
-Said votersDiffer(const Facts& f) {
+Said votersDiffer(const BadgeInput& f) {
     if (!any(f.dissenters)) return {};
     return tell(VotersDiffer, firstOf(f.up + f.frozen), firstOf(f.dissenters));
 }
 
-Said ruleOff(const Facts& f) {
+Said ruleOff(const BadgeInput& f) {
     if (f.config->variants.broken == Variants().broken) return {};
     const SimTime since = f.view.now - f.config->tickTime * 2;
     for (EventId id = f.trace.size(); id-- > f.oldestInSight() && f.trace.at(id).time >= since;) {

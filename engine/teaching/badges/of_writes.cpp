@@ -8,7 +8,7 @@ namespace {
 bool hasSlowDisk(const ServerView& s) { return s.fsyncLatency >= kSlowDisk; }
 
 /// The leader's team, as far as a slow disk is still busy with a record up to `zxid`.
-ServerSet slowlyWriting(const Facts& f, Zxid zxid) {
+ServerSet slowlyWriting(const BadgeInput& f, Zxid zxid) {
     return f.those(f.team, [&](const ServerView& s) {
         const Replica& r = f.replica(s.id);
         const auto unsynced = static_cast<std::int64_t>(r.disk().log.unsynced());
@@ -19,20 +19,20 @@ ServerSet slowlyWriting(const Facts& f, Zxid zxid) {
 }
 
 /// Those of `among` with any one of whom `have` is a quorum.
-ServerSet completing(const Facts& f, ServerSet have, ServerSet among) {
+ServerSet completing(const BadgeInput& f, ServerSet have, ServerSet among) {
     return f.those(among - have, [&](const ServerView& s) { return !f.lacksQuorum(have + s.id); });
 }
 
 }  // namespace
 
-Said fullDiskMatters(const Facts& f) {
+Said fullDiskMatters(const BadgeInput& f) {
     const auto isStuck = [&](const ServerView& s) {
         return (s.dataDirFull || s.dataLogDirFull) && (!s.serving || f.replica(s.id).disk().log.refused());
     };
     return tellOfFirst(FullDiskMatters, f.those(f.up, isStuck));
 }
 
-Said slowDiskMatters(const Facts& f) {
+Said slowDiskMatters(const BadgeInput& f) {
     if (f.leader->outstanding.empty()) return {};
     const ProposalView& oldest = f.leader->outstanding.front();
     const ServerSet slow = slowlyWriting(f, oldest.zxid) - setOf(oldest.acks);
@@ -43,7 +43,7 @@ Said slowDiskMatters(const Facts& f) {
 }
 
 // Every write waits for ACKs. It is a condition only when that takes longer than on a healthy network.
-Said writeWaits(const Facts& f) {
+Said writeWaits(const BadgeInput& f) {
     const SimTime usual = msec(20) + (f.world.traffic().isOn ? f.world.traffic().delay * 3 : SimTime());
     if (f.leader->outstanding.empty()) return {};
     const SimTime now = f.world.host(f.leader->id).clock.at(f.view.now);
@@ -55,13 +55,13 @@ Said writeWaits(const Facts& f) {
     return any(enough) ? tell(WriteWaits, enough) : tell(WriteCounts, acks.count(), oldest.needed);
 }
 
-Said writeLeftBehind(const Facts& f) {
+Said writeLeftBehind(const BadgeInput& f) {
     const auto hasIt = [&](const ServerView& s) { return f.planFor(s.id) == SyncMode::None && f.hasSurplus(s); };
     return tellOfFirst(WriteLeftBehind, f.those(f.all - f.joined, hasIt), f.leader->id);
 }
 
 /// Every healthy write leaves the followers behind for a moment. That is no standing condition.
-bool isAboutToCatchUp(const Facts& f, const ServerView& server) {
+bool isAboutToCatchUp(const BadgeInput& f, const ServerView& server) {
     return std::ranges::any_of(f.view.packets, [&](const PacketView& p) {
         return (p.type == MessageType::Commit || p.type == MessageType::Inform) && p.to == ActorId(server.id) &&
                !p.held &&
@@ -69,28 +69,28 @@ bool isAboutToCatchUp(const Facts& f, const ServerView& server) {
     });
 }
 
-Said oldReads(const Facts& f) {
+Said oldReads(const BadgeInput& f) {
     const auto isOld = [&](const ServerView& s) { return s.sessions > 0 && f.lacksData(s) && !isAboutToCatchUp(f, s); };
     return tellOfFirst(OldReads, f.those(f.serving, isOld));
 }
 
-Said slowDiskHarmless(const Facts& f) {
+Said slowDiskHarmless(const BadgeInput& f) {
     return tellOfFirst(SlowDiskHarmless, slowlyWriting(f, f.leader->lastCommitted));
 }
 
-Said diskLies(const Facts& f) {
+Said diskLies(const BadgeInput& f) {
     return tellOfFirst(DiskLied,
                        f.those(f.up, [&](const ServerView& s) { return f.replica(s.id).disk().log.claimed() > 0; }));
 }
 
-Said badDiskIdle(const Facts& f) {
+Said badDiskIdle(const BadgeInput& f) {
     if (Said said = tellOfFirst(FullDiskIdle,
                                 f.those(f.all, [](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; })))
         return said;
     return tellOfAll(SlowDiskIdle, f.those(f.all, hasSlowDisk));
 }
 
-Said badLinkIdle(const Facts& f) {
+Said badLinkIdle(const BadgeInput& f) {
     for (const LinkView& link : f.view.links) {
         if (link.slow) return tell(SlowLinkIdle, link.a, link.b);
         if (link.lossPpm > f.lab.scenario().network.lossPpm) return tell(LossyLinkIdle, link.a, link.b);

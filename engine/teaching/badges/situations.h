@@ -33,12 +33,12 @@ struct Situation {
     std::string_view name;
     Given given;
     SimTime after;
-    Said (*condition)(const Facts&);
+    Said (*condition)(const BadgeInput&);
     /// Its badge, if it holds now.
-    Said of(const Facts& f) const { return f.is(given) ? condition(f) : std::nullopt; }
+    Said of(const BadgeInput& f) const { return f.is(given) ? condition(f) : std::nullopt; }
 };
 
-#define ZAB_SITUATION(condition, name, given, afterMs) Said condition(const Facts& f);
+#define ZAB_SITUATION(condition, name, given, afterMs) Said condition(const BadgeInput& f);
 #include "engine/teaching/badges/situations_list.h"
 #undef ZAB_SITUATION
 

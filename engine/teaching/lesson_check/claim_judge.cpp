@@ -69,9 +69,9 @@ ClaimJudge::ClaimJudge(const Scenario& scenario)
 }
 
 void ClaimJudge::read(const Event& e) {
-    using Fact = Claim::Fact;
-    const auto note = [&](ActorId who, std::initializer_list<Fact> facts) {
-        for (const Fact fact : facts) m_newest[{who, fact}] = e.id;
+    using Predicate = Claim::Predicate;
+    const auto note = [&](ActorId who, std::initializer_list<Predicate> facts) {
+        for (const Predicate fact : facts) m_newest[{who, fact}] = e.id;
     };
     if (e.actor.isClient()) m_clients.insert(e.actor.client());
     m_wentOn = m_wentOn || !isLessonText(e.kind);
@@ -86,24 +86,25 @@ void ClaimJudge::read(const Event& e) {
             break;
         }
         case EventKind::LeaderEstablished: m_lastLeader = e.actor.server(); break;
-        case EventKind::LeaderElected: note(fields::Vote{e}.candidate(), {Fact::IsElected}); break;
+        case EventKind::LeaderElected: note(fields::Vote{e}.candidate(), {Predicate::IsElected}); break;
         case EventKind::ServerCrashed:
-        case EventKind::ServerExited: note(e.actor, {Fact::Crashes, Fact::Fails}); break;
+        case EventKind::ServerExited: note(e.actor, {Predicate::Crashes, Predicate::Fails}); break;
         case EventKind::ServerStarted:
-        case EventKind::ServerRefused: note(e.actor, {Fact::Starts, Fact::Returns}); break;
+        case EventKind::ServerRefused: note(e.actor, {Predicate::Starts, Predicate::Returns}); break;
         case EventKind::ServerThawed:
-        case EventKind::ServerServing: note(e.actor, {Fact::Returns}); break;
-        case EventKind::LinkHealed: note(e.actor, {Fact::Returns}), note(e.peer, {Fact::Returns}); break;
+        case EventKind::ServerServing: note(e.actor, {Predicate::Returns}); break;
+        case EventKind::LinkHealed: note(e.actor, {Predicate::Returns}), note(e.peer, {Predicate::Returns}); break;
         case EventKind::LinkCut:
-            note(e.actor, {Fact::LosesNetwork, Fact::Fails}), note(e.peer, {Fact::LosesNetwork, Fact::Fails});
+            note(e.actor, {Predicate::LosesNetwork, Predicate::Fails}),
+                note(e.peer, {Predicate::LosesNetwork, Predicate::Fails});
             break;
         case EventKind::ServerFrozen:
-        case EventKind::ClientFrozen: note(e.actor, {Fact::Freezes, Fact::Fails}); break;
-        case EventKind::ClientConnecting: note(e.actor, {Fact::Connects}); break;
+        case EventKind::ClientFrozen: note(e.actor, {Predicate::Freezes, Predicate::Fails}); break;
+        case EventKind::ClientConnecting: note(e.actor, {Predicate::Connects}); break;
         case EventKind::ResourceRequested:
         case EventKind::ClientRequest:
-        case EventKind::ClientReply: note(e.actor, {Fact::Calls}); break;
-        case EventKind::RecipeReleased: note(e.actor, {Fact::Releases}); break;
+        case EventKind::ClientReply: note(e.actor, {Predicate::Calls}); break;
+        case EventKind::RecipeReleased: note(e.actor, {Predicate::Releases}); break;
         default: break;
     }
 }
@@ -119,66 +120,66 @@ bool ClaimJudge::knows(const Mention& named) const {
     return m_onDisks.contains(zxid) || (epoch != m_counters.end() && zxid.counter() <= epoch->second);
 }
 
-bool ClaimJudge::happened(ActorId who, Claim::Fact fact, EventId since) const {
+bool ClaimJudge::happened(ActorId who, Claim::Predicate fact, EventId since) const {
     const auto newest = m_newest.find({who, fact});
     return newest != m_newest.end() && newest->second >= since;
 }
 
 Phrase ClaimJudge::againstServer(const Claim& claim, EventId since, const Lab& lab) const {
-    using Fact = Claim::Fact;
+    using Predicate = Claim::Predicate;
     const ServerId id = claim.who.server();
     const ClusterView view = lab.view();
     const ServerView& s = view.servers[static_cast<std::size_t>(id.value - 1)];
     const Zxid zxid{claim.number};
     Phrase leads = claimedState(id, ServerState::Leading, lab), down = script::check(that::Down{{id}}, lab);
     switch (claim.fact) {
-        case Fact::Leads: return leads;
-        case Fact::LeadsInEpoch: return leads.empty() ? claimedEpoch(s, claim.number, lab) : leads;
-        case Fact::IsCalledLeader: {
-            const bool wasBefore = down.empty() && (!m_lastLeader || happened(id, Fact::Crashes, since));
+        case Predicate::Leads: return leads;
+        case Predicate::LeadsInEpoch: return leads.empty() ? claimedEpoch(s, claim.number, lab) : leads;
+        case Predicate::IsCalledLeader: {
+            const bool wasBefore = down.empty() && (!m_lastLeader || happened(id, Predicate::Crashes, since));
             return unlessClaim(id == m_lastLeader || wasBefore, leads);
         }
-        case Fact::IsElected: return unlessClaim(happened(id, Fact::IsElected, since), leads);
-        case Fact::Follows: return claimedLeader(s, claim.other, lab);
-        case Fact::IsLooking: return claimedState(id, ServerState::Looking, lab);
-        case Fact::IsObserving: return claimedState(id, ServerState::Observing, lab);
-        case Fact::HasEpoch: return claimedEpoch(s, claim.number, lab);
-        case Fact::EndsAt:
+        case Predicate::IsElected: return unlessClaim(happened(id, Predicate::IsElected, since), leads);
+        case Predicate::Follows: return claimedLeader(s, claim.other, lab);
+        case Predicate::IsLooking: return claimedState(id, ServerState::Looking, lab);
+        case Predicate::IsObserving: return claimedState(id, ServerState::Observing, lab);
+        case Predicate::HasEpoch: return claimedEpoch(s, claim.number, lab);
+        case Predicate::EndsAt:
             return unlessClaim(zxid == s.diskLast || zxid == s.lastLogged || zxid == s.lastProcessed,
                                say::logEndsAt(id, std::max(s.diskLast, s.lastLogged)));
-        case Fact::HasTxn: return claimedTxn(s, zxid, lab);
-        case Fact::HasApplied:
+        case Predicate::HasTxn: return claimedTxn(s, zxid, lab);
+        case Predicate::HasApplied:
             return zxid <= s.lastProcessed ? Phrase() : script::check(that::HasZxid{{id}, zxid}, lab);
-        case Fact::HasZnode:
+        case Predicate::HasZnode:
             return down.empty() || !s.serving ? Phrase() : script::check(that::HasZnode{{id}, claim.path, {}}, lab);
-        case Fact::HasLargestId: return claimedLargestId(id, view);
-        case Fact::VotesFor:
+        case Predicate::HasLargestId: return claimedLargestId(id, view);
+        case Predicate::VotesFor:
             return unlessClaim(s.vote.leader == claim.other,
                                s.vote.leader ? say::votesForOther(id, s.vote.leader) : say::is(id, say::down));
-        case Fact::IsDown: return down;
-        case Fact::IsUp: return unlessClaim(!down.empty(), say::is(id, say::down));
-        case Fact::Serves: return unlessClaim(s.serving, say::servesNobody(id));
-        case Fact::HasCrashed: return unlessClaim(happened(id, Fact::Crashes, since), down);
-        case Fact::IsFrozen: return unlessClaim(s.life == ServerLife::Frozen, say::doesNotStandStill(id));
-        case Fact::IsCutOff: return claimedCut(id, claim.other, view);
+        case Predicate::IsDown: return down;
+        case Predicate::IsUp: return unlessClaim(!down.empty(), say::is(id, say::down));
+        case Predicate::Serves: return unlessClaim(s.serving, say::servesNobody(id));
+        case Predicate::HasCrashed: return unlessClaim(happened(id, Predicate::Crashes, since), down);
+        case Predicate::IsFrozen: return unlessClaim(s.life == ServerLife::Frozen, say::doesNotStandStill(id));
+        case Predicate::IsCutOff: return claimedCut(id, claim.other, view);
         default: return {};
     }
 }
 
 Phrase ClaimJudge::againstClient(const Claim& claim, const Lab& lab) const {
-    using Fact = Claim::Fact;
+    using Predicate = Claim::Predicate;
     const ClientId id = claim.who.client();
     const ClusterView view = lab.view();
     const auto c = std::ranges::find(view.clients, id, &ClientView::id);
     if (c == view.clients.end()) return say::isNotConnected(id);
     switch (claim.fact) {
-        case Fact::Crashes:
-        case Fact::HasCrashed: return unlessClaim(!c->alive, say::hasNotCrashed(id));
-        case Fact::IsFrozen: return script::check(that::Frozen{id}, lab);
-        case Fact::IsClientOf:
+        case Predicate::Crashes:
+        case Predicate::HasCrashed: return unlessClaim(!c->alive, say::hasNotCrashed(id));
+        case Predicate::IsFrozen: return script::check(that::Frozen{id}, lab);
+        case Predicate::IsClientOf:
             return c->server == claim.other ? Phrase() : script::check(that::ConnectedTo{id, claim.other}, lab);
-        case Fact::HasAnswer: return unlessClaim(c->done > 0, say::hasNoReply(id));
-        case Fact::HasRead:
+        case Predicate::HasAnswer: return unlessClaim(c->done > 0, say::hasNoReply(id));
+        case Predicate::HasRead:
             return unlessClaim(c->read.value == std::to_string(claim.number),
                                c->read.op == OpCode::None ? say::hasNoReply(id) : say::hasReadOther(id, c->read.value));
         default: break;
@@ -193,13 +194,14 @@ Phrase ClaimJudge::againstClient(const Claim& claim, const Lab& lab) const {
 }
 
 Phrase ClaimJudge::against(const Claim& claim, EventId since, const Lab& lab) const {
-    if (claim.fact == Claim::Fact::Exists)
+    if (claim.fact == Claim::Predicate::Exists)
         return unlessClaim(knows(claim.named), claim.due == Claim::Due::Ever ? say::neverInRun(claim.words)
                                                                              : say::notInRunYet(claim.words));
     if (!claim.who.isClient() && !lab.scenario().ensemble.has(claim.who.server()))
         return {};  // its name is refuted, and that is enough
-    const bool clientCrashes = claim.who.isClient() && claim.fact == Claim::Fact::Crashes;  // no event tells of that
-    if (claim.fact >= Claim::Fact::Crashes && !clientCrashes)
+    const bool clientCrashes =
+        claim.who.isClient() && claim.fact == Claim::Predicate::Crashes;  // no event tells of that
+    if (claim.fact >= Claim::Predicate::Crashes && !clientCrashes)
         return unlessClaim(happened(claim.who, claim.fact, since), say::doesNotHappenTo(claim.who));
     return claim.who.isClient() ? againstClient(claim, lab) : againstServer(claim, since, lab);
 }

@@ -44,7 +44,7 @@ private:
         EventId since = 0;  ///< what happens counts from here on
     };
     void read(const Event& e);
-    bool happened(ActorId who, Claim::Fact fact, EventId since) const;
+    bool happened(ActorId who, Claim::Predicate fact, EventId since) const;
     Phrase against(const Claim& claim, EventId since, const Lab& lab) const;
     Phrase againstServer(const Claim& claim, EventId since, const Lab& lab) const;
     Phrase againstClient(const Claim& claim, const Lab& lab) const;
@@ -55,7 +55,7 @@ private:
     std::set<ClientId> m_clients;
     std::set<Zxid> m_onDisks;                  ///< before the run
     std::map<Epoch, std::int64_t> m_counters;  ///< of every epoch that there was: the largest that was proposed
-    std::map<std::pair<ActorId, Claim::Fact>, EventId> m_newest;
+    std::map<std::pair<ActorId, Claim::Predicate>, EventId> m_newest;
     ServerId m_lastLeader;
     EventId m_read = 0, m_lastText = 0;
     EventId m_stretch = 0;  ///< the text behind which the newest command came

@@ -10,7 +10,7 @@ namespace zab {
 namespace prose {
 namespace {
 
-using Fact = Claim::Fact;
+using Predicate = Claim::Predicate;
 using Due = Claim::Due;
 
 /// From the most to the least that a word can be held to.
@@ -170,79 +170,79 @@ void findMoods(Words& words) {
 /// "?" behind words: they may be missing. The first that fits counts.
 struct Form {
     std::string_view pattern;
-    Fact fact;
+    Predicate fact;
     Due due = Due::Now;  ///< Ever: something that happens; it is due soon unless it is told as future
 };
 constexpr Form kForms[] = {
-    {"S leads in? epoch N", Fact::LeadsInEpoch},
-    {"S is|becomes the? new? leader of|in epoch N", Fact::LeadsInEpoch},
-    {"S leads", Fact::Leads},
-    {"S is|are leading", Fact::Leads},
-    {"S is|stays|remains the? new? leader $", Fact::Leads},
-    {"S follows|follow the? new? leader? O", Fact::Follows},
-    {"S follows|follow", Fact::Follows},
-    {"S is|are following O?", Fact::Follows},
-    {"S is|are a? follower|followers $", Fact::Follows},
-    {"S is|are looking", Fact::IsLooking},
-    {"I is looking", Fact::IsLooking},
-    {"S is|are observing", Fact::IsObserving},
-    {"S is|are|has|have in? epoch N", Fact::HasEpoch},
-    {"disk of W says epoch N", Fact::HasEpoch},
-    {"W '|’ s disk has epoch N", Fact::HasEpoch},
-    {"S ends|end at|with Z", Fact::EndsAt},
-    {"log of W ends at|with Z", Fact::EndsAt},
-    {"W '|’ s log ends at|with Z", Fact::EndsAt},
-    {"I log? ends at|with Z", Fact::EndsAt},
-    {"S has|have applied Z", Fact::HasApplied},
-    {"S has|have logged? Z", Fact::HasTxn},
-    {"S has|have P", Fact::HasZnode},
-    {"S has the largest|highest id $", Fact::HasLargestId},
-    {"S votes|vote for O", Fact::VotesFor, Due::Soon},
-    {"S is elected", Fact::IsElected, Due::Soon},
-    {"S has been elected", Fact::IsElected},
-    {"S has won the election", Fact::IsElected},
-    {"elect|elected W $", Fact::IsElected, Due::Soon},
-    {"S is|are|stays|stay down", Fact::IsDown},
-    {"S is|are back|up|running $", Fact::IsUp},
-    {"S serves|serve $", Fact::Serves},
-    {"S has|have crashed", Fact::HasCrashed},
-    {"C has|have crashed", Fact::HasCrashed},
-    {"S is|are frozen", Fact::IsFrozen},
-    {"C is|are frozen", Fact::IsFrozen},
-    {"S is|are cut off from O $", Fact::IsCutOff},
-    {"S is|are cut off", Fact::IsCutOff},
-    {"link between W and O is|has been? cut", Fact::IsCutOff},
-    {"link between W and O fails", Fact::IsCutOff, Due::Soon},
-    {"C has|holds|have|hold the lock", Fact::Holds},
-    {"C has the lowest number and leads", Fact::Holds},
-    {"C leads", Fact::Holds},
-    {"C is|are connected to O", Fact::IsClientOf},
-    {"C is|are a? client|clients of O", Fact::IsClientOf},
-    {"C has|have read N $", Fact::HasRead},
-    {"C has its answer|reply", Fact::HasAnswer},
-    {"S crashes|crash", Fact::Crashes, Due::Ever},
-    {"S loses|lose power", Fact::Crashes, Due::Ever},
-    {"S goes|go down", Fact::Crashes, Due::Ever},
-    {"C crashes|crash", Fact::Crashes, Due::Ever},
-    {"S starts|start|restarts|restart anew|empty? $", Fact::Starts, Due::Ever},
-    {"S starts|start without", Fact::Starts, Due::Ever},
-    {"S fails|fail $", Fact::Fails, Due::Ever},
-    {"S comes|come back", Fact::Returns, Due::Ever},
-    {"S returns|return|joins|join|comes $", Fact::Returns, Due::Ever},
-    {"S freezes|freeze", Fact::Freezes, Due::Ever},
-    {"C freezes|freeze", Fact::Freezes, Due::Ever},
-    {"network of W fails", Fact::LosesNetwork, Due::Ever},
-    {"W '|’ s network fails", Fact::LosesNetwork, Due::Ever},
-    {"C connects|connect", Fact::Connects, Due::Ever},
-    {"C creates|deletes|sets|changes|reads P", Fact::Calls, Due::Ever},
-    {"C writes|reads $", Fact::Calls, Due::Ever},
-    {"C releases|release the lock", Fact::Releases, Due::Ever},
-    {"the new? leader W", Fact::IsCalledLeader},
-    {"the new? leader , W ,", Fact::IsCalledLeader},
-    {"the new? leader is W $", Fact::Leads},
+    {"S leads in? epoch N", Predicate::LeadsInEpoch},
+    {"S is|becomes the? new? leader of|in epoch N", Predicate::LeadsInEpoch},
+    {"S leads", Predicate::Leads},
+    {"S is|are leading", Predicate::Leads},
+    {"S is|stays|remains the? new? leader $", Predicate::Leads},
+    {"S follows|follow the? new? leader? O", Predicate::Follows},
+    {"S follows|follow", Predicate::Follows},
+    {"S is|are following O?", Predicate::Follows},
+    {"S is|are a? follower|followers $", Predicate::Follows},
+    {"S is|are looking", Predicate::IsLooking},
+    {"I is looking", Predicate::IsLooking},
+    {"S is|are observing", Predicate::IsObserving},
+    {"S is|are|has|have in? epoch N", Predicate::HasEpoch},
+    {"disk of W says epoch N", Predicate::HasEpoch},
+    {"W '|’ s disk has epoch N", Predicate::HasEpoch},
+    {"S ends|end at|with Z", Predicate::EndsAt},
+    {"log of W ends at|with Z", Predicate::EndsAt},
+    {"W '|’ s log ends at|with Z", Predicate::EndsAt},
+    {"I log? ends at|with Z", Predicate::EndsAt},
+    {"S has|have applied Z", Predicate::HasApplied},
+    {"S has|have logged? Z", Predicate::HasTxn},
+    {"S has|have P", Predicate::HasZnode},
+    {"S has the largest|highest id $", Predicate::HasLargestId},
+    {"S votes|vote for O", Predicate::VotesFor, Due::Soon},
+    {"S is elected", Predicate::IsElected, Due::Soon},
+    {"S has been elected", Predicate::IsElected},
+    {"S has won the election", Predicate::IsElected},
+    {"elect|elected W $", Predicate::IsElected, Due::Soon},
+    {"S is|are|stays|stay down", Predicate::IsDown},
+    {"S is|are back|up|running $", Predicate::IsUp},
+    {"S serves|serve $", Predicate::Serves},
+    {"S has|have crashed", Predicate::HasCrashed},
+    {"C has|have crashed", Predicate::HasCrashed},
+    {"S is|are frozen", Predicate::IsFrozen},
+    {"C is|are frozen", Predicate::IsFrozen},
+    {"S is|are cut off from O $", Predicate::IsCutOff},
+    {"S is|are cut off", Predicate::IsCutOff},
+    {"link between W and O is|has been? cut", Predicate::IsCutOff},
+    {"link between W and O fails", Predicate::IsCutOff, Due::Soon},
+    {"C has|holds|have|hold the lock", Predicate::Holds},
+    {"C has the lowest number and leads", Predicate::Holds},
+    {"C leads", Predicate::Holds},
+    {"C is|are connected to O", Predicate::IsClientOf},
+    {"C is|are a? client|clients of O", Predicate::IsClientOf},
+    {"C has|have read N $", Predicate::HasRead},
+    {"C has its answer|reply", Predicate::HasAnswer},
+    {"S crashes|crash", Predicate::Crashes, Due::Ever},
+    {"S loses|lose power", Predicate::Crashes, Due::Ever},
+    {"S goes|go down", Predicate::Crashes, Due::Ever},
+    {"C crashes|crash", Predicate::Crashes, Due::Ever},
+    {"S starts|start|restarts|restart anew|empty? $", Predicate::Starts, Due::Ever},
+    {"S starts|start without", Predicate::Starts, Due::Ever},
+    {"S fails|fail $", Predicate::Fails, Due::Ever},
+    {"S comes|come back", Predicate::Returns, Due::Ever},
+    {"S returns|return|joins|join|comes $", Predicate::Returns, Due::Ever},
+    {"S freezes|freeze", Predicate::Freezes, Due::Ever},
+    {"C freezes|freeze", Predicate::Freezes, Due::Ever},
+    {"network of W fails", Predicate::LosesNetwork, Due::Ever},
+    {"W '|’ s network fails", Predicate::LosesNetwork, Due::Ever},
+    {"C connects|connect", Predicate::Connects, Due::Ever},
+    {"C creates|deletes|sets|changes|reads P", Predicate::Calls, Due::Ever},
+    {"C writes|reads $", Predicate::Calls, Due::Ever},
+    {"C releases|release the lock", Predicate::Releases, Due::Ever},
+    {"the new? leader W", Predicate::IsCalledLeader},
+    {"the new? leader , W ,", Predicate::IsCalledLeader},
+    {"the new? leader is W $", Predicate::Leads},
 };
 /// "S1 ends at 2.2, S2 at 1.9".
-constexpr Form kEndsToo{"S at Z $", Fact::EndsAt};
+constexpr Form kEndsToo{"S at Z $", Predicate::EndsAt};
 
 /// One attempt to read a form at a word.
 class Reading {
@@ -352,7 +352,7 @@ std::optional<Claim> existenceOf(const Mention& named, const Word& word) {
     const Due due = word.negated || word.mood >= Mood::Future             ? Due::Ever
                     : word.states && word.mood == Mood::Plain && !isActor ? Due::Now
                                                                           : Due::Soon;
-    return Claim{Fact::Exists, named.kind == Mention::Kind::Client && !word.states ? Due::Ever : due, named.name(),
+    return Claim{Predicate::Exists, named.kind == Mention::Kind::Client && !word.states ? Due::Ever : due, named.name(),
                  named};
 }
 
@@ -399,10 +399,10 @@ std::vector<Claim> claimsIn(std::string_view text, const MyIds& myIds) {
             if (std::optional<Claim> claim = prose::existenceOf(*named, words[i])) all.push_back(std::move(*claim));
         for (Claim& claim : prose::formAt(words, i, text, afterEnd)) {
             const bool happens = claim.due == Claim::Due::Ever;
-            afterEnd = claim.fact == Claim::Fact::EndsAt;
+            afterEnd = claim.fact == Claim::Predicate::EndsAt;
             if (happens) prose::weaken(words, i, words.size(), Mood::Announced);
             if (mood > (happens ? Mood::Future : Mood::Announced)) continue;
-            if (words[i].negated && claim.fact == Claim::Fact::IsElected) continue;
+            if (words[i].negated && claim.fact == Claim::Predicate::IsElected) continue;
             if (mood != Mood::Future && (happens || mood == Mood::Announced)) claim.due = Claim::Due::Soon;
             all.push_back(std::move(claim));
         }

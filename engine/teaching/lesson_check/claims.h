@@ -35,7 +35,7 @@ std::vector<Mention> mentionsIn(std::string_view text);
 std::vector<Mention> mentionsMissing(std::string_view text, std::string_view other);
 
 struct Claim {
-    enum class Fact : std::uint8_t {
+    enum class Predicate : std::uint8_t {
         Exists,  ///< `named` does, or did
         // How things are
         Leads,
@@ -79,7 +79,7 @@ struct Claim {
         Soon,  ///< it may announce what comes: before the run has gone on to its next text
         Ever,
     };
-    Fact fact = Fact::Exists;
+    Predicate fact = Predicate::Exists;
     Due due = Due::Now;
     std::string words{};  ///< that say so
     Mention named{};

@@ -44,7 +44,7 @@ std::vector<Claim> claimsOfStatement(const Statement& statement, const MyIds& my
     for (const std::string& text : shownTextsOf(statement))
         for (const Mention& named : mentionsIn(text))
             if (named.kind == Mention::Kind::Server || named.kind == Mention::Kind::Client)
-                claims.push_back({Claim::Fact::Exists, Claim::Due::Ever, named.name(), named});
+                claims.push_back({Claim::Predicate::Exists, Claim::Due::Ever, named.name(), named});
     return claims;
 }
 
@@ -82,9 +82,9 @@ public:
             for (const auto& [why, branch] : failedComparisons(m_runs)) add(INT_MAX, why);
         if (!isRecording(m_branches.front())) checkGoal(m_branches.front());
         if (chineseOf && !isRecording(m_branches.front())) checkLanguages(chineseOf);
-        for (LessonCheck::Finding& finding : m_result.findings)
+        for (LessonCheck::Problem& finding : m_result.findings)
             if (finding.branches.size() == m_branches.size()) finding.branches.clear();
-        std::ranges::stable_sort(m_result.findings, {}, &LessonCheck::Finding::line);
+        std::ranges::stable_sort(m_result.findings, {}, &LessonCheck::Problem::line);
         return std::move(m_result);
     }
 
@@ -105,9 +105,9 @@ private:
 
     void add(int line, const Phrase& byRank, const Script* branch = nullptr) {
         const Phrase text = (branch ? *branch : m_branches.front()).scenario.ensemble.myIds.in(byRank);
-        std::vector<LessonCheck::Finding>& all = m_result.findings;
+        std::vector<LessonCheck::Problem>& all = m_result.findings;
         auto same =
-            std::ranges::find_if(all, [&](const LessonCheck::Finding& f) { return f.line == line && f.text == text; });
+            std::ranges::find_if(all, [&](const LessonCheck::Problem& f) { return f.line == line && f.text == text; });
         if (same == all.end()) same = all.insert(same, {line, text, {}});
         if (branch && std::ranges::count(same->branches, branch->branch) == 0) same->branches.push_back(branch->branch);
     }
@@ -186,7 +186,7 @@ private:
             const auto isElsewhere = [&judge, named = claim.named](const ClaimJudge& other) {
                 return &other != &judge && other.knows(named) && !judge.knows(named);
             };
-            if (claim.fact == Claim::Fact::Exists && std::ranges::any_of(m_judges, isElsewhere)) continue;
+            if (claim.fact == Claim::Predicate::Exists && std::ranges::any_of(m_judges, isElsewhere)) continue;
             const Statement& statement = branch.statements[at];
             const std::vector<std::string> texts = shownTextsOf(statement);
             const bool inFirst = texts.front().find(claim.words) != std::string::npos;

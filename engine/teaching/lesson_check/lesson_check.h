@@ -10,12 +10,12 @@
 namespace zab {
 
 struct LessonCheck {
-    struct Finding {
+    struct Problem {
         int line = 0;
         Phrase text;                        ///< with file, line and column
         std::vector<std::string> branches;  ///< in which it was found; none: in all, or the file has none
     };
-    std::vector<Finding> findings;  ///< by line
+    std::vector<Problem> findings;  ///< by line
     bool isBadInput = false;  ///< one of them is a command that cannot be done: its branch was not played beyond it
     /// What was checked. A line that several branches share counts in each, a text once.
     int expectations = 0, questions = 0, trials = 0, claims = 0, texts = 0, challenges = 0;

@@ -21,9 +21,10 @@ static_assert(kQuizKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
 
 /// Of the answers that may be offered, the one that holds where the rehearsal has ended; nullptr unless there is
 /// exactly one.
-const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers, const Lab& lab, EventId since) {
-    const quiz::Answer *holds = nullptr, *otherwise = nullptr;
-    for (const quiz::Answer& answer : answers) {
+const quiz::QuizOption* quizAnswerThatHolds(const std::vector<quiz::QuizOption>& answers, const Lab& lab,
+                                            EventId since) {
+    const quiz::QuizOption *holds = nullptr, *otherwise = nullptr;
+    for (const quiz::QuizOption& answer : answers) {
         if (answer.holds == "otherwise") {
             otherwise = &answer;
             continue;
@@ -39,18 +40,18 @@ const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers
 }
 
 /// The right one, and the most tempting of the others.
-std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const quiz::Answer& right,
-                                             quiz::DryRun& dryRun) {
-    std::vector<const quiz::Answer*> options;
+std::vector<const quiz::QuizOption*> quizOptions(const quiz::Draft& draft, const quiz::QuizOption& right,
+                                                 quiz::DryRun& dryRun) {
+    std::vector<const quiz::QuizOption*> options;
     std::size_t wrong = 0;
-    for (const quiz::Answer& answer : draft.answers)
+    for (const quiz::QuizOption& answer : draft.answers)
         if (&answer == &right || (!answer.belief.empty() && ++wrong < Option::kMost)) options.push_back(&answer);
     if (!draft.keepsOrder) dryRun.shuffle(options);
     return options;
 }
 
 /// The question as a person would write it into a file; nothing if a text is too long.
-std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::DryRun& dryRun,
+std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::QuizOption& right, quiz::DryRun& dryRun,
                                      const Wording& wording) {
     bool fits = true;
     const auto text = [&](const Phrase& phrase, std::size_t longest = QuizAttempt::kLongestSentence) {
@@ -61,7 +62,7 @@ std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answe
         return script::quoted(words);
     };
     std::string lines = "ask " + text(dryRun.told(draft.ask), QuizAttempt::kLongestQuestion);
-    for (const quiz::Answer* option : quizOptions(draft, right, dryRun)) {
+    for (const quiz::QuizOption* option : quizOptions(draft, right, dryRun)) {
         lines.append("\noption ").append(text(option->text, QuizAttempt::kLongestOption));
         if (option != &right) lines.append(" believes ").append(text(option->belief));
         lines.append(" holds ").append(option->holds);
@@ -78,12 +79,12 @@ std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answe
 
 /// Through the parser, so that a saved run has the very same. Empty where the draft makes no question.
 std::vector<Statement> quizStatements(quiz::Draft draft, quiz::DryRun& dryRun, EventId since, const Wording& wording) {
-    std::vector<quiz::Answer> distinct;
-    for (quiz::Answer& answer : draft.answers)
-        if (std::ranges::count(distinct, answer.holds, &quiz::Answer::holds) == 0)
+    std::vector<quiz::QuizOption> distinct;
+    for (quiz::QuizOption& answer : draft.answers)
+        if (std::ranges::count(distinct, answer.holds, &quiz::QuizOption::holds) == 0)
             distinct.push_back(std::move(answer));
     draft.answers = std::move(distinct);
-    const quiz::Answer* right = quizAnswerThatHolds(draft.answers, dryRun.lab(), since);
+    const quiz::QuizOption* right = quizAnswerThatHolds(draft.answers, dryRun.lab(), since);
     const std::optional<std::string> lines =
         right && !right->reason.empty() ? quizLines(draft, *right, dryRun, wording) : std::nullopt;
     if (!lines) return {};

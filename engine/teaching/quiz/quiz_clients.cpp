@@ -30,7 +30,7 @@ std::string pathThatDiffers(const DataTree& newer, const DataTree& older) {
     return {};
 }
 
-Answer readAnswer(ClientId client, const Znode* znode, Phrase belief) {
+QuizOption readAnswer(ClientId client, const Znode* znode, Phrase belief) {
     if (!znode) return {say::quizGetsNoNode, lineOf(client, "reply NONODE within 1s"), std::move(belief)};
     return {znode->data.empty() ? say::quizGetsEmptyData : say::quizGetsData(script::quoted(znode->data)),
             lineOf(client, "reply OK", script::quoted(znode->data), "within 1s"), std::move(belief)};
@@ -41,9 +41,9 @@ Draft readBehind(DryRun& r, ClientId client, ServerId leader, const std::string&
     const World& w = r.world();
     const ServerId server = clientOf(w, client).server();
     const Zxid written = treeOf(w, leader).find(path)->mzxid;
-    Answer fresh = readAnswer(client, treeOf(w, leader).find(path), say::quizBeliefFresh);
-    Answer stale = readAnswer(client, treeOf(w, server).find(path), say::quizBeliefSyncIsLocal);
-    Answer none{say::quizGetsNoReply, lineOf(client, "no reply"), say::quizBeliefReadAsksLeader};
+    QuizOption fresh = readAnswer(client, treeOf(w, leader).find(path), say::quizBeliefFresh);
+    QuizOption stale = readAnswer(client, treeOf(w, server).find(path), say::quizBeliefSyncIsLocal);
+    QuizOption none{say::quizGetsNoReply, lineOf(client, "no reply"), say::quizBeliefReadAsksLeader};
     const std::string quotedPath = script::quoted(path);
     if (syncs) r.act(lineOf(client, "sync", quotedPath));
     r.act(lineOf(client, "get", quotedPath));
@@ -224,12 +224,12 @@ std::optional<Draft> ephemeral(DryRun& r) {
     if (soleLeader(w) != leader) return std::nullopt;
     const std::string znode = lineOf("znode", script::quoted(path), "on", leader),
                       known = lineOf("session", client, "on", leader);
-    Answer yes{say::quizYes,
-               znode,
-               closes ? say::quizBeliefWaitsForTimeout : say::quizBeliefOnlyOwnerDeletes,
-               {},
-               lineOf(known, "and", znode)};
-    Answer no{say::quizNo, lineOf("no", znode), say::quizBeliefVanishes, {}, lineOf("no", known, "and no", znode)};
+    QuizOption yes{say::quizYes,
+                   znode,
+                   closes ? say::quizBeliefWaitsForTimeout : say::quizBeliefOnlyOwnerDeletes,
+                   {},
+                   lineOf(known, "and", znode)};
+    QuizOption no{say::quizNo, lineOf("no", znode), say::quizBeliefVanishes, {}, lineOf("no", known, "and no", znode)};
     const bool expired = r.newest([&](const Event& e) {
         return e.rule == RuleId::SessionExpires && fields::Session{e}.session() == session;
     }) != nullptr;
@@ -291,7 +291,7 @@ std::optional<Draft> lockHeir(DryRun& r) {
     if (!heir) return std::nullopt;
     const std::string path = script::quoted(lock->path);
     const auto answer = [&](ClientId c, Phrase belief) {
-        return Answer{c, lineOf("holder", path, c), std::move(belief)};
+        return QuizOption{c, lineOf("holder", path, c), std::move(belief)};
     };
     Draft draft{say::quizAskRelease(lock->holder, lock->path), say::quizHintLock, {answer(heir, {})}};
     if (heir == first)

@@ -16,7 +16,7 @@ namespace zab::quiz {
 using Servers = std::vector<ServerId>;
 
 /// An option. Whether it is the right one is for the run to say: then its reason is revealed, else its belief.
-struct Answer {
+struct QuizOption {
     Phrase text;
     std::string holds;  ///< the words of `expect`, or "otherwise"
     Phrase belief;      ///< none: nobody would choose it by mistake, so it is offered only where it is right
@@ -27,8 +27,8 @@ struct Answer {
 
 struct Draft {
     Phrase ask, hint;
-    std::vector<Answer> answers;  ///< the most tempting first; of those with the same `holds` the first counts
-    bool keepsOrder = false;      ///< as yes and no do; else they are shuffled
+    std::vector<QuizOption> answers;  ///< the most tempting first; of those with the same `holds` the first counts
+    bool keepsOrder = false;          ///< as yes and no do; else they are shuffled
 };
 
 /// Does things to a copy and writes them down as lines. Once something cannot be done, or the steps are used up, it

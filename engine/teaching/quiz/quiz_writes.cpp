@@ -29,7 +29,8 @@ std::optional<Draft> writeInTime(DryRun& r, ClientId client, const std::string& 
     const std::string done = lineOf(client, "reply OK", script::quoted(path));
     r.act(lineOf(client, "create", path));
     r.waitFor(done, sec(1));
-    Answer yes{say::quizYes, done, say::quizBeliefLeaderIsEnough}, no{say::quizNo, "otherwise", say::quizBeliefAllAck};
+    QuizOption yes{say::quizYes, done, say::quizBeliefLeaderIsEnough},
+        no{say::quizNo, "otherwise", say::quizBeliefAllAck};
     const Event* made = r.newest(
         [&](const Event& e) { return e.kind == EventKind::ProposalMade && fields::Proposal{e}.session() == session; });
     const Event* counted = made ? r.newest([&](const Event& e) {
@@ -115,9 +116,9 @@ std::optional<Draft> nextZxid(DryRun& r) {
     if (!r.waitFor("commit", DryRun::kPatience)) return std::nullopt;
     const Zxid first = replicaOf(r.world(), next).lastProcessed();
     const auto answer = [&](Zxid zxid, Phrase belief) {
-        return Answer{zxid, lineOf(next, "zxid", zxid), std::move(belief)};
+        return QuizOption{zxid, lineOf(next, "zxid", zxid), std::move(belief)};
     };
-    Answer right = answer(first, {});
+    QuizOption right = answer(first, {});
     if (first == Zxid::make(epoch, 1) && epoch > last.epoch()) right.reason = say::quizNewEpoch(next, epoch);
     return Draft{say::quizAskNextZxid(leader, last, client),
                  say::quizHintNextZxid,

@@ -79,25 +79,25 @@ std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document);
 Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string& document);
 
 /// Something that a question can be about.
-struct Outcome {
+struct QuestionTopic {
     std::string key;  ///< names it in every language and at every moment: "znode /a"
     std::string question;
     std::vector<Choice> choices;  ///< 2 to 4, in an order that does not tell; exactly one holds at the answer
     bool changes = false;         ///< another one holds at the question
-    bool operator==(const Outcome&) const = default;
+    bool operator==(const QuestionTopic&) const = default;
 };
 
 /// What the run says of an entry.
-struct Verdict {
+struct EntryCheck {
     Phrase problem;                    ///< for its author: why the class will not see it as it is meant
     std::optional<std::size_t> right;  ///< of a question with options and without a problem
-    std::vector<Outcome>
+    std::vector<QuestionTopic>
         outcomes;  ///< of a question, at its answer; without one, at the next question or the end of the run
 };
 
 struct Lesson {
-    std::string text;               ///< always a script that plays. What cannot be part of it stands there as a comment
-    std::vector<Verdict> verdicts;  ///< one for each entry
+    std::string text;  ///< always a script that plays. What cannot be part of it stands there as a comment
+    std::vector<EntryCheck> verdicts;  ///< one for each entry
 };
 
 /// `entries` are in the order of the run. Played, the lesson does the same as the run, and shows each text at the state

@@ -27,7 +27,7 @@ public:
     OutcomeFinder(const Lab& asked, const Lab& revealed, const Wording& wording)
         : m_asked(asked), m_revealed(revealed), m_wording(wording), m_before(asked.view()), m_after(revealed.view()) {}
 
-    std::vector<Outcome> find() {
+    std::vector<QuestionTopic> find() {
         std::vector<std::string> paths = m_revealed.scenario().shown.paths;
         for (auto logged = m_revealed.commands().rbegin(); logged != m_revealed.commands().rend(); ++logged)
             if (const Request* write = writeOf(logged->command)) addUpTo(paths, kMost, write->path());
@@ -38,7 +38,8 @@ public:
         for (const LoggedCommand& logged : m_revealed.commands())
             if (const auto* call = std::get_if<ClientCall>(&logged.command)) watches(*call, paths);
         for (const ClientView& client : m_after.clients) session(client.id);
-        std::stable_partition(m_found.begin(), m_found.end(), [](const Outcome& outcome) { return outcome.changes; });
+        std::stable_partition(m_found.begin(), m_found.end(),
+                              [](const QuestionTopic& outcome) { return outcome.changes; });
         m_found.resize(std::min(m_found.size(), kMost));
         return std::move(m_found);
     }
@@ -61,7 +62,7 @@ private:
         return found.size() == 1 ? std::optional(found.front()) : std::nullopt;
     }
     void offer(const std::string& key, const Phrase& question, std::vector<Choice> choices, bool isNews = false) {
-        if (choices.size() < Option::kLeast || std::ranges::count(m_found, key, &Outcome::key) > 0) return;
+        if (choices.size() < Option::kLeast || std::ranges::count(m_found, key, &QuestionTopic::key) > 0) return;
         const std::optional<std::size_t> right = theOneThatHolds(choices, m_revealed);
         if (!right) return;
         const bool changes = isNews || right != theOneThatHolds(choices, m_asked);
@@ -211,12 +212,12 @@ private:
     const Lab &m_asked, &m_revealed;
     const Wording& m_wording;
     ClusterView m_before, m_after;
-    std::vector<Outcome> m_found;
+    std::vector<QuestionTopic> m_found;
 };
 
 }  // namespace
 
-std::vector<Outcome> outcomes(const Lab& asked, const Lab& revealed, const Wording& wording) {
+std::vector<QuestionTopic> outcomes(const Lab& asked, const Lab& revealed, const Wording& wording) {
     return OutcomeFinder(asked, revealed, wording).find();
 }
 

@@ -8,7 +8,7 @@ namespace zab::recording {
 
 /// Between two moments of one run: who leads, each znode that was written, each reply, lock, watcher and session. What
 /// changes comes first; at most 40.
-std::vector<Outcome> outcomes(const Lab& asked, const Lab& revealed, const Wording& wording);
+std::vector<QuestionTopic> outcomes(const Lab& asked, const Lab& revealed, const Wording& wording);
 /// The words behind `holds`: no conditions for "otherwise". Else what is wrong with them.
 std::variant<Expect, Phrase> conditionOf(const std::string& holds, const Scenario& scenario);
 /// Of a command that creates, sets or deletes a znode whose name is known; else nullptr.

@@ -249,7 +249,7 @@ private:
         run.lab.keepNewest();
         const std::vector<Question> questions = co_await questionsAheadInSlices(run);
         for (std::size_t q = 0; q < questions.size(); ++q) {
-            Verdict& verdict = m_verdicts[m_judged[q]];
+            EntryCheck& verdict = m_verdicts[m_judged[q]];
             if (!questions[q].problem.empty()) verdict.problem = forTheAuthor(questions[q].problem);
             else if (verdict.problem.empty()) verdict.right = questions[q].right;
         }
@@ -268,7 +268,7 @@ private:
     Lab m_lab;  ///< where the text ends; it has no texts, so its steps are those of a Moment
     ClaimJudge m_claims;
     std::string m_text;
-    std::vector<Verdict> m_verdicts;
+    std::vector<EntryCheck> m_verdicts;
     std::vector<bool> m_isPaired;                        ///< a question that has an answer, or that answer
     std::vector<std::size_t> m_judged;                   ///< the questions that are written with options
     std::optional<std::pair<std::size_t, Lab>> m_asked;  ///< the question whose outcomes are not known yet

@@ -170,7 +170,7 @@ private slots:
         QFETCH(QString, seen);
         const std::string source = lessonAround("say \"" + sentence.toStdString() + "\"");
         QStringList found;
-        for (const LessonCheck::Finding& finding : checkLesson(scriptOf(source), source, {}).findings)
+        for (const LessonCheck::Problem& finding : checkLesson(scriptOf(source), source, {}).findings)
             found << QString::fromStdString(english(finding.text));
         QVERIFY2(found.size() == (seen.isEmpty() ? 0 : 1), qPrintable(found.join('\n')));
         if (!seen.isEmpty())

@@ -57,7 +57,7 @@ recording::Entry inReadersLanguage(recording::Entry entry) {
 
 /// Options that nobody has reworded follow the run: a moved answer may have another leader. Their beliefs go with them.
 void refillOptions(LessonDraft::Item& item) {
-    const auto now = std::ranges::find(item.verdict.outcomes, item.about.key, &recording::Outcome::key);
+    const auto now = std::ranges::find(item.verdict.outcomes, item.about.key, &recording::QuestionTopic::key);
     const auto isSame = [](const recording::Choice& a, const recording::Choice& b) {
         return a.text == b.text && a.holds == b.holds;
     };
@@ -74,7 +74,7 @@ void refillOptions(LessonDraft::Item& item) {
     item.about = *now;
 }
 
-void fillOptions(LessonDraft::Item& item, recording::Outcome outcome) {
+void fillOptions(LessonDraft::Item& item, recording::QuestionTopic outcome) {
     if (!outcome.key.empty() && (item.entry.text.empty() || item.entry.text == item.about.question))
         item.entry.text = outcome.question;
     item.entry.choices = outcome.choices;
@@ -297,8 +297,8 @@ void LessonDraft::askAbout(int id, const std::string& key) {
     Item* item = itemOf(id);
     if (!item) return;
     if (item->entry.choices != item->about.choices) m_undone.push_back(*item);
-    const auto outcome = std::ranges::find(item->verdict.outcomes, key, &recording::Outcome::key);
-    fillOptions(*item, outcome == item->verdict.outcomes.end() ? recording::Outcome() : *outcome);
+    const auto outcome = std::ranges::find(item->verdict.outcomes, key, &recording::QuestionTopic::key);
+    fillOptions(*item, outcome == item->verdict.outcomes.end() ? recording::QuestionTopic() : *outcome);
     item->verdict.right.reset();
     edited();
 }

@@ -23,9 +23,9 @@ public:
     struct Item {
         int id = 0;  ///< from 1, never used again
         recording::Entry entry;
-        recording::Verdict verdict{};  ///< the newest that is known
-        recording::Outcome about{};    ///< of a question: what its options were filled in from, as they were then
-        bool awaitsOptions = false;    ///< a new question takes the first outcome, until it is touched or answered
+        recording::EntryCheck verdict{};   ///< the newest that is known
+        recording::QuestionTopic about{};  ///< of a question: what its options were filled in from, as they were then
+        bool awaitsOptions = false;        ///< a new question takes the first outcome, until it is touched or answered
     };
     /// What the stage shows.
     enum class Shown : std::uint8_t {

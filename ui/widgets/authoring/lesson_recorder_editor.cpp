@@ -188,7 +188,7 @@ void LessonEntryEditor::refresh() {
 void LessonEntryEditor::refreshAbout(const LessonDraft::Item& item) {
     QList<std::pair<QString, QVariant>> rows;
     qsizetype current = -1;
-    for (const recording::Outcome& outcome : item.verdict.outcomes) {
+    for (const recording::QuestionTopic& outcome : item.verdict.outcomes) {
         if (outcome.key == item.about.key) current = rows.size();
         const QString question = QString::fromStdString(outcome.question);
         rows.append(

@@ -44,14 +44,14 @@ void SummaryPanel::setSummary(real::Summary summary, std::size_t omitted) {
 
 void SummaryPanel::showEvent(QShowEvent*) { refresh(); }
 
-const real::Finding* SummaryPanel::findingAt(int number) const {
+const real::SummaryLine* SummaryPanel::findingAt(int number) const {
     for (const real::SummarySection& section : m_summary.sections)
-        for (const real::Finding& finding : section.findings)
+        for (const real::SummaryLine& finding : section.findings)
             if (number-- == 0) return &finding;
     return nullptr;
 }
 
-QString SummaryPanel::findingHtml(const real::Finding& finding, int number) const {
+QString SummaryPanel::findingHtml(const real::SummaryLine& finding, int number) const {
     const QString link = QStringLiteral("<a class='%1' href='%2:%3'>%4</a>"), index = QString::number(number);
     const bool isOpen = number == m_opened;
     QString html = QStringLiteral("<a name='%1'></a>").arg(index) + certaintyTag(finding.evidence.certainty) +
@@ -81,7 +81,7 @@ void SummaryPanel::refresh() {
     int number = 0;
     for (const real::SummarySection& section : m_summary.sections) {
         html += "<p class='heading'>" + section.heading.toHtmlEscaped() + "</p>";
-        for (const real::Finding& finding : section.findings) html += findingHtml(finding, number++);
+        for (const real::SummaryLine& finding : section.findings) html += findingHtml(finding, number++);
     }
     if (m_omitted > 0)
         html += "<p>" + tr("The views leave out %n older events.", nullptr, static_cast<int>(m_omitted)) + "</p>";
@@ -93,7 +93,7 @@ void SummaryPanel::refresh() {
 
 void SummaryPanel::follow(const QUrl& link) {
     const int number = link.path().toInt();
-    const real::Finding* finding = findingAt(number);
+    const real::SummaryLine* finding = findingAt(number);
     if (!finding) return;
     if (link.scheme() == QLatin1String("lesson")) {
         m_shell.documents.open(real::lessonPath(finding->lesson));

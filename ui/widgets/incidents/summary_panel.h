@@ -26,8 +26,8 @@ protected:
 
 private:
     void refresh();
-    [[nodiscard]] QString findingHtml(const real::Finding& finding, int number) const;
-    [[nodiscard]] const real::Finding* findingAt(int number) const;
+    [[nodiscard]] QString findingHtml(const real::SummaryLine& finding, int number) const;
+    [[nodiscard]] const real::SummaryLine* findingAt(int number) const;
 
     Shell& m_shell;
     real::Summary m_summary;

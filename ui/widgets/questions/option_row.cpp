@@ -74,14 +74,14 @@ void OptionRow::arrange() {
 }
 
 void OptionRow::showTile(std::size_t option) {
-    using Verdict = OptionTile::Face::Verdict;
+    using Mark = OptionTile::Face::Mark;
     const Question* question = m_poll.question();
     const bool exists = question && option < question->choices.size();
     OptionTile::Face face;
     if (exists) {
         const Question::Choice& choice = question->choices[option];
         face.text = lessonText(choice.text);
-        if (m_poll.isRevealed()) face.verdict = option == question->right ? Verdict::Right : Verdict::Wrong;
+        if (m_poll.isRevealed()) face.verdict = option == question->right ? Mark::Right : Mark::Wrong;
         if (m_poll.isRevealed() && !choice.belief.empty())
             face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));
         // Before the answer only hands are shown, because the class has seen those anyway.

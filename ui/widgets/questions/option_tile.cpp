@@ -22,7 +22,7 @@ OptionTile::OptionTile(const Appearance& appearance, int number)
 }
 
 void OptionTile::setFace(const Face& face) {
-    using enum Face::Verdict;
+    using enum Face::Mark;
     m_face = face;
     QStringList state;
     if (face.verdict != None) state << (face.verdict == Right ? tr("correct") : tr("wrong")) << face.belief;
@@ -79,7 +79,7 @@ void OptionTile::resizeEvent(QResizeEvent*) { m_hands->setGeometry(votesBox()); 
 
 void OptionTile::paintEvent(QPaintEvent*) {
     const Theme& theme = m_appearance.theme();
-    const bool isRight = m_face.verdict == Face::Verdict::Right, isMarked = m_face.chosen || m_face.isDiscussed;
+    const bool isRight = m_face.verdict == Face::Mark::Right, isMarked = m_face.chosen || m_face.isDiscussed;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const double stroke = isRight || isMarked ? std::max(2.0, height() / 22.0) : 1;
@@ -87,8 +87,7 @@ void OptionTile::paintEvent(QPaintEvent*) {
     outline.addRoundedRect(QRectF(rect()).adjusted(stroke / 2, stroke / 2, -stroke / 2, -stroke / 2), height() / 5.0,
                            height() / 5.0);
     painter.fillPath(outline, theme.color(Ink::Raised));
-    if (m_face.verdict != Face::Verdict::None &&
-        m_face.total > 0) {  // no bars before, so that nobody follows the crowd
+    if (m_face.verdict != Face::Mark::None && m_face.total > 0) {  // no bars before, so that nobody follows the crowd
         QColor bar = theme.color(isRight ? Ink::Leading : Ink::TextSoft);
         bar.setAlpha(50);
         painter.setClipRect(QRect(0, 0, width() * m_face.votes / m_face.total, height()));
@@ -98,7 +97,7 @@ void OptionTile::paintEvent(QPaintEvent*) {
     const Ink edge = isMarked || underMouse() ? Ink::Text : Ink::LineStrong;
     painter.strokePath(outline, QPen(theme.color(isRight ? Ink::Leading : edge), stroke));
     paintKey(painter);
-    painter.setPen(theme.color(m_face.verdict == Face::Verdict::Wrong && !isMarked ? Ink::TextSoft : Ink::Text));
+    painter.setPen(theme.color(m_face.verdict == Face::Mark::Wrong && !isMarked ? Ink::TextSoft : Ink::Text));
     painter.setFont(textFont(m_pixels));
     painter.drawText(textBox(), Qt::TextWordWrap | Qt::AlignVCenter, m_face.text);
     if (m_face.total == 0 || !m_hands->isHidden()) return;
@@ -109,8 +108,8 @@ void OptionTile::paintEvent(QPaintEvent*) {
 // After the answer, the right option has a check mark for its number, and a student's wrong choice has a cross.
 void OptionTile::paintKey(QPainter& painter) const {
     const Theme& theme = m_appearance.theme();
-    const bool isRight = m_face.verdict == Face::Verdict::Right,
-               isMistake = m_face.verdict == Face::Verdict::Wrong && m_face.chosen;
+    const bool isRight = m_face.verdict == Face::Mark::Right,
+               isMistake = m_face.verdict == Face::Mark::Wrong && m_face.chosen;
     const QRectF key = keyBox();
     const auto at = [&key](double x, double y) { return key.topLeft() + QPointF(x, y) * key.width(); };
     const Ink fill = isRight ? Ink::Leading : (isMistake ? Ink::Down : Ink::Surface);

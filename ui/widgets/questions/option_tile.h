@@ -14,13 +14,13 @@ class OptionTile : public QAbstractButton {
     Q_OBJECT
 public:
     struct Face {
-        enum class Verdict : std::uint8_t {
+        enum class Mark : std::uint8_t {
             None,
             Right,
             Wrong,
         };
         QString text;
-        Verdict verdict = Verdict::None;
+        Mark verdict = Mark::None;
         QString belief;            ///< for a screen reader; the eye gets it as a message
         int votes = 0, total = 0;  ///< a plain number without a verdict, a bar with one; nothing if nobody has voted
         int chosen = 0;            ///< by a student: first or second

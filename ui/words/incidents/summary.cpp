@@ -53,7 +53,7 @@ Summary allSectionsOf(const Incident& incident) {
 Summary tidied(Summary summary) {
     std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
     for (SummarySection& section : summary.sections)
-        for (Finding& finding : section.findings) dropRepeatedLines(finding.evidence);
+        for (SummaryLine& finding : section.findings) dropRepeatedLines(finding.evidence);
     return summary;
 }
 
@@ -64,7 +64,7 @@ Summary summarize(const Incident& incident) { return tidied(allSectionsOf(incide
 Summary summarize(const LoadedIncident& loaded) {
     constexpr std::size_t kMostWarnings = 5;
     Summary summary = allSectionsOf(loaded.incident);
-    std::vector<Finding>& limits = summary.sections.back().findings;
+    std::vector<SummaryLine>& limits = summary.sections.back().findings;
     for (std::size_t i = 0; i < std::min(loaded.warnings.size(), kMostWarnings); ++i)
         limits.push_back({problemText(loaded.warnings[i]), {}});
     if (loaded.warnings.size() > kMostWarnings) {

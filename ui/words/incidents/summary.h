@@ -8,7 +8,7 @@
 
 namespace zab::real {
 
-struct Finding {
+struct SummaryLine {
     QString text;  ///< plain text in one line; it may quote the input
     Evidence evidence;
     std::optional<WallTime> at = {};  ///< where the window jumps to
@@ -19,7 +19,7 @@ struct Finding {
 
 struct SummarySection {
     QString heading;
-    std::vector<Finding> findings;
+    std::vector<SummaryLine> findings;
 };
 
 struct Summary {

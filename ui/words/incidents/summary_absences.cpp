@@ -60,13 +60,13 @@ void addAbsences(const Incident& incident, const ServerHistory& server, std::vec
 
 }  // namespace
 
-std::vector<Finding> longestAbsences(const Incident& incident) {
+std::vector<SummaryLine> longestAbsences(const Incident& incident) {
     constexpr std::size_t kMostTold = 2;
     std::vector<Absence> all;
     for (const ServerHistory& server : incident.servers)
         if (server.hasLog) addAbsences(incident, server, all);
     std::ranges::stable_sort(all, std::greater(), [](const Absence& one) { return one.to - one.from; });
-    std::vector<Finding> findings;
+    std::vector<SummaryLine> findings;
     for (const Absence& one : std::span(all).first(std::min(all.size(), kMostTold))) {
         const QString text = QCoreApplication::translate("Incident", "%1 served no clients for %2, until %3.")
                                  .arg(serversText(incident, {one.server}),

@@ -286,19 +286,20 @@ QString causeSentence(const Incident& incident, const Diagnosis& found, const QS
     return paragraphText({text, moreCasesText(found.alike)});
 }
 
-void addCause(const Incident& incident, const Diagnosis& found, std::size_t mostClues, std::vector<Finding>& findings) {
+void addCause(const Incident& incident, const Diagnosis& found, std::size_t mostClues,
+              std::vector<SummaryLine>& findings) {
     const CauseWords words = causeWordsOf(incident, found);
     const QStringList values{serversText(incident, found.servers), spanText(found.ms),
                              roughSpanText(found.ms, found.isLowerBound)};
     Evidence basis{words.doubt ? Certainty::Inferred : Certainty::Unknown};
     if (found.shownBy) basis.lines.push_back(found.shownBy);
-    std::vector<Finding> clues;
+    std::vector<SummaryLine> clues;
     for (const IncidentEvent& clue : found.clues) {
         if (clues.size() == mostClues) break;
         if (!clue.evidence.lines.empty()) basis.lines.push_back(clue.evidence.lines.front());
         clues.push_back({findingOf(incident, clue).text, clue.evidence, clue.at, {}, true});
     }
-    std::ranges::stable_sort(clues, {}, &Finding::at);
+    std::ranges::stable_sort(clues, {}, &SummaryLine::at);
     if (basis.lines.empty() && found.outage) basis.lines = found.outage->begin.lines;
     findings.push_back({causeSentence(incident, found, filledText(words.text, values)), basis,
                         found.clues.empty() && !found.outage ? std::nullopt : std::optional(found.from), words.lesson});

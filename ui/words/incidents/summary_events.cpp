@@ -141,7 +141,7 @@ std::vector<const IncidentEvent*> worthTelling(const std::vector<IncidentEvent>&
 
 }  // namespace
 
-Finding findingOf(const Incident& incident, const IncidentEvent& one) {
+SummaryLine findingOf(const Incident& incident, const IncidentEvent& one) {
     const QString text =
         filledText(eventTextOf(one),
                    {serversText(incident, one.servers), serversText(incident, {one.peer}), spanText(one.number),

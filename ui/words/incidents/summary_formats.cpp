@@ -22,7 +22,7 @@ struct SummaryFrame {
     explicit SummaryFrame(const Summary& summary) {
         std::optional<std::string> common;
         for (const SummarySection& section : summary.sections) {
-            for (const Finding& finding : section.findings) {
+            for (const SummaryLine& finding : section.findings) {
                 if (!finding.lesson.isEmpty() && !lessons.contains(finding.lesson)) lessons << finding.lesson;
                 for (const LineRef& line : finding.evidence.lines) {
                     if (!common) common = line->file;
@@ -36,7 +36,7 @@ struct SummaryFrame {
     [[nodiscard]] QString citation(const SourceLine& line) const {
         return inputText(citationOf({line.file.substr(folder.size()), line.number, {}}).toStdString(), kMostQuoted);
     }
-    [[nodiscard]] QStringList citations(const Finding& finding) const {
+    [[nodiscard]] QStringList citations(const SummaryLine& finding) const {
         QStringList all;
         for (const LineRef& line : finding.evidence.lines)
             if (all.size() < kMostCitations) all << citation(*line);
@@ -79,7 +79,7 @@ QString wrappedText(const QString& head, const QString& text) {
     return all + line + '\n';
 }
 
-QString findingAsText(const Finding& finding, const SummaryFrame& frame) {
+QString findingAsText(const SummaryLine& finding, const SummaryFrame& frame) {
     const auto tagOf = [](Certainty certainty) { return '[' + certaintyWord(certainty) + "] "; };
     const QString tag = tagOf(finding.evidence.certainty);
     qsizetype padding = 0;
@@ -109,7 +109,7 @@ QString markdownCode(const QString& text) {
     return fence.size() == 1 ? fence + text + fence : fence + ' ' + text + ' ' + fence;
 }
 
-QString findingAsMarkdown(const Finding& finding, const SummaryFrame& frame) {
+QString findingAsMarkdown(const SummaryLine& finding, const SummaryFrame& frame) {
     const Certainty certainty = finding.evidence.certainty;
     const QString word = certaintyWord(certainty);
     const QString tag = certainty == Certainty::Logged     ? "**" + word + "**"
@@ -149,7 +149,7 @@ pre { margin: .3rem 0; padding: .5rem; background: var(--box); white-space: pre-
 
 QString lessonAnchor(const QString& lesson) { return QString(lesson).replace('/', '-'); }
 
-QString findingAsHtml(const Finding& finding, const SummaryFrame& frame) {
+QString findingAsHtml(const SummaryLine& finding, const SummaryFrame& frame) {
     const Certainty certainty = finding.evidence.certainty;
     const QString kind = certainty == Certainty::Logged     ? "logged"
                          : certainty == Certainty::Inferred ? "inferred"
@@ -192,7 +192,7 @@ QString summaryAsText(const Summary& summary) {
     QString text = summary.title + '\n';
     for (const SummarySection& section : summary.sections) {
         text += '\n' + section.heading + '\n';
-        for (const Finding& finding : section.findings) text += findingAsText(finding, frame);
+        for (const SummaryLine& finding : section.findings) text += findingAsText(finding, frame);
     }
     text += '\n';
     for (const QString& note : frame.notes()) text += wrappedText({}, note);
@@ -208,7 +208,7 @@ QString summaryAsMarkdown(const Summary& summary) {
     QString text = "# " + markdownText(summary.title) + '\n';
     for (const SummarySection& section : summary.sections) {
         text += "\n## " + markdownText(section.heading) + "\n\n";
-        for (const Finding& finding : section.findings) text += findingAsMarkdown(finding, frame);
+        for (const SummaryLine& finding : section.findings) text += findingAsMarkdown(finding, frame);
     }
     for (const QString& note : frame.notes()) text += '\n' + markdownText(note) + '\n';
     if (frame.lessons.isEmpty()) return text;
@@ -232,7 +232,7 @@ QString summaryAsHtml(const Summary& summary) {
     for (const QString& note : frame.notes()) html += "<p class=\"note\">" + asXmlText(note) + "</p>\n";
     for (const SummarySection& section : summary.sections) {
         html += "<h2>" + asXmlText(section.heading) + "</h2>\n<ul>\n";
-        for (const Finding& finding : section.findings) html += findingAsHtml(finding, frame);
+        for (const SummaryLine& finding : section.findings) html += findingAsHtml(finding, frame);
         html += "</ul>\n";
     }
     return html + lessonsAsHtml(frame.lessons) + "</body>\n</html>\n";

@@ -13,7 +13,7 @@ namespace {
 /// One finding for all servers that `evidenceOf` has evidence for. %1 in the sentence names them.
 template <class EvidenceOf>
 void addForServers(const Incident& incident, Certainty certainty, const char* sentence, EvidenceOf evidenceOf,
-                   std::vector<Finding>& findings) {
+                   std::vector<SummaryLine>& findings) {
     std::vector<MyId> servers;
     Evidence all{certainty};
     for (const ServerHistory& server : incident.servers) {
@@ -33,7 +33,7 @@ const Evidence* fragmentStart(const ServerHistory& server) {
     return first->role == Role::Starting ? nullptr : &first->evidence;
 }
 
-void addMissingLogs(const Incident& incident, std::vector<Finding>& findings) {
+void addMissingLogs(const Incident& incident, std::vector<SummaryLine>& findings) {
     addForServers(
         incident, Certainty::Unknown,
         QT_TRANSLATE_NOOP("Incident",
@@ -55,7 +55,7 @@ void addMissingLogs(const Incident& incident, std::vector<Finding>& findings) {
         [](auto& s) { return isNameless(s) && !s.isStandalone ? &s.identity : nullptr; }, findings);
 }
 
-void addClocks(const Incident& incident, std::vector<Finding>& findings) {
+void addClocks(const Incident& incident, std::vector<SummaryLine>& findings) {
     constexpr std::int64_t kWorthTellingMs = 100;
     constexpr int kMostClocks = 5;
     int told = 0;
@@ -94,7 +94,7 @@ void addClocks(const Incident& incident, std::vector<Finding>& findings) {
 }
 
 void addSlowStart(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents,
-                  std::vector<Finding>& findings) {
+                  std::vector<SummaryLine>& findings) {
     const IncidentEvent* slowest = nullptr;
     for (const IncidentEvent& one : incidentEvents)
         if (one.what == IncidentEventKind::Established && one.number >= (slowest ? slowest->number : 5000))
@@ -108,7 +108,7 @@ void addSlowStart(const Incident& incident, const std::vector<IncidentEvent>& in
                         slowest->at});
 }
 
-void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
+void addLineCounts(const Incident& incident, std::vector<SummaryLine>& findings) {
     const LineCounts& counts = incident.counts;
     if (counts.lines == 0) return;
     if (counts.unattributed > 0) {

@@ -42,14 +42,14 @@ QString recordQuote(const FoundProblem& found) {
 
 }  // namespace
 
-std::vector<Finding> problemFindings(const Incident& incident, const Diagnosis& cause) {
+std::vector<SummaryLine> problemFindings(const Incident& incident, const Diagnosis& cause) {
     const FoundProblem& found = *cause.problem;
     const KnownProblem& known = *found.known;
     QStringList next{QCoreApplication::translate("Incident", "Next step: %1").arg(filledText(known.nextStep, {}))};
     if (!known.setting.empty())
         next << QCoreApplication::translate("Incident", "Setting: %1.")
                     .arg(QString::fromStdString(std::string(known.setting)));
-    std::vector<Finding> findings{
+    std::vector<SummaryLine> findings{
         {problemSentences(incident, cause), inferredFrom(found.evidence), found.from, known.lesson},
         {paragraphText(next), {Certainty::Inferred}, {}, {}, true}};
     if (!found.quotes.empty()) findings.push_back({recordQuote(found), found.evidence, found.from, {}, true, true});

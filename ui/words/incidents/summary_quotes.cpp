@@ -33,7 +33,7 @@ SummarySection quoteSection(const Incident& incident, const SummarySection& caus
     std::int64_t rest = incident.unexplained.records;
     for (const QuotedError& quote : incident.unexplained.quotes) {
         if (section.findings.size() == kMostShown) break;
-        const auto isThatRecord = [&](const Finding& cause) {
+        const auto isThatRecord = [&](const SummaryLine& cause) {
             const std::vector<LineRef>& lines = cause.evidence.lines;
             const SourceLine& head = *quote.evidence.lines.front();
             return cause.isQuote && lines.front()->file == head.file && lines.front()->number == head.number;

@@ -48,7 +48,7 @@ const char* outageSentence(const LeaderlessPeriod& outage) {
                           : QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, from %2 to %3.");
 }
 
-Finding outageFinding(const Incident& incident, const LeaderlessPeriod& outage) {
+SummaryLine outageFinding(const Incident& incident, const LeaderlessPeriod& outage) {
     QString text = filledText(outageSentence(outage),
                               {lengthText(outage.to - outage.from, boundsOf(outage)), momentText(incident, outage.from),
                                momentText(incident, outage.to), serversText(incident, outage.onlyFor)});
@@ -71,7 +71,7 @@ Finding outageFinding(const Incident& incident, const LeaderlessPeriod& outage) 
             outage.before == kNoServer || !outage.isShown() ? "" : "questions/leader-fails"};
 }
 
-Finding noOutageFinding(const Incident& incident) {
+SummaryLine noOutageFinding(const Incident& incident) {
     if (incident.servers.size() == 1 && incident.servers.front().isStandalone) {
         return {QCoreApplication::translate("Incident", "This server ran without an ensemble, so there is no leader."),
                 {Certainty::Inferred, incident.servers.front().identity.lines},
@@ -92,7 +92,7 @@ Finding noOutageFinding(const Incident& incident) {
         "lessons/01-first-election"};
 }
 
-void addOutages(const Incident& incident, std::vector<Finding>& findings) {
+void addOutages(const Incident& incident, std::vector<SummaryLine>& findings) {
     std::vector<const LeaderlessPeriod*> worst;
     WallTime total = 0;
     std::size_t known = 0;
@@ -107,7 +107,7 @@ void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     std::ranges::stable_sort(worst, std::greater(), &LeaderlessPeriod::gravity);
     if (worst.empty()) findings.push_back(noOutageFinding(incident));
     if (known > 1) {
-        Finding all = outageFinding(incident, *worst.front());
+        SummaryLine all = outageFinding(incident, *worst.front());
         all.text = QCoreApplication::translate("Incident", "%1 outages, with no leader for %2 in all.")
                        .arg(QString::number(known), lengthText(total, bounds));
         all.evidence.certainty = Certainty::Inferred;
@@ -120,7 +120,7 @@ void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     }
 }
 
-void addMissingVoters(const Incident& incident, std::vector<Finding>& findings) {
+void addMissingVoters(const Incident& incident, std::vector<SummaryLine>& findings) {
     std::vector<MyId> missing;
     for (const ServerHistory& server : incident.servers)
         if (!server.hasLog && !server.isObserver) missing.push_back(server.id);
@@ -130,7 +130,7 @@ void addMissingVoters(const Incident& incident, std::vector<Finding>& findings) 
     findings.push_back({text.arg(serversText(incident, missing)), {}, {}, {}, true});
 }
 
-void addConsequences(const Incident& incident, const Diagnosis& found, std::vector<Finding>& findings) {
+void addConsequences(const Incident& incident, const Diagnosis& found, std::vector<SummaryLine>& findings) {
     if (found.clues.empty()) return;
     if (found.stalledFrom && *found.stalledFrom + 1000 < found.from) {
         const QString text = QCoreApplication::translate(
@@ -158,7 +158,7 @@ void addConsequences(const Incident& incident, const Diagnosis& found, std::vect
     }
 }
 
-Finding droppedFinding(const Incident& incident, const NeverCommitted& dropped) {
+SummaryLine droppedFinding(const Incident& incident, const NeverCommitted& dropped) {
     const char* sentence =
         dropped.from == dropped.to
             ? QT_TRANSLATE_NOOP(
@@ -176,7 +176,7 @@ Finding droppedFinding(const Incident& incident, const NeverCommitted& dropped) 
     return {text, dropped.evidence, dropped.droppedAt, "lessons/09-no-answer"};
 }
 
-Finding refusedFinding(const Incident& incident, const RefusedClient& client) {
+SummaryLine refusedFinding(const Incident& incident, const RefusedClient& client) {
     const char* sentence = QT_TRANSLATE_N_NOOP(
         "Incident",
         "%1 refused client %2 %n times from %3 to %4. It had seen zxid %5, and is refused until a server gets that far or the client opens a new session.");
@@ -198,8 +198,8 @@ bool wouldShowLosses(const Incident& incident) {
            std::ranges::all_of(incident.withoutLeader, &LeaderlessPeriod::isOfEnsemble);
 }
 
-void addExpiries(const Incident& incident, bool isDataLost, std::vector<Finding>& findings) {
-    Finding expired{{}, {Certainty::Logged}, {}, "lessons/13-sessions"};
+void addExpiries(const Incident& incident, bool isDataLost, std::vector<SummaryLine>& findings) {
+    SummaryLine expired{{}, {Certainty::Logged}, {}, "lessons/13-sessions"};
     std::size_t count = 0;
     for (const SessionHistory& session : incident.sessions) {
         if (session.why != SessionEnd::Expired) continue;
@@ -229,7 +229,7 @@ void addExpiries(const Incident& incident, bool isDataLost, std::vector<Finding>
          {Certainty::Inferred}});
 }
 
-void addStored(const StoredHistory& stored, std::vector<Finding>& findings) {
+void addStored(const StoredHistory& stored, std::vector<SummaryLine>& findings) {
     if (stored.epochs.empty()) return;
     std::int64_t count = 0, undecided = 0;
     for (const EpochTransactions& epoch : stored.epochs) {
@@ -255,7 +255,7 @@ bool hasVagueBeginning(const LeaderlessPeriod& outage) {
 
 SummarySection resultSection(const Incident& incident, const std::vector<Diagnosis>& causes) {
     SummarySection section{QCoreApplication::translate("Incident", "Result"), {}};
-    std::vector<Finding>& findings = section.findings;
+    std::vector<SummaryLine>& findings = section.findings;
     const auto addRest = [&](std::size_t all) {
         if (all <= kMostResultsOfAKind) return;
         findings.push_back(
@@ -271,7 +271,7 @@ SummarySection resultSection(const Incident& incident, const std::vector<Diagnos
         findings.push_back({text, {}});
     }
     for (const Diagnosis& found : causes) addConsequences(incident, found, findings);
-    for (Finding& absence : longestAbsences(incident)) findings.push_back(std::move(absence));
+    for (SummaryLine& absence : longestAbsences(incident)) findings.push_back(std::move(absence));
     for (std::size_t i = 0; i < std::min(incident.neverCommitted.size(), kMostResultsOfAKind); ++i)
         findings.push_back(droppedFinding(incident, incident.neverCommitted[i]));
     addRest(incident.neverCommitted.size());

@@ -29,15 +29,15 @@ QString inputText(const std::string& text, qsizetype most = 160);
 QString filledText(const char* text, const QStringList& values, int count = -1);
 
 /// The cause must have a problem.
-std::vector<Finding> problemFindings(const Incident& incident, const Diagnosis& cause);
+std::vector<SummaryLine> problemFindings(const Incident& incident, const Diagnosis& cause);
 /// The time, and one or two sentences.
-Finding findingOf(const Incident& incident, const IncidentEvent& incidentEvent);
+SummaryLine findingOf(const Incident& incident, const IncidentEvent& incidentEvent);
 
 /// Whether it would mislead to name one time as its beginning.
 bool hasVagueBeginning(const LeaderlessPeriod& outage);
 
 /// Of single servers, while the ensemble had a leader.
-std::vector<Finding> longestAbsences(const Incident& incident);
+std::vector<SummaryLine> longestAbsences(const Incident& incident);
 
 SummarySection resultSection(const Incident& incident, const std::vector<Diagnosis>& causes);
 SummarySection causeSection(const Incident& incident, const std::vector<Diagnosis>& causes);

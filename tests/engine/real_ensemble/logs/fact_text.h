@@ -9,7 +9,7 @@
 namespace zab::tests {
 
 /// What the fact says, without where it stood.
-inline std::string textOfFact(const real::Fact& fact) {
+inline std::string textOfFact(const real::LogFact& fact) {
     std::ostringstream out;
     out << fact.stamp << " kind " << static_cast<int>(fact.kind) << ' ' << stateName(fact.state) << ' '
         << stateName(fact.myState) << ' ' << phaseName(fact.phase) << ' ' << syncName(fact.sync) << " peer "
@@ -24,7 +24,7 @@ inline std::string textOfFacts(const real::LogFacts& facts) {
     std::string text;
     for (const real::ServerLog& server : facts.servers) {
         text += "server " + std::to_string(server.id) + "\n";
-        for (const real::Fact& fact : server.facts) text += textOfFact(fact) + "\n";
+        for (const real::LogFact& fact : server.facts) text += textOfFact(fact) + "\n";
     }
     return text;
 }

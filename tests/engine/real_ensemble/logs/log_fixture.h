@@ -34,9 +34,9 @@ inline std::string logLine(int ms, const std::string& thread, const std::string&
 
 inline std::string peerThread(int id) { return "QuorumPeer[myid=" + std::to_string(id) + "](plain=[::]:2181)"; }
 
-inline std::vector<real::Fact> factsOfKind(const real::ServerLog& server, real::FactKind kind) {
-    std::vector<real::Fact> facts;
-    for (const real::Fact& fact : server.facts)
+inline std::vector<real::LogFact> factsOfKind(const real::ServerLog& server, real::FactKind kind) {
+    std::vector<real::LogFact> facts;
+    for (const real::LogFact& fact : server.facts)
         if (fact.kind == kind) facts.push_back(fact);
     return facts;
 }

@@ -14,7 +14,7 @@ namespace {
 /// Without the last lines, which are added after reading.
 std::vector<std::string> wholeFactsOf(const LogFacts& facts) {
     std::vector<std::string> texts;
-    for (const Fact& fact : facts.servers.at(0).facts) {
+    for (const LogFact& fact : facts.servers.at(0).facts) {
         if (fact.kind == FactKind::LastLine) continue;
         std::string& text = texts.emplace_back(textOfFact(fact) + " in " + fact.thread);
         for (const LineRef& line : {fact.line, fact.before})
@@ -48,7 +48,7 @@ private slots:
         QVERIFY(drafts.threadOf(drafts.all()[0]) == "thread" && drafts.textOf(drafts.all()[0]) == "two");
         QVERIFY(drafts.lineOf(drafts.all()[1]) == "fourth");
 
-        const std::vector<Fact> facts = drafts.finish("log");
+        const std::vector<LogFact> facts = drafts.finish("log");
         QVERIFY(facts.size() == 2 && drafts.all().empty());
         QVERIFY(facts[0].number == 2 && facts[0].text == "two" && facts[0].thread == "thread");
         QCOMPARE(facts[0].servers, servers);
@@ -62,7 +62,7 @@ private slots:
             logLine(0, peerThread(1), "Closing connection to peer due to transaction timeout.", "WARN ") +
             logLine(1, "LearnerHandler-/10.0.0.2:1", "******* GOODBYE /10.0.0.2:1", "WARN ") +
             logLine(2, "LearnerHandler-/10.0.0.3:1", "******* GOODBYE /10.0.0.3:1", "WARN ");
-        const std::vector<Fact> lost = factsOfKind(readLogText(log, "log").servers.at(0), FactKind::LostLearner);
+        const std::vector<LogFact> lost = factsOfKind(readLogText(log, "log").servers.at(0), FactKind::LostLearner);
         QVERIFY(lost.size() == 2 && lost[0].before && lost[0].before == lost[1].before);
     }
 

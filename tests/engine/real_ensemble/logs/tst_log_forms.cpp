@@ -60,7 +60,7 @@ private slots:
                 QVERIFY(server.identity.certainty == Certainty::Logged && server.release == "3.8.0" && !server.hasZone);
                 QCOMPARE(factsOfKind(server, FactKind::LastLine).size(), factsOfKind(server, FactKind::Started).size());
                 const std::vector<std::string> lines = linesOfLog(recordedLog(incident, static_cast<int>(server.id)));
-                for (const Fact& fact : server.facts)
+                for (const LogFact& fact : server.facts)
                     QCOMPARE(fact.line->text + "\n", lines.at(static_cast<std::size_t>(fact.line->number - 1)));
             }
         }

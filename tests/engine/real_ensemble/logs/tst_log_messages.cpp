@@ -9,10 +9,10 @@ using namespace zab::tests;
 
 namespace {
 
-std::vector<Fact> factsOfMessage(const std::string& message) {
-    std::vector<Fact> facts = readLogText(logLine(0, peerThread(1), message, "WARN "), "log").servers.at(0).facts;
+std::vector<LogFact> factsOfMessage(const std::string& message) {
+    std::vector<LogFact> facts = readLogText(logLine(0, peerThread(1), message, "WARN "), "log").servers.at(0).facts;
     facts.pop_back();
-    for (Fact& fact : facts) fact.stamp = 0;
+    for (LogFact& fact : facts) fact.stamp = 0;
     return facts;
 }
 
@@ -101,7 +101,7 @@ class TestLogMessages : public QObject {
 private slots:
     void eachReleaseHasItsWords() {
         for (const auto& [message, values, text, servers] : olderAndNewerWordings()) {
-            const std::vector<Fact> facts = factsOfMessage(message);
+            const std::vector<LogFact> facts = factsOfMessage(message);
             QVERIFY2(facts.size() == 1, message);
             QCOMPARE(textOfFact(facts[0]).c_str(), textOfFact({values, servers, text}).c_str());
         }
@@ -112,7 +112,7 @@ private slots:
 
     void aLeaderSaysWhomItLostAndWhy() {
         const LogFacts facts = readLogText(recordedLog("slow-disks", 2), "log");
-        const std::vector<Fact> lost = factsOfKind(facts.servers.at(0), FactKind::LostLearner);
+        const std::vector<LogFact> lost = factsOfKind(facts.servers.at(0), FactKind::LostLearner);
         QVERIFY(lost.size() == 2 && lost[0].peer == 1 && lost[1].peer == 3);
         QCOMPARE(lost[0].text, "Closing connection to peer due to transaction timeout.");
         QVERIFY(lost[0].before->text.ends_with(lost[0].text));
@@ -125,7 +125,7 @@ private slots:
                             logLine(90'000, "main", "Reading configuration from: x") +
                             logLine(90'001, "main", "Starting quorum peer, myid=1"),
                         "log");
-        const std::vector<Fact>& all = facts.servers.at(0).facts;
+        const std::vector<LogFact>& all = facts.servers.at(0).facts;
         QCOMPARE(all.size(), 4U);
         QVERIFY(all[0].kind == FactKind::Silence && all[0].number == 18'001 && all[0].before->number == 2);
         QVERIFY(all[1].kind == FactKind::LastLine && all[1].line->number == 3 && all[1].stamp == all[0].stamp);
@@ -199,7 +199,7 @@ private slots:
                                " as it has seen zxid 0x2 our last zxid is 0x1");
         }
         const LogFacts facts = readLogText(log, "log");
-        const std::vector<Fact> refused = factsOfKind(facts.servers.at(0), FactKind::ClientRefused);
+        const std::vector<LogFact> refused = factsOfKind(facts.servers.at(0), FactKind::ClientRefused);
         QCOMPARE(refused.size(), 40U);
         QVERIFY(refused[19].repeats == 481 && refused[39].repeats == 481);
         QCOMPARE(refused[39].lastStamp, facts.servers[0].lastStamp);
@@ -220,7 +220,7 @@ private slots:
         }
         collector.endFile(0, true);
         const LogFacts facts = collector.finish();
-        const std::vector<Fact> sessions = factsOfKind(facts.servers.at(0), FactKind::SessionOpened);
+        const std::vector<LogFact> sessions = factsOfKind(facts.servers.at(0), FactKind::SessionOpened);
         QCOMPARE(factsOfKind(facts.servers[0], FactKind::SlowFsync).size(), 10U);
         QVERIFY(sessions.size() > 20 && sessions.size() < 250 && sessions.back().session.value == 0x4240);
         QCOMPARE(facts.counts.droppedFacts + std::ssize(sessions), 4990);

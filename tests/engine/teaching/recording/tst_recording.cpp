@@ -99,15 +99,15 @@ void improvise(Demonstration& d, Prng& dice) {
 /// "leader: S2", for what changes.
 QStringList changesIn(Demonstration& d) {
     QStringList found;
-    const std::vector<recording::Outcome> outcomes = d.lesson().verdicts.front().outcomes;
-    for (const recording::Outcome& outcome : outcomes) {
+    const std::vector<recording::QuestionTopic> outcomes = d.lesson().verdicts.front().outcomes;
+    for (const recording::QuestionTopic& outcome : outcomes) {
         d.entries.front().choices = outcome.choices;
-        const recording::Verdict verdict = outcome.changes ? d.lesson().verdicts.front() : recording::Verdict();
+        const recording::EntryCheck verdict = outcome.changes ? d.lesson().verdicts.front() : recording::EntryCheck();
         if (outcome.changes)
             found << QString::fromStdString(
                 outcome.key + ": " + (verdict.right ? outcome.choices[*verdict.right].text : english(verdict.problem)));
     }
-    return std::ranges::is_partitioned(outcomes, &recording::Outcome::changes) ? found : QStringList();
+    return std::ranges::is_partitioned(outcomes, &recording::QuestionTopic::changes) ? found : QStringList();
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 
 using namespace zab;
 using namespace zab::real;
-using real::Evidence, real::Finding;
+using real::Evidence, real::SummaryLine;
 
 namespace {
 
@@ -19,8 +19,8 @@ Incident recorded(const QString& path) { return loadIncident({(kRecorded + path)
 
 std::vector<Diagnosis> causesOf(const Incident& incident) { return diagnose(incident, incidentEventsOf(incident)); }
 
-std::vector<Finding> findingsOf(const Summary& summary) {
-    std::vector<Finding> all;
+std::vector<SummaryLine> findingsOf(const Summary& summary) {
+    std::vector<SummaryLine> all;
     for (const SummarySection& section : summary.sections)
         all.insert(all.end(), section.findings.begin(), section.findings.end());
     return all;
@@ -144,7 +144,7 @@ private slots:
         QFETCH(QString, sentence);
         const Incident incident = recorded(path);
         const Summary summary = summarize(incident);
-        const Finding& first = summary.causes().findings.at(0);
+        const SummaryLine& first = summary.causes().findings.at(0);
         QVERIFY2(first.text.contains(sentence), qPrintable(first.text));
         QCOMPARE(int(causesOf(incident).front().cause), cause);
         QVERIFY(first.evidence.certainty == Certainty::Inferred && !first.evidence.lines.empty());
@@ -155,7 +155,7 @@ private slots:
     void citationsAndLessonsExist() {
         QFETCH(QString, path);
         const Summary summary = summarize(recorded(path));
-        for (const Finding& finding : findingsOf(summary)) {
+        for (const SummaryLine& finding : findingsOf(summary)) {
             QVERIFY2(finding.lesson.isEmpty() || !lessonTitle(finding.lesson).isEmpty(), qPrintable(finding.lesson));
             QVERIFY2(!finding.at || !finding.evidence.lines.empty(), qPrintable(finding.text));
             for (const LineRef& line : finding.evidence.lines) {
@@ -266,7 +266,7 @@ private slots:
             MadeUpOutage incident;
             setUp(incident);
             QVERIFY2(causesOf(incident).front().cause == cause, name);
-            const Finding first = summarize(incident).causes().findings.at(0);
+            const SummaryLine first = summarize(incident).causes().findings.at(0);
             QVERIFY2(
                 first.evidence.certainty == (cause == Cause::Unexplained ? Certainty::Unknown : Certainty::Inferred),
                 name);
@@ -293,7 +293,7 @@ private slots:
     void anEmptyIncidentClaimsNothing() {
         const Summary summary = summarize(Incident());
         for (const std::size_t section : {0, 1})
-            for (const Finding& finding : summary.sections.at(section).findings)
+            for (const SummaryLine& finding : summary.sections.at(section).findings)
                 QVERIFY2(finding.evidence.certainty == Certainty::Unknown, qPrintable(finding.text));
     }
 
