@@ -16,6 +16,8 @@ jobs:
     runs-on: ubuntu-24.04
     container: debian:12
     timeout-minutes: 360
+    env:
+      ZAB_SAMPLE: ${{ github.run_number }}  # Each week tries other cases.
     strategy:
       fail-fast: false
       matrix:
@@ -29,6 +31,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - name: Name the sample
+        run: echo "To repeat a failure, set ZAB_SAMPLE=$ZAB_SAMPLE."
       - name: Test with the full counts
         if: matrix.check == 'full-counts'
         run: ZAB_ALL=1 .ci/run

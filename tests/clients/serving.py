@@ -18,6 +18,7 @@ from zkdiff.jute import Reader, Writer
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 ZAB = os.environ.get("ZAB", str(ROOT / "build" / "zab"))
 ALL = bool(os.environ.get("ZAB_ALL"))  # the full counts, for a run by hand
+SAMPLE = int(os.environ.get("ZAB_SAMPLE") or 0)
 WINE = bool(os.environ.get("ZAB_UNDER_WINE"))  # ZAB starts zab.exe
 ZOOKEEPER = pathlib.Path("/usr/share/zookeeper/bin")  # Debian's package `zookeeper`
 JARS = "/etc/zookeeper/conf:/usr/share/java/zookeeper.jar"
@@ -26,8 +27,9 @@ SKIPPED = 77  # for ctest
 
 
 def sample_of(cases, step):
-    """The first case and every `step`th one after it, or all of them with ZAB_ALL=1."""
-    return list(cases)[::1 if ALL else step]
+    """Returns every `step`th case, or all of them with ZAB_ALL=1. ZAB_SAMPLE decides which one comes first."""
+    cases = list(cases)
+    return cases if ALL or not cases else cases[SAMPLE % min(step, len(cases))::step]
 
 
 class Serving:

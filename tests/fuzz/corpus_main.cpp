@@ -49,11 +49,13 @@ int main(int argc, char** argv) {
     }
     if (texts.empty()) return std::fputs("there is no corpus\n", stderr), 1;
     const int changes = (argc > 3 ? std::atoi(argv[3]) : 0) / (std::getenv("ZAB_ALL") ? 1 : 4);
+    const char* chosen = std::getenv("ZAB_SAMPLE");
+    const std::size_t sample = chosen ? std::strtoul(chosen, nullptr, 10) : 0;
     for (std::size_t i = 0; i < texts.size(); ++i) {
         std::printf("%s\n", files[i].string().c_str());   // the last one is the one that breaks
         std::fflush(stdout);
         play(texts[i]);
-        zab::Prng random(i + 1);
+        zab::Prng random(i + 1 + sample * texts.size());
         for (int n = 0; n < changes; ++n) play(changed(texts[i], texts[(i + static_cast<std::size_t>(n)) % texts.size()], random));
     }
     return 0;

@@ -61,7 +61,7 @@ private slots:
     void cleanRunsHold() {
         QFETCH(int, servers);
         const int runs = tests::sampleSize(40, 150);
-        const ChaosResult r = runChaos(some(1, runs, servers, 2));
+        const ChaosResult r = runChaos(some(tests::firstSeed(), tests::firstSeed() + runs - 1, servers, 2));
         for (const Finding& f : r.findings) qInfo("seed %llu violates %s", static_cast<unsigned long long>(f.seed), propertyInfo(f.property).id.data());
         QVERIFY(r.findings.empty());
         QCOMPARE(r.counts.runs, runs);

@@ -4,6 +4,7 @@
 #include "engine/core/base/prng.h"
 #include "engine/runs/document/document.h"
 #include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/sample.h"
 #include "ui/bridge/replay.h"
 #include "ui/bridge/share_code.h"
 #include "ui/drawing/paint/svg.h"
@@ -97,13 +98,6 @@ QString seenIn(const Batch& still) {
     return still.beside ? seen + " beside " + stageIn(*still.beside) : seen;
 }
 
-/// ZAB_SEED=N is that one alone, and ZAB_ALL=1 the full count.
-std::pair<std::uint64_t, std::uint64_t> seeds(std::uint64_t sample, std::uint64_t all) {
-    const std::uint64_t one = qEnvironmentVariable("ZAB_SEED").toULongLong();
-    return one > 0 ? std::pair(one, one)
-                   : std::pair(std::uint64_t{1}, qEnvironmentVariableIsSet("ZAB_ALL") ? all : sample);
-}
-
 void expectSame(const QString& is, const QString& wanted, std::uint64_t seed) {
     QVERIFY2(is == wanted, qPrintable(QStringLiteral("ZAB_SEED=%1 build/tests/tst_documents %2\n%3\ninstead of\n%4")
                                           .arg(seed)
@@ -117,7 +111,8 @@ class TestDocuments : public QObject {
 
 private slots:
     void aDocumentOpensAsItWasSaved() {
-        for (auto [seed, last] = seeds(35, 2000); seed <= last && !QTest::currentTestFailed(); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(35, 2000)) {
+            if (QTest::currentTestFailed()) return;
             Demonstration here(seed);
             here.improvise(20);
             const std::string text = textOfDocument(here);
@@ -191,7 +186,8 @@ private slots:
     }
 
     void aCopiedMomentIsTheSamePictureElsewhere() {
-        for (auto [seed, last] = seeds(35, 10'000); seed <= last && !QTest::currentTestFailed(); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(35, 10'000)) {
+            if (QTest::currentTestFailed()) return;
             Demonstration here(seed);
             here.improvise(static_cast<int>(seed % 17));
             expectSame(
@@ -230,7 +226,7 @@ private slots:
 
     void noBytesHarmTheReaderOfMoments() {
         Prng random(1);
-        for (auto [seed, last] = seeds(6, 300); seed <= last; ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(6, 300)) {
             Demonstration here(seed);
             here.improvise(16);
             std::string whole;

@@ -5,6 +5,7 @@
 #include "engine/simulator/lab/lab.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/sample.h"
 #include "ui/drawing/scene/stage_news.h"
 #include "ui/words/details/client_story.h"
 
@@ -95,15 +96,12 @@ inline void addTextsOfFile(Moments& moments, const QString& path) {
     }
 }
 
-/// 12 random runs, or 240 with ZAB_ALL=1. ZAB_SEED=N selects one, and ZAB_LAB=FILE takes the captions of a file
-/// instead.
+/// Returns moments of random runs. ZAB_LAB=FILE takes the captions of a file instead.
 inline Moments randomMoments() {
     Moments moments;
-    const int only = qEnvironmentVariableIntValue("ZAB_SEED"), runs = qEnvironmentVariableIsSet("ZAB_ALL") ? 240 : 12;
     if (qEnvironmentVariableIsSet("ZAB_LAB")) addTextsOfFile(moments, qEnvironmentVariable("ZAB_LAB"));
     else
-        for (int seed = only > 0 ? only : 1; seed <= (only > 0 ? only : runs); ++seed)
-            addRandomRun(moments, static_cast<std::uint64_t>(seed));
+        for (const std::uint64_t seed : seedsToTry(12, 240)) addRandomRun(moments, seed);
     return moments;
 }
 

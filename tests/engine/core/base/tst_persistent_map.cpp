@@ -172,7 +172,7 @@ void TestPersistentMap::behavesAsStdMap_data() {
 void TestPersistentMap::behavesAsStdMap() {
     QFETCH(int, steps);
     QFETCH(int, keys);
-    for (std::uint64_t seed = 1; seed <= tests::sampleSize(1U, 5U); ++seed) {
+    for (const std::uint64_t seed : tests::seedsToTry(1, 5)) {
         Pair<int, std::less<>>(seed).run(steps, keys);
         Pair<int, std::greater<>>(seed).run(steps, keys);
         Pair<std::string, std::less<>>(seed).run(steps, keys);

@@ -3,6 +3,7 @@
 #include "engine/core/base/prng.h"
 #include "engine/real_ensemble/incident/incident_json.h"
 #include "tests/engine/real_ensemble/incident/recordings.h"
+#include "tests/sample.h"
 
 #include <QJsonDocument>
 #include <QTemporaryDir>
@@ -131,7 +132,7 @@ private slots:
     void anyPartOfTheLinesGivesASoundIncident() {
         QFETCH(QString, name);
         const Records all = recordsOf(name);
-        for (int seed = 0; seed < qMax(30, qEnvironmentVariableIntValue("ZAB_SEEDS")); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(30, 300)) {
             Prng random(seed);
             Records records = seed % 5 == 4 ? onlyWarnings(all) : all;
             const bool isThinned = seed % 2 == 1;

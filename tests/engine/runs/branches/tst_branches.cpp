@@ -2,6 +2,7 @@
 // The tree of branches, and two of them in lock-step.
 #include "engine/runs/branches/branches.h"
 #include "tests/engine/script_of.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QTest>
@@ -149,11 +150,10 @@ private slots:
 
     void noWayOfLookingChangesAHistory_data() {
         QTest::addColumn<QString>("name");
-        int counted = 0;
         for (const QString folder : {"lessons/", "exhibits/"})
-            for (const QString& name : QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryList({"*.lab"}))
-                if (counted++ % 5 == 0 || qEnvironmentVariableIsSet("ZAB_ALL"))
-                    QTest::newRow(qPrintable(name)) << folder + name;
+            for (const QString& name :
+                 tests::sampleOf(QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryList({"*.lab"}), 5))
+                QTest::newRow(qPrintable(name)) << folder + name;
     }
     void noWayOfLookingChangesAHistory() {
         QFETCH(QString, name);

@@ -3,6 +3,7 @@
 #include "engine/runs/branches/branches.h"
 #include "engine/runs/document/run_place.h"
 #include "tests/engine/script_of.h"
+#include "tests/sample.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -139,7 +140,7 @@ private slots:
     }
 
     void reopeningNeverChangesWhatHappensNext() {
-        for (unsigned seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 500U : 25U); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(25, 500)) {
             const QStringList plain = improvise(seed, false), reopened = improvise(seed, true);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
             QCOMPARE(reopened, plain);
@@ -147,7 +148,7 @@ private slots:
     }
 
 private:
-    QStringList improvise(unsigned seed, bool reopens) {
+    QStringList improvise(std::uint64_t seed, bool reopens) {
         init();
         if (seed % 3 == 0) m_branches->shown().player.nextBeat();
         else openSandbox();

@@ -6,6 +6,7 @@
 #include "engine/script/player/script_player.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "tests/engine/script/random_commands.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -393,7 +394,7 @@ private slots:
     }
 
     void formatAndParseAgree() {
-        testing::RandomCommands random(1);
+        testing::RandomCommands random(tests::firstSeed());
         for (int round = 0; round < 300; ++round) {
             const Scenario scenario = random.scenario();
             std::vector<LoggedCommand> commands;

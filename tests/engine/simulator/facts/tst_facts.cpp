@@ -16,7 +16,7 @@ class TestFacts : public QObject {
 
 private slots:
     void theViewAndTheOutagesAgreeOnWhoCanCommit() {
-        for (const std::uint64_t seed : RandomLecture::seeds(tests::sampleSize(10, 120))) {
+        for (const std::uint64_t seed : tests::seedsToTry(10, 120)) {
             RandomLecture run(seed);
             for (int i = 0; i < 30; ++i) {
                 run.act();

@@ -108,6 +108,7 @@ private slots:
     void randomRunsHold() {
         QFETCH(quint64, first);
         const std::int64_t runs = tests::sampleSize(60, 500);
+        first += tests::sampleNumber() * std::uint64_t{61} % (501 - runs);   // A sample stays inside its 500 seeds.
         const std::vector<Outcome> outcomes = playAll(first, first + runs - 1, 2);
         const Sum sum = sumUp(outcomes);
         for (const Outcome& o : outcomes)

@@ -15,14 +15,6 @@ struct RandomLecture : OwnPlayer {
         play();
     }
 
-    /// ZAB_SEED=N runs one seed, and ZAB_SEEDS=N the first N.
-    static std::vector<std::uint64_t> seeds(int usual) {
-        const int one = qEnvironmentVariableIntValue("ZAB_SEED"), many = qEnvironmentVariableIntValue("ZAB_SEEDS");
-        std::vector<std::uint64_t> all;
-        for (int seed = one > 0 ? one : 1; seed <= (one > 0 ? one : many > 0 ? many : usual); ++seed)
-            all.push_back(static_cast<std::uint64_t>(seed));
-        return all;
-    }
     QString place() const { return QString("ZAB_SEED=%1, %2 ms").arg(m_seed).arg(own.world().now().us / 1000); }
 
     /// Carries out one action, and returns its line.

@@ -114,7 +114,7 @@ class TestVerdicts : public QObject {
 private slots:
     void everyActionGetsATrueVerdict() {
         VerdictAudit audit;
-        const auto seeds = RandomLecture::seeds(tests::sampleSize(20, 60));
+        const auto seeds = tests::seedsToTry(20, 60);
         for (const std::uint64_t seed : seeds) audit.watch(seed);
         const std::size_t kinds = audit.seen.size();
         const int vague = audit.seen[ClauseId::StillOpen] + audit.seen[ClauseId::StillNoLeader];
@@ -201,7 +201,7 @@ private slots:
 
     void countdownsComeTrue() {
         int count = 0, wrong = 0;
-        std::vector<std::uint64_t> seeds = RandomLecture::seeds(60);
+        std::vector<std::uint64_t> seeds = tests::seedsToTry(60, 60);
         if (seeds.size() > 1) seeds.push_back(328);  // a follower's ACK is still held up after a heal
         for (const std::uint64_t seed : seeds) {
             RandomLecture run(seed);

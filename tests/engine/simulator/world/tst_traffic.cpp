@@ -2,6 +2,7 @@
 // `traffic on`: the application keeps running through faults, and the commit history agrees with the trace.
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -139,13 +140,12 @@ private slots:
     }
 
     void survivesRandomFaultsAndReplays() {
-        const int only = qEnvironmentVariableIntValue("ZAB_SEED"),
-                  runs = qEnvironmentVariableIsSet("ZAB_ALL") ? 200 : 14;
-        for (int seed = std::max(1, only); seed <= (only > 0 ? only : runs); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(14, 200)) {
             if (seed % 4 == 0) continue;  // those seeds destroy disks
-            const QByteArray repeat = "; repeat with: ZAB_SEED=" + QByteArray::number(seed) + " ./lab test tst_traffic";
-            const int servers = 3 + seed % 3;
-            tests::Improvisation lecturer(static_cast<std::uint64_t>(seed), servers);
+            const QByteArray repeat =
+                "; repeat with: ZAB_SEED=" + QByteArray::number(quint64{seed}) + " ./lab test tst_traffic";
+            const int servers = 3 + static_cast<int>(seed % 3);
+            tests::Improvisation lecturer(seed, servers);
             Lab lab = started("servers " + std::to_string(servers) + "\nseed " + std::to_string(seed) + "\n");
             for (int act = 0; act < 25; ++act) {
                 give(lab, act == 12 && seed % 2 == 0 ? "traffic off\ntraffic on" : lecturer.act(lab.world().leader()));

@@ -77,7 +77,7 @@ private slots:
     }
 
     void tryingLeavesTheRunAndTheQuestionAsTheyAre() {
-        for (const std::uint64_t seed : RandomLecture::seeds(tests::sampleSize(4, 60))) {
+        for (const std::uint64_t seed : tests::seedsToTry(4, 60)) {
             RandomLecture run(seed);
             for (int i = 0; i < 10; ++i) {
                 run.act();

@@ -166,7 +166,7 @@ class TestExplanations : public QObject {
 private slots:
     void holdInRandomLectures() {
         ExplanationAudit audit;
-        for (const std::uint64_t seed : RandomLecture::seeds(tests::sampleSize(5, 12))) {
+        for (const std::uint64_t seed : tests::seedsToTry(5, 12)) {
             RandomLecture run(seed);
             for (int i = 0; i < 20; ++i) {
                 const std::string line = run.act();
@@ -182,7 +182,7 @@ private slots:
     // These add slow and full disks, lossy links, Eureka, changed zoo.cfg files and disabled rules.
     void holdInRougherRuns() {
         ExplanationAudit audit;
-        for (const std::uint64_t seed : RandomLecture::seeds(10)) {
+        for (const std::uint64_t seed : tests::seedsToTry(10, 10)) {
             Improvisation lecturer(seed);
             OwnPlayer run(scriptOf(lecturer.opening()));
             run.play();

@@ -57,7 +57,7 @@ class TestRandomExperiments : public QObject {
 
     /// Calls `look` after each verdict, and before each action.
     static void giveLectures(const std::function<void(const RandomLecture&, const Verdict*)>& look) {
-        for (const std::uint64_t seed : RandomLecture::seeds(sampleSize(12, 60))) {
+        for (const std::uint64_t seed : seedsToTry(12, 60)) {
             RandomLecture run(seed);
             const Trace& trace = run.own.trace();
             for (int i = 0; i < 25; ++i) {
@@ -116,7 +116,7 @@ private slots:
             {"crash S3 S4", "crash S4; crash S3"},
             {"crash S3 S4 S5", "crash S5; run 1ms; crash S4; run 1ms; crash S3"},
             {"crash S3 S4; run 2s; start S3 S4", "crash S3 S4; run 2s; start S3; start S4"}};
-        for (const std::uint64_t seed : RandomLecture::seeds(sampleSize(35, 350))) {
+        for (const std::uint64_t seed : seedsToTry(35, 350)) {
             Prng random(seed);
             QString before = earlierExperiments(random);
             before += setUp(random);
@@ -129,7 +129,7 @@ private slots:
     }
 
     void anEarlierExperimentDoesNotChangeTheFirstSentence() {
-        for (const std::uint64_t seed : RandomLecture::seeds(sampleSize(80, 800))) {
+        for (const std::uint64_t seed : seedsToTry(80, 800)) {
             Prng random(seed);
             QString experiment = setUp(random);
             experiment +=

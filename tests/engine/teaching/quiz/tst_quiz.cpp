@@ -3,6 +3,7 @@
 // ones.
 #include "tests/engine/teaching/quiz/quiz_judge.h"
 #include "tests/engine/teaching/quiz/quiz_states.h"
+#include "tests/sample.h"
 
 #include <QtTest>
 
@@ -107,11 +108,10 @@ private slots:
         QCOMPARE(objection("run until", "fsync S2 6ms\nrun until"), "the question does not tell of fsync S2 6ms");
     }
 
-    /// A sample; ZAB_ALL=1: 10,000 states. ZAB_QUIZ=first-last: these, and ZAB_SHOW=1 prints every question.
+    /// ZAB_SHOW=1 prints every question.
     void noQuestionIsRefuted() {
-        const QStringList range =
-            qEnvironmentVariable("ZAB_QUIZ", qEnvironmentVariableIsSet("ZAB_ALL") ? "1-10000" : "1-15").split('-');
-        const int first = range.front().toInt(), last = range.back().toInt();
+        const std::vector<std::uint64_t> seeds = tests::seedsToTry(15, 10000);
+        const int first = static_cast<int>(seeds.front()), last = static_cast<int>(seeds.back());
         std::vector<Tally> tallies(kKinds.size());
         for (int seed = first; seed <= last; ++seed) {
             const QuizState state(static_cast<std::uint64_t>(seed));
@@ -187,7 +187,7 @@ private:
             if (judge.isOverturned(kFurtherSeeds)) ++tally.overturned, objection = "a further seed overturns it";
         }
         if (!objection.isEmpty())
-            qInfo("%s: %s. ZAB_QUIZ=%d ZAB_SHOW=1 build/tst_quiz noQuestionIsRefuted", kKinds.at(kind),
+            qInfo("%s: %s. ZAB_SEED=%d ZAB_SHOW=1 build/tests/tst_quiz noQuestionIsRefuted", kKinds.at(kind),
                   qPrintable(objection), seed);
         if (qEnvironmentVariableIsSet("ZAB_SHOW"))
             std::printf("# %s %d\n%s", kKinds.at(kind), seed, formatStatements(attempt.statements).c_str());

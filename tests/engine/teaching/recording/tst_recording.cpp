@@ -5,6 +5,7 @@
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/recording/recording.h"
+#include "tests/sample.h"
 
 #include <QDir>
 #include <QtTest>
@@ -139,7 +140,7 @@ private slots:
 
     void everyTextComesAtTheStateAtWhichItWasWritten() {
         std::string all;
-        for (std::uint64_t seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 500U : 60U); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(60, 500)) {
             Prng dice(seed);
             Demonstration d("seed " + std::to_string(seed) +
                             (seed % 2 == 0 ? "\nlatency 1ms jitter 0ms\npacket-time 0us\n" : "\n") + kThree);

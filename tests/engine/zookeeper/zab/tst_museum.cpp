@@ -205,7 +205,7 @@ private slots:
         QFETCH(int, defect);
         Variants variants;
         variants.defects.add(static_cast<Defect>(defect));
-        for (std::uint64_t seed = 1; seed <= tests::sampleSize(5U, 25U); ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(5, 25)) {
             simulation::RandomRun run(seed + static_cast<std::uint64_t>(defect) * 100, variants);
             const std::string failure = run.play().failure;
             QVERIFY2(failure.find("broken promise") == std::string::npos, failure.c_str());

@@ -5,6 +5,7 @@
 #include "engine/teaching/lesson_check/challenge_check.h"
 #include "tests/app/zab_process.h"
 #include "tests/engine/script_of.h"
+#include "tests/sample.h"
 #include "ui/bridge/replay.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/challenges.h"
@@ -248,7 +249,7 @@ private slots:
             const Script script = shipped(name);
             const QStringList moves = common + more;
             int winsWithoutRule = 0;
-            for (int seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 5000 : 40); ++seed) {
+            for (const std::uint64_t seed : tests::seedsToTry(40, 5000)) {
                 Prng random(seed);
                 QStringList lines;
                 while (lines.size() < 25)

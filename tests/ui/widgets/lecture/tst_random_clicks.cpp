@@ -93,9 +93,10 @@ private slots:
 
     void theWindowAgreesWithAReplay_data() {
         QTest::addColumn<int>("seed");
-        const int one = qEnvironmentVariableIntValue("ZAB_SEED"), all = tests::sampleSize(1, 100);
-        for (int seed = one > 0 ? one : 1; seed <= (one > 0 ? one : all); ++seed)
+        for (const std::uint64_t each : tests::seedsToTry(1, 100)) {
+            const int seed = static_cast<int>(each);
             QTest::addRow("ZAB_SEED=%d", seed) << seed;
+        }
     }
     void theWindowAgreesWithAReplay() {
         QFETCH(int, seed);
@@ -114,10 +115,11 @@ private slots:
         QTest::addColumn<QString>("way");
         QTest::addColumn<QString>("argument");
         QTest::addColumn<int>("seed");
-        const int one = qEnvironmentVariableIntValue("ZAB_SEED"), all = tests::sampleSize(1, int{kFirstActions.size()});
         for (const auto& [way, argument] : waysIn())
-            for (int seed = one > 0 ? one : 1; seed <= (one > 0 ? one : all); ++seed)
+            for (const std::uint64_t each : tests::seedsToTry(1, int{kFirstActions.size()})) {
+                const int seed = static_cast<int>(each);
                 QTest::addRow("%s, ZAB_SEED=%d", way, seed) << way << argument << seed;
+            }
     }
     void everyWayInLeadsToARun() {
         QFETCH(QString, way);

@@ -147,7 +147,7 @@ private slots:
     }
 
     void randomLecturesAreToldInIt() {
-        for (const std::uint64_t seed : tests::RandomLecture::seeds(tests::sampleSize(10, 100))) {
+        for (const std::uint64_t seed : tests::seedsToTry(10, 100)) {
             tests::RandomLecture run(seed);
             for (int i = 0; i < 25; ++i) {
                 run.act();

@@ -6,6 +6,7 @@
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
 #include "tests/engine/teaching/badges/judge.h"
+#include "tests/sample.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/language.h"
 #include "ui/words/text/verdict_words.h"
@@ -153,7 +154,7 @@ private slots:
     void allAreTrueAndAppear() {
         const bool all = qEnvironmentVariableIsSet("ZAB_ALL");
         Audience audience;
-        for (std::uint64_t seed = 1; seed <= (all ? 3000U : 20U); ++seed) audience.watchImprovisation(seed);
+        for (const std::uint64_t seed : tests::seedsToTry(20, 3000)) audience.watchImprovisation(seed);
         QStringList missing;
         for (const auto& situation : kSituations)
             if (all && !audience.situations.contains(situation.name)) missing << QString::fromUtf8(situation.name);

@@ -4,6 +4,7 @@
 #include "engine/simulator/world/world_parts.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/sample.h"
 #include "ui/words/text/difference_words.h"
 
 #include <QtTest>
@@ -104,8 +105,7 @@ private slots:
     }
 
     void improvisedBranches() {
-        const std::uint64_t seeds = qEnvironmentVariableIsSet("ZAB_ALL") ? 2000 : 40;
-        for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+        for (const std::uint64_t seed : tests::seedsToTry(40, 2000)) {
             zab::tests::Improvisation lecturer(seed), another(seed + seed % 2);
             std::string a = lecturer.opening(), b = another.opening();
             for (int i = 0; i < 8; ++i) {
