@@ -56,6 +56,10 @@ function(zab_equip program)
     endif()
 endfunction()
 
+# `./lab test quick` leaves out these tests of the engine, which search through many runs or wait for real time.
+set(searches tst_explore tst_shrink tst_symmetry tst_scenarios tst_rules tst_chaos tst_simulation tst_persistent_map
+    tst_museum tst_real_ensemble_posix tst_healthy_logs tst_quiz tst_recording tst_varied tst_fuzz)
+
 # zab_tests(GLOB pattern... [EXCEPT regex] LINK lib... [RUNS program...] [SHARED name]). SHARED: they share a bundle of that name.
 function(zab_tests)
     cmake_parse_arguments(arg "" "EXCEPT;SHARED" "GLOB;LINK;RUNS" ${ARGN})
@@ -76,6 +80,9 @@ function(zab_tests)
             zab_equip(${name} "${source}")
         endif()
         add_test(NAME ${name} COMMAND ${emulator} "${CMAKE_CURRENT_BINARY_DIR}/${name}${CMAKE_EXECUTABLE_SUFFIX}" ${testOptions})
+        if(source MATCHES "/tests/(engine|ui/views|tidy)/" AND NOT name IN_LIST searches)
+            set_tests_properties(${name} PROPERTIES LABELS quick)
+        endif()
         # No screen, no settings of the person who runs them, one language to start from.
         set_tests_properties(${name} PROPERTIES TIMEOUT ${hangSeconds} ENVIRONMENT
             "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=${hangSeconds}000;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")

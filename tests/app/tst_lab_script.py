@@ -147,7 +147,23 @@ class Lab(unittest.TestCase):
         self.assertNotIn("plugin", clone.said)
         clone.fake("bin/ctest", "echo 3:tst_a >Testing/Temporary/LastTestsFailed.log; echo 1 tests failed; exit 8")
         self.assertEqual(clone.lab("test"), 1)
-        self.assertIn("/lab test tst_a", clone.said)
+        self.assertIn(f"ZAB_SAMPLE=0 {clone.top}/lab test tst_a", clone.said)
+        clone.lab("test", ZAB_SAMPLE="7")
+        self.assertIn(f"ZAB_SAMPLE=7 {clone.top}/lab test tst_a", clone.said)
+
+    def test_quick_runs_only_the_tests_with_that_label(self):
+        clone = Clone(self, FEDORA)
+        self.assertEqual(clone.lab("test", "quick"), 0, clone.said)
+        self.assertTrue(clone.calls("ctest")[0].endswith("--label-regex quick"))
+        self.assertNotIn("quick", clone.calls("cmake --build")[0])
+
+    def test_a_full_run_ends_with_the_five_slowest_tests(self):
+        clone = Clone(self, FEDORA)
+        log = "\n".join(f"{n}/6 Test: tst_{n}\nTest time =   {n * 4}.10 sec" for n in range(1, 7))
+        clone.fake("bin/ctest", f"echo '{log}' >Testing/Temporary/LastTest.log; echo done")
+        self.assertEqual(clone.lab("test"), 0, clone.said)
+        self.assertEqual([line.split() for line in clone.said.splitlines()[-5:]],
+                         [[str(n * 4), "s", f"tst_{n}"] for n in range(6, 1, -1)])
 
     def test_only_the_windows_commands_pay_for_windows(self):
         clone = Clone(self, DEBIAN_12)
