@@ -14,6 +14,8 @@ Scenario Stage::settled(Scenario s) {
     return s;
 }
 
+static_assert(std::variant_size_v<AnyCommand> == 52, "Decide below whether the model checker must refuse the new command, and then update this count.");
+
 Stage::Stage(const Script& script) : m_script(script), m_lab(settled(script.scenario)) {
     m_script.scenario = m_lab.scenario();
     if (m_script.scenario.eureka.on) m_problem = say::explorerKnowsNoEureka;

@@ -381,10 +381,12 @@ struct Sentence {
     QString operator()(const PassTime& c) const {
         return CommandText::tr("%1 passed, and nothing was delivered.").arg(durationText(c.time));
     }
-    template <class Other>
-    QString operator()(const Other&) const {
-        return {};
-    }
+    // The caption tells these by their events. There is no default, so a new command does not compile without words.
+    QString operator()(const Say&) const { return {}; }
+    QString operator()(const RealOpen&) const { return {}; }
+    QString operator()(const RealSend&) const { return {}; }
+    QString operator()(const RealHangUp&) const { return {}; }
+    QString operator()(const ClaimLock&) const { return {}; }
 };
 
 }  // namespace

@@ -393,6 +393,19 @@ private slots:
         QVERIFY(QString::fromStdString(problem).contains("..."));
     }
 
+    /// A new command that RandomCommands never draws would escape formatAndParseAgree().
+    void everyCommandIsDrawn() {
+        std::vector<bool> isCovered(std::variant_size_v<AnyCommand>);
+        // These are valid only in certain runs, so the tests of saved runs cover them.
+        for (const Command& command : std::vector<Command>{RealOpen{}, RealSend{}, RealHangUp{}, SetTraffic{}, StartEureka{}, AddServer{}})
+            isCovered[command.index()] = true;
+        testing::RandomCommands random(1);
+        random.scenario();
+        for (int i = 0; i < 2000; ++i) isCovered[random.command().index()] = true;
+        for (std::size_t i = 0; i < isCovered.size(); ++i)
+            QVERIFY2(isCovered[i], qPrintable(QString("Add alternative %1 of AnyCommand to random_commands.h.").arg(i)));
+    }
+
     void formatAndParseAgree() {
         testing::RandomCommands random(tests::firstSeed());
         for (int round = 0; round < 300; ++round) {
