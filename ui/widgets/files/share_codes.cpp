@@ -11,6 +11,7 @@
 #include <QDropEvent>
 #include <QGuiApplication>
 #include <QMimeData>
+#include <QSysInfo>
 
 namespace zab {
 
@@ -28,6 +29,11 @@ ShareCodes::ShareCodes(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .keys = "Ctrl+V",
                        .menu = {"file", 31}},
                       [this] { paste(); });
+    shell.actions.add({.id = "help.report",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Copy details for a bug report"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Copies the version, the system, and this run's share code"),
+                       .menu = {"help", 19}},
+                      [this] { copyBugReport(); });
     shell.window.setAcceptDrops(true);
     shell.window.installEventFilter(this);
 }
@@ -47,6 +53,25 @@ void ShareCodes::copy(const QString& address) {
                 tr("Share code copied. The challenge is not won at this point, so don't hand it in."));
         m_shell.messages.confirm(
             tr("Share code copied (%1 characters). Press Ctrl+V in any copy of ZabLab to open it.").arg(code.size()));
+    };
+    m_shell.bench.client.post(FetchMoment{shippedScripts(), take});
+}
+
+void ShareCodes::copyBugReport() {
+    const auto copyWith = [this](const QString& code) {
+        // The report stays in English, like the form that it is pasted into.
+        QString report = QStringLiteral("ZabLab %1\n%2, %3, Qt %4\n")
+                             .arg(QCoreApplication::applicationVersion(), QSysInfo::prettyProductName(),
+                                  QSysInfo::buildCpuArchitecture(), QLatin1String(qVersion()));
+        if (!code.isEmpty()) report += code + u'\n';
+        QGuiApplication::clipboard()->setText(report);
+        m_shell.messages.confirm(code.isEmpty() ? tr("Copied the version and the system. This run has no share code.")
+                                                : tr("Copied the version, the system, and this run's share code."));
+    };
+    if (m_shell.showsReal()) return copyWith({});
+    const auto take = [copyWith, view = formatView(m_shell.viewState())](SharedMoment moment) {
+        moment.view = view;
+        copyWith(momentText(moment));
     };
     m_shell.bench.client.post(FetchMoment{shippedScripts(), take});
 }

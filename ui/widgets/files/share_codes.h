@@ -22,6 +22,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    void copyBugReport();
     void paste();
 
     Shell& m_shell;

@@ -43,6 +43,18 @@ private slots:
         paste("#lesson=0");
         QCOMPARE(shell().documents.name(), "01-first-election.lab");
     }
+    void aBugReportNamesTheVersionAndOpensTheSameRun() {
+        QCoreApplication::setApplicationVersion("9.8.7");
+        for (const char* id : {"run.next", "run.next", "write"}) trigger(id);
+        const auto digest = m_window->feed().trace().digest();
+        trigger("help.report");
+        const QString report = QGuiApplication::clipboard()->text();
+        QVERIFY2(report.startsWith("ZabLab 9.8.7\n"), qPrintable(report));
+        QVERIFY(report.contains(qVersion()));
+        trigger("lesson.2");
+        paste(report);
+        QCOMPARE(m_window->feed().trace().digest(), digest);
+    }
     void aCopiedLinkOpensTheSameRun() {
         for (const char* id : {"run.next", "run.next", "write"}) trigger(id);
         const auto digest = m_window->feed().trace().digest();
