@@ -33,7 +33,7 @@ constexpr int kOrdinary = 30;
 
 struct Row {
     EventKind kind{};
-    int importance = kOrdinary;  ///< the highest of one instant is told; 0: never as an event
+    int importance = kOrdinary;  ///< the most important event of an instant is shown; 0 is never chosen
     int tags = 0;
     const char* icon = "";
     int meeting = 0;  ///< above 0: two compared runs can be aligned at it; of two equally near, at the lower

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the registries told their clients, judged against the truth: one answer, and the totals of a partition.
+// The registries' answers to lookups, compared with the truth: single answers, and the totals for a partition.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -19,7 +19,7 @@ enum class LookupKind : std::uint8_t {
     Fresh,
     NotExpired,     ///< the servers agree on a list with an instance that is dead or unreachable
     NotRegistered,  ///< the servers agree on a list that lacks an instance
-    CutOff,         ///< nobody knows better yet, but its source would not hear of a change
+    CutOff,         ///< no server has another list yet, but a change would not reach the client
     OldCopy,        ///< the servers agree on another list by now
     Disputed,       ///< the servers have different lists
     Refused,
@@ -38,25 +38,28 @@ struct JudgedInstance {
 
 /// One registry's answer to one lookup, as it was judged at that time.
 struct LookupAnswer {
-    std::int64_t lookup = 0;  ///< the client's number for it
+    std::int64_t lookup = 0;  ///< the number that the client gave this lookup
     SimTime time;
     LookupOutcome outcome{};
     LookupKind kind{};
     RuleId rule{};  ///< where the list came from, or why there was none
-    /// By address; null if refused. Shared, because every checkpoint and every view has a copy of the answer.
+    /// The instances, sorted by address, or null if the lookup was refused. They are shared because every checkpoint
+    /// and every view has a copy of the answer.
     std::shared_ptr<const std::vector<JudgedInstance>> instances;
     int failedCalls = 0;
     bool isDone = false;  ///< the client calls no further instance
     std::string reached;  ///< the instance that replied
 };
 
-/// What one registry told the clients on one side.
+/// Counts the answers that one registry gave to the clients on one side of a partition.
 struct LookupTally {
     struct Count {
         LookupKind kind{};
         std::int64_t lookups = 0;
     };
-    std::uint32_t side = 0;  ///< a bit for each of its servers; 0 without a partition, and for clients beside no server
+    /// One bit is set for each server of the side. It is 0 without a partition, and for clients that are on no server's
+    /// side.
+    std::uint32_t side = 0;
     std::int32_t registry = 0;
     std::vector<Count> counts = {};  ///< in the order in which the kinds first occurred
     LookupKind newest{};
@@ -70,7 +73,7 @@ struct LookupShare {
     std::uint8_t registry = 0;
     LookupKind kind{};
 
-    /// For a click target, which holds only numbers.
+    /// Packs the share into one number, because a click target holds only numbers.
     std::uint64_t packed() const;
     static LookupShare unpacked(std::uint64_t number);
     bool operator==(const LookupShare&) const = default;

@@ -10,7 +10,7 @@ namespace zab {
 class DataTree;
 class World;
 
-/// The addresses in the znodes below `path`, by the names of the znodes.
+/// Returns the addresses that the children of `path` hold, in the order of the children's names.
 std::vector<std::string> instancesIn(const DataTree& tree, const std::string& path);
 
 struct StaleList {
@@ -20,7 +20,8 @@ struct StaleList {
     const std::vector<JudgedInstance>& instances;
 };
 
-/// The client has just got the list. `sides`: the groups of servers that are connected, a bit for each server.
+/// Returns why a list that the client has just received is stale. Each entry of `sides` is a group of connected
+/// servers, with one bit for each server.
 LookupKind whyStale(const World& world, const StaleList& list, const std::vector<std::uint32_t>& sides);
 
 }  // namespace zab

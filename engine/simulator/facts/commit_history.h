@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How many writes were committed lately and how fast, and when none could be. Everything that times an outage
-// reads it.
+// The number and latency of recent commits, and the outages. All code that times an outage reads this history.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -14,7 +13,7 @@ namespace zab {
 /// it ends with the first commit after that. The time before the first leader is no outage.
 struct Outage {
     SimTime from{}, to = kNever;
-    ServerId before{}, after{};  ///< the leaders
+    ServerId before{}, after{};  ///< the leaders before and after the outage
     EventId end = kNoEvent;
 
     bool isOver() const { return to != kNever; }
@@ -23,9 +22,9 @@ struct Outage {
 };
 
 struct OutageTotal {
-    int count = 0;                        ///< with the present one
-    SimTime length{};                     ///< with the present one
-    std::optional<SimTime> present = {};  ///< how long that has lasted so far; none if writes work
+    int count = 0;                        ///< includes the current outage
+    SimTime length{};                     ///< includes the current outage
+    std::optional<SimTime> present = {};  ///< how long the current outage has lasted; none if writes work
 };
 
 struct CommitBucket {
@@ -33,7 +32,7 @@ struct CommitBucket {
 
     SimTime from{};
     std::int64_t commits = 0;
-    SimTime latencies{};  ///< the sum, from proposal to commit
+    SimTime latencies{};  ///< the sum of the times from proposal to commit
     bool operator==(const CommitBucket&) const = default;
 };
 
@@ -41,13 +40,13 @@ struct CommitHistory {
     static constexpr SimTime kLength = sec(35);
     static constexpr std::int64_t kMostOfWholeRun = 240;
 
-    std::vector<CommitBucket> buckets;  ///< those with commits, oldest first, for at least kLength
-    /// The same for the whole run. Neighbors merge as it grows, so there are never more than kMostOfWholeRun.
+    std::vector<CommitBucket> buckets;  ///< the buckets that have commits, oldest first, covering at least kLength
+    /// These buckets cover the whole run. Neighbors merge as the run grows, so there are at most kMostOfWholeRun.
     std::vector<CommitBucket> wholeRun;
     SimTime wholeRunBucket = sec(1);
     std::vector<Outage> outages;  ///< all of them, oldest first
 
-    /// Of the outages that had not ended before `since`. O(outages).
+    /// Adds up the outages that had not ended before `since`. O(outages).
     OutageTotal outagesSince(SimTime since, SimTime now) const;
     bool operator==(const CommitHistory&) const = default;
 };

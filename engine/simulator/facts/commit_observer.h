@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps the CommitHistory of a run. It is part of each checkpoint, so it is right wherever the run is moved to.
+// Keeps the CommitHistory of a run. The observer is part of each checkpoint, so the history is correct after a seek.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -12,7 +12,7 @@ class World;
 
 class CommitObserver {
 public:
-    /// `world`: at the end of the event's step.
+    /// `world` is the state at the end of the step that produced the event.
     void observe(const Event& e, const World& world) {
         switch (e.kind) {
             case EventKind::ProposalMade: return proposed(e);
@@ -41,8 +41,8 @@ private:
     bool isOut() const { return !m_history.outages.empty() && !m_history.outages.back().isOver(); }
 
     CommitHistory m_history;
-    Fifo<Proposed> m_open;  ///< by zxid
-    ServerId m_leader;      ///< the one that can commit
+    Fifo<Proposed> m_open;  ///< the uncommitted proposals, in zxid order
+    ServerId m_leader;      ///< the leader that can commit, or 0
 };
 
 }  // namespace zab

@@ -24,16 +24,17 @@ ServerSet serversWith(ServerSet among, Is isOne) {
     return found;
 }
 
-/// From here on, a disk is slow enough to be named.
+/// A disk whose fsync takes at least this long counts as slow.
 constexpr SimTime kSlowDisk = msec(50);
 
-/// From a proposal to its commit, without jitter and queues.
+/// The time from a proposal to its commit, without jitter and queues.
 struct CommitDelay {
-    SimTime total{}, ofDisks{};  ///< the second is what it would be if links took no time
+    SimTime total{}, ofDisks{};  ///< `ofDisks` is the delay if links took no time
     ServerSet slow{};            ///< voters with a slow disk, or with a slow link to the leader
 };
 
-/// Lives for one look at a world. Making one is O(servers²), and allocates nothing.
+/// Answers questions about one state of a world, and must not be used after the world changes. Constructing it is
+/// O(servers²) and allocates nothing.
 struct Reach {
     explicit Reach(const World& world);
 
@@ -44,7 +45,7 @@ struct Reach {
     /// nullptr if the server has another role.
     const Leading* leading(ServerId s) const { return std::get_if<Leading>(&replica(s).role()); }
     const Learning* learning(ServerId s) const { return std::get_if<Learning>(&replica(s).role()); }
-    /// What its leader knows of a learner; nullptr unless both have the same connection.
+    /// Returns leader `l`'s record of learner `s`, or nullptr unless both are on the same connection.
     const Learner* learnerAt(ServerId l, ServerId s) const;
 
     bool runs(ServerId s) const { return (up + frozen).has(s); }
@@ -53,29 +54,31 @@ struct Reach {
     bool passes(ActorId from, ActorId to) const;  ///< no cut is in the way
     bool linked(ActorId a, ActorId b) const { return passes(a, b) && passes(b, a); }
     ServerSet linkedWith(ActorId a, ServerSet among) const;
-    ServerSet followersOf(ServerId l) const;  ///< up, linked and following it, however far they have come
-    ServerSet teamOf(ServerId l) const;       ///< itself, and those of them that get its proposals
-    /// They serve clients under the working leader and are in touch with it, itself and observers included.
+    /// Returns the servers that are up, linked with `l` and following it, in any phase.
+    ServerSet followersOf(ServerId l) const;
+    ServerSet teamOf(ServerId l) const;  ///< Returns `l` and the followers that get its proposals.
+    /// Returns the working leader and the servers that serve clients and are connected to it, including observers.
     ServerSet inService() const;
 
     bool isQuorumFor(ServerId s, ServerSet set) const { return isQuorum(world.configOf(s), set); }
     ServerSet candidates() const;  ///< voters that are linked with a quorum that is up
-    /// No cut, crash or freeze keeps them from serving under a leader with a quorum, now or after an election.
+    /// Returns the servers that can serve under a leader with a quorum, now or after an election, because no cut, crash
+    /// or freeze prevents it.
     ServerSet able() const;
     bool isStranded(ClientId c) const { return !any(linkedWith(c, able())); }
-    /// A leader that has not noticed yet that the ensemble has moved on without it.
+    /// Whether the ensemble has moved on without leader `l`, which has not noticed yet.
     bool isReplaced(ServerId l) const;
     /// The leader that serves and has not been replaced, even if it is frozen or cut off. 0 if there is none.
     ServerId presumedLeader() const;
-    /// The leader with a quorum that the server serves under and is in touch with, which may be itself. 0 if there is
-    /// none. With different zoo.cfg files, there can be two such leaders.
+    /// Returns the leader that `s` serves under, if that leader has a quorum and is connected to `s`, and otherwise 0.
+    /// It may be `s` itself. With different zoo.cfg files, two such leaders can exist.
     ServerId workingLeaderOf(ServerId s) const;
 
-    /// Only if there is a working leader.
+    /// Call this only if there is a working leader.
     CommitDelay commitDelay() const;
     const DataTree& leadersTree() const { return server(workingLeader).tree(); }
 
-    /// Whether such an input is pending for a process that will handle it. O(pending inputs).
+    /// Whether an input that satisfies `isIt` is pending for a process that will handle it. O(pending inputs).
     template <class Is>
     bool expects(Is isIt) const {
         return world.pending().find([&](const PendingInput& in) {
@@ -85,11 +88,11 @@ struct Reach {
 
     const World& world;
     ServerSet all, up, frozen;
-    ServerSet serving;       ///< of those that are up
-    ServerId workingLeader;  ///< it serves, and its team is a quorum; 0 if there is none
+    ServerSet serving;       ///< the servers that are up and serve clients
+    ServerId workingLeader;  ///< the serving leader whose teamOf() is a quorum; 0 if there is none
 };
 
-/// A packet that is neither a ping nor a vote.
+/// Whether the input is a packet other than a ping or a vote.
 bool carriesWork(const PendingInput& in);
 
 }  // namespace zab

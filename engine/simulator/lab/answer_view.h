@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A reply, as far as a person is shown it.
+// The part of a reply that the views show.
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
@@ -7,8 +7,8 @@
 
 namespace zab {
 
-/// `path`: of the call, unless the reply names one. Of what was read, the first 120 bytes; the cost does not grow with
-/// the reply.
+/// `path` is the path of the call, and is used unless the reply names one. Only the first 120 bytes of a read are kept,
+/// so the cost does not grow with the reply.
 AnswerView answerView(OpCode op, const std::string& path, const Reply& reply);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names by which the znodes of real programs' locks and elections are known.
+// Recognizes the locks and elections of real programs by the names of their znodes.
 #pragma once
 
 #include "engine/zookeeper/client/recipes/recipe_options.h"
@@ -10,14 +10,14 @@
 
 namespace zab {
 
-/// The part before the sequence number. Only znodes of one `line` wait for each other.
+/// The part of a znode's name before its sequence number. Only znodes with the same `line` wait for each other.
 struct ContenderName {
     std::string_view text;
     int line = 0;
     RecipeKind kind = RecipeKind::Lock;
     RecipeRole role = RecipeRole::None;
     RecipeLibrary like = RecipeLibrary::Curator;
-    bool isWholeWord = false;  ///< it also ends other words, as "read-" ends "thread-"
+    bool isWholeWord = false;  ///< the text must start a word, so that "read-" does not match "thread-"
 };
 inline constexpr ContenderName kContenderNames[] = {
     {"__lock__", 0, RecipeKind::Lock, RecipeRole::None, RecipeLibrary::Kazoo},
@@ -31,7 +31,7 @@ inline constexpr ContenderName kContenderNames[] = {
     {.text = "n_", .line = 1, .kind = RecipeKind::Election, .isWholeWord = true},
 };
 
-/// After anything but a letter, or at a capital as in "orderLock" and "ZKLock".
+/// Whether a word starts at `at`: after anything but a letter, or at a capital as in "orderLock" and "ZKLock".
 inline bool beginsWordInName(std::string_view name, std::size_t at) {
     const auto isSmall = [name](std::size_t i) { return i < name.size() && name[i] >= 'a' && name[i] <= 'z'; };
     const auto isCapital = [name](std::size_t i) { return name[i] >= 'A' && name[i] <= 'Z'; };
@@ -50,7 +50,7 @@ inline const ContenderName* contenderNameOf(std::string_view znode) {
     return found == std::end(kContenderNames) ? nullptr : found;
 }
 
-/// Whether a word in the last name of the path begins like this: "/my-locks" has "lock", and "/blocks" does not.
+/// Whether a word in the path's last component starts with `beginning`. "/my-locks" has "lock", and "/blocks" does not.
 inline bool hasWordInName(std::string_view path, std::string_view beginning) {
     std::string name(baseName(path));
     for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));

@@ -10,13 +10,14 @@ namespace zab {
 
 inline constexpr int kMostWaitingCounted = 12;
 
-/// In a run without faults. tst_locks_view counts each of these results in the simulator.
+/// Returns the cost of one release in a run without faults. tst_locks_view checks each result against the simulator.
 inline RecipeHandover countedHandover(bool isNaive, int waiting) {
     const int counted = std::clamp(waiting, 1, kMostWaitingCounted);
     return {.woken = isNaive ? counted : 1, .waiting = counted};
 }
 
-/// With the other kind of lock. Prefers a lock of the same run with as many waiting clients.
+/// Returns the cost of the same release with the other kind of lock. It prefers a lock of the same run that has as many
+/// waiting clients.
 inline RecipeHandover otherHandover(const std::vector<RecipeView>& recipes, const RecipeView& lock) {
     for (const RecipeView& other : recipes)
         if (other.kind == RecipeKind::Lock && other.naive != lock.naive &&

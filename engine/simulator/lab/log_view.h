@@ -13,7 +13,7 @@ class World;
 /// Fills in the logs, the recoveries and the commit point of a view that has its servers and packets.
 void showLogs(ClusterView& view, const World& world, const SafetyChecker& checker);
 
-/// The log has older transactions, but not this one. O(files * log records).
+/// Whether the log has transactions older than `zxid`, but not `zxid` itself. O(files * log records).
 bool passesOver(const TxnLog& log, Zxid zxid);
 
 }  // namespace zab

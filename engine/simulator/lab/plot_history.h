@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The numbers of the live plots for a stretch that was jumped over.
+// Recomputes the samples of the live plots for a part of the run that was skipped.
 #pragma once
 
 #include "engine/simulator/lab/lab.h"
 
 namespace zab {
 
-/// Of the last `length` of virtual time, oldest first, the present last. Plays a copy again: at most 100,000 steps, so
-/// under heavy load it begins later.
+/// Returns samples for the last `length` of virtual time, oldest first and ending with the present. It replays at most
+/// 100,000 steps on a copy, so under heavy load the samples cover less time.
 std::vector<PlotSample> plotHistory(const Lab& lab, SimTime length);
 
 }  // namespace zab

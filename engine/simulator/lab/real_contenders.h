@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Real programs in a lock or an election. Their recipes run outside the lab: they are known by the names of their
-// znodes, and by what they claim.
+// Finds the real programs that take part in a lock or an election. Their recipes run outside the simulator, so they are
+// recognized by the names of their znodes and by what they claim.
 #pragma once
 
 #include "engine/simulator/lab/recipe_view.h"

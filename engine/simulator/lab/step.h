@@ -27,16 +27,18 @@ enum class StepSize : std::uint8_t {
     OfLocks,
 };
 
-/// Steps of these sizes are the ones that a class follows.
+/// Whether steps of this size stop only at key moments, which is the pace for a lecture.
 constexpr bool stopsAtKeyMoments(StepSize size) { return size >= StepSize::Milestone; }
 
-/// StepTracker decides where these end. The other sizes end at a kind of event, and `.lab` files count them.
+/// Whether StepTracker decides where steps of this size end. The other sizes end at a kind of event, and `.lab` files
+/// count them.
 constexpr bool isTracked(StepSize size) { return size >= StepSize::Vote; }
 
-/// Milestone for a view that has no steps of its own.
+/// Returns the view's own step size, or Milestone if it has none.
 StepSize stepSizeOf(ViewKind view);
 
-/// A position that another run has as well: a time, and how many steps were made at that time. Captions do not count.
+/// A position that is comparable between runs: a time, and the number of steps made at that time. Captions do not
+/// count.
 struct Instant {
     static constexpr std::int64_t kAll = INT64_MAX;
     SimTime time;

@@ -64,7 +64,7 @@ int importance(const Event& event) {
     return ofKind == trait::kOrdinary && event.rule != RuleId::None ? kOfRule : ofKind;
 }
 
-// A command begins a new instant even if the clock stands.
+// A command begins a new instant even if the clock has not advanced.
 const Event* latestEventOf(const Trace& trace) {
     constexpr EventId kNarrated = 20'000;
     const EventId first = std::max(trace.firstKept(), trace.size() - kNarrated);

@@ -8,16 +8,16 @@
 
 namespace zab {
 
-/// Of a tracked size, true only for the events that end a step in addition to the tracker's.
+/// Whether `e` ends a step of this size. For a tracked size, it reports only the stops that StepTracker does not make.
 bool stopsStep(StepSize size, const Event& e);
 
-/// How much an event deserves to be told when several happened at once; 0 = never alone.
+/// Of several events at one instant, the most important one is shown. An event with importance 0 is never chosen.
 int importance(const Event& event);
 
 /// The most important event of the newest instant that has any; nullptr if there is none among the newest 20,000.
 const Event* latestEventOf(const Trace& trace);
 
-/// `subject` for a user who takes steps of that size: the single vote or event, if there is one.
+/// Narrows `subject` to the single vote or event that a step of this size shows, if there is one.
 StepSubject detailOf(StepSubject subject, StepSize size, const Trace& trace);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the last step was about. The caption, the heading, the highlight and Auto all read this one value.
+// What the last step was about. The caption, the heading, the highlight and the Auto view all read this one value.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -20,10 +20,10 @@ constexpr int kElectionStages = static_cast<int>(ElectionStage::Serve) + 1;
 /// How far the election of the newest election step has come.
 struct ElectionProgress {
     std::optional<ElectionStage> stage = {};  ///< none before the first server starts
-    ServerId candidate = {};                  ///< from Compare on
-    int attempt = 1;                          ///< more if these servers have had to start again
-    bool isStalled = false;                   ///< they have waited for a quorum without success
-    bool isJoin = false;                      ///< they have found a leader that was already elected
+    ServerId candidate = {};                  ///< the favored candidate, from the Compare stage on
+    int attempt = 1;                          ///< above 1 if the servers have had to start again
+    bool isStalled = false;                   ///< the servers have waited for a quorum without success
+    bool isJoin = false;                      ///< the servers have found a leader that was already elected
 
     bool skips(ElectionStage other) const {
         using enum ElectionStage;
@@ -36,16 +36,16 @@ struct ElectionProgress {
 struct StepSubject {
     StepTopic topic{};
     EventId event = kNoEvent;          ///< one of the events that the step sums up
-    std::vector<ActorId> actors = {};  ///< all who did that, by id
-    EventId first = 0;                 ///< the first event after the step before
+    std::vector<ActorId> actors = {};  ///< the servers or clients that took the step, sorted by id
+    EventId first = 0;                 ///< the first event after the previous step
     std::int64_t end = 0;              ///< Lab::step() at its end
-    EventId verdict = kNoEvent;        ///< for Trace::verdictAt(); it may be later than `end`
+    EventId verdict = kNoEvent;        ///< the key for Trace::verdictAt(); the verdict may come after `end`
     ViewKind view = ViewKind::Overview;
     ElectionProgress election = {};
     bool isOfElection = false;  ///< this step is the stage that `election` names
     bool isDetail = false;      ///< one vote, packet or event, because the user has chosen such small steps
     bool isOver = false;        ///< the picture no longer shows the event, so nothing is highlighted
-    bool isOfStartUp = false;   ///< of the first election, before the step in which the servers start to serve
+    bool isOfStartUp = false;   ///< the step is part of the first election, before the servers start to serve
     int repeats = 0;            ///< steps like this one since the last caption, fault or repair
     std::optional<ViewKind> viewOfVerdict = {};  ///< shows the verdict's subject, if `view` does not
 

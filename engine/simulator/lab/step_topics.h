@@ -50,7 +50,7 @@ enum class StepTopic : std::uint8_t {
     Countdown,  ///< nothing happens, but a timeout is running out
 };
 
-/// None for a topic that is no part of an election.
+/// Returns nothing for a topic that is not part of an election.
 std::optional<ElectionStage> electionStageOf(StepTopic topic);
 
 /// One server or client does something that could be a step.
@@ -66,19 +66,20 @@ struct StepPart {
 /// `world` is the one right after the event's input. Routine traffic has no topic.
 StepPart stepPartOf(const Event& e, const Trace& trace, const World& world);
 
-/// A real client has sent a call of its program. That stands for a command.
+/// Whether a real client has sent a call of its program. Such a call is treated like a command.
 bool isRealCall(const Event& e);
 
-/// The leader has planned to send a learner writes, or to take some away.
+/// Whether the leader has planned to send writes to a learner, or to remove some from its log.
 bool lacksWrites(const Event& e);
 
 /// Traffic is on, or a client writes by itself.
 bool hasSteadyLoad(const World& world);
 
-/// Things that are no further apart than this happen together: a few packets and one fsync.
+/// Events that are at most this far apart count as simultaneous. The span covers a few packets and one fsync.
 SimTime togetherSpan(const World& world);
 
-/// Plays a copy of the world for as long as others do the same as `part`. Returns World::events() after the last one.
+/// Plays a copy of the world for as long as other actors do the same as `part`. Returns World::events() after the last
+/// of them.
 std::uint64_t endOfSameParts(const StepPart& part, const World& world);
 
 }  // namespace zab

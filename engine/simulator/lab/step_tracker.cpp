@@ -12,7 +12,7 @@
 namespace zab {
 namespace {
 
-/// Whether `e` stands for its step better than `before`, which is earlier.
+/// Whether `e` represents its step better than the earlier event `before`.
 bool isBetterSubject(const Event& e, const Event& before) {
     if (e.kind == EventKind::SyncPlanned) return lacksWrites(e) || !lacksWrites(before);
     return before.kind != EventKind::LeaderEstablished && before.kind != EventKind::Violation;
@@ -72,7 +72,7 @@ void StepTracker::observe(const Input& in) {
     if (in.world.now() >= m_countdownLook && m_wasRoutine) lookAtCountdowns(in);
 }
 
-// Of those who take a step together, the first stands for all. A write is summed up by its proposal and its commit.
+// When several actors take a step together, only the first is marked. A write is marked at its proposal and its commit.
 bool StepTracker::isKeyMoment(const StepPart& part, const Event& e) const {
     using enum StepTopic;
     constexpr std::array kLesser{VoteForSelf, Stall,         Quorum,   NewEpoch, SessionEnd, Callback, Read,
@@ -106,7 +106,7 @@ void StepTracker::add(const StepPart& part, const Event& e, const Input& in) {
     if (std::ranges::count(group->actors, part.actor) == 0) group->actors.push_back(part.actor);
 }
 
-// One input ends one step. A stage of an election that ends with the same input is told after the next one.
+// An input ends at most one step. An election stage that is due with the same input is shown after the next input.
 void StepTracker::endDueGroup(const Input& in) {
     const auto isDue = [&](const Group& group) { return group.end <= in.world.events(); };
     std::erase_if(m_groups, [&](const Group& group) { return group.isTold && isDue(group); });
@@ -127,7 +127,7 @@ void StepTracker::endDueGroup(const Input& in) {
     const std::optional<ElectionStage> told = electionStageOf(best->part.topic);
     for (Group& group : m_groups) {
         const std::optional<ElectionStage> stage = electionStageOf(group.part.topic);
-        // A cause is never told after its effect.
+        // A cause is never shown after its effect.
         const bool hasFiredWatch =
             group.part.topic == StepTopic::SessionEnd && best->part.topic == StepTopic::WatchFired;
         if (hasFiredWatch || (stage && stage < told)) group.isTold = true;
@@ -199,7 +199,8 @@ void StepTracker::tellOpenGroups() {
         if (!std::exchange(group.isTold, true)) advanceElection(group);
 }
 
-// That no quorum can form is known before the first vote arrives. It is told after the class has seen the votes.
+// The referee knows that no quorum can form before the first vote arrives. Its verdict waits until the votes were
+// shown.
 void StepTracker::lookForVerdict(const Input& in) {
     const bool isVoting =
         isElecting() && m_subject.election.stage < ElectionStage::Quorum && in.world.now() - m_endTime < sec(1);

@@ -18,10 +18,10 @@ class Experiment;
 /// the same subject however it was reached. It never changes the run.
 class StepTracker {
 public:
-    /// One step of the Lab, just made.
+    /// The step that the Lab has just made.
     struct Input {
         const World& world;
-        Trace& trace;  ///< it gets the marks of the key moments
+        Trace& trace;  ///< the tracker marks the key moments in it
         EventId first;
         std::int64_t step;
         const Command* command;        ///< nullptr for a pending input
@@ -30,30 +30,31 @@ public:
     explicit StepTracker(const World& world);
     void observe(const Input& in);
 
-    /// Of the newest step. That of a steady load counts only right at its end.
+    /// Returns the subject of the newest step. A step of a steady load is the subject only at the exact point where it
+    /// ends.
     const StepSubject& subject(std::int64_t step) const {
         return m_ofLoad.end == step && step > 0 ? m_ofLoad : m_subject;
     }
-    /// The same without the steps of a steady load, which come too fast to be read during Play.
+    /// Like subject(), but ignores the steps of a steady load, which come too fast to be read during Play.
     const StepSubject& mainSubject() const { return m_subject; }
     /// Lab::step() at the end of the newest step or verdict.
     std::int64_t lastEnd() const { return m_lastEnd; }
-    /// The last input was no part of any step.
+    /// Whether the last input belonged to no step.
     bool wasRoutine() const { return m_wasRoutine; }
-    /// None if the present view shows a result with that topic well enough.
+    /// Returns the view to switch to for a result with this topic, or nothing if the current view shows it well enough.
     std::optional<ViewKind> viewOfResult(Verdict::Topic topic, const World& world) const;
 
 private:
-    /// A step that others are still taking part in.
+    /// A step that has not ended, because more actors may still do the same.
     struct Group {
         StepPart part;
         Event event;
         std::vector<ActorId> actors;
         EventId first = 0;
-        std::uint64_t end = 0;  ///< World::events()
-        bool isTold = false;    ///< by a lesson, a verdict or a later stage
+        std::uint64_t end = 0;  ///< the value of World::events() at which the step ends
+        bool isTold = false;    ///< the step was shown, or a caption, a verdict or a later stage has covered it
     };
-    /// The one write whose way is shown in full.
+    /// The one write for which every stage is shown as a step.
     struct Write {
         Zxid zxid = {};
         bool isOfLoad = false, wasReceived = false;
@@ -91,10 +92,10 @@ private:
     SimTime m_countdownLook = kNever;  ///< when to look for a timeout that the last action has started
     bool m_wasRoutine = false;
 
-    std::set<std::tuple<StepTopic, ActorId, std::int64_t>> m_told;  ///< since the last action
-    std::set<ClientId> m_callers;                                   ///< they wait for a call that the user has made
+    std::set<std::tuple<StepTopic, ActorId, std::int64_t>> m_told;  ///< the parts seen since the last action
+    std::set<ClientId> m_callers;  ///< the clients that wait for the reply to a call that the user has made
     std::map<std::pair<StepTopic, EventKind>, int> m_repeats;
-    std::vector<Zxid> m_asked;  ///< such writes, until they commit
+    std::vector<Zxid> m_asked;  ///< the writes of m_callers, until they commit
     Write m_write;
     ViewKind m_callView = ViewKind::Writes;
     std::array<int, kMaxServers + 1> m_attempts{};  ///< by server: how often it has gone LOOKING since it last served

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Quorums and the order of votes for whoever has only a ClusterView. The protocol's own functions decide them, so
-// groups, weights, observers and disabled rules hold.
+// Quorums and the order of votes, for code that has only a ClusterView. The protocol's own functions decide both, so
+// groups, weights, observers and disabled rules are respected.
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
@@ -19,8 +19,8 @@ int quorumOfVoters(int voters);
 
 struct SideQuorum {
     int up = 0, voters = 0;  ///< voters that run on this side, and in the whole list
-    bool exists = false;     ///< one of them has working links to a quorum
-    bool isEnough = false;   ///< they would be a quorum if no link between them were cut
+    bool exists = false;     ///< a voter on this side has working links to a quorum
+    bool isEnough = false;   ///< the running voters would be a quorum if no link between them were cut
 };
 SideQuorum quorumOfSide(const ClusterView& view, const ServerIds& side);
 

@@ -19,7 +19,7 @@ struct ActionMark {
     std::int64_t step = 0;  ///< the number of steps before the action
     SimTime time = {};
     CommandRole role = CommandRole::None;
-    EventId experiment = kNoEvent;  ///< the first action of its experiment, as far as was known then
+    EventId experiment = kNoEvent;  ///< the first action of its experiment, as known when this action was made
     bool operator==(const ActionMark&) const = default;
 };
 

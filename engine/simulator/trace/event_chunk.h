@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// 4,096 events of a run, and where to find them by who and by cause. Read by every copy of the trace.
+// A block of 4,096 events of a run, indexed by actor and by cause. All copies of the trace share it.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -23,17 +23,18 @@ public:
 
     const Event& operator[](std::size_t i) const { return m_events[i]; }
     Event& operator[](std::size_t i) { return m_events[i]; }
-    /// It is nobody else's any more, and will be written again.
+    /// Drops the indexes so that the chunk can be overwritten. No other trace may still share the chunk.
     void reuse() {
         delete m_index.exchange(nullptr);
         delete m_actors.exchange(nullptr);
     }
 
-    /// Places in this chunk, ascending. Only for a full one: it is sorted when somebody asks for the first time (0.2
-    /// ms), from any thread.
+    /// These return ascending positions in the chunk, which must be full. The first call builds the index (0.2 ms), and
+    /// may come from any thread.
     std::span<const std::uint16_t> causedBy(EventId cause) const;
     std::span<const std::uint16_t> ofActor(ActorId actor) const;
-    /// False only if it has no such event; no actor means any. Also only for a full chunk, but it needs no sorting.
+    /// Returns false only if the chunk has no such event. An empty `actor` matches any actor. The chunk must be full,
+    /// but this call needs no sorted index.
     bool mayHave(EventKind kind, ActorId actor) const;
 
 private:
@@ -42,7 +43,8 @@ private:
         Places byCause, byActor;
     };
     const Index& index() const;
-    using ActorsByKind = std::array<std::uint64_t, static_cast<std::size_t>(EventKind::Count_)>;  ///< hashed to a bit
+    /// each actor is hashed to one bit
+    using ActorsByKind = std::array<std::uint64_t, static_cast<std::size_t>(EventKind::Count_)>;
 
     union {  // left uninitialized: only written events are read
         std::array<Event, kSize> m_events;

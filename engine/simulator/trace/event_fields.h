@@ -12,7 +12,7 @@
 
 namespace zab::fields {
 
-/// For code that treats all operands alike: it compares them, or walks them beside their schema.
+/// Returns all operands, for code that compares them or iterates over them together with their schema.
 inline const auto& all(const Event& e) { return e.args; }
 
 /// An observed event keeps its certainty in the last operand, which only packets and SyncPlanned need.
@@ -42,10 +42,10 @@ struct Reader {
     const Event& e;
 };
 
-/// With or without a rule.
+/// Reads a packet event, whether or not it has a rule.
 struct Packet : Reader<K::PacketSent, K::PacketDelivered, K::PacketLost, K::PacketRetransmitted> {
     std::int64_t number() const { return at(e.rule == R::None ? 1 : 0); }
-    std::int64_t xid() const { return at(2); }  ///< of a request or a reply, without a rule
+    std::int64_t xid() const { return at(2); }  ///< only for a request or a reply whose event has no rule
 };
 
 struct Timer : Reader<K::TimerFired> {
@@ -99,7 +99,7 @@ struct State : Reader<K::StateChanged> {
     ServerId leader() const { return serverAt(1); }
 };
 
-/// A packet must be a NOTIFICATION.
+/// If the event is about a packet, that packet must be a NOTIFICATION.
 struct Vote
     : Reader<K::VoteChanged, K::VoteRecorded, K::LeaderElected, K::PacketSent, K::PacketDelivered, R::RoundBegins> {
     ServerId candidate() const { return serverAt(place(0, 2, 1)); }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How an action came out, as a value without words. engine/simulator/verdicts computes it, and ui/words/text says it.
+// The outcome of an action, as data. engine/simulator/verdicts computes it, and ui/words/text puts it into words.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -22,7 +22,7 @@ struct Clause {
 
     ClauseId id{};
     std::vector<Value> values = {};  ///< for %1, %2, ...
-    std::vector<Clause> tail = {};   ///< at most one clause that continues the sentence, as a rule with the reason
+    std::vector<Clause> tail = {};   ///< at most one clause that continues the sentence, usually with the reason
     bool operator==(const Clause&) const = default;
     bool isSameFact(const Clause& other) const { return id == other.id && values == other.values; }
 };
@@ -37,8 +37,8 @@ struct Verdict {
     ActorId actor = {};        ///< whom the first clause is about, if anyone
     Zxid zxid = {};            ///< the write that it is about, if any
     bool isStuck = false;      ///< a request cannot go on; another verdict follows when it ends
-    bool isResult = false;     ///< the last actions have played out, and this answers them
-    bool isAftermath = false;  ///< those actions only repaired what a working ensemble had already got over
+    bool isResult = false;     ///< the last actions have had all their effects, and this is their result
+    bool isAftermath = false;  ///< the last actions only repaired a fault that the ensemble had already overcome
     std::int64_t step = 0;     ///< Lab::step() when it was reached
     SimTime time = {};
     bool operator==(const Verdict&) const = default;

@@ -26,7 +26,7 @@ struct Record {
 
         bool isFiredBy(const Request& write) const;
     };
-    /// The newest write that a call has had proposed. Calls that overlap it have raced with it.
+    /// The newest write that was proposed for a call. Calls that overlap it have raced with it.
     struct Proposed {
         ClientId client{};
         std::string path{};
@@ -34,11 +34,11 @@ struct Record {
         Zxid zxid{};
         bool hasFailed = false;
     };
-    ServerId leader;   ///< the last one that was established, with its epoch
-    ServerId deposed;  ///< the leader before it, until it is back
+    ServerId leader;   ///< the last leader that was established; `epoch` is its epoch
+    ServerId deposed;  ///< the previous leader, until it has rejoined
     Epoch epoch = 0;
     Zxid committed;
-    ServerSet inService;        ///< before the present step
+    ServerSet inService;        ///< the servers that were in service before the current step
     SimTime lackedQuorumUntil;  ///< the last action at which no quorum could form
     std::vector<Watch> watches;
     Proposed proposed;
@@ -54,9 +54,10 @@ struct CaseInput : Reach {
     CaseInput(const RefereeInput& input, const Trace& trace, Record& record)
         : Reach(input.world), input(input), trace(trace), record(record) {}
 
-    /// Packets, fsyncs or callbacks that follow closely on what happened at `time` are still to come.
+    /// Whether packets, fsyncs or callbacks are still due shortly after `time`.
     bool isSettling(SimTime time) const;
-    /// Since `time`, a client in line at `path` is still reconnecting, or finding out whether its turn has come.
+    /// Whether a client in line at `path` is still reconnecting or waiting for a reply. It is false from 5 s after
+    /// `time`.
     bool isLineMoving(const std::string& path, SimTime time) const;
     /// The transaction of a ProposalMade event of this step.
     TxnRef proposed(const Event& e) const;
@@ -64,7 +65,7 @@ struct CaseInput : Reach {
     const RefereeInput& input;
     const Trace& trace;
     Record& record;
-    Zxid applied;                   ///< the write that this step has applied last, as far as its events have been seen
+    Zxid applied;                   ///< the last write that was applied in the events of this step seen so far
     bool isUnsettled = false;       ///< the servers are still reacting to a fault
     bool areOthersPlaying = false;  ///< a case before the one that is being judged has no outcome yet
     SimTime overdue;                ///< how long ago the last action was, if that is longer than any timeout; else 0
@@ -73,7 +74,7 @@ struct CaseInput : Reach {
 struct CaseResult {
     enum class State : std::uint8_t {
         Playing,
-        Parked,  ///< nothing more comes of it without another action
+        Parked,  ///< the case cannot progress without another action
         Closed,
     };
     State state = State::Playing;
@@ -85,14 +86,14 @@ struct CaseResult {
     static CaseResult closed(Topic topic, Clause clause) { return {State::Closed, topic, {std::move(clause)}}; }
     static CaseResult closed(Clause clause) { return closed(Topic::Ensemble, std::move(clause)); }
     static CaseResult parked(Topic topic, Clause clause) { return {State::Parked, topic, {std::move(clause)}}; }
-    /// Still playing, and stuck if the client's request has an obstacle.
+    /// Returns a result that is still Playing. It is stuck if the client's request has an obstacle.
     static CaseResult waiting(const CaseInput& h, ClientId client);
 };
 
 /// The watches that one write has fired.
 struct FiredWatches {
     void see(const Event& e, const CaseInput& h, Zxid write);
-    /// It says nothing while no notification has arrived.
+    /// Adds a clause about the notifications, unless none of them has arrived yet.
     void addTo(CaseResult& result, const CaseInput& h) const;
 
     std::set<ClientId> clients;
@@ -130,14 +131,14 @@ private:
     ErrorCode m_error = ErrorCode::Ok, m_txnError = ErrorCode::Ok;
     std::optional<Clause> m_answer, m_stale;
 
-    Zxid m_zxid, m_committedBefore;    ///< the second is the newest commit when the request was made
-    ServerId m_proposer, m_successor;  ///< the second is the next leader, who decides what becomes of it
+    Zxid m_zxid, m_committedBefore;    ///< the latter is the newest commit when the request was made
+    ServerId m_proposer, m_successor;  ///< the successor is the next leader, which keeps or drops the write
     ServerSet m_acks;
     bool m_isCommitted = false, m_isInherited = false, m_wasStuck = false;
     bool m_overwrites = false;  ///< another client has written the same znode while this request was under way
     FiredWatches m_fired;
     std::vector<Clause> m_members;      ///< what a reconfig changes if it commits
-    std::optional<Clause> m_shortfall;  ///< the tail that says why the leader has refused it
+    std::optional<Clause> m_shortfall;  ///< the tail that says why the leader has refused the reconfig
 };
 
 class ConnectCase {
@@ -158,7 +159,7 @@ private:
 /// A client has crashed, closed, frozen, thawed or been cut off. Does its session last?
 class SessionCase {
 public:
-    /// By default, the session that the client has, or had when its process ended.
+    /// `session` defaults to the session that the client has, or had when its process ended.
     SessionCase(ClientId client, const CaseInput& h, SessionId session = {});
     bool isSame(const SessionCase& other) const { return m_client == other.m_client && m_session == other.m_session; }
     void see(const Event& e, const CaseInput& h);
@@ -170,7 +171,7 @@ private:
     ClientId m_client;
     SessionId m_session;
     SimTime m_since, m_ended = kNever;
-    bool m_clientKnows = false;  ///< that the session is over
+    bool m_clientKnows = false;  ///< the client knows that its session is over
     TxnRef m_close;
     std::optional<Clause> m_silence;
     FiredWatches m_fired;
@@ -208,7 +209,8 @@ private:
     std::vector<Clause> m_results;
 };
 
-/// Everything that is done to servers and links until they have settled. Overlapping faults share one verdict.
+/// Follows the faults and repairs of servers and links until the servers have settled. Overlapping faults share one
+/// verdict.
 class FaultCase {
 public:
     explicit FaultCase(const CaseInput& h);
@@ -220,8 +222,8 @@ private:
     struct Recovery {
         SyncMode mode = SyncMode::None;
         bool wasBehind = false, wasEmpty = false;
-        Zxid surplus{};             ///< its first write that was never committed
-        bool losesRequest = false;  ///< A client has asked for one of those writes.
+        Zxid surplus{};             ///< the server's first logged write that was never committed
+        bool losesRequest = false;  ///< A client had requested one of the uncommitted writes.
     };
     void seeVote(const Event& e);
     void seeSync(const Event& e, const CaseInput& h);
@@ -231,15 +233,15 @@ private:
     void addReturned(CaseResult& result, const CaseInput& h) const;
     void addClients(CaseResult& result, const CaseInput& h) const;
 
-    ServerId m_leader;  ///< before the first fault
-    ServerId m_winner;  ///< whom a server has last decided for
+    ServerId m_leader;  ///< the leader before the first fault
+    ServerId m_winner;  ///< the leader that a server has most recently chosen
     ServerSet m_before, m_away, m_touched;
     SimTime m_since, m_lastFault, m_settled = kNever;
     EventId m_faultEnd = 0;  ///< the events of the last fault's own step end here
     bool m_hasElected = false, m_lostQuorum = false;
-    ServerId m_named;  ///< by a reconfig, with no election since
+    ServerId m_named;  ///< the leader that a reconfig has named, if no election has followed
     Zxid m_lostCommit;
-    std::map<ServerId, int> m_attempts;  ///< to join or to lead, since the last fault
+    std::map<ServerId, int> m_attempts;  ///< each server's attempts to join or to lead since the last fault
     std::map<ServerId, Recovery> m_recoveries;
     std::map<ClientId, SessionId> m_displaced;
     std::map<ServerId, std::pair<ServerId, ClauseId>> m_rivals;  ///< each candidate's closest rival, and why it lost
@@ -253,7 +255,7 @@ public:
     CaseResult judge(const CaseInput& h);
 
 private:
-    std::map<ClientId, std::int64_t> m_lookups;  ///< the number of that lookup at ZooKeeper
+    std::map<ClientId, std::int64_t> m_lookups;  ///< the number of each consumer's next ZooKeeper lookup
 };
 
 /// The action changes a setting, so its verdict is known at once.
@@ -263,7 +265,7 @@ struct SettingCase {
     Clause clause;
 };
 
-/// Until the clients of the traffic have closed their sessions, or have had enough time for it.
+/// Stays open until the traffic clients have closed their sessions, or have had enough time to do so.
 struct TrafficEndCase {
     void see(const Event&, const CaseInput&) {}
     CaseResult judge(const CaseInput& h) const;
@@ -274,7 +276,8 @@ using AnyCase = std::variant<FaultCase, CallCase, ConnectCase, SessionCase, Reci
                              SettingCase, TrafficEndCase>;
 using MaybeCase = std::optional<AnyCase>;
 
-/// Nothing for a setting that has no outcome of its own, such as the time that a callback takes.
+/// Returns the case that follows an action, or nothing for a setting that has no outcome of its own, such as the time
+/// that a callback takes.
 MaybeCase caseOf(const CommandTraits& traits, const CaseInput& h);
 
 }  // namespace zab::verdicts

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Compares each thing at stake with how it was before the latest faults.
+// Compares each tracked item with its state before the latest faults.
 #include "engine/simulator/verdicts/obstacle.h"
 #include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/zookeeper/ops/sessions.h"

@@ -16,7 +16,7 @@ enum class ClauseId : std::uint16_t {
     Count_,
 };
 
-/// Each ending of a session, and its wording for a client that has a new one.
+/// Pairs each clause about the end of a session with its wording for a client that already has a new session.
 inline constexpr std::array kOldSessionWordings{
     std::pair(ClauseId::Expired, ClauseId::OldExpired),
     std::pair(ClauseId::ExpiredWithZnode, ClauseId::OldExpiredWithZnode),
@@ -45,7 +45,7 @@ enum class ValueType : std::uint8_t {
 std::span<const ValueType> valueTypesOf(ClauseId id);
 /// The id that `zab explain --json` prints. Programs know all wordings of one fact by the same id.
 std::string_view publicNameOf(ClauseId id);
-/// It has exactly the values that its row lists.
+/// Whether the clause has exactly the values that its row lists.
 bool isWellFormed(const Clause& clause);
 
 template <class... Values>

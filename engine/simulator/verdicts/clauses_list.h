@@ -157,7 +157,7 @@ ZAB_CLAUSE(DiskReplaced, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's files have 
 ZAB_CLAUSE(DiskLies, (Servers), QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 no longer stores anything, which matters only after a crash."))
 ZAB_CLAUSE(StillOpen, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "After %1, %2 is still waiting."))
 
-// What became of the things at stake
+// What became of the tracked items
 ZAB_CLAUSE(ZnodeStays, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 is still there."))
 ZAB_CLAUSE(ValueStays, (Path, Text), QT_TRANSLATE_NOOP("Verdict", "%1 still has the value “%2”."))
 ZAB_CLAUSE(ValueIsNow, (Path, Text), QT_TRANSLATE_NOOP("Verdict", "%1 now has the value “%2”."))

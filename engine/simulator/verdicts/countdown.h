@@ -24,7 +24,7 @@ struct Countdown {
     bool operator==(const Countdown&) const = default;
 };
 
-/// The earliest first. O((servers² + pending inputs) × (servers + clients that are in trouble)).
+/// Returns the countdowns, earliest deadline first. O((servers² + pending inputs) × (servers + clients in trouble)).
 std::vector<Countdown> countdownsOf(const World& world);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the user is trying out: the set-up, the actions, the cast, the baseline and the result.
+// What the user is trying out: the set-up, the actions, the participants, the baseline and the result.
 #pragma once
 
 #include "engine/simulator/verdicts/outline.h"
@@ -12,35 +12,36 @@ namespace zab {
 /// One sentence about an experiment.
 struct ResultLine : Change {
     Rank rank = Rank::Detail;
-    EventId since = kNoEvent;   ///< It was known by this event.
-    EventId action = kNoEvent;  ///< the newest action of the case that said it; none for a change from the baseline
+    EventId since = kNoEvent;   ///< The fact has been known since this event.
+    EventId action = kNoEvent;  ///< the newest action of the reporting case; none for a change from the baseline
     bool isOfRequest = false;
 };
 
-/// The Referee keeps one, which turns into the next experiment when an action begins that.
+/// The Referee keeps a single Experiment, and reuses it when an action begins the next experiment.
 class Experiment {
 public:
-    /// An action, and what is still playing out when it is made.
+    /// An action, and what was still unfinished when it was made.
     struct Action {
         EventId event = kNoEvent;
         CommandTraits traits = {};
         bool followsBookmark = false, followsOpenFault = false, followsOpenRequest = false, followsResult = false;
     };
-    /// What one case has to say at present.
+    /// The lines that one case currently reports.
     struct Report {
         int source = 0;
         bool isFinal = false;
         std::vector<ResultLine> lines = {};
     };
 
-    /// A fault must be added before it is carried out, because it may destroy what it puts at stake.
+    /// A fault must be added before it is carried out, because it may destroy the items whose state the baseline
+    /// records.
     void add(const Action& action, const Reach& reach, const ServiceObserver& services);
-    /// Replaces what the same case has said before.
+    /// Replaces the earlier report of the same case.
     void report(const Report& report, const Reach& reach);
     void withdraw(int source) {
         std::erase_if(m_outcomes, [source](const CaseLine& one) { return one.source == source; });
     }
-    /// Puts it at stake and into the cast. `isChanged`: on purpose, so that its present state is no result of a fault.
+    /// Tracks the item and adds its path to the participants. See Baseline::touch() for `isChanged`.
     void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
 
     const ExperimentOutline& outline() const { return m_outline; }
@@ -52,20 +53,21 @@ public:
     /// See Verdict::isAftermath.
     bool isAftermath() const { return m_isAftermath; }
 
-    /// Everything that is true at present, by rank. The result is the first resultLength() of them.
+    /// Returns all lines that are currently true, sorted by rank. The first resultLength() of them form the result.
     std::vector<ResultLine> lines(const Reach& reach, const ServiceObserver& services) const;
     static std::size_t resultLength(const std::vector<ResultLine>& lines);
-    /// What the picture should show beside a result.
+    /// Returns the topic that decides which view is shown beside a result.
     static Verdict::Topic topicOf(std::span<const ResultLine> result);
 
 private:
     struct CaseLine {
         ResultLine line;
-        int source = 0;                              ///< the case, until that is closed
-        std::optional<std::uint64_t> circumstances;  ///< A passing line holds as long as these stay the same.
+        int source = 0;  ///< the number of the reporting case, or 0 once it is closed
+        /// A line for which isPassing() is true holds only while this digest stays the same.
+        std::optional<std::uint64_t> circumstances;
     };
 
-    // Boundaries and the cast (experiment.cpp)
+    // Boundaries and participants (experiment.cpp)
     bool isMadeTogether(const Action& action, SimTime now) const;
     bool beginsAnother(const Action& action, const Reach& reach) const;
     bool beginsRace(const CommandTraits& next) const;
@@ -81,10 +83,10 @@ private:
     Baseline m_baseline;
     std::vector<CaseLine> m_outcomes;     ///< the newest case first
     std::vector<ResultLine> m_known;      ///< the changes as they were before the last actions
-    std::vector<CommandTraits> m_faults;  ///< the latest ones that were made together
-    Participants m_sinceFault;            ///< The requests since then are also the set-up of the next fault.
-    ExperimentOutline m_newcomers;        ///< Clients that have only just connected belong to whatever comes next.
-    EventId m_opening = kNoEvent;         ///< the last actions, or the newcomers just before them
+    std::vector<CommandTraits> m_faults;  ///< the latest faults that were made together
+    Participants m_sinceFault;  ///< The participants since the last fault also belong to the set-up of the next fault.
+    ExperimentOutline m_newcomers;  ///< Clients that have only just connected belong to whatever comes next.
+    EventId m_opening = kNoEvent;   ///< the first of the last actions, or of the newcomers just before them
     CommandTraits m_last;
     SimTime m_lastTime, m_lastFaultOrRepair = kNever;
     ServerSet m_inService;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a change of members has changed, and which servers started together.
+// Clauses about membership changes, and about servers that started together.
 #pragma once
 
 #include "engine/simulator/facts/reach.h"
@@ -13,11 +13,12 @@ namespace zab {
 /// Who has joined, left or changed roles, each with the new quorum.
 std::vector<Clause> membershipChanges(const EnsembleConfig& before, const EnsembleConfig& after);
 
-/// The tail that says how many voters of the requested list this leader has with it; nothing if that list is invalid.
+/// Returns the tail that says how few voters of the requested membership are synchronized with the leader. Returns
+/// nothing if they are a quorum, or if the membership is invalid.
 std::optional<Clause> shortfallOf(const Request& request, ServerId leader, const Reach& reach);
 
-/// Nothing unless the winner was switched on after a quorum of others, but at the same moment as one that this quorum
-/// needed. With time between the starts, that quorum would have elected another leader.
+/// Returns a clause if the winner was started after a quorum of other servers, but at the same instant as a server that
+/// this quorum needed. With time between the starts, that quorum would have elected another leader.
 std::optional<Clause> startedAtOnce(const Reach& reach, const Trace& trace, ServerId winner);
 
 }  // namespace zab

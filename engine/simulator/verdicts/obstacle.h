@@ -9,17 +9,17 @@
 
 namespace zab {
 
-/// The proposal has every ACK that it can get, and they are no quorum.
+/// Whether the proposal has every ACK that it can get, and still has no quorum.
 bool lacksAcks(const Reach& reach, ServerId leader, const Outstanding& proposal);
 
-/// Follows the client's connection attempt or open requests to the first thing that only a timeout or a repair can
-/// change. Nothing if there is none, or while a packet of theirs is still in flight.
+/// Follows the client's connection attempt or open requests to the first obstacle that only a timeout or a repair can
+/// remove. Returns nothing if there is none, or while one of their packets is still in flight.
 std::optional<Clause> obstacleOf(const Reach& reach, ClientId client);
 
 /// One clause for each reason why some of `absent` do not serve.
 std::vector<Clause> absencesOf(const Reach& reach, ServerSet absent);
 
-/// Too few voters run, or reach each other. Nothing if a quorum could come together.
+/// Returns a clause if too few voters run or reach each other, and nothing if a quorum could form.
 std::optional<Clause> obstacleToElection(const Reach& reach);
 
 }  // namespace zab

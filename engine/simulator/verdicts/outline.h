@@ -21,15 +21,15 @@ struct Participants {
     std::vector<std::string> paths;
 };
 
-/// The events are those of actions. Trace::actions() lists all that lie between them.
+/// Each EventId here identifies an action. Trace::actions() lists the actions between them.
 struct ExperimentOutline {
     bool exists() const { return first != kNoEvent; }
     bool hasFault() const { return firstFault != kNoEvent; }
     bool operator==(const ExperimentOutline&) const = default;
 
-    EventId first = kNoEvent;        ///< The first start of the servers is no experiment.
+    EventId first = kNoEvent;        ///< The experiment's first action. The first start of the servers does not count.
     EventId firstFault = kNoEvent;   ///< The requests before it are the set-up.
-    EventId lastActions = kNoEvent;  ///< The result answers the actions from here on, which were made together.
+    EventId lastActions = kNoEvent;  ///< The result is about the actions from this one on, which were made together.
     Participants participants = {};
 };
 

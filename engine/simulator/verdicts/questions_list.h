@@ -90,7 +90,7 @@ ZAB_CLAUSE(WillDelete, (Time, Path), QT_TRANSLATE_NOOP("Verdict", "In %1, %2 is 
 ZAB_CLAUSE(WillNotify, (Time, Actor, Path), QT_TRANSLATE_NOOP("Verdict", "In %1, %2 is notified about %3."))
 ZAB_CLAUSE(WillArrive, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "In %1, it reaches %2."))
 
-// What holds for the time that the copy was played, which is the first value
+// What stayed true while a copy of the run was played ahead. The first value is how long it was played.
 ZAB_CLAUSE(KeepsLeading, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 remains the leader."))
 ZAB_CLAUSE(KeepsServing, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 serves clients, with no change of its role."))
 ZAB_CLAUSE(KeepsSession, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 keeps its connection and its session."))

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The order in which the lines of an experiment are told, as data.
+// The order in which the lines of an experiment are shown.
 #pragma once
 
 #include "engine/simulator/verdicts/clauses.h"
 
 namespace zab {
 
-/// A smaller number is told sooner.
+/// The values rank the lines: a line with a smaller value is shown first.
 enum class Rank : std::uint8_t {
     Loss = 0,        ///< A committed write was lost.
     Conflict = 1,    ///< Two clients raced, or both hold one lock.
@@ -22,18 +22,18 @@ enum class Rank : std::uint8_t {
     Detail = 11,     ///< Every clause without a row in the table has this rank.
     Session = 12,    ///< A session survived.
     Obvious = 13,    ///< The picture shows it anyway. No later rank gets into a result.
-    Listed = 14,     ///< It is no news, or about a bystander.
+    Listed = 14,     ///< The line is already known, or is about a bystander.
     Bystander = 15,  ///< A bystander merely survived. All of these share one line.
     Hidden = 16,     ///< It belongs to an earlier experiment or repeats another line, so only programs get it.
 };
 
-/// The rank that a clause has if it is news about the cast.
+/// Returns the rank that a clause has if it is new and is about a participant.
 Rank rankOf(ClauseId id);
-/// Whether a case says it in the present tense, so that it can cease to be true.
+/// Whether the clause is in the present tense, so that it can stop being true.
 bool isPassing(ClauseId id);
-/// Whether it still matters to later requests, as the fate of a write without a reply does.
+/// Whether the clause still matters to later requests, as the outcome of a write without a reply does.
 bool outlastsItsRequest(ClauseId id);
-/// Whether it compares the speed of writes.
+/// Whether the clause compares the speed of writes.
 bool isAboutSpeed(ClauseId id);
 
 }  // namespace zab

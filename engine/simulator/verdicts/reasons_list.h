@@ -302,7 +302,7 @@ ZAB_CLAUSE(Notifies, (), QT_TRANSLATE_NOOP("Verdict", "A watch has fired, so the
 ZAB_CLAUSE(TalksToEureka, (), QT_TRANSLATE_NOOP("Verdict", "Eureka uses plain HTTP requests to register, renew, fetch and copy instances, without any quorum."))
 ZAB_CLAUSE(CallsInstance, (), QT_TRANSLATE_NOOP("Verdict", "The client calls an instance that its lookup returned, and the instance replies if it is running."))
 
-// What ZooKeeper promises, and what it does not. explain/subject_explanation.cpp says when each is at stake.
+// What ZooKeeper promises, and what it does not. explain/subject_explanation.cpp decides when each one applies.
 ZAB_CLAUSE(PromisesDurability, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that a committed write survives crashes, even if its COMMIT was lost, as long as no disk loses what it acknowledged."))
 ZAB_CLAUSE(PromisesNoReturn, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that a write which an established leader lacks never returns."))
 ZAB_CLAUSE(PromisesOneOrder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that all servers apply writes in one order, and that a session's requests keep theirs."))

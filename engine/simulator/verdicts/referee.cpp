@@ -208,7 +208,7 @@ void addToExperiment(OpenCases& cases, const CommandTraits& traits, const Refere
     record.experiment.add(action, Reach(input.world), input.services);
 }
 
-/// The first clause of a ruling is the outcome of its action, whatever rank that clause has otherwise.
+/// The first clause of a case's result is the outcome of its action, whatever rank that clause has otherwise.
 void reportToExperiment(OpenCases::Entry& entry, const CaseResult& result, const CaseInput& h) {
     Experiment::Report report{entry.number, result.state == CaseResult::State::Closed};
     if (!report.isFinal && result.clauses == entry.reported) return;
@@ -225,7 +225,7 @@ void reportToExperiment(OpenCases::Entry& entry, const CaseResult& result, const
     h.record.experiment.report(report, h);
 }
 
-/// On the way to the result, a verdict tells the newest ruling.
+/// Until the experiment has a result, a verdict uses the clauses of the newest CaseResult.
 void putIntoWords(Verdict& verdict, CaseResult newest, const CaseInput& h) {
     const Experiment& experiment = h.record.experiment;
     std::vector<ResultLine> result =
@@ -313,7 +313,7 @@ void Referee::observe(const RefereeInput& input, Trace& trace) {
     if (traits.role != CommandRole::None)
         trace.addAction(
             {input.first, input.step, input.world.now(), traits.role, cases.record.experiment.outline().first});
-    // A real client joins the cast, but its program goes on without waiting for a verdict.
+    // A real client becomes a participant, but its program continues without waiting for a verdict.
     const bool acts = traits.role != CommandRole::None && !input.command->isOfRealClient();
     bool isStirred = acts, isHeard = m_isWaiting;
     for (EventId id = first; id < trace.size(); ++id) {

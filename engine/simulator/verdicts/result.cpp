@@ -20,7 +20,7 @@ std::string pathOfLine(const Change& line) {
     return line.item ? line.item->path : std::string();
 }
 
-/// A digest of all that a sentence in the present tense rests on: who serves, and how its client stands.
+/// Returns a digest of everything that a sentence in the present tense depends on: who serves, and its client's state.
 std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
     Digest digest;
     const auto add = [&digest](auto... values) { (digest.add(static_cast<std::uint64_t>(values)), ...); };
@@ -144,7 +144,7 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
             id == ClauseId::WroteLast)
             return Rank::Hidden;
         if (isAboutSpeed(line.clause.id) && m_last.kind == CommandTraits::Kind::Update) return Rank::Effect;
-        // A read asks what has become of its znode, or of a write whose client was never told.
+        // A read asks what has become of its znode, or of a write whose client never got a reply.
         const bool isAskedFor = line.isOfRequest || (path == m_last.path && line.rank <= Rank::Survival);
         if (m_last.kind == CommandTraits::Kind::Probe && isAskedFor) return Rank::Effect;
         if (line.isOfRequest || line.rank > Rank::Effect || m_last.role == CommandRole::Fault) return Rank::Listed;
@@ -174,7 +174,8 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         m_last.kind == CommandTraits::Kind::Setting && std::ranges::none_of(all, [this](const ResultLine& line) {
             return line.topic == Verdict::Topic::Leadership && line.since >= m_outline.lastActions;
         });
-    // Among equals, the newest action comes first. A loss is told by its znode before its zxid.
+    // Within a rank, the newest action comes first. For a loss, the line about the znode precedes the one about the
+    // zxid.
     std::ranges::stable_sort(all, {}, [](const ResultLine& line) {
         return std::pair(line.rank, line.rank == Rank::Loss ? line.action : -line.action);
     });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the user has put at stake, and what has become of it. A result compares the same facts before and after.
+// The znodes, sessions, watches and locks that the user has touched. A result compares their state before and after a
+// fault.
 #pragma once
 
 #include "engine/simulator/facts/reach.h"
@@ -17,21 +18,21 @@ class ServiceObserver;
 struct TrackedItem {
     enum class Kind : std::uint8_t { Znode, Session, DataWatch, ChildWatch, Lock };
     Kind kind = Kind::Znode;
-    ClientId client = {};  ///< of a session or a watch
+    ClientId client = {};  ///< the owner of a session or a watch
     std::string path = {};
-    SessionId session = {};  ///< A client that restarts has one stake for each of its sessions.
+    SessionId session = {};  ///< A client that restarts has one item for each of its sessions.
     bool operator==(const TrackedItem&) const = default;
 };
 
-/// The facts about a stake at one moment.
+/// The state of a tracked item at one moment.
 struct ItemState {
     bool exists = false;  ///< the znode is there, the session is alive, the watch is set, or the lock is held
     Zxid version = {};    ///< the znode's last change
-    ClientId owner = {};  ///< whose session it depends on, if anyone's
+    ClientId owner = {};  ///< the client whose session the item depends on, if any
     SessionId session = {};
     ConnectionId connection = {};
-    int inLine = 0;                                ///< the znodes under a lock
-    Epoch epoch = 0;                               ///< the leader's
+    int inLine = 0;                                ///< the number of znodes under a lock
+    Epoch epoch = 0;                               ///< the leader's epoch
     std::map<ClientId, std::string> awaited = {};  ///< the znode that each waiter of a lock watches
 };
 
@@ -41,27 +42,28 @@ struct Change {
     std::optional<TrackedItem> item = {};  ///< none for a change of the servers
 };
 
-/// Everything that the user has touched in any experiment, and how it stood before the latest faults.
+/// The items that the user has touched in any experiment, with their state before the latest faults.
 class Baseline {
 public:
-    /// Takes the facts that everything is compared with, just before a fault.
+    /// Records the state that later states are compared with. It is called just before a fault.
     void take(const Reach& reach);
     /// The speed of writes has its own baseline, so that disks that are slowed one by one add up.
     void takeDelay(const Reach& reach) { m_delay = reach.commitDelay(); }
     /// kNever until a fault has hit an ensemble with a leader.
     SimTime time() const { return m_time; }
 
-    /// The user has touched it. `isChanged`: on purpose, so that its present state is no result of a fault.
+    /// Tracks the item. `isChanged` means that the user has changed it on purpose, so its current state becomes the
+    /// baseline and is not blamed on a fault.
     void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
-    /// A fault was aimed at the session, so it is news if that lasts.
+    /// Notes that a fault was aimed at the session, so that its survival is worth reporting.
     void aimAt(SessionId session) { m_targets.insert(session); }
     void noteFiredWatch(const TrackedItem& watch, WatchEventType type);
     /// A leader has begun its term without a write that had been committed.
     void noteLostCommit() { m_hasLostCommit = true; }
 
-    /// In the order of the stakes, and then those of the servers.
+    /// Returns the changes of the tracked items in their order, followed by the changes of the servers.
     std::vector<Change> changes(const Reach& reach) const;
-    /// The paths of the locks and elections at stake.
+    /// Returns the paths of the tracked locks and elections.
     std::vector<std::string> locks() const;
     /// Each client with a path at which it has an ephemeral znode, a watch or a place in line.
     std::vector<std::pair<ClientId, std::string>> ties(const Reach& reach) const;
@@ -84,7 +86,8 @@ private:
     bool m_hasLostCommit = false;
 };
 
-/// Without a working leader, no tree speaks for the ensemble, and only what the clients know is filled in.
+/// Returns the item's current state. Without a working leader, no server's tree is authoritative, so only what the
+/// clients know is filled in.
 ItemState standingOf(const TrackedItem& item, const Reach& reach);
 
 /// Whether the client has a one-time watch of that kind on the znode.
@@ -106,10 +109,10 @@ Clause fsyncClause(SimTime latency, const Reach& reach);
 inline const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
     return bodyOf(close).as<ops::CloseSessionTxn>()->paths;
 }
-/// How the transaction ended the client's session, and what went with it.
+/// Says how the transaction ended the client's session, and which znodes it deleted.
 Clause endingOf(ClientId client, const Txn& close);
 
-/// Verdicts are kept for the whole run, and a caption shows far less than this.
+/// Shortens a znode's data, because verdicts are kept for the whole run and a caption shows even less.
 inline std::string startOfData(const std::string& data) { return data.substr(0, 256); }
 
 }  // namespace zab

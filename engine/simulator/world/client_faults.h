@@ -12,7 +12,7 @@
 namespace zab {
 
 struct ClientFaults {
-    /// A request that has been hit, and whose reply is still to come.
+    /// A request that has triggered a fault, and whose reply has not arrived yet.
     struct AwaitedReply {
         ClientId client{};
         ConnectionId connection = 0;
@@ -21,7 +21,7 @@ struct ClientFaults {
         std::string path{};
     };
 
-    std::vector<RequestFault> armed;  ///< `nth` counts down
+    std::vector<RequestFault> armed;  ///< the faults that wait for a request; each match lowers `nth`
     std::vector<AwaitedReply> awaited;
     std::set<SessionId> expiring;  ///< each expires when its client tries to connect again
     std::set<ServerId> refusing;
@@ -31,7 +31,7 @@ struct ClientFaults {
     std::map<std::string, std::vector<ClientId>> claims;
 
     bool watchesPackets() const { return !armed.empty() || !awaited.empty() || !expiring.empty() || !refusing.empty(); }
-    /// For each packet between the two. O(log delayed clients).
+    /// Returns the extra delay of each packet between `a` and `b`. O(log delayed clients).
     SimTime delayBetween(ActorId a, ActorId b) const;
     /// A delay, a waiting fault, or a claim belongs to this client, so no other program may get its number.
     bool names(ClientId client) const;

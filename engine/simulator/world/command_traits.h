@@ -18,7 +18,7 @@ struct CommandTraits {
         Other,
         // Requests
         Connect,
-        Probe,   ///< It finds something out, and leaves nothing behind in ZooKeeper.
+        Probe,   ///< The request only reads, and leaves nothing behind in ZooKeeper.
         Update,  ///< It leaves a write, a watch or a place in a recipe behind.
         Close,
         // Faults and repairs

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A client on one side of a partition stands beside a server of that side, until the partition is healed.
+// A client on one side of a partition is attached to a server of that side until the partition is healed.
 #include "engine/simulator/world/world.h"
 
 #include <algorithm>

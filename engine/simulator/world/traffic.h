@@ -10,8 +10,8 @@ struct Traffic {
     static constexpr int kClients = 3;
 
     bool isOn = false;
-    ClientId first{};  ///< of its clients; the same ones are used when it starts again
-    SimTime delay{};   ///< what each packet between two servers takes longer, give or take a quarter
+    ClientId first{};  ///< the first traffic client; the same clients are reused when traffic starts again
+    SimTime delay{};   ///< the extra delay of each packet between two servers, give or take a quarter
 
     bool has(ClientId client) const {
         return isOn && client.value >= first.value && client.value < first.value + kClients;

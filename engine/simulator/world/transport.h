@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A host's own way to pass packets between actors. The world still decides when a packet arrives, or that it is lost.
+// Lets a host carry the packets between actors. The world still decides when a packet arrives and whether it is lost.
 #pragma once
 
 #include <memory>
