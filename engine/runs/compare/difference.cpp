@@ -165,6 +165,14 @@ bool hasCommitted(const Trace& trace, Zxid zxid) {
     return false;
 }
 
+/// The other aspects are details, so a new difference in them is not worth reporting.
+bool canBeNews(Aspect aspect) {
+    constexpr std::array kMain{Aspect::Property, Aspect::Leader, Aspect::Epoch,      Aspect::Write,
+                               Aspect::Role,     Aspect::Znode,  Aspect::Connection, Aspect::Answer,
+                               Aspect::Holder,   Aspect::Eureka, Aspect::Cut};
+    return std::ranges::count(kMain, aspect) > 0;
+}
+
 }  // namespace
 
 bool DifferenceKey::operator<(const DifferenceKey& o) const {
@@ -200,7 +208,7 @@ bool hasNews(const Differences& before, const Differences& now) {
     if (before.empty()) return !now.empty();
     return std::ranges::any_of(now.entries, [&](const auto& entry) {
         const DifferenceKey& key = entry.first;
-        if (key.aspect > Aspect::Cut) return false;
+        if (!canBeNews(key.aspect)) return false;
         // A znode is news at the first server, and a write not with each ACK.
         if (key.aspect == Aspect::Znode)
             return std::ranges::none_of(before.entries, [&](const auto& old) {

@@ -2,9 +2,11 @@
 #include "engine/runs/playback/simulated_source.h"
 
 #include "engine/runs/playback/pacing.h"
+#include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/lab/step_tracker.h"
 
 #include <algorithm>
+#include <array>
 
 namespace zab {
 namespace {
@@ -12,6 +14,14 @@ namespace {
 /// What a run has done since that event was routine.
 bool isAllRoutine(const Lab& lab, EventId first) {
     return lab.trace().size() == first || (lab.steps() && lab.steps()->wasRoutine());
+}
+
+/// The topics that are missing here, such as the steps of a write, have short captions that are always the same.
+bool needsTimeToRead(StepTopic topic) {
+    using enum StepTopic;
+    constexpr std::array kTopics{None, Alarm, Notice,   VoteForSelf, NewRound, Compare, Stall,  Quorum,
+                                 Join, Wait,  NewEpoch, Synchronize, CatchUp,  Serve,   Expiry, Recipe};
+    return std::ranges::count(kTopics, topic) > 0;
 }
 
 }  // namespace
@@ -24,10 +34,8 @@ RunSource::Played SimulatedSource::playNext(SimTime limit, bool isWatched) {
         played.cost =
             isAllRoutine(shown().lab, before) && isAllRoutine(other().lab, besideBefore) ? Pacer::kNoiseCost : 1;
     if (!isWatched || own.size() == before || !shown().player.isAtStop(StepSize::Milestone)) return played;
-    // The steps of a write are short and always the same, so they get only a little more time.
     const StepSubject& step = shown().lab.subject();
-    played.needsReading = shown().player.narrates() || step.verdict != kNoEvent ||
-                          (step.topic != StepTopic::Action && step.topic <= StepTopic::Recipe);
+    played.needsReading = shown().player.narrates() || step.verdict != kNoEvent || needsTimeToRead(step.topic);
     if (!played.needsReading) played.cost += 1;
     return played;
 }

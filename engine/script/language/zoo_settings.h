@@ -29,7 +29,7 @@ struct ZooSetting {
     Type type = Type::Text;
     std::string_view byDefault = {};  ///< of LabOnly: ZooKeeper's key
 
-    bool isLoose() const { return type >= Type::LooseInt; }
+    bool isLoose() const { return type == Type::LooseInt || type == Type::LooseBool || type == Type::LooseDecimal; }
     /// What ZooKeeper takes for a loose value that it cannot read.
     std::string_view fallback() const { return type == Type::LooseBool ? "false" : byDefault; }
     bool isList() const { return use == Use::Members && key.ends_with('*'); }

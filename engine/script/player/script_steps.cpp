@@ -7,6 +7,7 @@
 #include "engine/simulator/world/command_traits.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace zab {
@@ -42,7 +43,10 @@ bool isShownIn(ViewKind view, const StepSubject& step) {
 
 /// Every request goes through these steps in the same way.
 bool isStepOfRequest(StepTopic topic) {
-    return topic == StepTopic::Committed || (topic >= StepTopic::Reply && topic <= StepTopic::Applied);
+    using enum StepTopic;
+    constexpr std::array kTopics{Committed,     Reply,    Connection, Read,    Forwarded, Proposed,
+                                 FirstReceived, Received, Acked,      Counted, Applied};
+    return std::ranges::count(kTopics, topic) > 0;
 }
 
 bool isFailedReply(const StepSubject& step, const Trace& trace) {

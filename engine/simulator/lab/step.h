@@ -28,11 +28,23 @@ enum class StepSize : std::uint8_t {
 };
 
 /// Whether steps of this size stop only at key moments, which is the pace for a lecture.
-constexpr bool stopsAtKeyMoments(StepSize size) { return size >= StepSize::Milestone; }
+constexpr bool stopsAtKeyMoments(StepSize size) {
+    switch (size) {
+        case StepSize::Milestone:
+        case StepSize::OfElection:
+        case StepSize::OfWrites:
+        case StepSize::OfLogs:
+        case StepSize::OfTree:
+        case StepSize::OfLocks: return true;
+        default: return false;
+    }
+}
 
 /// Whether StepTracker decides where steps of this size end. The other sizes end at a kind of event, and `.lab` files
 /// count them.
-constexpr bool isTracked(StepSize size) { return size >= StepSize::Vote; }
+constexpr bool isTracked(StepSize size) {
+    return size == StepSize::Vote || size == StepSize::Exchange || size == StepSize::Round || stopsAtKeyMoments(size);
+}
 
 /// Returns the view's own step size, or Milestone if it has none.
 StepSize stepSizeOf(ViewKind view);

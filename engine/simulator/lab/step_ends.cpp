@@ -2,6 +2,7 @@
 #include "engine/simulator/lab/step_ends.h"
 
 #include "engine/core/base/event_traits.h"
+#include "engine/simulator/lab/step_topics.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
@@ -58,7 +59,7 @@ bool stopsStep(StepSize size, const Event& e) {
 
 int importance(const Event& event) {
     constexpr int kOfVariant = 95, kOfRule = 54;
-    if (event.rule != RuleId::None && ruleInfo(event.rule).group >= RuleGroup::SwitchedOff) return kOfVariant;
+    if (event.rule != RuleId::None && isSwitchedOff(ruleInfo(event.rule).group)) return kOfVariant;
     if (isNoise(event)) return 0;
     const int ofKind = traitsOf(event.kind).importance;
     return ofKind == trait::kOrdinary && event.rule != RuleId::None ? kOfRule : ofKind;

@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/world/world.h"
+#include "engine/zookeeper/zab/rules.h"
 
 namespace zab {
 namespace {
@@ -30,7 +31,7 @@ StepPart partByRule(const Event& e) {
         case ListInForce:
         case LeaderHandsOver:
         case ReadOnlyServes: return partByKind(StepTopic::Alarm, e);
-        default: return ruleInfo(e.rule).group >= RuleGroup::SwitchedOff ? partByKind(StepTopic::Alarm, e) : StepPart();
+        default: return isSwitchedOff(ruleInfo(e.rule).group) ? partByKind(StepTopic::Alarm, e) : StepPart();
     }
 }
 
@@ -144,6 +145,8 @@ std::optional<ElectionStage> electionStageOf(StepTopic topic) {
         default: return std::nullopt;
     }
 }
+
+bool isSwitchedOff(RuleGroup group) { return group == RuleGroup::SwitchedOff || group == RuleGroup::Defects; }
 
 StepPart stepPartOf(const Event& e, const Trace& trace, const World& world) {
     switch (e.kind) {

@@ -8,6 +8,7 @@
 namespace zab {
 
 class World;
+enum class RuleGroup : std::uint8_t;
 
 /// If several steps would end with the same input, the earliest in this list is told.
 enum class StepTopic : std::uint8_t {
@@ -52,6 +53,9 @@ enum class StepTopic : std::uint8_t {
 
 /// Returns nothing for a topic that is not part of an election.
 std::optional<ElectionStage> electionStageOf(StepTopic topic);
+
+/// Whether the group's rules apply only when a protocol rule is switched off or a release's defect is switched on.
+bool isSwitchedOff(RuleGroup group);
 
 /// One server or client does something that could be a step.
 struct StepPart {

@@ -9,6 +9,9 @@
 #include "engine/simulator/world/command_traits.h"
 #include "engine/simulator/world/world.h"
 
+#include <algorithm>
+#include <array>
+
 namespace zab {
 namespace {
 
@@ -16,6 +19,13 @@ namespace {
 bool isBetterSubject(const Event& e, const Event& before) {
     if (e.kind == EventKind::SyncPlanned) return lacksWrites(e) || !lacksWrites(before);
     return before.kind != EventKind::LeaderEstablished && before.kind != EventKind::Violation;
+}
+
+/// Whether StepPart::key is the candidate or the leader in the parts of this election topic.
+bool hasCandidateAsKey(StepTopic topic) {
+    using enum StepTopic;
+    constexpr std::array kTopics{Stall, Quorum, Join, Wait, NewEpoch, Synchronize, Serve};
+    return std::ranges::count(kTopics, topic) > 0;
 }
 
 bool hasLoggedWrite(const World& world) {
@@ -170,7 +180,7 @@ void StepTracker::advanceElection(const Group& group) {
     if (stage <= ElectionStage::VoteForSelf)
         election = {.attempt = std::max(1, m_attempts.at(static_cast<std::size_t>(group.part.actor.value)))};
     else if (topic == Compare) election.candidate = fields::Vote{group.event}.candidate();
-    else if (topic >= Stall && topic != CatchUp) election.candidate = {static_cast<std::int32_t>(group.part.key)};
+    else if (hasCandidateAsKey(topic)) election.candidate = {static_cast<std::int32_t>(group.part.key)};
     if (stage <= ElectionStage::NewEpoch) election.isJoin = topic == Join;
     election.isStalled = topic == Stall;
     election.stage = stage;

@@ -46,7 +46,10 @@ OpInfo opInfo(OpCode op);
 std::span<const OpCode> allOps();
 inline std::string_view opName(OpCode op) { return opInfo(op).name; }
 inline bool isWrite(OpCode op) { return opInfo(op).route == Route::Write; }
-inline bool isForwarded(OpCode op) { return opInfo(op).route >= Route::Leader; }
+inline bool isForwarded(OpCode op) {
+    const Route route = opInfo(op).route;
+    return route == Route::Leader || route == Route::Write;
+}
 constexpr bool isCreate(OpCode op) {
     return op == OpCode::Create || op == OpCode::Create2 || op == OpCode::CreateContainer || op == OpCode::CreateTtl;
 }
