@@ -13,50 +13,51 @@ namespace zab {
 
 class Lab;
 
-/// What can differ, the most important first. In brackets: what tells one from another, besides the actor.
+/// What can differ between two branches. The values rank the aspects, and the smallest is the most important.
+/// Parentheses name the fields of DifferenceKey that identify a difference, besides the actor.
 enum class Aspect : std::uint8_t {
-    Property,  ///< (name) violated in one branch only
-    Leader,
-    Epoch,
-    Write,       ///< (zxid) what it is, or what has become of it
-    Role,        ///< a server's life and state, or that it exists at all
-    Znode,       ///< (name) its data, or that it exists, at a server
-    Connection,  ///< a client's life and server, or that it exists at all
-    Answer,
-    Holder,  ///< (name) of a lock or an election
-    Eureka,  ///< at a server: whether it runs, its leases, its self-preservation
-    Cut,     ///< (other) a link; without `other` a client's own network
+    Property = 0,  ///< (name) violated in one branch only
+    Leader = 1,
+    Epoch = 2,
+    Write = 3,       ///< (zxid) what it is, or what has become of it
+    Role = 4,        ///< a server's life and state, or that it exists at all
+    Znode = 5,       ///< (name) its data, or that it exists, at a server
+    Connection = 6,  ///< a client's life and server, or that it exists at all
+    Answer = 7,
+    Holder = 8,  ///< (name) of a lock or an election
+    Eureka = 9,  ///< at a server: whether it runs, its leases, its self-preservation
+    Cut = 10,    ///< (other) a link; without `other` a client's own network
     // The fields of a card.
-    Followed,
-    ServerEpoch,
-    Phase,
-    Serving,
-    Applied,
-    Committed,
-    OnDisk,
-    LogCell,  ///< (zxid)
-    Vote,
-    Round,
-    Tally,
-    Barriers,
-    Learners,
-    Proposals,
-    Sessions,
-    Watches,
-    Disk,
-    Tree,  ///< any znode, with all of its Stat
+    Followed = 11,
+    ServerEpoch = 12,
+    Phase = 13,
+    Serving = 14,
+    Applied = 15,
+    Committed = 16,
+    OnDisk = 17,
+    LogCell = 18,  ///< (zxid)
+    Vote = 19,
+    Round = 20,
+    Tally = 21,
+    Barriers = 22,
+    Learners = 23,
+    Proposals = 24,
+    Sessions = 25,
+    Watches = 26,
+    Disk = 27,
+    Tree = 28,  ///< any znode, with all of its Stat
     // Of a client.
-    Calls,
-    Seen,
-    Callbacks,
-    ClientWatches,
-    Cache,
-    RecipePart,  ///< (name)
-    Resource,    ///< (name) what a lock protects
-    Link,        ///< (other) latency, loss and duplicates, where a command has set them
-    Packet,      ///< (other, zxid, name: the type) from the actor
-    Timing,      ///< when the pending inputs are due, if nothing else differs
-    Inner        ///< what has no field on the stage, of an actor of whom nothing else differs
+    Calls = 29,
+    Seen = 30,
+    Callbacks = 31,
+    ClientWatches = 32,
+    Cache = 33,
+    RecipePart = 34,  ///< (name)
+    Resource = 35,    ///< (name) what a lock protects
+    Link = 36,        ///< (other) latency, loss and duplicates, where a command has set them
+    Packet = 37,      ///< (other, zxid, name: the type) from the actor
+    Timing = 38,      ///< when the pending inputs are due, if nothing else differs
+    Inner = 39        ///< what has no field on the stage, of an actor of whom nothing else differs
 };
 
 struct DifferenceKey {
@@ -70,7 +71,9 @@ struct DifferenceKey {
 
 /// What has become of a write in one branch.
 struct WriteFate {
-    enum class Stage : std::uint8_t { Absent, Logged, Proposed, Committed } stage = Stage::Absent;
+    /// The values rank the stages by how far the write has come.
+    enum class Stage : std::uint8_t { Absent = 0, Logged = 1, Proposed = 2, Committed = 3 };
+    Stage stage = Stage::Absent;
     int count = 0, needed = 0;  ///< Logged: in how many logs; Proposed: ACKs
     std::string what;           ///< "setData /a 7"
     bool wasCommitted = false;  ///< Absent, Logged: but one of the newest 20,000 events has committed it

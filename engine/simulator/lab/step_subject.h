@@ -14,7 +14,17 @@ namespace zab {
 /// The list is in step_topics.h.
 enum class StepTopic : std::uint8_t;
 
-enum class ElectionStage : std::uint8_t { Notice, VoteForSelf, Compare, Quorum, Wait, NewEpoch, Synchronize, Serve };
+/// The values rank the stages in the order in which an election passes through them.
+enum class ElectionStage : std::uint8_t {
+    Notice = 0,
+    VoteForSelf = 1,
+    Compare = 2,
+    Quorum = 3,
+    Wait = 4,
+    NewEpoch = 5,
+    Synchronize = 6,
+    Serve = 7,
+};
 constexpr int kElectionStages = static_cast<int>(ElectionStage::Serve) + 1;
 
 /// How far the election of the newest election step has come.

@@ -10,45 +10,45 @@ namespace zab {
 class World;
 enum class RuleGroup : std::uint8_t;
 
-/// If several steps would end with the same input, the earliest in this list is told.
+/// The values rank the topics: if several steps would end with the same input, the smallest value is shown.
 enum class StepTopic : std::uint8_t {
-    None,
-    Alarm,   ///< a violation, an injected fault, a disabled rule, a refusal, or a new membership
-    Action,  ///< a command, or a call of a real client
+    None = 0,
+    Alarm = 1,   ///< a violation, an injected fault, a disabled rule, a refusal, or a new membership
+    Action = 2,  ///< a command, or a call of a real client
     // An election
-    Notice,
-    VoteForSelf,
-    NewRound,
-    Compare,
-    Stall,
-    Quorum,
-    Join,
-    Wait,
-    NewEpoch,
-    Synchronize,
-    CatchUp,
-    Serve,
+    Notice = 3,
+    VoteForSelf = 4,
+    NewRound = 5,
+    Compare = 6,
+    Stall = 7,
+    Quorum = 8,
+    Join = 9,
+    Wait = 10,
+    NewEpoch = 11,
+    Synchronize = 12,
+    CatchUp = 13,
+    Serve = 14,
     // Clients and their writes
-    Expiry,
-    Recipe,
-    Lookup,
-    Registry,
-    Committed,
-    WatchFired,
-    Notified,
-    Callback,
-    SessionEnd,
-    Reply,
-    Connection,
-    Read,
-    Forwarded,
-    Proposed,
-    FirstReceived,
-    Received,
-    Acked,
-    Counted,
-    Applied,
-    Countdown,  ///< nothing happens, but a timeout is running out
+    Expiry = 15,
+    Recipe = 16,
+    Lookup = 17,
+    Registry = 18,
+    Committed = 19,
+    WatchFired = 20,
+    Notified = 21,
+    Callback = 22,
+    SessionEnd = 23,
+    Reply = 24,
+    Connection = 25,
+    Read = 26,
+    Forwarded = 27,
+    Proposed = 28,
+    FirstReceived = 29,
+    Received = 30,
+    Acked = 31,
+    Counted = 32,
+    Applied = 33,
+    Countdown = 34,  ///< nothing happens, but a timeout is running out
 };
 
 /// Returns nothing for a topic that is not part of an election.
