@@ -32,17 +32,18 @@ std::vector<LogCell> newestWaiting(const Txns& txns, const SafetyChecker& checke
 
 void showLog(ServerView& v, const Replica& r, const SafetyChecker& checker) {
     const TxnLog& log = r.disk().log;
+    // A server that has just applied a reconfig stops serving to change its leader, but its whole log is committed.
+    const bool endsWithReconfig = r.disk().activeList && r.disk().activeList->version == log.last();
+    const bool hasJustAppliedReconfig = endsWithReconfig && v.lastCommitted == log.last();
+    // The tree of any other server that does not serve holds its whole log, committed or not, and no client sees it.
+    const bool showsCommits = isRunning(v) && (r.serving() || hasJustAppliedReconfig);
     std::size_t unsynced = log.unsynced();
     v.log = newestWaiting(r.syncQueue(), checker);
     for (auto file = log.files().rbegin(); file != log.files().rend(); ++file) {
         for (std::size_t i = file->readable(); i > 0 && v.log.size() < kLogCells; --i) {
             const Txn& txn = *file->records[i - 1];
             LogLook look = unsynced > 0 ? LogLook::Appended : LogLook::Fsynced;
-            // The tree of a server that does not serve holds its whole log, committed or not, and no client sees it.
-            // A server that has just applied a reconfig stops serving to change its leader, but its whole log is
-            // committed.
-            if (isRunning(v) && (r.serving() || (r.disk().activeList && r.disk().activeList->version == log.last() &&
-                                                 v.lastCommitted == log.last()))) {
+            if (showsCommits) {
                 if (txn.zxid <= v.lastCommitted) look = LogLook::Committed;
                 if (txn.zxid <= v.lastProcessed) look = LogLook::Applied;
             }
