@@ -6,6 +6,7 @@
 #include "engine/simulator/trace/event_fields.h"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 
 namespace zab {
