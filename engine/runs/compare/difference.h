@@ -100,8 +100,8 @@ struct Differences {
 /// equal, the part of its log that it has not applied is read.
 Differences differencesOf(const Lab& a, const Lab& b);
 
-/// The branches have just parted, or a class would notice something that it has not seen `before`: an aspect up to
-/// Aspect::Cut.
+/// Whether the branches have just parted, or differ in a way that a class would notice and has not seen `before`.
+/// canBeNews() in difference.cpp lists the aspects that count.
 bool hasNews(const Differences& before, const Differences& now);
 
 }  // namespace zab

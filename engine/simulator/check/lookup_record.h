@@ -43,8 +43,8 @@ struct LookupAnswer {
     LookupOutcome outcome{};
     LookupKind kind{};
     RuleId rule{};  ///< where the list came from, or why there was none
-    /// The instances, sorted by address, or null if the lookup was refused. They are shared because every checkpoint
-    /// and every view has a copy of the answer.
+    /// The service's instances by address, followed by any unknown addresses that the answer named. It is null if the
+    /// lookup was refused, and shared because every checkpoint and every view has a copy of the answer.
     std::shared_ptr<const std::vector<JudgedInstance>> instances;
     int failedCalls = 0;
     bool isDone = false;  ///< the client calls no further instance
