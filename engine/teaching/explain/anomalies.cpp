@@ -113,6 +113,10 @@ Found anomalyOfWrites(const Explainer& q, Anomaly anomaly, const Event& e) {
     return found;
 }
 
+bool isAnomalyOfRead(Anomaly anomaly) {
+    return anomaly == Anomaly::StaleRead || anomaly == Anomaly::BackwardRead || anomaly == Anomaly::MissedValue;
+}
+
 }  // namespace
 }  // namespace zab::why
 
@@ -120,7 +124,7 @@ namespace zab {
 
 std::optional<AnomalyFound> findAnomaly(const Lab& lab, Anomaly anomaly, EventId since) {
     using K = EventKind;
-    const bool isOfRead = anomaly <= Anomaly::MissedValue;
+    const bool isOfRead = why::isAnomalyOfRead(anomaly);
     const std::vector<K> kinds = isOfRead
                                      ? std::vector{K::ClientReply}
                                      : std::vector{K::ClientReply, K::Committed, K::FsyncDone, K::LeaderEstablished};

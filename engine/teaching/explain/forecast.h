@@ -29,7 +29,11 @@ public:
     Clause roles() const;
 
 private:
-    bool isState() const { return m_goal.kind > Goal::Kind::None && m_goal.kind <= Goal::Kind::Connected; }
+    bool isState() const {
+        using Kind = Goal::Kind;
+        return m_goal.kind == Kind::AnyLeader || m_goal.kind == Kind::Leads || m_goal.kind == Kind::Serves ||
+               m_goal.kind == Kind::Connected;
+    }
     const Client& clientOf(ActorId actor) const;
     void readEvents();
     void noteNews(const Event& e);

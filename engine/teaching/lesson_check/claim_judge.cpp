@@ -53,6 +53,22 @@ Phrase claimedLargestId(ServerId s, const ClusterView& view) {
     return {};
 }
 
+/// Whether the predicate claims that something happens, as opposed to how things are.
+bool isClaimOfEvent(Claim::Predicate predicate) {
+    switch (predicate) {
+        case Claim::Predicate::Crashes:
+        case Claim::Predicate::Starts:
+        case Claim::Predicate::Returns:
+        case Claim::Predicate::Freezes:
+        case Claim::Predicate::Fails:
+        case Claim::Predicate::LosesNetwork:
+        case Claim::Predicate::Connects:
+        case Claim::Predicate::Calls:
+        case Claim::Predicate::Releases: return true;
+        default: return false;
+    }
+}
+
 }  // namespace
 
 ClaimJudge::ClaimJudge(const Scenario& scenario)
@@ -201,7 +217,7 @@ Phrase ClaimJudge::against(const Claim& claim, EventId since, const Lab& lab) co
         return {};  // its name is refuted, and that is enough
     const bool clientCrashes =
         claim.who.isClient() && claim.fact == Claim::Predicate::Crashes;  // no event tells of that
-    if (claim.fact >= Claim::Predicate::Crashes && !clientCrashes)
+    if (isClaimOfEvent(claim.fact) && !clientCrashes)
         return unlessClaim(happened(claim.who, claim.fact, since), say::doesNotHappenTo(claim.who));
     return claim.who.isClient() ? againstClient(claim, lab) : againstServer(claim, since, lab);
 }
