@@ -54,7 +54,7 @@ Answers aboutMissingWatch(const Explainer& q, ClientId c, const Answers& ofReply
     return q.answer(clauseOf(WhyNotNotified, c, goal.path), fact(NoWatch, c, goal.path), goal);
 }
 
-/// The answers about a client come in this order: what is wrong with it, what it waits for, and what happened last.
+/// The values rank the answers about a client: what is wrong with it, what it waits for, and what happened last.
 enum class Urgency : std::uint8_t {
     Stopped = 0,
     OwnRequest = 1,

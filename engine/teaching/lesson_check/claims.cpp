@@ -13,13 +13,13 @@ namespace {
 using Predicate = Claim::Predicate;
 using Due = Claim::Due;
 
-/// From the most to the least that a word can be held to.
+/// The values rank the moods: the higher the value, the less a word claims about the run.
 enum class Mood : std::uint8_t {
-    Plain,
-    Announced,  ///< behind "Now S1 crashes", the present tense tells what comes
-    Future,
-    Believed,
-    Unreal,
+    Plain = 0,
+    Announced = 1,  ///< behind "Now S1 crashes", the present tense tells what comes
+    Future = 2,
+    Believed = 3,
+    Unreal = 4,
 };
 
 struct Word {

@@ -73,11 +73,11 @@ struct Claim {
         Calls,
         Releases,
     };
-    /// By when it has to be true.
+    /// When a claim has to be true. The values rank the deadlines, the earliest first.
     enum class Due : std::uint8_t {
-        Now,
-        Soon,  ///< it may announce what comes: before the run has gone on to its next text
-        Ever,
+        Now = 0,
+        Soon = 1,  ///< it may announce what comes: before the run has gone on to its next text
+        Ever = 2,
     };
     Predicate fact = Predicate::Exists;
     Due due = Due::Now;

@@ -13,27 +13,27 @@ namespace zab {
 
 struct PlayedRun;
 
-/// The more a kind needs a special moment, the earlier it stands, and the sooner it is asked.
+/// The values rank the kinds: a kind that needs a rarer state has a lower value, and is tried first.
 enum class QuizKind : std::uint8_t {
-    Election,      ///< who wins the one that is running
-    OpenProposal,  ///< is it kept if the leader crashes
-    StaleRead,     ///< what does a client read at a server that is behind
-    Start,         ///< who leads if servers that are down start
-    Write,         ///< does it succeed, with servers missing or slow
-    Newcomer,      ///< does a larger id take over
-    Sync,          ///< DIFF, TRUNC or SNAP
-    LockHeir,      ///< who gets a lock
-    Herd,          ///< how many does its release wake
-    LeaderCrash,   ///< who leads next
-    Ephemeral,     ///< is it there after its client has gone
-    Watch,         ///< how often is the watcher called for two changes
-    Partition,     ///< which side has a leader
-    SlowDisks,     ///< does a write wait for them
-    NextZxid,      ///< after a change of leader
-    ReadAfterCut,  ///< with or without sync
-    Crashes,       ///< is there a leader after them
-    Applied,       ///< which trees have a write at its commit
-    Count_,
+    Election = 0,       ///< who wins the one that is running
+    OpenProposal = 1,   ///< is it kept if the leader crashes
+    StaleRead = 2,      ///< what does a client read at a server that is behind
+    Start = 3,          ///< who leads if servers that are down start
+    Write = 4,          ///< does it succeed, with servers missing or slow
+    Newcomer = 5,       ///< does a larger id take over
+    Sync = 6,           ///< DIFF, TRUNC or SNAP
+    LockHeir = 7,       ///< who gets a lock
+    Herd = 8,           ///< how many does its release wake
+    LeaderCrash = 9,    ///< who leads next
+    Ephemeral = 10,     ///< is it there after its client has gone
+    Watch = 11,         ///< how often is the watcher called for two changes
+    Partition = 12,     ///< which side has a leader
+    SlowDisks = 13,     ///< does a write wait for them
+    NextZxid = 14,      ///< after a change of leader
+    ReadAfterCut = 15,  ///< with or without sync
+    Crashes = 16,       ///< is there a leader after them
+    Applied = 17,       ///< which trees have a write at its commit
+    Count_ = 18,
 };
 
 struct QuizAttempt {

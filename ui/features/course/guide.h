@@ -14,24 +14,25 @@
 
 namespace zab {
 
-/// The note's sections in its order, and then the other topics.
+/// The values rank the topics as the guide shows them: the study note's sections first, and then the others.
 enum class GuideTopic : std::uint8_t {
-    Locks,
-    ClientElection,
-    ReadsAndWrites,
-    Broadcast,
-    Recovery,
-    Consistency,
-    Voting,
-    Watchers,
-    Cap,
-    Basics,
-    Sessions,
-    Operations,
-    Internals,
-    Count_
+    Locks = 0,
+    ClientElection = 1,
+    ReadsAndWrites = 2,
+    Broadcast = 3,
+    Recovery = 4,
+    Consistency = 5,
+    Voting = 6,
+    Watchers = 7,
+    Cap = 8,
+    Basics = 9,
+    Sessions = 10,
+    Operations = 11,
+    Internals = 12,
+    Count_ = 13
 };
-enum class Truth : std::uint8_t { Right, HalfRight, Wrong };
+/// The values rank the grades from right to wrong, which is also the order of their buttons.
+enum class Truth : std::uint8_t { Right = 0, HalfRight = 1, Wrong = 2 };
 /// How a question is mostly answered. SomeSay: a wrong answer is heard beside right ones.
 enum class UsualAnswer : std::uint8_t { Unremarkable, SomeSay, HalfTrue, Wrong };
 

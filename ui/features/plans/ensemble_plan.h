@@ -7,7 +7,8 @@
 namespace zab {
 
 struct EnsemblePlan {
-    enum class Disks { Empty, Equal, OneBehind, OneAhead };
+    /// The values rank the choices in the order in which the form offers them.
+    enum class Disks { Empty = 0, Equal = 1, OneBehind = 2, OneAhead = 3 };
     static constexpr int kKindsOfDisks = 4, kMostWrites = 6, kMostOwnClients = 20;
 
     int voters = 5, observers = 0, clients = 2;
