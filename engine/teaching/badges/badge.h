@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A standing condition, such as "S5 is down". ui/words/text/verdict_words.h says it.
+// An ongoing condition, such as "S5 is down". ui/words/text/verdict_words.h puts it into words.
 #pragma once
 
 #include "engine/simulator/trace/verdict.h"
@@ -8,7 +8,8 @@ namespace zab {
 
 struct Badge {
     Clause clause;
-    std::string ruleOff = {};  ///< of a violation: nobody must take it for what ZooKeeper does
+    /// A violation names the disabled rule, so that nobody mistakes it for ZooKeeper's behavior.
+    std::string ruleOff = {};
     bool operator==(const Badge&) const = default;
 };
 

@@ -13,13 +13,13 @@ namespace zab {
 class Lab;
 struct ClusterView;
 
-/// It remembers only since when a situation holds: whether it holds is asked again each time, so no badge outlives
-/// its truth.
+/// The picker remembers only when each situation began. It tests the conditions again at each update, so a badge
+/// disappears as soon as it is false.
 class BadgePicker {
 public:
-    /// The most instructive badge that is true of `view`, the present one of `lab`, and has been so with the same
-    /// names for its own span of virtual time or for a second on the wall. While nothing plays it comes at once. For
-    /// every frame: no condition reads the whole trace.
+    /// Returns the most instructive badge that is true of `view`, the current view of `lab`. While the run plays, a
+    /// badge must first stay unchanged for its situation's delay in virtual time, or for one real second. This is cheap
+    /// enough for every frame, because no condition reads the whole trace.
     std::optional<Badge> update(const Lab& lab, const ClusterView& view, bool playing, std::int64_t wallUs);
 
 private:

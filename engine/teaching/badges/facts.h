@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The words in which the conditions of badges are written, for one moment of a run.
+// The state and the helpers that the conditions of badges use, for one point in a run.
 #pragma once
 
 #include "engine/simulator/facts/reach.h"
@@ -15,18 +15,17 @@ namespace zab::badges {
 /// What a condition may take for granted.
 enum class Given : std::uint8_t {
     Anything,
-    OneList,        ///< all running servers have the same list of voters, so "quorum" means one thing; part of all that
-                    ///< follow
+    OneList,        ///< All running servers have the same list of voters. Every value but Anything implies this.
     NoCrown,        ///< no server that is up thinks that it leads
-    NobodyElected,  ///< nor is one about to
-    Election,       ///< and yet a quorum could come together
-    Leader,         ///< BadgeInput::leader is there
-    Rest,           ///< all serve under it with the same data, and no write or call waits
+    NobodyElected,  ///< No server that is up leads or has won an election.
+    Election,       ///< Nobody is elected, but a quorum could form.
+    Leader,         ///< BadgeInput::leader is not null.
+    Rest,           ///< All servers serve under the leader with the same data, and no write or call is waiting.
 };
 
 ServerSet setOf(const std::vector<ServerId>& servers);
 
-/// Lives for one look at a lab and its view.
+/// This holds references to a lab and its view, so it must not be kept while the run moves on.
 struct BadgeInput : Reach {
     BadgeInput(const Lab& lab, const ClusterView& view);
     bool is(Given given) const;
@@ -37,23 +36,23 @@ struct BadgeInput : Reach {
         return serversWith(among, [&](ServerId s) { return isOne(server(s)); });
     }
 
-    /// Where half is enough because that rule is off, half of the voters neither have a quorum nor lack one.
+    /// If a disabled rule makes half of the voters enough, both functions return false for exactly half.
     bool hasQuorum(ServerSet set) const { return isMajority(*config, set); }
     bool lacksQuorum(ServerSet set) const { return !isQuorum(*config, set); }
-    bool isAlone(const ServerView& crowned) const;  ///< not even its next write can find a quorum
+    bool isAlone(const ServerView& crowned) const;  ///< Not even this leader's next write can reach a quorum.
     bool canGather() const { return any(candidates()); }
 
-    // Only where there is a leader. The data is what it has: the tree of a server that does not serve may hold what
-    // nobody has committed.
+    // These functions need a leader. They use the leader's data, because the tree of a server that is not serving may
+    // hold uncommitted writes.
     bool lives(SessionId session) const { return leader->tree.sessionTimeout(session).has_value(); }
-    SyncMode planFor(ServerId s) const;          ///< how it brings that server up to date, or has
-    Zxid inherited() const;                      ///< the last transaction that it has of older epochs
-    bool lacksData(const ServerView& s) const;   ///< it is behind by transactions that have changed a znode
-    bool hasSurplus(const ServerView& s) const;  ///< its log ends with a later one of those epochs
+    SyncMode planFor(ServerId s) const;          ///< Returns how the leader synchronizes that server, or did so.
+    Zxid inherited() const;                      ///< Returns the leader's last zxid from an older epoch.
+    bool lacksData(const ServerView& s) const;   ///< The server lacks committed changes to znodes.
+    bool hasSurplus(const ServerView& s) const;  ///< The server's log ends in an older epoch, after inherited().
 
     /// No command has been given since that event.
     bool isNews(EventId event) const;
-    // What a frame can afford to read: of what lies beyond, nothing is said.
+    // These limits keep a frame cheap. Badges say nothing about anything beyond them.
     static constexpr int kLookBack = 512;  ///< records of a log, children of a znode
     static constexpr EventId kEventsInSight = 8192;
     EventId oldestInSight() const { return std::max(trace.firstKept(), trace.size() - kEventsInSight); }
@@ -62,14 +61,15 @@ struct BadgeInput : Reach {
     const Trace& trace;
     const ClusterView& view;
     const EnsembleConfig* config;  ///< as the first running server has read it
-    ServerSet dissenters;          ///< they run with another list of voters
+    ServerSet dissenters;          ///< These servers run with a different list of voters.
     ServerSet voters;
-    ServerSet looking;                   ///< of those that are up, as the next two
-    ServerSet crowns;                    ///< they think that they lead
-    ServerSet elected;                   ///< they have won and do not serve yet
+    ServerSet looking;                   ///< This set and the next two hold only servers that are up.
+    ServerSet crowns;                    ///< These servers think that they lead.
+    ServerSet elected;                   ///< These servers have won an election, but do not serve yet.
     const ServerView* leader = nullptr;  ///< the working leader, unless only a disabled rule makes it one
-    ServerSet team;                      ///< of the leader
-    ServerSet joined;  ///< they serve under the leader and are linked with it, itself and observers included
+    ServerSet team;                      ///< This is Reach::teamOf() for the leader.
+    /// These servers serve under the leader and are linked to it. The leader and observers count too.
+    ServerSet joined;
 };
 
 }  // namespace zab::badges

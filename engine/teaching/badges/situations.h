@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The situations that have a badge, each with its condition. To say "has", a condition asks for the stricter fact; to
-// say "has not", for the wider one; between the two nothing is said.
+// The situations that have a badge, each with its condition. Conditions are cautious: in a borderline case, no badge
+// says either that something holds or that it does not.
 #pragma once
 
 #include "engine/simulator/verdicts/clauses.h"
@@ -19,7 +19,7 @@ template <class... Names>
 Badge tell(ClauseId id, const Names&... names) {
     return {clauseOf(id, names...)};
 }
-/// Of the first of these servers, or of all of them, as %1; nothing if there is none.
+/// These return a badge whose %1 is the first of the servers, or all of them. An empty set gives no badge.
 template <class... Names>
 Said tellOfFirst(ClauseId id, ServerSet set, Names... names) {
     return any(set) ? Said(tell(id, firstOf(set), names...)) : std::nullopt;

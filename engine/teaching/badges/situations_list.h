@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ZAB_SITUATION(condition, name, what is given, milliseconds that it has to last)
-// The most instructive first: contradictions before standstill, standstill before waiting, waiting before catching up,
-// and peace last; a consequence before its cause, if the stage shows the cause. Each has a run of its name in
-// tests/engine/teaching/badges/runs.
+// The most instructive situations come first: contradictions, then standstill, waiting, catching up, and a healthy
+// ensemble. A consequence comes before its cause if the cluster view shows the cause. Each situation has a run with its
+// name in tests/engine/teaching/badges/runs.
 
 // What must not happen
 ZAB_SITUATION(propertyViolated, "property-violated", Anything, 0)

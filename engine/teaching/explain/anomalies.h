@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The things that surprise ZooKeeper's users, found in a run whoever they happened to.
+// Finds the effects that surprise ZooKeeper's users, for any client of a run.
 #pragma once
 
 #include "engine/core/base/phrase.h"
@@ -19,12 +19,12 @@ enum class Anomaly : std::uint8_t {
 };
 
 struct AnomalyFound {
-    EventId event = kNoEvent;  ///< that completed it
+    EventId event = kNoEvent;  ///< This event completed the anomaly.
     std::vector<Subject> subjects = {};
-    Phrase detail = {};  ///< what explain() does not say about those
+    Phrase detail = {};  ///< This adds what explain() does not say about the subjects.
 };
 
-/// The newest one that an event from `since` on has completed, among the events that are kept.
+/// Returns the newest such anomaly that was completed at `since` or later. Only events still in the trace count.
 std::optional<AnomalyFound> findAnomaly(const Lab& lab, Anomaly anomaly, EventId since);
 
 }  // namespace zab

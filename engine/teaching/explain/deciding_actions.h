@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the faults that decided an outcome by replaying the run without them, and corrects a reason to match: it drops
-// the faults that decided nothing, and adds those that it missed. Where trying settles nothing, the reason stands.
+// the faults that decided nothing, and adds those that were missed. If the replays prove nothing, the reason is
+// unchanged.
 #pragma once
 
 #include "engine/core/base/slices.h"
@@ -8,7 +9,7 @@
 
 namespace zab {
 
-/// The outcome is that the subject raises the same question. The slices have their own copy of the run.
+/// A replay has the same outcome if the subject raises the same question. The slices have their own copy of the run.
 Slices<Answer> withDecidingActions(const Lab& lab, const Subject& subject, const Answer& answer);
 
 /// The outcome is that the lab's goal is reached, as it was at `winStep`. Only moves from `startStep` on are tried.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One look at a run, and the few conditions from which all answers are composed.
+// The conditions from which all answers are composed, for one point in a run.
 #pragma once
 
 #include "engine/simulator/lab/lab.h"
@@ -13,12 +13,12 @@ namespace zab::why {
 using enum ClauseId;
 using K = EventKind;
 
-/// Facts in the order in which they are told. Adding one twice has no effect.
+/// A list of facts in the order in which they are shown. Adding a fact twice has no effect.
 class Facts {
 public:
     Facts() = default;
     Facts(const Event* event, Clause clause) : m_all{{std::move(clause), event ? event->id : kNoEvent}} {}
-    /// Those of the first answer, if there is one.
+    /// Takes the facts of the first answer, if there is one.
     explicit Facts(const std::vector<Answer>& answers)
         : m_all(answers.empty() ? std::vector<Fact>() : answers.front().facts) {}
     Facts& operator+=(const Facts& more);
@@ -26,7 +26,7 @@ public:
     [[nodiscard]] Facts first(std::size_t count = 1) const;
     [[nodiscard]] Facts last(std::size_t count) const;
     [[nodiscard]] Facts newestFirst() const;
-    /// By the number of servers that each is about.
+    /// Sorts the facts by the number of servers that each is about, the largest first.
     [[nodiscard]] Facts widestFirst() const;
     bool has(ClauseId id) const;
     /// Merges `one`, whose first value is a set of servers, into a fact that says the same of other servers.
@@ -49,7 +49,7 @@ Facts fact(const Event* event, ClauseId id, const Values&... values) {
 /// The event's own rule, with its operands. Nothing if it has none.
 Facts decided(const Event* e);
 
-/// The command of which the fact tells the direct effect; kNoEvent if it tells of something else.
+/// Returns the command whose direct effect the fact describes, or kNoEvent if there is none.
 EventId actionOf(const Fact& fact, const Trace& trace);
 
 inline auto ofSession(SessionId id) {
@@ -97,16 +97,17 @@ struct Explainer : Reach {
 
     ServerSet votersFor(ServerId s) const { return votersOf(world.configOf(s), all); }
     int needed(ServerId s, ServerSet have = {}) const { return quorumSize(world.configOf(s), have); }
-    /// The voters of the leader's team, without those whose packets have long to wait for TCP.
+    /// Returns the voters on the leader's team, except those whose packets face a long wait for TCP to resend.
     ServerSet activeTeam(ServerId leader) const;
-    /// The server whose tree speaks for the ensemble, even if none serves. 0 if none is running.
+    /// Returns the server whose tree represents the ensemble, even if none is serving. It is 0 if none is running.
     ServerId reference() const;
     ClientId ownerOf(SessionId session) const;
 
     /// Why these servers do not run.
     Facts stopped(ServerSet servers) const;
-    /// Why `from` is not in touch with those of `servers` that are down, frozen, cut off from it or waiting for TCP to
-    /// resend. The newest fault comes first, because the others had not been enough, and then the widest.
+    /// Explains why `from` cannot reach those of `servers` that are down, frozen, cut off or waiting for TCP to resend.
+    /// The newest fault comes first, because the earlier ones were not enough. Faults that affect more servers come
+    /// next.
     Facts apart(ActorId from, ServerSet servers) const;
     /// Only the cuts of apart().
     Facts cutOff(ActorId from, ServerSet servers) const;
@@ -119,15 +120,15 @@ struct Explainer : Reach {
     /// The timeout that is running out for `owner`: that of its session, or else any other.
     Facts timeoutOf(ActorId owner, bool isOfSession = false) const;
     Facts sessionTimeoutOf(ClientId c) const { return timeoutOf(c, true); }
-    /// The faults that had come between `from` and these servers when `at` happened, the newest first. One that was
-    /// over by then counts only if it lasted beyond `since`, and ended less than a timeout ago.
-    /// `hit` gets the servers that they had taken away.
+    /// Returns the faults that separated `from` from these servers when `at` happened, the newest first. A fault that
+    /// was over by then counts only if it lasted beyond `since` and ended less than a timeout ago. `hit` receives the
+    /// affected servers.
     Facts faultsBefore(const Event& at, ActorId from, ServerSet servers, const Event* since,
                        ServerSet* hit = nullptr) const;
-    /// Lets each sentence about a fault say whether that has been undone since, and one about a session whether the
-    /// client has a newer one.
+    /// Updates the answer's sentences to say whether each fault has been repaired since, and whether a client has a
+    /// newer session.
     void bringUpToDate(Answer& answer) const;
-    /// The command that has ended the client's process last.
+    /// Returns the newest command that ended the client's process.
     const Event* crashOf(ClientId c, const Event* before = nullptr) const;
 
     const Lab& lab;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Why something in a run is as it is, and why it is not otherwise. Values without words: ui/words/text says them.
+// Explains the state of a run. The answers are plain values, and ui/words/text puts them into words.
 #pragma once
 
 #include "engine/simulator/check/lookup_record.h"
@@ -18,17 +18,17 @@ struct Subject {
         Ensemble,
         Server,
         Client,
-        Reply,     ///< the last one that the client got; `path`: from which registry, if it is that of a lookup
+        Reply,     ///< This is the client's last reply. For a lookup, `path` names the registry.
         Link,      ///< between `actor` and `other`
-        Vote,      ///< that of `other` in the ballot box of `actor`
-        Write,     ///< `actor`: in whose log, if any; `other`: whose ACK, if any
-        Znode,     ///< `actor`: in whose tree; none means the most advanced one
+        Vote,      ///< This is the vote of `other` in the ballot box of `actor`.
+        Write,     ///< If set, `actor` is the server whose log holds the write, and `other` the one whose ACK is meant.
+        Znode,     ///< `actor` is the server whose tree is meant. Without one, the most advanced tree is used.
         Waiter,    ///< the client's part in the recipe at `path`
-        Watch,     ///< the client's, on `path` or in the recipe there
-        Eureka,    ///< the one beside the server `actor`
-        Snapshot,  ///< the one on the disk of `actor`, or on its way there
-        Lookups,   ///< those that `lookups` counts
-        Event,     ///< also a message, by its PacketSent event
+        Watch,     ///< This is the client's watch on `path`, or in the recipe there.
+        Eureka,    ///< This is the Eureka server beside the server `actor`.
+        Snapshot,  ///< This is the snapshot on the disk of `actor`, or in flight to it.
+        Lookups,   ///< These are the lookups that `lookups` counts.
+        Event,     ///< A message is identified by its PacketSent event.
     };
     Kind kind = Kind::Ensemble;
     ActorId actor = {};
@@ -46,7 +46,8 @@ struct Fact {
     bool operator==(const Fact&) const = default;
 };
 
-/// What a question hopes for. A forecast says whether it comes, and a repair is offered if it brings it about.
+/// The result that the user is waiting for. A forecast says whether it is reached, and a repair is offered if it helps
+/// to reach it.
 struct Goal {
     enum class Kind : std::uint8_t {
         None,
@@ -63,7 +64,7 @@ struct Goal {
         Acquire,  ///< `other`: the client in its way
         Delete,
         Notify,
-        Learn,   ///< that its session has expired
+        Learn,   ///< The client learns that its session has expired.
         Arrive,  ///< `number`: the packet
     };
     Kind kind = Kind::None;
@@ -83,13 +84,14 @@ struct Answer {
     Goal goal = {};
     bool operator==(const Answer&) const = default;
 
-    /// It names no reason.
+    /// Whether the answer names no reason.
     bool isGeneric() const;
     /// The servers and clients in its question and its facts, in that order.
     std::vector<ActorId> actors() const;
 };
 
-/// The main answer, and then those to the other questions that fit the moment. Empty if the run has no such subject.
+/// Returns the main answer, followed by the answers to other questions that apply now. The list is empty if the run has
+/// no such subject.
 std::vector<Answer> explain(const Lab& lab, const Subject& subject);
 
 /// Whether a tree, a write or a request has had this path. explain() also says why any other znode is missing.

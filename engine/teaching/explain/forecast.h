@@ -12,9 +12,9 @@ namespace zab::why {
 
 class Forecast {
 public:
-    /// `named`: the servers and clients whose news it notes, beside that of the leaders.
+    /// The forecast records what happens to the leaders, and to the servers and clients in `named`.
     Forecast(World world, Trace trace, Goal goal, std::vector<ActorId> named);
-    /// Only before play(). False if the world refuses the command.
+    /// Call this only before play(). It returns false if the world refuses the command.
     bool apply(const Command& command);
     /// Plays a few milliseconds' worth of inputs. True once it is over.
     bool play();
@@ -64,7 +64,7 @@ private:
     std::vector<Clause> m_news;
     std::optional<Clause> m_firstRoleChange, m_outcome;
     bool m_hadRole = false;  ///< the server that is asked about was not LOOKING at the start
-    ServerId m_leader;       ///< as leaderOfGoal() was last
+    ServerId m_leader;       ///< This is the last result of leaderOfGoal().
     SimTime m_reached = kNever;
 };
 

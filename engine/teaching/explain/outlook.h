@@ -11,22 +11,22 @@ namespace zab {
 struct Repair {
     Clause label;
     std::vector<Command> commands;
-    Clause outcome;  ///< as in a forecast
+    Clause outcome;  ///< This is the Forecast::outcome() after the commands.
     bool operator==(const Repair&) const = default;
 };
 
 struct Outlook {
     std::vector<Clause> forecast = {};  ///< up to three, in order; the first value of each is a time from now
-    std::vector<Repair> repairs =
-        {};  ///< each reaches the answer's goal, where doing nothing reaches it later or never
+    /// Each repair reaches the answer's goal, which doing nothing reaches later or never.
+    std::vector<Repair> repairs = {};
     bool operator==(const Outlook&) const = default;
 };
 
 class World;
-/// One for each kind of fault that is in force. They have not been tried, so they have no outcome.
+/// Returns one repair for each kind of active fault. The repairs have not been tried, so they have no outcome.
 std::vector<Repair> repairsOf(const World& world);
 
-/// It has its own copy of the run, so it may go on in any thread. Actions that lie ahead in the run are left out.
+/// The slices have their own copy of the run, so they may run in any thread. The run's later actions are ignored.
 Slices<Outlook> outlookOf(const Lab& lab, const Answer& answer);
 
 }  // namespace zab

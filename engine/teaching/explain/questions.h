@@ -12,7 +12,8 @@ namespace zab::why {
 Facts whyRoleEnded(const Explainer& q, const Event* looking);
 /// The newest StateChanged to LOOKING.
 const Event* lastLooking(const Explainer& q, ServerId s, const Event* before = nullptr);
-/// The faults that had taken the leader's quorum away by then. If they had left one, its disks are the only suspects.
+/// Returns the faults that had cost the leader its quorum by `at`. If a quorum was left, returns its disk trouble
+/// instead.
 Facts faultsOfQuorum(const Explainer& q, ServerId leader, const Event& at);
 /// What ended the term in which a leader did `inTerm`. `successor`: the next LeaderEstablished, if there is one.
 Facts whyTermEnded(const Explainer& q, const Event* inTerm, const Event* successor);
@@ -59,8 +60,9 @@ struct Write {
     Zxid zxid;
     TxnRef txn;  ///< null if no log has it anymore
     const Event *proposed = nullptr, *committed = nullptr;
-    const Event* successor = nullptr;  ///< the first later LeaderEstablished that lacks it, or else the first of all
-    ServerId leader;                   ///< where it is outstanding
+    /// This is the first later LeaderEstablished that lacks the write, or else the first later one.
+    const Event* successor = nullptr;
+    ServerId leader;  ///< The write is outstanding at this leader.
     const Outstanding* outstanding = nullptr;
     bool isCommitted = false;
 };
@@ -82,7 +84,7 @@ Facts whyDisconnected(const Explainer& q, const Event& lost);
 Facts whyNotConnected(const Explainer& q, ClientId c);
 /// What keeps the client from keeping its session alive; nothing if all is well.
 Facts troubleOf(const Explainer& q, ClientId c);
-/// The trouble, and how long the session still lasts.
+/// Returns troubleOf(), and how much longer the session lasts.
 Facts whySessionLasts(const Explainer& q, ClientId c);
 Facts whySessionEnded(const Explainer& q, ClientId c, SessionId session);
 /// The client cannot keep its session alive, not even by moving to another server.
@@ -135,7 +137,7 @@ Answers aboutWaiter(const Explainer& q, ClientId c, const std::string& path);
 /// Whether a recipe of the client works at that path, so that the requests and watches there are not the user's own.
 bool isOfRecipe(const Client& client, std::string_view path);
 Answers aboutRecipeWatch(const Explainer& q, ClientId c, const std::string& path);
-/// `first`: the name of the registry whose answer comes first. Without it, those that went wrong do.
+/// `first` names the registry whose answer comes first. If it is empty, lookups that went wrong come first.
 Answers aboutLookups(const Explainer& q, ClientId c, std::string_view first = {});
 Answers aboutScore(const Explainer& q, LookupShare share);
 Answers aboutEureka(const Explainer& q, ServerId s);

@@ -13,7 +13,7 @@ namespace zab::why {
 class Replays {
 public:
     static constexpr std::size_t kMostFaults = 12;
-    /// By their places in faults().
+    /// Each bit is an index into faults().
     using FaultSet = std::bitset<kMostFaults>;
     /// Whether a replay has come to the same outcome as the run.
     using Outcome = std::function<bool(const Lab&)>;
@@ -27,14 +27,15 @@ public:
     /// Leaves out no fault before `firstStep`.
     Replays(const Lab& run, std::int64_t firstStep, Outcome outcome);
 
-    /// The newest ones, the oldest first. None if the run cannot be replayed in other ways.
+    /// Returns the run's most recent faults, oldest first. The list is empty if the run cannot be replayed with
+    /// changes.
     const std::vector<Fault>& faults() const { return m_faults; }
     /// Plays the run with all its faults under several seeds. False if the outcome is a matter of luck, and then
     /// leaving out a fault would prove nothing.
     Slices<bool> prepare();
     /// False only if the outcome changes under every seed.
     Slices<bool> persistsWithout(FaultSet omitted);
-    /// The limit of work was reached, so the answers since then mean nothing.
+    /// Whether the step limit was reached. Results from then on are meaningless.
     bool isExhausted() const { return m_stepsLeft <= 0; }
 
 private:

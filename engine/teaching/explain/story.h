@@ -13,10 +13,11 @@ struct StoryLine {
     bool operator==(const StoryLine&) const = default;
 };
 
-/// Whether a story would tell the event. Actions are told too, by Trace::roleOf().
+/// Whether a story would include the event. A story also includes actions, which it finds with Trace::roleOf().
 bool isTurningPoint(const Event& e);
 
-/// In order. Only a server, a client, a write and a znode have a story, and only if more happened than the actions.
+/// Returns the lines in the order of the run. Only a server, a client, a write and a znode have a story, and only if
+/// more happened than the user's actions.
 std::vector<StoryLine> storyOf(const Lab& lab, const Subject& subject);
 
 }  // namespace zab

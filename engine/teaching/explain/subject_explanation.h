@@ -9,7 +9,8 @@ namespace zab {
 
 struct Explanation {
     std::vector<ChangeLine> changes = {};  ///< only for the ensemble
-    Subject subject = {};                  ///< The ensemble's story is that of whatever the result begins with.
+    /// The story is about this subject. For the ensemble, it is the subject of the first change.
+    Subject subject = {};
     std::vector<StoryLine> story = {};
     std::optional<Clause> promise = {};  ///< a guarantee that was put to the test, or one that ZooKeeper never gave
 };

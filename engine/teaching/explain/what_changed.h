@@ -16,7 +16,8 @@ struct ChangeLine {
     bool operator==(const ChangeLine&) const = default;
 };
 
-/// By rank, so the result comes first. Empty until the user has done more than start the servers.
+/// Returns the lines by rank, so the result comes first. The list is empty until the user has done more than start the
+/// servers.
 std::vector<ChangeLine> whatChanged(const Lab& lab);
 
 /// How long writes have stopped since the first fault of the present experiment.
@@ -27,8 +28,8 @@ struct ExperimentResult {
     Verdict::Topic topic = Verdict::Topic::Ensemble;
 };
 
-/// The start of whatChanged(). A verdict has the result of its own step, and this is the one that is true now, with the
-/// explainer's reason where there is room for it.
+/// Returns the first lines of whatChanged(), with the explainer's reason if there is room for it. A verdict holds the
+/// result as of its own step, while this result is true now.
 ExperimentResult resultOf(const Lab& lab);
 
 }  // namespace zab

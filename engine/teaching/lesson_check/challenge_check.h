@@ -11,14 +11,14 @@ namespace zab {
 std::vector<ScriptError> checkChallenge(const Script& script);
 
 struct SolutionCheck {
-    bool isChecked = false;  ///< its challenge was found, and its run could be replayed
+    bool isChecked = false;  ///< The challenge was found, and the run could be replayed.
     bool isRuleDisabled = false;
     int moves = 0;
-    Phrase problem = {};  ///< empty: it wins
+    Phrase problem = {};  ///< This is empty if the solution wins.
 };
 
-/// Makes the run's moves again in the one of `challenges` that has its title. Anybody can edit the challenge that a
-/// share code carries, so its own goal and rules are not trusted.
+/// Replays the run's moves in the entry of `challenges` with the same title. Anybody can edit the challenge in a share
+/// code, so its goal and rules are not trusted.
 SolutionCheck checkSolution(const ToldRun& run, std::span<const Script> challenges);
 
 }  // namespace zab

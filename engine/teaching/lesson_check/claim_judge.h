@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Holds the claims of a lesson's texts against its run, while that is played.
+// Checks the claims in a lesson's captions against the run while it plays.
 #pragma once
 
 #include "engine/core/base/event.h"
@@ -14,34 +14,34 @@ namespace zab {
 class Lab;
 struct Scenario;
 
-/// A value: a copy goes on by itself, as a copy of the lab does.
+/// The judge is a value, so a copy can follow a copy of the lab independently.
 class ClaimJudge {
 public:
     struct Refuted {
         Claim claim;
         std::size_t tag = 0;  ///< as given to hear()
-        Phrase seen;          ///< instead, at the moment of its text
+        Phrase seen;          ///< This is what was true instead when the caption was shown.
     };
 
     explicit ClaimJudge(const Scenario& scenario);
 
-    /// After every statement of the script. O(new events + claims that are not due yet).
+    /// Call this after every statement of the script. O(new events + claims that are not due yet).
     void look(const Lab& lab);
-    /// The script has come to a text, and has not said it yet: what was announced before is due.
+    /// Call this just before a caption is shown. Claims that earlier captions announced are now due.
     void nextText(const Lab& lab);
-    /// Claims of that text, or of what stands beside it.
+    /// Adds the claims of that caption, or of a text that accompanies it.
     void hear(const std::vector<Claim>& claims, std::size_t tag, const Lab& lab);
-    /// The script has ended: all is due.
+    /// Call this at the end of the script, when all remaining claims are due.
     void finish();
 
     const std::vector<Refuted>& refuted() const { return m_refuted; }
-    /// It exists, or did at some time so far.
+    /// Whether the named server, client, zxid or epoch exists, or existed earlier in the run.
     bool knows(const Mention& named) const;
 
 private:
     struct Open {
         Refuted unless;
-        EventId since = 0;  ///< what happens counts from here on
+        EventId since = 0;  ///< Only events from this one on can fulfill the claim.
     };
     void read(const Event& e);
     bool happened(ActorId who, Claim::Predicate fact, EventId since) const;
@@ -53,13 +53,13 @@ private:
     int m_servers;
     MyIds m_myIds;
     std::set<ClientId> m_clients;
-    std::set<Zxid> m_onDisks;                  ///< before the run
-    std::map<Epoch, std::int64_t> m_counters;  ///< of every epoch that there was: the largest that was proposed
+    std::set<Zxid> m_onDisks;                  ///< These zxids were on the disks before the run began.
+    std::map<Epoch, std::int64_t> m_counters;  ///< This has the largest proposed counter of each epoch so far.
     std::map<std::pair<ActorId, Claim::Predicate>, EventId> m_newest;
     ServerId m_lastLeader;
     EventId m_read = 0, m_lastText = 0;
-    EventId m_stretch = 0;  ///< the text behind which the newest command came
-    bool m_wentOn = false;  ///< since the last text
+    EventId m_stretch = 0;  ///< This is the last caption before the newest command.
+    bool m_wentOn = false;  ///< The run has moved on since the last caption.
     std::vector<Open> m_open;
     std::vector<Refuted> m_refuted;
 };

@@ -171,7 +171,7 @@ void findMoods(Words& words) {
 struct Form {
     std::string_view pattern;
     Predicate fact;
-    Due due = Due::Now;  ///< Ever: something that happens; it is due soon unless it is told as future
+    Due due = Due::Now;  ///< Ever marks an event, which is due soon unless its sentence is about the future.
 };
 constexpr Form kForms[] = {
     {"S leads in? epoch N", Predicate::LeadsInEpoch},

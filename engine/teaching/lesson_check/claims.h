@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a text of a lesson names, and what its English claims of the run. Only plain forms are understood: whatever is
-// past, conditional, negated, a belief or a question claims nothing, for a false alarm would teach an author to ignore
-// the true ones.
+// Finds what a lesson's caption names, and what its English wording claims about the run. Only plain statements count.
+// Past, conditional and negated sentences, beliefs and questions claim nothing, because false alarms would teach
+// authors to ignore real ones.
 #pragma once
 
 #include "engine/core/base/my_ids.h"
@@ -21,22 +21,22 @@ struct Mention {
         Zxid,
         Epoch,
     } kind = Kind::Server;
-    std::int64_t value = 0;       ///< of a zxid: Zxid::value; of a server: its myid
-    std::size_t at = 0, end = 0;  ///< bytes of the text; of an epoch those of its number
+    std::int64_t value = 0;       ///< This is Zxid::value for a zxid, and the myid for a server.
+    std::size_t at = 0, end = 0;  ///< These are byte offsets in the text. For an epoch, they cover only the number.
     /// "S3", "C1", "2.8", "epoch 2".
     std::string name() const;
 };
 
-/// In English or Chinese, in their order. "1.5 s" and "3.9.5" are no zxids; "3.9" may be a release, and counts as one.
-/// O(length).
+/// Returns the mentions in an English or Chinese text, in order. "1.5 s" and "3.9.5" are not zxids. "3.9" counts as a
+/// zxid, although it may be a release. O(length).
 std::vector<Mention> mentionsIn(std::string_view text);
-/// What `text` names and `other` does not, each once. An epoch counts as named where its number stands, for each
-/// language puts other words before it.
+/// Returns what `text` names and `other` does not, each once. An epoch counts as named wherever its number appears,
+/// because each language puts different words before it.
 std::vector<Mention> mentionsMissing(std::string_view text, std::string_view other);
 
 struct Claim {
     enum class Predicate : std::uint8_t {
-        Exists,  ///< `named` does, or did
+        Exists,  ///< `named` exists, or existed earlier.
         // How things are
         Leads,
         LeadsInEpoch,
@@ -76,12 +76,12 @@ struct Claim {
     /// When a claim has to be true. The values rank the deadlines, the earliest first.
     enum class Due : std::uint8_t {
         Now = 0,
-        Soon = 1,  ///< it may announce what comes: before the run has gone on to its next text
+        Soon = 1,  ///< The claim may announce an event, which must happen before the run reaches its next caption.
         Ever = 2,
     };
     Predicate fact = Predicate::Exists;
     Due due = Due::Now;
-    std::string words{};  ///< that say so
+    std::string words{};  ///< These words of the text make the claim.
     Mention named{};
     ActorId who{};
     ServerId other{};         ///< whom it follows, votes for, is connected to, is cut off from; 0: anybody
@@ -89,7 +89,7 @@ struct Claim {
     std::string path{};
 };
 
-/// Of an English text that is said to a class. O(length).
+/// Returns the claims in an English caption. O(length).
 std::vector<Claim> claimsIn(std::string_view text, const MyIds& myIds = {});
 
 }  // namespace zab

@@ -6,14 +6,15 @@
 
 namespace zab {
 
-/// The line of the first command or run after its last text. 0 if there is none, or if it has no text.
+/// Returns the line of the first command or `run` after the last caption, or 0 if there is none or the script has no
+/// captions.
 int lineAfterLastText(const Script& script);
 
-/// A class follows so many presses of Next from one caption to the next.
+/// A class loses the thread after more presses of Next than this between two captions.
 inline constexpr int kMostPressesWithoutText = 20;
 
-/// The lines of the texts that Next takes more presses to reach. The way from a question to its answer takes one. Costs
-/// a play.
+/// Returns the lines of the captions that take more than kMostPressesWithoutText presses to reach. Going from a
+/// question to its answer counts as one press. This plays the script once.
 std::vector<int> linesOfLateTexts(const Script& script);
 
 }  // namespace zab

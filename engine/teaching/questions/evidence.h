@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where to look, for conditions that hold: the things on the stage, and the event whose causes tell why.
+// The evidence that a condition holds: what to look at in the cluster view, and the event whose causes explain it.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -14,7 +14,7 @@ class Trace;
 struct Expect;
 
 struct Evidence {
-    /// A server or a client; with a zxid that entry of its log, with a path what it holds there.
+    /// A spot is a server or a client. A zxid narrows it to that log entry, and a path to what the actor holds there.
     struct Spot {
         ActorId actor;
         Zxid zxid{};
@@ -23,20 +23,20 @@ struct Evidence {
     };
     std::vector<Spot> spots;
     EventId event = kNoEvent;
-    /// How it came about, in as many events as a class reads at once, oldest first. `event` is one of them. A command
-    /// stands for its actionsFrom().
+    /// These few events show how the result came about, oldest first, and include `event`. A command represents all of
+    /// its actionsFrom().
     std::vector<EventId> story{};
     bool operator==(const Evidence&) const = default;
 };
 
-/// That command, and those that follow it in the same moment and before the next text: a story that told only some of
-/// them would be false.
+/// Returns that command and those that follow it at the same time, before the next caption. A story with only some of
+/// them would be misleading.
 std::vector<EventId> actionsFrom(EventId first, const Trace& trace);
 
-/// The event is the newest one that has to do with the first condition that has any, else the newest one of all that is
-/// no text and no ping. The story has such an event for each condition, what was done from `since` on (of more than
-/// eight moments the first and the last seven), and as far as there is room the decisions among the causes. Reads at
-/// most the newest 100,000 events.
+/// Evidence::event is the newest event related to the first condition that has one, or else the newest event that is
+/// neither a caption nor a ping. The story has such an event for each condition, the actions from `since` on, and the
+/// decisions among the causes if there is room. Of more than eight groups of actions, it keeps the first and the last
+/// seven. At most the newest 100,000 events are read.
 Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since);
 
 }  // namespace zab

@@ -22,7 +22,8 @@ struct QuestionLines {
 
 /// Nothing unless that statement is an `ask` with options and a reveal. O(statements up to the reveal).
 std::optional<QuestionLines> questionLinesAt(const Script& script, std::size_t askAt);
-/// The one option that holds now, or why there is not exactly one. `since`: the first event behind the question.
+/// Returns the one option that holds now, or why there is not exactly one. `since` is the first event after the
+/// question.
 std::variant<std::size_t, Phrase> optionThatHolds(const QuestionLines& lines, const Lab& lab, EventId since);
 
 }  // namespace zab

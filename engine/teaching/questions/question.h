@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A question with options, and the answer that the run gives. No file says which option is right: a silent copy plays
-// on and finds out.
+// A question with options, and the answer that the run gives. No file says which option is right: a copy of the run
+// plays ahead to find out.
 #pragma once
 
 #include "engine/core/base/phrase.h"
@@ -16,9 +16,9 @@ namespace zab {
 struct PlayedRun;
 
 struct Question {
-    /// So many other branches have to give the same answer.
+    /// The answer must be the same under this many other seeds.
     static constexpr int kOtherSeeds = 20;
-    /// From the question to its reveal.
+    /// A question must reach its reveal within this many steps.
     static constexpr std::int64_t kMostSteps = 200'000;
     struct Choice {
         std::string text, belief;
@@ -26,26 +26,27 @@ struct Question {
         bool operator==(const Choice&) const = default;
     };
 
-    // As the script has them.
+    // These fields come from the script.
     std::string text, hint, reveal;
     std::vector<Choice> choices;
     std::size_t askAt = 0, revealAt = 0;  ///< places among its statements
 
-    // As the run has them.
-    Phrase problem;  ///< with file and line: why no class may see the options. Then nothing below counts
+    // These fields come from playing the run.
+    /// This says why the question is invalid, with file and line. If it is set, ignore the fields below.
+    Phrase problem;
     std::size_t right = 0;
     Evidence evidence;  ///< at the reveal
     std::int64_t askedStep = 0,
-                 revealedStep = 0;  ///< the run has made so many steps while each of the two texts is shown
-    std::int64_t inputs = 0, pings = 0,
-                 milestones = 0;  ///< steps between them: what a class sees, routine traffic, and where play rests
+                 revealedStep = 0;  ///< These are the run's step numbers while the question and the reveal are shown.
+    /// These count the visible steps, the routine steps and the milestones between question and reveal.
+    std::int64_t inputs = 0, pings = 0, milestones = 0;
     bool operator==(const Question&) const = default;
 };
 
-/// Of a run whose next statement is an `ask` with options, and a reveal behind it. Plays 1 + `otherSeeds` copies to the
-/// reveal. A saved run has its moments fixed, and is played once.
+/// The run's next statement must be an `ask` with options and a later `reveal`. This plays 1 + `otherSeeds` copies up
+/// to the reveal. A saved run has fixed timing, so it is played only once.
 Question questionAt(const PlayedRun& run, int otherSeeds = Question::kOtherSeeds);
-/// All that the script still asks with options and reveals, up to its first line that fails.
+/// Returns the remaining questions that have options and a reveal, up to the first line of the script that fails.
 std::vector<Question> questionsAhead(const PlayedRun& run);
 /// Copies the run at once, so the run may move on between the slices.
 Slices<std::vector<Question>> questionsAheadInSlices(const PlayedRun& run);

@@ -10,10 +10,11 @@
 
 namespace zab {
 
-/// By the option's lines `try`; without any, by the first single change that does it: a rule off, a crash, a cut, a
-/// slow disk. The option has been seen to hold, and no other. The script is lenient and has two texts: what is changed,
-/// where the question was, and that the option is right, at its end. Else one sentence why there is none. `run` has
-/// come to the question or beyond. Costs a play of the run for each change that is tried.
+/// Returns a script in which `option`, and no other, was seen to hold, or one sentence that says why there is none. The
+/// change comes from the option's `try` lines. Without any, it is the first single change that works: a disabled rule,
+/// a crash, a cut or a slow disk. The script is lenient and has two captions: one names the change in place of the
+/// question, and the last says that the option is right. `run` must have reached the question. Each change that is
+/// tried plays the run once.
 std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& question, std::size_t option,
                                      const Wording& wording, const CommandWording& commandWording = {});
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Texts that the lab writes into a script by itself are put into words once, in the language of that moment.
+// Texts that ZabLab generates for a script are worded once, in the language that is selected at that time.
 #pragma once
 
 #include "engine/core/base/phrase.h"
@@ -11,8 +11,8 @@ namespace zab {
 
 struct Command;
 
-/// `english` is one. It may be called in any thread. say::lessonText has a text of a lesson as its part,
-/// say::lineInWords a line of the language.
+/// Puts a phrase into words, as `english` does, and may be called from any thread. The argument of say::lessonText is a
+/// lesson's text, and that of say::lineInWords is a line of a script.
 using Wording = std::function<std::string(const Phrase&)>;
 /// Names a command inside such a text: "S5 crashed". If it returns nothing, the text shows the command's line.
 using CommandWording = std::function<std::string(const Command&)>;

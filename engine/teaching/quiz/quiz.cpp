@@ -19,8 +19,7 @@ constexpr std::array kQuizKinds{
     quiz::partition, quiz::slowDisks,    quiz::nextZxid,  quiz::readAfterCut, quiz::crashes,   quiz::applied};
 static_assert(kQuizKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
 
-/// Of the answers that may be offered, the one that holds where the rehearsal has ended; nullptr unless there is
-/// exactly one.
+/// Returns the option that holds at the end of the dry run, or nullptr unless there is exactly one.
 const quiz::QuizOption* quizAnswerThatHolds(const std::vector<quiz::QuizOption>& answers, const Lab& lab,
                                             EventId since) {
     const quiz::QuizOption *holds = nullptr, *otherwise = nullptr;
@@ -109,7 +108,7 @@ QuizAttempt attemptQuiz(const PlayedRun& here, QuizKind kind, std::uint64_t vari
     asked.player.goOnWith(statements);
     const Question question = questionAt(asked);
     const std::int64_t steps = dryRun.steps() * (2 + Question::kOtherSeeds);
-    // The reason was checked where the rehearsal ended, so the lines have to end there too: two texts later.
+    // The reason was checked where the dry run ended, so the lines must end there too, plus two steps for the captions.
     if (question.revealedStep != dryRun.lab().step() + 2) return {Unclear, {}, steps};
     if (!question.problem.empty()) return {Chance, {}, steps};
     return {Asked, std::move(statements), steps};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "Ask about any moment": the lab makes a question with options for the state that a run is in.
+// Generates a multiple-choice question about the current state of a run.
 #pragma once
 
 #include "engine/script/language/script.h"
@@ -37,24 +37,23 @@ enum class QuizKind : std::uint8_t {
 };
 
 struct QuizAttempt {
-    /// In characters: what is longer is not read from the back row.
+    /// These limits are in characters. Longer texts cannot be read from the back row.
     static constexpr std::size_t kLongestQuestion = 115, kLongestOption = 42, kLongestSentence = 125;
-    /// From a question to its reveal. With dozens of clients or hundreds of open calls a step takes longer, and counts
-    /// as several.
+    /// A question must reach its reveal within this many steps. With dozens of clients or hundreds of open calls, a
+    /// step takes longer and counts as several.
     static constexpr std::int64_t kMostSteps = 4'000;
     enum class Outcome : std::uint8_t {
         Asked,
-        Unfit,    ///< not in this state: it does not apply, the answer is on the screen, or it takes too many steps
-        Unclear,  ///< it was played, but the lab has no reason that is true here, no wrong answer that somebody
-                  ///< believes, or no words short enough
+        Unfit,    ///< The kind does not apply now, its answer is on the screen, or it takes too many steps.
+        Unclear,  ///< The dry run found no true reason, no plausible wrong option, or no wording that is short enough.
         Chance,   ///< another seed gives another answer
     } outcome = Outcome::Unfit;
     std::vector<Statement> statements;  ///< if Asked: from `ask` to `reveal` and `because`, for ScriptPlayer::goOnWith
-    std::int64_t steps = 0;             ///< what the attempt has cost at most, all copies together
+    std::int64_t steps = 0;             ///< This is an upper bound on the steps that all copies have played.
 };
 
-/// One question of that kind. `variation` chooses servers, actions and the order of options: the same one gives the
-/// same question. Plays one copy of the run, and if that makes a question, those of questionAt.
+/// Tries to make one question of that kind. `variation` chooses the servers, the actions and the order of options, so
+/// the same value gives the same question. This plays one copy of the run, and then questionAt() checks the result.
 QuizAttempt quizOf(const PlayedRun& run, QuizKind kind, std::uint64_t variation, const Wording& wording);
 
 /// Chooses the kind, and remembers what it has asked.
@@ -63,15 +62,15 @@ public:
     /// No further kind is tried after so many steps.
     static constexpr std::int64_t kMostSteps = 60'000;
 
-    /// What only this moment offers comes first, then the kind that was asked longest ago. Else one sentence that says
-    /// what to do.
+    /// Returns a question, or one sentence that tells the user what to do first. Kinds that fit only a brief state are
+    /// tried first, and then the kind that was asked longest ago.
     std::variant<std::vector<Statement>, Phrase> ask(const PlayedRun& run, const Wording& wording);
 
 private:
-    std::array<std::uint64_t, static_cast<std::size_t>(QuizKind::Count_)>
-        m_askedAt{};  ///< the turn, from 1; 0: not yet
+    /// This has the turn in which each kind was last asked, from 1, or 0 if it was not.
+    std::array<std::uint64_t, static_cast<std::size_t>(QuizKind::Count_)> m_askedAt{};
     std::uint64_t m_turn = 0;
-    std::uint64_t m_inputs = 0;  ///< of the world at the last turn
+    std::uint64_t m_inputs = 0;  ///< This is the number of inputs that the world had processed at the last turn.
 };
 
 }  // namespace zab

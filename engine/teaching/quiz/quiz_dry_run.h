@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the kinds of questions work with: a copy of the run on which they try what they will ask, and the draft that
-// they make of it.
+// The tools for generating a question: a copy of the run to try it on, and the draft that results.
 #pragma once
 
 #include "engine/core/base/phrases.h"
@@ -15,31 +14,32 @@ namespace zab::quiz {
 
 using Servers = std::vector<ServerId>;
 
-/// An option. Whether it is the right one is for the run to say: then its reason is revealed, else its belief.
+/// The run decides whether an option is right. A right option shows its reason, and a wrong one its misconception.
 struct QuizOption {
     Phrase text;
     std::string holds;  ///< the words of `expect`, or "otherwise"
-    Phrase belief;      ///< none: nobody would choose it by mistake, so it is offered only where it is right
-    Phrase reason{};  ///< none unless it was checked against the rehearsal: then there is no question where this option
-                      ///< is right
-    std::string because{};  ///< none: as `holds`
+    Phrase belief;      ///< Without a misconception, the option is offered only if it is right.
+    /// This is set only if the dry run confirmed it. If the right option has no reason, no question is asked.
+    Phrase reason{};
+    std::string because{};  ///< If this is empty, `holds` is used.
 };
 
 struct Draft {
     Phrase ask, hint;
-    std::vector<QuizOption> answers;  ///< the most tempting first; of those with the same `holds` the first counts
-    bool keepsOrder = false;          ///< as yes and no do; else they are shuffled
+    /// The most tempting option comes first. Of options with the same `holds`, only the first counts.
+    std::vector<QuizOption> answers;
+    bool keepsOrder = false;  ///< This keeps a natural order, such as yes and no. Otherwise the options are shuffled.
 };
 
-/// Does things to a copy and writes them down as lines. Once something cannot be done, or the steps are used up, it
-/// does nothing more.
+/// Applies actions to a copy of the run, and records them as script lines. After an action fails or the steps run out,
+/// it ignores further actions.
 class DryRun {
 public:
-    /// For what has to be done before the answer comes, where the question does not say how soon: a lost packet must
-    /// not spoil it.
+    /// This is how long to wait if the question names no time. It is long enough that a lost packet does not change the
+    /// answer.
     static constexpr SimTime kPatience = sec(10);
 
-    /// `lab` outlives it, and has nothing undone ahead.
+    /// `lab` must outlive the dry run, and must have no undone actions ahead of it.
     DryRun(const Lab& lab, std::uint64_t variation);
 
     const World& before() const { return m_before.world(); }
@@ -48,9 +48,9 @@ public:
     const EnsembleConfig& config() const { return world().config(); }
     const std::string& lines() const { return m_lines; }
     bool failed() const { return m_failed; }
-    /// So far, counted as QuizAttempt::kMostSteps says.
+    /// Returns the steps so far, weighted as described at QuizAttempt::kMostSteps.
     std::int64_t steps() const { return (m_lab.step() - m_before.step()) * m_stepWeight; }
-    /// 0 to n - 1, by the variation.
+    /// Returns a number from 0 to n - 1 that depends on the variation.
     std::size_t draw(std::size_t n) { return static_cast<std::size_t>(m_random.below(static_cast<std::int64_t>(n))); }
     template <class T>
     void shuffle(std::vector<T>& all) {
@@ -61,22 +61,22 @@ public:
     void act(const std::string& line);
     /// `run until goal`; false if it does not come, and then the line is a `run` for that long.
     bool waitFor(const std::string& goal, SimTime within);
-    /// The same where the goal is known only once it has come: `goalNow` is asked after every step, and is empty until
-    /// then.
+    /// Waits for a goal that can be named only once it is reached. `goalNow` is called after every step, and returns an
+    /// empty string until then.
     bool waitFor(const std::function<std::string()>& goalNow, SimTime within);
-    /// Until all its calls are answered, in whatever way.
+    /// Waits until all the client's calls have a result, which may be an error.
     bool waitForReply(ClientId client, SimTime within);
-    /// The newest such event of the rehearsal; nullptr if there is none. O(its events).
+    /// Returns the newest matching event of the dry run, or nullptr. O(events of the dry run).
     const Event* newest(const std::function<bool(const Event&)>& isIt) const;
-    /// A call of the client has reached its server, which has passed it on. One that stands beside another server may
+    /// Whether the client's server has forwarded one of its calls. A client that is located beside another server may
     /// be cut off before that.
     bool wasForwarded(ClientId client) const;
 
     /// A connected client with nothing to do, at one of these servers; 0 if there is none.
     ClientId idleClient(const Servers& at) const;
-    /// The same, or else a new one that connects to the first of them, which told() mentions. 0 if that fails.
+    /// Returns an idle client, or else connects a new one to the first of these servers. It returns 0 if that fails.
     ClientId someClient(const Servers& at);
-    /// The question, after what someClient() has done.
+    /// Returns the question, prefixed with the connections that someClient() has made.
     Phrase told(Phrase ask) const;
 
 private:
@@ -94,13 +94,13 @@ private:
 const Replica& replicaOf(const World& world, ServerId server);
 const DataTree& treeOf(const World& world, ServerId server);
 const Client& clientOf(const World& world, ClientId client);
-/// By id.
+/// Returns the matching servers in the order of their ids.
 Servers serversWhere(const World& world, const std::function<bool(ServerId)>& isIt);
-bool runs(const World& world, ServerId server);          ///< and is not frozen
+bool runs(const World& world, ServerId server);          ///< A frozen server does not count as running.
 bool isCut(const World& world, ServerId a, ServerId b);  ///< in either direction
 /// The established leader, if it runs and no other server takes itself for one; else 0.
 ServerId soleLeader(const World& world);
-/// Those that serve under that leader and reach it, by id; the leader itself last.
+/// Returns the servers that serve under that leader and reach it, by id, and then the leader itself.
 Servers servingWith(const World& world, ServerId leader);
 /// "/new", or "/new2" ...: one that no server has.
 std::string freshPath(const World& world);
@@ -110,7 +110,7 @@ Phrase whyQuorum(const World& world, ServerId server);
 /// Why no server reaches a quorum; empty if one does.
 Phrase whyNoQuorum(const World& world);
 
-/// Words of a line, with a blank between: lineOf("crash", server). Servers are named by rank until the line is parsed.
+/// Joins words into a script line, as in lineOf("crash", server). Servers are named by rank until the line is parsed.
 template <class... Words>
 std::string lineOf(const Words&... words) {
     std::string line;
@@ -121,7 +121,7 @@ std::string namesOf(const Servers& servers);  ///< for a line: "S1 S2 S3"
 Phrase listOf(const Servers& servers);        ///< for a sentence: "S1, S2 and S3"; at least one
 std::string secondsOf(SimTime time);          ///< "10", "1.5"
 
-// The kinds, as QuizKind has them. Nothing: it does not fit this state.
+// There is one function for each QuizKind. It returns nothing if the kind does not fit the current state.
 std::optional<Draft> election(DryRun& r);
 std::optional<Draft> start(DryRun& r);
 std::optional<Draft> leaderCrash(DryRun& r);

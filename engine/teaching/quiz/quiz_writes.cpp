@@ -18,7 +18,7 @@ ServerId afterCrashOf(DryRun& r, ServerId leader) {
     return r.waitFor("leader", kLongestChange) ? soleLeader(r.world()) : ServerId();
 }
 
-/// Lets the client create the znode. The answers are yes and no, with the reasons that ACKs give.
+/// Lets the client create the znode. The options are yes and no, with reasons that come from the ACKs.
 std::optional<Draft> writeInTime(DryRun& r, ClientId client, const std::string& path, Phrase ask, bool disksAreSlow) {
     const World& w = r.world();
     const ServerId server = clientOf(w, client).server(), leader = replicaOf(w, server).leader();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A lesson by demonstration: a run, and texts at its moments, become a file as a person would write it.
+// Records a lesson: a run and the captions added to it become a script that reads as if a person had written it.
 #pragma once
 
 #include "engine/core/base/slices.h"
@@ -16,7 +16,7 @@
 
 namespace zab::recording {
 
-/// A place in a run that is the same in every run with the same past, whatever texts that has.
+/// A point in a run. It is the same in all runs with the same history, whatever captions they have.
 struct Moment {
     std::int64_t steps = 0;  ///< inputs and commands before it; texts do not count
     SimTime time;
@@ -24,28 +24,29 @@ struct Moment {
     bool operator==(const Moment&) const = default;
 };
 
-/// Where a run is that has this trace, after `step` steps with its texts. O(commands and key moments so far).
+/// Returns the point that the run has reached after `step` steps, including captions. O(commands and key moments so
+/// far).
 Moment momentOf(const Scenario& scenario, const Trace& trace, std::int64_t step, SimTime now);
 
 /// An option of a question. Nothing says whether it is right.
 struct Choice {
     std::string text;
-    std::string holds;  ///< the words behind `holds`, as they were typed
+    std::string holds;  ///< These are the words after `holds`, as they were typed.
     std::string belief{};
-    std::vector<std::string> tries{};  ///< whole lines, of a lesson that had them
+    std::vector<std::string> tries{};  ///< These are whole `try` lines, kept from an existing lesson.
     bool operator==(const Choice&) const = default;
 };
 
-/// A sentence, a question or the answer to the question before it. Its texts are any bytes.
+/// A caption, a question, or the answer to the preceding question. Its texts may contain any bytes.
 struct Entry {
     Say::Kind kind = Say::Kind::Sentence;
     Moment at;
     std::string text;
-    std::string note{};              ///< for the lecturer's own screen
-    std::vector<Choice> choices{};   ///< of a question; none: an open one
+    std::string note{};              ///< The note appears in the presenter view.
+    std::vector<Choice> choices{};   ///< A question without choices is an open question.
     std::string hint{};              ///< of a question
-    std::string because{};           ///< of an answer: the whole line, of a lesson that had it
-    std::optional<ViewKind> view{};  ///< that shows it; none: whichever follows the action
+    std::string because{};           ///< An answer keeps the whole `because` line of an existing lesson.
+    std::optional<ViewKind> view{};  ///< The entry is shown in this view. Without one, the view follows the action.
     bool releasesView = false;       ///< after it, the view follows the action again
     bool operator==(const Entry&) const = default;
 };
@@ -67,41 +68,42 @@ struct RecordedRun {
     std::vector<Translation> translations;
     Moment end;
 
-    /// The run comes to that moment, or would if it went on. O(log actions).
+    /// Whether the run passes through that point, or would if it continued. O(log actions).
     bool passes(const Moment& moment) const;
-    /// The step of the run itself, whose texts count, at which it comes there.
+    /// Returns the step at which the run reaches that point, counting its captions.
     std::int64_t stepOf(const Moment& moment) const;
 };
 
-/// Plays a document (ScriptPlayer::document, or any script) to its end. Else why not: it cannot be read, or has more
-/// than two million steps.
+/// Plays a document (ScriptPlayer::document, or any script) to its end. Returns the reason instead if the document
+/// cannot be read or has more than two million steps.
 std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document);
 Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string& document);
 
 /// Something that a question can be about.
 struct QuestionTopic {
-    std::string key;  ///< names it in every language and at every moment: "znode /a"
+    std::string key;  ///< The key is the same in every language and at every point of the run, such as "znode /a".
     std::string question;
-    std::vector<Choice> choices;  ///< 2 to 4, in an order that does not tell; exactly one holds at the answer
-    bool changes = false;         ///< another one holds at the question
+    /// There are 2 to 4 choices, in an order that gives nothing away. Exactly one holds at the answer.
+    std::vector<Choice> choices;
+    bool changes = false;  ///< A different choice holds when the question is asked.
     bool operator==(const QuestionTopic&) const = default;
 };
 
-/// What the run says of an entry.
+/// The result of checking an entry against the run.
 struct EntryCheck {
-    Phrase problem;                    ///< for its author: why the class will not see it as it is meant
-    std::optional<std::size_t> right;  ///< of a question with options and without a problem
-    std::vector<QuestionTopic>
-        outcomes;  ///< of a question, at its answer; without one, at the next question or the end of the run
+    Phrase problem;                    ///< This tells the author why the class will not see the entry as intended.
+    std::optional<std::size_t> right;  ///< This is the right option, if the entry is a valid question with options.
+    /// These are a question's possible topics, taken at its answer, or else at the next question or the end of the run.
+    std::vector<QuestionTopic> outcomes;
 };
 
 struct Lesson {
-    std::string text;  ///< always a script that plays. What cannot be part of it stands there as a comment
+    std::string text;  ///< This script always plays. Anything that cannot be part of it is included as a comment.
     std::vector<EntryCheck> verdicts;  ///< one for each entry
 };
 
-/// `entries` are in the order of the run. Played, the lesson does the same as the run, and shows each text at the state
-/// at which it was written. Costs about six plays of the run, and 21 of the way from each question to its answer.
+/// `entries` must be in the order of the run. The lesson repeats the run, and shows each text in the state in which it
+/// was written. This plays the run about six times, and the range from each question to its answer 21 times.
 Slices<Lesson> lessonOf(const RecordedRun& recordedRun, std::string title, std::vector<Entry> entries, Wording wording);
 
 }  // namespace zab::recording

@@ -6,14 +6,14 @@
 
 namespace zab::recording {
 
-/// Between two moments of one run: who leads, each znode that was written, each reply, lock, watcher and session. What
-/// changes comes first; at most 40.
+/// Returns up to 40 topics for the range between two points of one run: the leader, each written znode, and each reply,
+/// lock, watcher and session. Topics whose answer changes come first.
 std::vector<QuestionTopic> outcomes(const Lab& asked, const Lab& revealed, const Wording& wording);
-/// The words behind `holds`: no conditions for "otherwise". Else what is wrong with them.
+/// Parses the words after `holds`, or says what is wrong with them. "otherwise" gives no conditions.
 std::variant<Expect, Phrase> conditionOf(const std::string& holds, const Scenario& scenario);
-/// Of a command that creates, sets or deletes a znode whose name is known; else nullptr.
+/// Returns the request of a command that creates, sets or deletes a znode with a known name, or else nullptr.
 const Request* writeOf(const Command& command);
-/// As a line has it: in quotes only where it needs them.
+/// Returns the path as a script writes it, with quotes only if it needs them.
 std::string pathWords(const std::string& path);
 
 }  // namespace zab::recording

@@ -271,7 +271,7 @@ private:
     std::vector<EntryCheck> m_verdicts;
     std::vector<bool> m_isPaired;                        ///< a question that has an answer, or that answer
     std::vector<std::size_t> m_judged;                   ///< the questions that are written with options
-    std::optional<std::pair<std::size_t, Lab>> m_asked;  ///< the question whose outcomes are not known yet
+    std::optional<std::pair<std::size_t, Lab>> m_asked;  ///< This is the question whose topics are not known yet.
     std::optional<ViewKind> m_view;
     std::size_t m_action = 0;
 };

@@ -6,9 +6,10 @@
 
 namespace zab::recording {
 
-/// Moves the lab, which has no texts, to that moment, and gives the lines that do exactly the same: goals as far as any
-/// ends on the way, since they stay true with other delays; then a time; and a number of events only between two inputs
-/// of one microsecond. The clock stays between the last step and the next one. Plays the way up to five times.
+/// Advances the lab, which must have no captions, to `moment`, and returns script lines that do exactly the same. The
+/// lines wait for goals where possible, because goals still work with other delays, and then for a time. They count
+/// events only between two inputs in the same microsecond. The clock ends between the last step and the next. The range
+/// is played up to five times.
 Slices<std::string> waitUntil(Lab& lab, const Moment& moment);
 
 }  // namespace zab::recording

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run as a page to be filled in: what is done, in order, and what comes of it. Data with all answers;
-// ui/features/worksheet/worksheet_html.h leaves them out.
+// A run as a page to fill in: the actions in order, and their results. This data includes all answers, and
+// ui/features/worksheet/worksheet_html.h hides them.
 #pragma once
 
 #include "engine/core/base/slices.h"
@@ -17,9 +17,9 @@ struct Worksheet {
         SimTime time;
         Command command;
     };
-    /// One that has ended with an established leader.
+    /// An election that ended with an established leader.
     struct Election {
-        /// As it began to look. Its first vote is for itself, with this epoch and this zxid.
+        /// A voter's state when it began LOOKING. Its first vote is for itself, with this epoch and this zxid.
         struct Voter {
             ServerId id;
             Epoch epoch = 0, acceptedEpoch = 0;
@@ -30,7 +30,8 @@ struct Worksheet {
         std::vector<Voter> voters;  ///< by id; the final vote of each is the first vote of the leader
         ServerId leader;
         Epoch epoch = 0;
-        /// From the voters by the rules. Otherwise timing has decided, and the page has to give it.
+        /// Whether a student can derive the leader and the epoch from the voters. If timing decided, the page gives the
+        /// value.
         bool leaderFollows = false, epochFollows = false;
     };
     /// A proposal, or many that the page only counts.
@@ -40,16 +41,18 @@ struct Worksheet {
         OpCode op = OpCode::None;
         ClientId client;  ///< 0: not known, or the leader's own
         std::string path;
-        bool expires = false;   ///< the leader closes the session by itself
-        int olderElection = 0;  ///< whose leader proposes it, if that is not the newest
+        bool expires = false;  ///< the leader closes the session by itself
+        /// This numbers the election of the proposing leader, unless that is the newest election.
+        int olderElection = 0;
         Zxid zxid;
         std::int64_t needed = 0, counted = 0;  ///< ACKs; none is counted after the commit
         bool committed = false;
-        bool zxidFollows = false, countFollows = false;  ///< from what stands on the page before it
-        std::int64_t untold = 0;  ///< more than 0: this stands for so many, and has nothing else but a time
+        bool zxidFollows = false, countFollows = false;  ///< A student can derive the value from earlier items.
+        /// If this is positive, the item summarizes that many writes, and only its time is valid.
+        std::int64_t untold = 0;
     };
-    /// Without options, or with broken ones, it has only text and reveal; that is the next sentence where the lesson
-    /// has no line `reveal`.
+    /// A question without valid options has only its text and its reveal. If the lesson has no `reveal` line, the next
+    /// caption is used.
     struct Asked {
         int number = 0;       ///< from 1
         std::string context;  ///< the sentence right before it, unless that answers another question
@@ -62,14 +65,15 @@ struct Worksheet {
     std::string file, title, branch;
     Scenario scenario;
     std::vector<Item> items;
-    bool skipsDeliveries =
-        false;  ///< lines `deliver` name the leader and its epoch, so they stand only where a question is about them
+    /// `deliver` lines reveal the leader and its epoch, so they appear only inside a question.
+    bool skipsDeliveries = false;
     SimTime end;
-    bool isCut = false;       ///< the run goes on behind `end`
+    bool isCut = false;       ///< The run continues after `end`.
     Phrase problem;           ///< the first line that has failed, or a broken question; with its place
-    bool isBadInput = false;  ///< that was a command which cannot be done, and the page ends there
+    bool isBadInput = false;  ///< The problem is an invalid command, and the page ends there.
 
-    static constexpr int kMostLines = 130;  ///< about three pages; a question that is open then may take as many again
+    /// This is about three pages. A question that is still open at the limit may take as many lines again.
+    static constexpr int kMostLines = 130;
     static constexpr std::int64_t kMostSteps = 500'000;
     static constexpr int kMostWritesInRow = 6;
 };
