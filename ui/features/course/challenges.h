@@ -16,7 +16,7 @@ struct CourseChallenge {
 };
 
 const std::vector<CourseChallenge>& courseChallenges();
-/// The one that this script is, or is a run of; nullptr for a user's own.
+/// Returns the shipped challenge that this script is, or is a run of. It is nullptr for a user's own challenge.
 const CourseChallenge* courseChallengeOf(const Script& script);
 
 }  // namespace zab

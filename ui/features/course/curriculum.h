@@ -22,23 +22,23 @@ struct CourseLesson {
 };
 
 struct Plan {
-    /// A lesson, or what is done between two.
+    /// A part is a lesson, or an activity between two lessons.
     struct Part {
         int lesson = 0;
         const char* words = nullptr;  ///< with a lesson: what to change in a copy of its file
     };
     const char* title = nullptr;
-    int minutes = 0;  ///< 0: it is not for one sitting
+    int minutes = 0;  ///< This is 0 if the plan is not meant for one sitting.
     std::vector<Part> parts;
 };
 
 /// By number, from 1; the introduction is not among them. The files are read at the first call.
 const std::vector<CourseLesson>& courseLessons();
-/// By the name of its file; nullptr if it is none of them.
+/// Finds a lesson by its file name. Returns nullptr if the file is not part of the course.
 const CourseLesson* courseLessonOf(const std::string& file);
 const std::vector<const char*>& courseTopics();
 const std::vector<Plan>& coursePlans();
-/// An idea, a topic or the words of a plan in the language of the moment.
+/// Translates an idea, a topic or a plan's text into the current language.
 QString courseText(const char* text);
 
 }  // namespace zab

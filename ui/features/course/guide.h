@@ -33,7 +33,7 @@ enum class GuideTopic : std::uint8_t {
 };
 /// The values rank the grades from right to wrong, which is also the order of their buttons.
 enum class Truth : std::uint8_t { Right = 0, HalfRight = 1, Wrong = 2 };
-/// How a question is mostly answered. SomeSay: a wrong answer is heard beside right ones.
+/// How people usually answer a question. SomeSay means that both right and wrong answers are common.
 enum class UsualAnswer : std::uint8_t { Unremarkable, SomeSay, HalfTrue, Wrong };
 
 /// How a claim of the note fares under gradingRule().
@@ -52,11 +52,12 @@ struct GuideEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the
     GuideTopic topic = GuideTopic::Basics;
     const char* run = "";       ///< A question names its script, such as "lessons/04-zxid". A claim has its own.
     const char* caption = "";   ///< The text id of the caption with the evidence, such as "reveal2".
-    const char* question = "";  ///< or the claim
+    const char* question = "";  ///< For a claim, this is the claim's text.
     const char* answer = "";
     const char* keywords = "";  ///< other ways to ask, in both languages; searched, never shown
     UsualAnswer verdict = UsualAnswer::Unremarkable;
-    const char* usual = "";  ///< what is said, and where that is wrong; empty if unremarkable
+    /// This says what people usually answer, and where that is wrong. It is empty for Unremarkable.
+    const char* usual = "";
 
     std::optional<ClaimGrade> grade = {};  ///< Only a claim has one.
 
@@ -89,11 +90,11 @@ QString gradingRule();
 /// all entries in their order.
 std::vector<const GuideEntry*> findInGuide(const QString& typed);
 
-/// Texts of a script, counted from 1: so many times "next text" leads there from its beginning.
+/// Positions of captions in a script, counted from 1.
 struct GuidePlace {
     int answer = 0;
-    int question = 0;          ///< the last ask before the answer; 0 if there is none
-    int start = 0;             ///< where to play from: the text before it, or before the question that it answers
+    int question = 0;  ///< the last ask before the answer; 0 if there is none
+    int start = 0;     ///< Playing starts at the caption before the answer, or before the question that it answers.
     std::string caption = {};  ///< The answer's text, in English.
 };
 /// `script` is that of the entry. Returns nothing if it has no caption with the entry's id.

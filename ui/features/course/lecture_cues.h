@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a lecturer wants to know of the script at the present text.
+// The lecturer's notes for the current caption, and the captions that come next.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
@@ -8,7 +8,7 @@
 
 namespace zab {
 
-/// In the language of the moment; empty where there is none.
+/// The cues are in the current language. A field is empty if the script has no such cue.
 struct LectureCues {
     QStringList notes;
     QString next, afterNext;

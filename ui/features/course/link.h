@@ -18,7 +18,7 @@ struct ScriptLink {
 
 struct GuideLink {
     const GuideEntry* entry = nullptr;
-    bool opensRun = false;  ///< The link ends in "&run", and passes over the entry's page.
+    bool opensRun = false;  ///< The link ends in "&run", and skips the entry's page.
 };
 
 using LinkTarget = std::variant<ScriptLink, GuideLink, SharedMoment, QString>;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the class has answered, question by question. The numbers stay when the run goes back, and go when it starts
-// over.
+// The votes of the class for each question. They are kept when the run steps back, and cleared when it restarts.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
@@ -24,9 +23,10 @@ public:
 
     Poll(LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
 
-    /// At which the run stands, up to its reveal; else nullptr, and nothing below counts.
+    /// Returns the current question, from its `ask` to its reveal. Otherwise it is nullptr, and the functions below
+    /// mean nothing.
     const Question* question() const { return m_asking ? m_asking->question.get() : nullptr; }
-    /// The run stands at the question itself.
+    /// Whether the run is at the `ask` itself.
     bool isAtQuestion() const { return m_asking && m_asking->stage == Asking::Stage::Open; }
     bool isOnItsWay() const { return m_asking && m_asking->stage == Asking::Stage::Playing; }
     /// The class has seen the answer, also if the run has gone back since.
@@ -34,7 +34,7 @@ public:
     bool takesVotes() const { return isAtQuestion() && !isRevealed(); }
     /// The answer was seen, that option is wrong, and a change is known that makes it right.
     bool canBeTried(std::size_t option) const { return isRevealed() && m_asking && m_asking->canBeTried.test(option); }
-    /// Another number for each question, and each time that it is voted on; 0 without a question.
+    /// Returns a number that is unique to each question and each vote on it, or 0 without a question.
     quint64 round() const { return m_asking ? m_tally->round : 0; }
 
     int hands(std::size_t option) const { return m_tally->hands.at(option); }
@@ -42,10 +42,10 @@ public:
     int votes(std::size_t option) const { return hands(option) + m_tally->phones.at(option); }
     int total() const;
 
-    /// While it takes votes; so is the next one.
+    /// This function and the next have an effect only while takesVotes() is true.
     void setHands(std::size_t option, int count);
     void setPhones(quint64 round, const std::vector<int>& counts);
-    /// Forgets the numbers, and that the answer was seen. The run has to go back to the question by itself.
+    /// Clears the votes, and forgets that the answer was seen. The caller must move the run back to the question.
     void voteAgain();
 
 signals:
@@ -58,7 +58,7 @@ private:
         bool revealed = false;
     };
     void follow(const std::optional<Asking>& asking);
-    /// The numbers have changed: the document keeps them.
+    /// Stores the changed votes in the document.
     void noteVotes();
 
     LabClient& m_client;

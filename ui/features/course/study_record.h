@@ -32,11 +32,11 @@ public:
         const CourseLesson* lesson = nullptr;
         const CourseLesson::Asked* question = nullptr;
     };
-    /// A wrong answer comes back after so many other answers, or on another day.
+    /// A wrongly answered question is asked again after this many other answers, or on another day.
     static constexpr int kAnswersBetween = 3;
 
-    /// The first choice counts. Any wording of a shipped question leads to its id; other questions have only their
-    /// text.
+    /// Records an answer, where only the first choice counts. A shipped question is stored by its id, whatever its
+    /// wording, and any other question by its text.
     static void note(const std::string& question, bool right, QDate today);
     static Result resultOf(const std::string& question);
     static int count(const CourseLesson& lesson, Result result);
@@ -62,7 +62,8 @@ public:
 
     /// The record as a .zabprogress file.
     static QByteArray toFile();
-    /// Adds what the record lacks, and keeps the newer answer and the shorter win. Empty, or why nothing was added.
+    /// Merges a file into the record, keeping the newer answer and the shorter win. Returns an empty string, or why
+    /// nothing was added.
     static QString addFile(const QByteArray& json);
 
     static bool isEmpty();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run as a row of stills: the places that a person can name, and the steps between them.
+// A run as a sequence of stills for export. A still is the Batch for one point in the run.
 #pragma once
 
 #include "engine/runs/playback/experiment_spans.h"
@@ -17,7 +17,8 @@ struct ExportText {
     Q_DECLARE_TR_FUNCTIONS(Export)
 };
 
-/// How far a long export is, from 0 to 1. False: nobody wants it any more, and what comes out means nothing.
+/// Reports the progress of a long export, from 0 to 1. If it returns false, the export is canceled and its result is
+/// meaningless.
 using Pulse = std::function<bool(double part)>;
 
 struct ExportRange {
@@ -25,39 +26,40 @@ struct ExportRange {
 };
 
 RunPlace placeOf(const Batch& still);
-/// The run stands at a text of its lesson.
+/// Whether the still is at a caption of its lesson.
 bool isAtText(const Batch& still);
-/// What the window says there in large type.
+/// Returns the caption or headline that the app shows for the still.
 QString sentenceOf(const Batch& still);
-/// A `branch` line has made it.
+/// Whether a `branch` line of the script created this branch.
 bool isOfFile(const BranchInfo& branch);
-/// Of a bookmark there; may be empty.
+/// Returns the note of the bookmark at the still, or an empty string.
 QString noteOf(const Batch& still);
-/// What the class has answered to the question that stands there; may be empty.
+/// Returns the votes on the still's question, or an empty list.
 std::vector<int> votesAt(const Batch& still);
 
-/// With the name of its branch, if it has one.
+/// Returns the remark as a sentence, prefixed with its branch's name if it has one.
 QString sentenceOf(const BranchFailure& remark);
 
 /// A still that gets a picture of its own.
 struct Panel {
     Batch still;
-    int number = 0;  ///< of the experiment whose result it shows, counted through its run; else 0
+    /// This numbers the experiment whose result the panel shows, from 1 within its run. It is 0 for other panels.
+    int number = 0;
     ExperimentSpan experiment = {};
 
     /// Empty unless it shows a result.
     QString heading() const;
 };
 
-/// Of an export that begins with that branch, and shows the results of so many experiments.
+/// Returns the title of an export that begins with the branch `first` and shows that many experiments.
 QString exportTitle(const BranchInfo& first, std::ptrdiff_t experiments);
 
 class ExportedRun {
 public:
     static constexpr std::size_t kMostStops = 300, kMostMoments = 1000;
 
-    /// With OpenDocument or OpenMoment. `branches`: of its file. Side by side a branch goes on past its end, and
-    /// unjudged.
+    /// `opening` is an OpenDocument or OpenMoment request. `branches` has the ends and failures of the file's branches,
+    /// because a branch that is shown side by side plays past its end and is not checked.
     explicit ExportedRun(const EngineRequest& opening, BranchResults branches = {});
 
     const Batch& now() const { return m_replay.now(); }
@@ -65,38 +67,41 @@ public:
     const Batch& goBehind(EventId event) { return ask(SeekToEvent{event}); }
     /// The same as now(), with Batch::copyOfRun.
     const Batch& withCopyOfRun() { return ask(SendCopies{}); }
-    /// That one of Progress::branches, alone unless its file compares it.
+    /// Shows the branch with this id from Progress::branches. It is shown alone unless its file compares it with
+    /// another.
     void show(int id);
 
-    /// To the end of its script, or as far as it has been played if that is further.
+    /// Returns the range from the start to the end of the script, or to the last played step if that is later.
     ExportRange whole();
-    /// The same from where it has left its parent, or from a mark of its own before that. A branch of the file ends
-    /// with its script, or its last mark.
+    /// Returns the part of whole() after the branch left its parent. A branch of the file ends with its script. The
+    /// range is widened to include all of the branch's bookmarks.
     ExportRange own();
-    /// "start", "end", "here", "text3", "mark2", "step839", "4.2s"; else nothing, and one sentence why.
+    /// Finds a place such as "start", "end", "here", "text3", "mark2", "step839" or "4.2s". On failure, `problem` says
+    /// why.
     std::optional<RunPlace> placeNamed(const QString& name, QString& problem);
 
-    /// Its texts and bookmarks, and its end; its beginning too, unless a text comes first. The first kMostStops.
+    /// Returns up to kMostStops places in the range: its captions, its bookmarks and its end. The start is included
+    /// too, unless a caption comes first.
     std::vector<RunPlace> stops(ExportRange range);
-    /// Its stops and, where no lesson speaks, the result of each experiment. Results beyond `most` panels are left out,
-    /// and then `isAll` becomes false.
+    /// Returns the range's stops, and the result of each experiment outside a lesson. Results beyond `most` panels are
+    /// left out, and then `isAll` becomes false.
     std::vector<Panel> panels(ExportRange range, std::size_t most, bool& isAll);
-    /// Shortened to about kMostMoments, and reads with what was read.
+    /// Returns the range's key moments, shortened to about kMostMoments. A read includes the value that was read.
     std::vector<KeyMoment> keyMoments(ExportRange range);
-    /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes
-    /// false.
+    /// Returns a still for each step of that size in the range. If there are more than `most`, it picks that many
+    /// evenly and sets `isAll` to false.
     std::vector<Batch> steps(ExportRange range, StepSize size, std::size_t most, bool& isAll);
-    /// The run between its ends, each time that `interval` has passed.
+    /// Returns a still for each `interval` of the range.
     std::vector<Batch> every(ExportRange range, SimTime interval);
 
-    /// What the run has had to say so far: a line that has failed, another way than when it was saved.
+    /// Returns the problems so far, such as a failed line, or a run that differs from the saved one.
     const std::vector<BranchFailure>& remarks() const { return m_branches.failures; }
     bool hasFailed() const { return m_hasFailed; }
 
 private:
     const Batch& ask(const EngineRequest& request);
     std::optional<RunPlace> placeOfText(int number);
-    /// By their numbers.
+    /// The key is the experiment's number.
     std::map<int, ExperimentSpan> experimentsIn(ExportRange range);
     Batch stillOfResult(const ExperimentSpan& experiment, RunPlace limit);
 

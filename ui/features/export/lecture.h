@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A lecture as a row of stops: every text with its stage, and the key moments that lead from one to the next.
+// A lecture as a sequence of stops: each caption with its picture, and the key moments that lead to the next.
 #pragma once
 
 #include "ui/features/export/exported_run.h"
@@ -12,13 +12,14 @@ namespace zab {
 
 class Language;
 
-/// A text, a bookmark, a result or an end, with the way that leads there from the one before.
+/// A stop is a caption, a bookmark, a result or an end, with the key moments since the previous stop.
 struct Stop : Panel {
     std::vector<KeyMoment> moments = {};
-    std::map<std::size_t, Batch> pictures = {};  ///< of the weightiest moments, by their place
+    /// These show the most important moments, by their index in `moments`.
+    std::map<std::size_t, Batch> pictures = {};
 };
 
-/// One future.
+/// A chapter covers one branch.
 struct Chapter {
     std::vector<Stop> stops;
     bool isCut = false;             ///< it has more than ExportedRun::kMostStops
@@ -29,7 +30,7 @@ struct Chapter {
 };
 
 struct Lecture {
-    /// Between two texts.
+    /// At most this many pictures appear between two captions.
     static constexpr std::size_t kMostPictures = 40;
     /// Results get stops of their own until a branch has so many.
     static constexpr std::size_t kMostResults = 120;
@@ -37,29 +38,29 @@ struct Lecture {
     std::vector<Chapter> chapters;
     std::vector<BranchFailure> remarks;  ///< as ExportedRun::remarks
 
-    /// It has every key moment.
+    /// Whether the lecture includes every key moment.
     bool isWhole() const;
-    /// In the present language: that of its lesson, if it has only one.
+    /// Returns the title in the current language. A lecture with a single lesson has that lesson's title.
     QString title() const;
     /// Empty where the title says it.
     QString headingOf(const Chapter& chapter) const;
-    /// What a reader has to know at its end: that it is cut, that a line has failed.
+    /// Returns the notices for the end of the lecture, such as that it was cut short or that a line failed.
     QStringList closingWords() const;
 };
 
-/// What happens before the first text. In a lesson it only sets the stage.
+/// How to show what happens before the first caption, which in a lesson is only setup.
 enum class Prelude : bool { InWords, WithSteps };
 
-/// Of that range of the shown branch. Without one: every lesson of the document, and each branch that is shown, is a
-/// branch of the file, has a name or has work in it, from where it begins. Lessons stand in the order in which they
-/// were given; what an earlier class has answered in the same lesson stands last.
+/// Returns the lecture for that range of the shown branch. Without a range, it covers every lesson of the document, and
+/// each branch that is shown, comes from the file, has a name or contains work. Lessons appear in the order in which
+/// they were given, and an earlier class's answers to the same lesson come last.
 Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Prelude prelude);
 
 /// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.
 QByteArray markdownOf(const Lecture& lecture);
 
 struct PageOptions {
-    QString language;       ///< in which it opens, and which is in use again afterwards
+    QString language;       ///< The page opens in this language, and the app returns to it after the export.
     bool hasIndex = false;  ///< it is a page of the site
 };
 
@@ -68,7 +69,7 @@ struct PageOptions {
 constexpr qsizetype kLargestPage = 1'900'000;
 QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse);
 
-/// By their names: index.html, and a page for each lesson and for each run that answers a question that people ask.
+/// Returns the site's files by name: index.html, and a page for each lesson and each run of the FAQ.
 std::map<QString, QByteArray> lectureSite(const QString& language, Language& texts, const Pulse& pulse);
 
 }  // namespace zab

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages of a range for other programs to draw. Pings and timers are left out, and no text of a user is
-// anything but text there.
+// Exports the messages of a range for other programs to draw. Pings and timers are left out, and user text is never
+// treated as markup.
 #pragma once
 
 #include "ui/features/export/exported_run.h"

@@ -11,8 +11,8 @@ namespace zab {
 struct Look {
     Theme theme = Theme::light();
     QSize size{1280, 720};            ///< of the stage
-    int screenHeight = 720;           ///< by which a projector's letters are measured
-    std::optional<ViewState> view{};  ///< none: as a lesson opens
+    int screenHeight = 720;           ///< Text in projector mode is sized for this screen height.
+    std::optional<ViewState> view{};  ///< Without a value, the view is as it is when a lesson opens.
     std::optional<ViewKind> kind{};   ///< from --view
 
     /// The view that was asked for, or the one that the user chose in the window, or the run's own.
@@ -20,20 +20,20 @@ struct Look {
     Theme onScreen() const { return theme.onScreen(screenHeight); }
 };
 
-/// As the window shows it; two branches side by side, or in an upright picture one above the other.
+/// Draws the still as the app shows it. Two branches are side by side, or stacked in a portrait picture.
 Picture stagePicture(const Batch& still, const Look& look);
 
-/// The same as an image of its own, in the same size. There, the Sequence view has its result as a title.
+/// Draws a standalone version of stagePicture() in the same size, in which the Sequence view has its result as a title.
 Picture slidePicture(const Batch& still, const Look& look);
 
-/// The sentence of that moment, the options of its question and its note; as wide as the stage, and at least so many
+/// Draws the still's caption, options and note. The picture is as wide as the cluster view, and at least `leastLines`
 /// lines high.
 Picture wordsPicture(const Batch& still, const Look& look, int leastLines);
 
 /// `whole`: the run at its end. As high as its lanes need.
 Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, const Look& look);
 
-/// Each with its words, in rows. A result is in its own view, unless Look::kind asks for another.
+/// Draws the panels in rows, each with its caption. A result uses its own view, unless Look::kind asks for another.
 Picture stripPicture(const std::vector<Panel>& panels, const Look& look);
 
 }  // namespace zab

@@ -19,7 +19,7 @@ public:
     /// It shows every key moment.
     bool isWhole() const { return m_isWhole; }
 
-    /// Plays for ever. The same video gives the same bytes, as for the next one.
+    /// The GIF loops forever. In both formats, the same video always gives the same bytes.
     Made gif(const Pulse& pulse) const;
     /// VP9, by the program ffmpeg, which has to be on the PATH.
     Made webm(const Pulse& pulse) const;
@@ -27,7 +27,7 @@ public:
 private:
     void takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
     void takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops);
-    /// `take` gets each picture and how long it stays. False as soon as that or the pulse says no.
+    /// Passes each frame and its duration to `take`. Returns false as soon as `take` or `pulse` does.
     bool play(const Pulse& pulse, const std::function<bool(const QImage&, int milliseconds)>& take) const;
 
     Look m_look;

@@ -12,7 +12,7 @@ namespace zab {
 
 class Language;
 
-/// Most of a picture is as in the one before, and the same in the other language.
+/// Stores the parts of pictures once, because consecutive pictures and their translations are mostly the same.
 class PictureParts {
 public:
     /// An <svg> of that class that shows `light` or `dark`, which differ in their colours and shadows only. Without
@@ -27,7 +27,7 @@ private:
     QString classOf(const SvgElement& light, const SvgElement& dark);
     QString variableOf(const QColor& light, const QColor& dark);
 
-    QHash<QString, QString> m_parts, m_classes, m_colors;  ///< their names, by what they are
+    QHash<QString, QString> m_parts, m_classes, m_colors;  ///< These map each definition to its name.
     QString m_definitions, m_styles, m_light, m_dark;
 };
 

@@ -9,11 +9,11 @@
 
 namespace zab {
 
-/// Reads to the end, also from a pipe; "-" is standard input. Nothing, and one sentence in `problem`, if that fails or
-/// there are more than Document::kMostBytes.
+/// Reads a whole file or pipe, where "-" is standard input. If that fails or the input exceeds Document::kMostBytes,
+/// returns nothing and puts the reason in `problem`.
 std::optional<std::string> readLabFile(const QString& name, QString& problem);
-/// The same as UTF-8, with "\n" between its lines. It takes the Unicode forms that a .lab file may have, and also GBK
-/// and Windows-1252. A .lab file is refused in those, because a wrong guess would change its run.
+/// Reads a text file and converts it to UTF-8 with "\n" line ends. It accepts the Unicode encodings of a .lab file, and
+/// also GBK and Windows-1252. A .lab file may not use those two, because a wrong guess would change its run.
 std::optional<std::string> readTextFile(const QString& name, QString& problem);
 
 }  // namespace zab

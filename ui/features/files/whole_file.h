@@ -6,8 +6,8 @@
 
 namespace zab {
 
-/// Empty if it is written; else why not, in a few words. What is there and no regular file (a pipe, a device) is never
-/// replaced.
+/// Returns an empty string on success, or else a short reason. Anything but a regular file, such as a pipe or a device,
+/// is never replaced.
 QString writeWholeFile(const QString& path, const QByteArray& bytes);
 
 /// False in a browser, unless the user has chosen the file in a dialog for saving. Any other file becomes a download.

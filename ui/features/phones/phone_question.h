@@ -8,12 +8,12 @@
 namespace zab {
 
 struct PhoneQuestion {
-    quint64 id = 0;  ///< 0: none; the votes for an id are there again when it returns
+    quint64 id = 0;  ///< 0 means no question. If an id returns, its earlier votes are restored.
     QString text;
     QStringList options;
     bool open = false;  ///< takes votes
     int right = -1;     ///< index into `options`; set only after the reveal
-    QString why;        ///< stays in the program until `right` is set
+    QString why;        ///< The explanation is not sent to the phones until `right` is set.
     bool operator==(const PhoneQuestion&) const = default;
 };
 

@@ -15,8 +15,9 @@ namespace zab {
 
 struct PhoneLimits {
     int firstPort = 8421;
-    int ports = 20;         ///< so many are tried in turn, and then any free one
-    int connections = 700;  ///< one more ends an old one; fewer where the process has under 1024 descriptors
+    int ports = 20;  ///< This many ports are tried in turn, and then any free one.
+    /// A connection beyond this limit closes an old one. The limit is lower if the process has under 1024 descriptors.
+    int connections = 700;
     std::chrono::milliseconds request{5'000};  ///< from connecting to the end of the request, however it trickles
     std::chrono::milliseconds whole{20'000};   ///< from connecting to the end of the reply
 };

@@ -30,8 +30,8 @@ struct PhoneTally {
     quint64 question = 0;
     std::vector<int> counts;  ///< one for each option
     int phones = 0;           ///< pages that have been heard of lately
-    quint64 revision =
-        0;  ///< grows with every vote and every page that comes: tells of a change that has been undone since
+    /// This grows with every vote and every new page, so it reveals even a change that was undone.
+    quint64 revision = 0;
     bool operator==(const PhoneTally&) const = default;
 };
 
@@ -49,20 +49,21 @@ struct PhoneReply {
     QByteArray location = {};
 };
 
-/// Below /word/: GET the page, page.css, page.js, picture, state; POST ticket, vote. Every function may be called from
-/// any thread.
+/// Serves the paths below a random first segment: GET for the page, page.css, page.js, picture and state, and POST for
+/// ticket and vote. Every function may be called from any thread.
 class PhoneSite {
     Q_DECLARE_TR_FUNCTIONS(zab::PhoneSite)
 
 public:
     using Time = std::chrono::steady_clock::time_point;
-    /// No more pages are counted, and no more votes kept. A ticket alone takes no memory: it carries its own signature.
+    /// At most this many pages are counted and have their votes kept. A ticket alone takes no memory, because it
+    /// carries its own signature.
     static constexpr std::size_t kMostPages = 5000;
     /// A page asks once a second. One that has been silent for so long is closed, or its phone is locked; its vote
     /// stays.
     static constexpr std::chrono::seconds kSilence{8};
 
-    /// `host`: address and port, as a browser names them. Word and signatures are new for each site.
+    /// `host` is the address and port, as a browser writes them. Each site has a new random path and signing key.
     explicit PhoneSite(QByteArray host);
 
     QString url() const;
@@ -90,7 +91,8 @@ private:
     PhoneContent m_content;
     QByteArray m_page, m_shown, m_picture;
     int m_version = 0, m_pictureVersion = 0;
-    int m_round = 0, m_rounds = 0;  ///< it stands for the question's id: a late tap cannot count for another one
+    /// Phones send the round in place of the question's id, so a late tap cannot count for another question.
+    int m_round = 0, m_rounds = 0;
     quint64 m_revision = 0;
     std::map<quint64, Time> m_heard;
     std::map<quint64, int> m_votes;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A picture in few bytes, for 300 phones fetch it through one wireless network.
+// Encodes a small PNG, because 300 phones may fetch it over one wireless network.
 #pragma once
 
 #include <QByteArray>
@@ -7,8 +7,8 @@
 
 namespace zab {
 
-/// At most 1280 pixels a side, in the 256 colours that it has most of: surfaces keep theirs, edges get the nearest.
-/// Empty for a null picture. O(pixels).
+/// The PNG has at most 1280 pixels a side, and uses the picture's 256 most frequent colors. Other pixels get the
+/// nearest color. It is empty for a null picture. O(pixels).
 QByteArray smallPng(const QImage& picture);
 
 }  // namespace zab

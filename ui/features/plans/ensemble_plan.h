@@ -20,7 +20,7 @@ struct EnsemblePlan {
     EnsemblePlan bounded() const;
     /// How many transactions are in the log of that server.
     int writesOf(int server) const;
-    /// Of a bounded plan. Its first text marks the moment at which a person takes over.
+    /// The plan must be bounded(). The script's first caption marks the point at which the user takes over.
     Script script() const;
     bool operator==(const EnsemblePlan&) const = default;
 };

@@ -27,14 +27,14 @@ class RequestPlanner {
 public:
     RequestPlanner(const ClusterView& view, ActorId at, ClientId usual = {}) : m_view(view), m_at(at), m_usual(usual) {}
 
-    /// The one that write() and read() choose, which may be a new one.
+    /// Returns the client that write() and read() choose, which may be a new one.
     ClientId actingClient();
     /// Creates the znode and its parents if they are missing.
     RequestPlan write(const std::string& path, const std::string& data);
     /// The acting client and one on another server write at the same moment.
     RequestPlan race(const std::string& path);
     RequestPlan read(const std::string& path);
-    /// By another client than the one that write() chooses, so that the notification is seen to travel.
+    /// The watcher is not the client that write() chooses, so that the user sees the notification travel.
     RequestPlan watch(const std::string& path);
     /// One more client asks for the newest lock. A new lock gets a holder and a waiter first, so that there is a line.
     RequestPlan lock();
@@ -47,18 +47,19 @@ public:
     static std::optional<Command> release(const ClusterView& view);
     /// The id for one more simulated client.
     static ClientId newClient(const ClusterView& view);
-    /// It is simulated, and neither it nor its session has ended or is ending.
+    /// Whether the client is simulated, and neither it nor its session has ended or is ending.
     static bool takesCalls(const ClientView& client);
-    /// It takes calls, and is either connected or may soon be.
+    /// Whether the client takes calls, and is connected or may soon be.
     static bool canAct(const ClientView& client);
-    /// It has logged in as the sandbox's superuser.
+    /// Whether the client has logged in as the sandbox's superuser.
     static bool isAdministrator(const ClientView& client);
 
 private:
     /// 0 if none is selected, or if no request can be sent through it.
     ServerId selectedServer() const;
     ClientId selectedClient() const;
-    /// Neither the writer nor the owner of a watched ephemeral znode, whose crash the watcher is there to see.
+    /// Returns a client that is neither the writer nor the owner of the watched ephemeral znode, because the watcher
+    /// should see that owner's crash.
     ClientId watcher(const std::string& path);
     /// A connected client that is not one of `taken`; a new one if there is none.
     ClientId client(const std::vector<ClientId>& taken, bool followsSelection);

@@ -22,8 +22,8 @@ ConnectClient connectionTo(const ClusterView& view, ClientId client, ServerId se
 
 /// For servers and clients: whether each is split off from the rest.
 using SplitOff = std::map<ActorId, bool>;
-/// Adds those that are missing: a server stays with the rest, and a client goes with its server. Real clients are
-/// removed, because they are on no side.
+/// Adds the missing servers and clients: a server stays with the rest, and a client goes with its server. Real clients
+/// are removed, because they are on no side.
 SplitOff completeSplit(const ClusterView& view, SplitOff split);
 /// Nothing if all are on one side.
 std::optional<Partition> partitionFor(const ClusterView& view, const SplitOff& split);

@@ -29,7 +29,7 @@ public:
 private:
     using Meanings = std::set<QString>;
     struct Indexed {
-        std::map<QString, double> strength;  ///< of each meaning: by where it occurs
+        std::map<QString, double> strength;  ///< A meaning's strength depends on where in the document it occurs.
         std::vector<Meanings> phrases;       ///< the title in each language, and each keyword phrase
     };
 

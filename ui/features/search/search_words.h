@@ -15,7 +15,7 @@ public:
     SearchWords(const QString& typed, const QString& language);
 
     bool empty() const { return m_words.empty(); }
-    /// Every word is in the text, or in what the other language says for a part of it. Case does not count.
+    /// Whether every word is in the text, or in the translation of a part of it. Case is ignored.
     bool areIn(const QString& text) const;
     /// Without the words that begin with a digit.
     SearchWords withoutNumbers() const;

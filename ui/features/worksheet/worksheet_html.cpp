@@ -224,7 +224,7 @@ private:
             paragraph(tr("The run continues, but this worksheet stops at %1 to save space.").arg(moment(m_sheet.end)));
     }
 
-    /// Deeds that follow each other share a table, and so do writes.
+    /// Consecutive actions share a table, and so do consecutive writes.
     void endRows() {
         if (!m_rows.isEmpty()) table(std::exchange(m_rows, {}));
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A worksheet as one page of HTML in the language of the moment, which a browser and QTextDocument both lay out.
+// A worksheet as one HTML page in the current language, which both a browser and QTextDocument can lay out.
 #pragma once
 
 #include "engine/teaching/worksheet/worksheet.h"
@@ -9,13 +9,13 @@
 namespace zab {
 
 enum class SheetSide : std::uint8_t {
-    Blanks,  ///< holds no answer, seen or unseen. Where a later table needs one, it stands there as the letter of its
-             ///< blank
+    /// This side has no answers, not even hidden ones. A later table refers to an answer by the letter of its blank.
+    Blanks,
     Key,
 };
 
-/// A whole document that refers to nothing outside itself. Texts of the file are escaped. What should not be split by
-/// the end of a page is a table.
+/// Returns a self-contained document, in which the script's texts are escaped. Anything that a page break should not
+/// split is a table.
 QString worksheetHtml(const Worksheet& sheet, SheetSide side);
 /// "Worksheet: …" or "Key: …", as plain text.
 QString worksheetTitle(const Worksheet& sheet, SheetSide side);

@@ -20,29 +20,31 @@ public:
 
     /// "lessons/no-answer" for ":/lessons/09-no-answer.lab": a lesson keeps its id when it gets another number.
     static QString idOfScript(const QString& path);
-    /// What stands for a wording in the table.
+    /// Returns the digest by which the table identifies a wording.
     static QString digestOf(const QString& text);
 
-    /// Of the texts that are worded so today, or else of those that once were.
+    /// Returns the ids of the texts that have this wording now. If there are none, returns those that once had it.
     QStringList idsOf(const QString& text) const;
-    /// Of the texts that have ever had a wording with this digest.
+    /// Returns the ids of all texts that ever had a wording with this digest.
     QStringList idsOfDigest(const QString& digest) const;
-    /// Empty if no shipped text was ever worded so.
+    /// Returns the current wording of a shipped text, given any of its wordings. It is empty for an unknown text.
     QString currentWording(const QString& text) const;
-    /// A saved document, with today's wording in each copy of a shipped script, which is known by its title. What a
-    /// person wrote or translated stays, and so does any file that is not a saved document.
+    /// Updates the copies of shipped scripts in a saved document to their current wording, and recognizes each script
+    /// by its title. Texts that a user wrote or translated are unchanged, and so is any other kind of file.
     std::string withCurrentWording(const std::string& bytes) const;
-    /// The texts whose wording the table does not have as the newest, each behind the id of its script.
+    /// Returns the shipped texts whose current wording is missing from the table, each as "script id: text".
     const QStringList& unlisted() const { return m_unlisted; }
 
 private:
     struct Row {
         QString id;
-        QString literal;  ///< today's wording, as it stands between the quotes; empty if the text was removed
+        /// This is the current wording as written between the quotes, or empty if the text was removed.
+        QString literal;
     };
-    /// Those that are still in their scripts, in the order of the table.
+    /// Returns the rows for this wording whose texts are still in their scripts, in the order of the table.
     std::vector<const Row*> rowsOf(const QString& text) const;
-    /// For the `nth` time, from 0, that a copy of a script has this literal. `idStart` is "lessons/no-answer/ask".
+    /// Returns the current wording for the `nth` occurrence (from 0) of `literal` in a copy of a script. `idStart` is
+    /// the start of the id, such as "lessons/no-answer/ask".
     QString currentLiteral(const QString& idStart, const QString& literal, std::size_t nth) const;
 
     std::vector<Row> m_rows;
