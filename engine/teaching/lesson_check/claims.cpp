@@ -16,7 +16,7 @@ using Due = Claim::Due;
 /// The values rank the moods: the higher the value, the less a word claims about the run.
 enum class Mood : std::uint8_t {
     Plain = 0,
-    Announced = 1,  ///< behind "Now S1 crashes", the present tense tells what comes
+    Announced = 1,  ///< After "Now S1 crashes", the present tense describes what comes next.
     Future = 2,
     Believed = 3,
     Unreal = 4,

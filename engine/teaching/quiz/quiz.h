@@ -15,24 +15,24 @@ struct PlayedRun;
 
 /// The values rank the kinds: a kind that needs a rarer state has a lower value, and is tried first.
 enum class QuizKind : std::uint8_t {
-    Election = 0,       ///< who wins the one that is running
-    OpenProposal = 1,   ///< is it kept if the leader crashes
-    StaleRead = 2,      ///< what does a client read at a server that is behind
-    Start = 3,          ///< who leads if servers that are down start
-    Write = 4,          ///< does it succeed, with servers missing or slow
-    Newcomer = 5,       ///< does a larger id take over
-    Sync = 6,           ///< DIFF, TRUNC or SNAP
-    LockHeir = 7,       ///< who gets a lock
-    Herd = 8,           ///< how many does its release wake
-    LeaderCrash = 9,    ///< who leads next
-    Ephemeral = 10,     ///< is it there after its client has gone
-    Watch = 11,         ///< how often is the watcher called for two changes
-    Partition = 12,     ///< which side has a leader
-    SlowDisks = 13,     ///< does a write wait for them
-    NextZxid = 14,      ///< after a change of leader
-    ReadAfterCut = 15,  ///< with or without sync
-    Crashes = 16,       ///< is there a leader after them
-    Applied = 17,       ///< which trees have a write at its commit
+    Election = 0,       ///< Who wins the running election?
+    OpenProposal = 1,   ///< Is an open proposal kept if the leader crashes?
+    StaleRead = 2,      ///< What does a client read at a server that is behind?
+    Start = 3,          ///< Who leads if the stopped servers start?
+    Write = 4,          ///< Does a write succeed while servers are missing or slow?
+    Newcomer = 5,       ///< Does a joining server with a larger id take over?
+    Sync = 6,           ///< Does a server catch up by DIFF, TRUNC or SNAP?
+    LockHeir = 7,       ///< Who gets a lock next?
+    Herd = 8,           ///< How many clients wake when a lock is released?
+    LeaderCrash = 9,    ///< Who leads after the leader crashes?
+    Ephemeral = 10,     ///< Does an ephemeral znode still exist after its client has gone?
+    Watch = 11,         ///< How often is a watcher called for two changes?
+    Partition = 12,     ///< Which side of a partition has a leader?
+    SlowDisks = 13,     ///< Does a write wait for slow disks?
+    NextZxid = 14,      ///< What is the next zxid after a change of leader?
+    ReadAfterCut = 15,  ///< What does a read return after a cut, with or without sync?
+    Crashes = 16,       ///< Is there a leader after several crashes?
+    Applied = 17,       ///< Which trees have a write when it is committed?
     Count_ = 18,
 };
 

@@ -49,7 +49,7 @@ void Poll::setHands(std::size_t option, int count) {
 
 void Poll::setPhones(quint64 round, const std::vector<int>& counts) {
     if (!question() || round != m_tally->round || isRevealed())
-        return;  // a tap of the last moment is told when the run has gone on
+        return;  // A late tap still counts after the run has moved on, until the reveal.
     std::copy_n(counts.begin(), std::min(counts.size(), question()->choices.size()), m_tally->phones.begin());
     noteVotes();
 }

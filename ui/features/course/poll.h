@@ -42,7 +42,7 @@ public:
     int votes(std::size_t option) const { return hands(option) + m_tally->phones.at(option); }
     int total() const;
 
-    /// This function and the next have an effect only while takesVotes() is true.
+    /// Hands count only while takesVotes() is true. Phones count until the reveal, so that a late tap is not lost.
     void setHands(std::size_t option, int count);
     void setPhones(quint64 round, const std::vector<int>& counts);
     /// Clears the votes, and forgets that the answer was seen. The caller must move the run back to the question.
