@@ -186,7 +186,7 @@ public:
     CaseResult judge(const CaseInput& h);
 
 private:
-    CaseResult standing(const RecipePart& part, const CaseInput& h) const;
+    CaseResult positionOf(const RecipePart& part, const CaseInput& h) const;
 
     Step m_step;
     ClientId m_client;

@@ -15,7 +15,7 @@ public:
     std::vector<Change> find() {
         for (const Baseline::Entry& entry : m_baseline.m_entries) {
             m_entry = &entry;
-            const ItemState now = standingOf(entry.item, m_reach);
+            const ItemState now = stateOfItem(entry.item, m_reach);
             switch (entry.item.kind) {
                 case TrackedItem::Kind::Lock: compareLock(entry.before, now); break;
                 case TrackedItem::Kind::Znode: compareZnode(entry.before, now); break;

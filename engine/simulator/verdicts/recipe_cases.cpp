@@ -54,10 +54,10 @@ CaseResult RecipeCase::judge(const CaseInput& h) {
     if (h.isSettling(m_done)) return {};
     h.record.experiment.touch(sessionItemOf(client), h);
     if (isChain(part->kind)) h.record.experiment.touch({TrackedItem::Kind::Lock, {}, m_path}, h, true);
-    return standing(*part, h);
+    return positionOf(*part, h);
 }
 
-CaseResult RecipeCase::standing(const RecipePart& part, const CaseInput& h) const {
+CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) const {
     if (part.state == RecipeState::Holding) return CaseResult::closed(Topic::Lock, holdingClause(m_client, part));
     if (part.state == RecipeState::Lost) return CaseResult::closed(Topic::Lock, clauseOf(LostPlace, m_client, m_path));
     if (part.state == RecipeState::Done) {

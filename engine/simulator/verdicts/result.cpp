@@ -33,11 +33,11 @@ std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
         return digest.value();
     }
     const Client& client = reach.client(id);
-    add(standingOf(sessionItemOf(client), reach).exists);
+    add(stateOfItem(sessionItemOf(client), reach).exists);
     if (line.clause.id == ClauseId::LearnedOfExpiry || line.topic == Verdict::Topic::Lookup) return digest.value();
     add(client.state(), client.server().value, client.session().value);
     if (const RecipePart* part = client.recipes().find(pathOfLine(line))) {
-        add(part->state, standingOf({.path = part->znode.empty() ? part->path : part->znode}, reach).exists);
+        add(part->state, stateOfItem({.path = part->znode.empty() ? part->path : part->znode}, reach).exists);
         digest.add(part->watches);
     }
     return digest.value();
@@ -46,7 +46,7 @@ std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
 /// A session is not its client, so an ending says "old session" once the client has a new one.
 void nameOldSession(ResultLine& line, const Reach& reach) {
     for (const auto& [usual, ofOld] : kOldSessionWordings)
-        if (line.clause.id == usual && standingOf(sessionItemOf(reach.client(clientOfLine(line))), reach).exists)
+        if (line.clause.id == usual && stateOfItem(sessionItemOf(reach.client(clientOfLine(line))), reach).exists)
             line.clause.id = ofOld;
 }
 

@@ -46,7 +46,7 @@ bool hasWatch(const Client& client, const std::string& path, bool isOfChildren) 
                         : watches.data().contains(path) || watches.exist().contains(path);
 }
 
-ItemState standingOf(const TrackedItem& item, const Reach& reach) {
+ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
     const ServerId leader = reach.workingLeader;
     const DataTree* tree = leader ? &reach.server(leader).tree() : nullptr;
     ItemState now{.owner = item.client, .epoch = leader ? reach.leading(leader)->epoch : 0};
@@ -77,7 +77,7 @@ ItemState standingOf(const TrackedItem& item, const Reach& reach) {
 
 void Baseline::take(const Reach& reach) {
     ZAB_CHECK(reach.workingLeader);
-    for (Entry& entry : m_entries) entry = {entry.item, standingOf(entry.item, reach)};
+    for (Entry& entry : m_entries) entry = {entry.item, stateOfItem(entry.item, reach)};
     m_targets.clear();
     m_time = reach.world.now();
     m_leader = reach.workingLeader;
@@ -91,9 +91,9 @@ void Baseline::touch(const TrackedItem& item, const Reach& reach, bool isChanged
     const auto known = std::ranges::find(m_entries, item, &Entry::item);
     if (known != m_entries.end()) {
         std::rotate(m_entries.begin(), known, known + 1);
-        if (isChanged && reach.workingLeader) m_entries.front() = {item, standingOf(item, reach)};
+        if (isChanged && reach.workingLeader) m_entries.front() = {item, stateOfItem(item, reach)};
     } else if (reach.workingLeader) {
-        m_entries.insert(m_entries.begin(), {item, standingOf(item, reach)});
+        m_entries.insert(m_entries.begin(), {item, stateOfItem(item, reach)});
         if (m_entries.size() > kMostItems) m_entries.pop_back();
     }
 }
@@ -114,7 +114,7 @@ std::vector<std::pair<ClientId, std::string>> Baseline::ties(const Reach& reach)
     std::vector<std::pair<ClientId, std::string>> ties;
     for (const Entry& entry : m_entries) {
         if (entry.item.path.empty()) continue;
-        const ItemState now = reach.workingLeader ? standingOf(entry.item, reach) : entry.before;
+        const ItemState now = reach.workingLeader ? stateOfItem(entry.item, reach) : entry.before;
         if (now.exists && now.owner) ties.emplace_back(now.owner, entry.item.path);
         for (const auto& waiter : now.awaited) ties.emplace_back(waiter.first, entry.item.path);
     }

@@ -88,7 +88,7 @@ private:
 
 /// Returns the item's current state. Without a working leader, no server's tree is authoritative, so only what the
 /// clients know is filled in.
-ItemState standingOf(const TrackedItem& item, const Reach& reach);
+ItemState stateOfItem(const TrackedItem& item, const Reach& reach);
 
 /// Whether the client has a one-time watch of that kind on the znode.
 bool hasWatch(const Client& client, const std::string& path, bool isOfChildren);

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "engine/simulator/verdicts/clauses.h"
-#include "engine/teaching/badges/facts.h"
+#include "engine/teaching/badges/badge_input.h"
 
 #include <optional>
 #include <string_view>

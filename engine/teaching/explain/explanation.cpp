@@ -27,7 +27,7 @@ Answers aboutRecipes(const Explainer& q, ClientId c, bool areOver, bool areLeftO
 
 /// Whoever asks about the znode of a lock or an election wants to know who has it.
 Answers aboutHolder(const Explainer& q, const std::string& path) {
-    const ClientId holder = standingOf({.kind = TrackedItem::Kind::Lock, .path = path}, q).owner;
+    const ClientId holder = stateOfItem({.kind = TrackedItem::Kind::Lock, .path = path}, q).owner;
     return holder ? aboutWaiter(q, holder, path) : Answers();
 }
 

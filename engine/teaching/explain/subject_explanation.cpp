@@ -53,7 +53,7 @@ bool isLineAbout(const ChangeLine& line, const Subject& subject, const Explainer
         return line.subject.actor == subject.actor ||
                (subject.actor.isClient() ? names(subject.actor) : line.subject == Subject());
     const ItemState znode =
-        line.subject.kind == Subject::Kind::Znode ? standingOf({.path = line.subject.path}, q) : ItemState();
+        line.subject.kind == Subject::Kind::Znode ? stateOfItem({.path = line.subject.path}, q) : ItemState();
     return names(subject.zxid) || (znode.exists && znode.version == subject.zxid);
 }
 

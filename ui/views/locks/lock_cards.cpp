@@ -11,7 +11,7 @@
 namespace zab {
 namespace {
 
-LockStatus standingOfHolder(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
+LockStatus statusOfHolder(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
     const Tone card = canvas.tinted(Ink::Leading), plate = canvas.solid(Ink::Leading, Ink::OnLeading);
     if (!isChain(recipe.kind))
         return {recipePartWord(recipe, *column.part), recipeStateWord(recipe.kind, RecipeState::Holding), card, plate};
@@ -204,7 +204,7 @@ LockStatus standingInLock(const Canvas& canvas, const RecipeView& recipe, const 
         return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.crashed(), "crash");
     if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.crashed(), "crash");
     switch (column.part ? column.part->state : RecipeState::Done) {
-        case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
+        case RecipeState::Holding: return statusOfHolder(canvas, recipe, column);
         case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
         case RecipeState::Waiting:
             // Of a real program only its place is known: it may wait, or be done, or not have looked yet.

@@ -49,7 +49,7 @@ struct Audience {
 
     void look(const Lab& lab, const QString& run) {
         const ClusterView view = lab.view();
-        const badges::Facts facts(lab, view);
+        const badges::BadgeInput facts(lab, view);
         if (view.now > m_then)
             (std::ranges::any_of(m_before, [](const auto& said) { return said.has_value(); }) ? told : untold) +=
                 view.now - m_then;

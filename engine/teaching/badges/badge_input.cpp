@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/teaching/badges/facts.h"
+#include "engine/teaching/badges/badge_input.h"
 
 #include "engine/simulator/trace/event_fields.h"
 
