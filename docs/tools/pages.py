@@ -15,7 +15,7 @@ PRINTED = re.compile(r"^(?P<head><!-- print: (?P<command>[^\n]*?) -->\n)(?P<text
 
 def all_pages() -> list[Path]:
     guides = [page for folder in ("app", "engine", "ui") for page in (ROOT / folder).rglob("README.md")]
-    return sorted([*ROOT.glob("*.md"), *guides]) + sorted((ROOT / "docs").rglob("*.md"))
+    return sorted([*ROOT.glob("*.md"), *guides, ROOT / "tests/README.md"]) + sorted((ROOT / "docs").rglob("*.md"))
 
 
 def app_texts() -> list[tuple[str, str]]:
