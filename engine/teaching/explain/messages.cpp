@@ -35,7 +35,14 @@ ClauseId purposeOf(const Event& sent) {
         case M::ClientWatchEvent: return Notifies;
         case M::ServiceCall:
         case M::ServiceAnswer: return CallsInstance;
-        default: return sent.message >= M::EurekaRegister ? TalksToEureka : Unexplained;
+        case M::EurekaRegister:
+        case M::EurekaRenew:
+        case M::EurekaCancel:
+        case M::EurekaFetch:
+        case M::EurekaBatch:
+        case M::EurekaResponse:
+        case M::HttpReset: return TalksToEureka;
+        default: return Unexplained;
     }
 }
 
