@@ -11,7 +11,7 @@ namespace zab {
 
 QString viewTitle(ViewKind kind);
 const char* viewKeys(ViewKind kind);
-/// As their tabs and their keys have them.
+/// Returns the views in the order of their tabs and shortcuts.
 std::vector<ViewKind> viewsInOrder();
 /// The names that --view takes, for help texts: "overview, election, ..., or cap".
 QString viewChoices();

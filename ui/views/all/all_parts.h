@@ -10,11 +10,11 @@ namespace zab {
 inline constexpr double kAllHeading = 1.9;
 
 Type allHeadingType(const Canvas& canvas);
-/// At the top of `area`. A click on the title opens that view.
+/// Draws a heading at the top of `area`. A click on its title opens `view`.
 void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QString& title,
                     const QString& remark = {});
 
-/// In each server's row, up to `right`: its queue or its ballot box, and its ACKs.
+/// Draws each server's queue or ballot box, and its ACKs, in that server's row up to `right`.
 void drawAllServers(Canvas& canvas, const ViewInput& in, const Roster& roster, double right);
 void drawAllZnodes(Canvas& canvas, const ViewInput& in, const QRectF& area);
 void drawAllWaiters(Canvas& canvas, const ViewInput& in, const QRectF& area);

@@ -9,7 +9,7 @@ namespace zab {
 
 void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
-/// The thing whose bounds the chart fills; nullptr if the scene has none.
+/// Returns the shape group whose bounds the chart fills, or nullptr if the scene has none.
 const ShapeGroup* chartIn(const StageScene& scene);
 RunChart shownChartOf(const ClusterView& cluster, const Trace& trace, const StageOptions& options);
 

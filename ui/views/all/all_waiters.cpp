@@ -8,7 +8,7 @@
 namespace zab {
 namespace {
 
-/// The lock of the traffic, or else that of the cast, or else the one that something happened to last.
+/// Returns the lock of the traffic, or else that of the participants, or else the one that changed last.
 const RecipeView* lockOfAllView(const ClusterView& cluster) {
     if (cluster.traffic.isOn) return recipeIn(cluster, kTrafficLock);
     const auto rankOf = [&cluster](const RecipeView& recipe) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one registry last told one client: its list, whether the list was right, and whom the client reached with it.
+// Draws a registry's last answer to a client: the list, whether it was right, and which instance the client reached.
 #pragma once
 
 #include "ui/views/cap/cap_facts.h"
@@ -10,9 +10,9 @@ namespace zab {
 QString capRegistryName(Registry registry);
 /// "41 s"
 QString capSecondsWord(SimTime time);
-/// The step is about one of this client's answers, and not about the client.
+/// Whether the current step is about one of this client's answers, rather than the client itself.
 bool hasCapAnswerInFocus(const ViewInput& in, const CapClient& client);
-/// With an arrow toward the client's card, whose nearer edge is at `clientX`.
+/// Draws the answer in `cell`, with an arrow toward the client's card, whose nearer edge is at `clientX`.
 void drawCapAnswer(Canvas& canvas, const ViewInput& in, const CapClient& client, Registry registry, const QRectF& cell,
                    double clientX);
 

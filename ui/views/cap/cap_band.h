@@ -11,7 +11,7 @@ struct CapDrawn {
     std::size_t servers = 0, clients = 0;
 };
 CapDrawn drawCapBand(Canvas& canvas, const ViewInput& in, const CapBand& band);
-/// "self-preservation: off", of Eureka at these servers.
+/// Says whether Eureka is in self-preservation on these servers, such as "self-preservation: off".
 QString selfPreservationWord(const CapView& cap, const std::vector<const ServerView*>& servers);
 
 }  // namespace zab

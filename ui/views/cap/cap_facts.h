@@ -9,7 +9,7 @@ namespace zab {
 struct CapClient {
     const ClientView* process = nullptr;
     const CapClientView* service = nullptr;
-    /// It also has answers from its own copy of ZooKeeper's list, which take a second row.
+    /// The client also has answers from its own copy of ZooKeeper's list, and they take a second row.
     bool hasCopyRow = false;
 
     const std::optional<LookupAnswer>& answerOf(Registry registry) const {
@@ -18,7 +18,7 @@ struct CapClient {
 };
 
 struct CapSide {
-    std::vector<const ServerView*> servers;  ///< none: the clients that reach every side
+    std::vector<const ServerView*> servers;  ///< This is empty for the group of clients that can reach every side.
     std::vector<CapClient> providers, consumers;
 };
 

@@ -9,7 +9,7 @@
 
 namespace zab {
 
-/// A row across the view.
+/// The three columns into which a row of the view is divided.
 struct CapColumns {
     QRectF zooKeeper, clients, rival;
 };
@@ -18,9 +18,10 @@ CapColumns capColumnsOf(const QRectF& row);
 struct CapBand {
     const CapSide* side = nullptr;
     QRectF frame;
-    QRectF label;                   ///< empty if there is no room for it
-    QRectF head;                    ///< of the servers and the providers
-    std::vector<QRectF> consumers;  ///< of the first ones; twice as high for one with a copy row
+    QRectF label;  ///< empty if there is no room for it
+    QRectF head;   ///< The area for the servers and the providers.
+    /// One row for each consumer that fits. A row is twice as high if CapClient::hasCopyRow is set.
+    std::vector<QRectF> consumers;
 };
 inline constexpr double kCapGap = 0.4;
 

@@ -11,14 +11,14 @@ class CapListings {
 public:
     CapListings(const CapView& cap, Registry registry);
 
-    /// Whether an instance is listed by one of them and not by another.
+    /// Whether one server lists an instance that another server does not.
     bool disagree() const;
-    /// The instances of `server`; those that another server lacks are filled. Draws nothing and returns false if it
-    /// lists none, or if `row` has no room for one.
+    /// Draws the instances that `server` lists, and fills those that another server lacks. Draws nothing and returns
+    /// false if the server lists none, or if `row` has no room for one.
     bool draw(Canvas& canvas, ServerId server, QRectF row) const;
 
 private:
-    /// ":80" if all instances have that port, which then tells none from another.
+    /// Returns the port, such as ":80", if all instances share it. Labels can then leave it out.
     std::string_view commonPort() const;
 
     std::map<ServerId, std::vector<std::string_view>> m_lists;  ///< each one sorted

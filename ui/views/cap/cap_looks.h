@@ -17,7 +17,7 @@ struct CapLook {
 };
 
 CapLook capLookOf(LookupKind kind, Registry registry);
-/// The look of a part of a bar, whose title stands for many replies.
+/// Returns the look of one segment of a score bar. Its title describes many replies rather than one.
 CapLook capLookOf(LookupGrade grade);
 
 }  // namespace zab

@@ -8,7 +8,7 @@ namespace zab {
 
 /// The sides that have a row, from the top. See LookupTally::side.
 std::vector<std::uint32_t> capScoreRows(const LookupScore& score);
-/// Which lookups the bars count, and what C, A and P stand for.
+/// Draws the line that says which lookups the bars count, and what C, A and P mean.
 void drawCapPeriod(Canvas& canvas, const ViewInput& in, const QRectF& line, const QString& hidden);
 void drawCapScoreRow(Canvas& canvas, const ViewInput& in, std::uint32_t side, const QRectF& row);
 

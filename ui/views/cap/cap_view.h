@@ -8,13 +8,13 @@ namespace zab {
 
 /// The HitTarget::path of the button that asks the window to add Eureka to the run.
 inline constexpr const char* kAddEureka = "add Eureka";
-/// The path of its button that partitions or heals the network.
+/// The HitTarget::path of the button that partitions or heals the network.
 inline constexpr const char* kCapPartition = "cap partition";
 
-/// The path of its button for the providers and consumers.
+/// The HitTarget::path of the button that opens the menu of providers and consumers.
 inline constexpr const char* kCapMenu = "cap menu";
 
-/// Without one, the view only offers to add them.
+/// Whether the run has a service registry. If it has none, the view only offers to add them.
 inline bool hasRegistries(const ClusterView& cluster) { return cluster.cap.eureka || cluster.cap.any; }
 
 void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area);

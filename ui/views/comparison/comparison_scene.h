@@ -14,24 +14,24 @@ namespace zab {
 struct ComparisonTracks {
     struct Side {
         BranchTrack track;
-        SimTime now, end;  ///< `end`: so far it has been played
+        SimTime now, end;  ///< `end` is how far the branch has been played.
         MyIds myIds = {};
     };
     std::array<Side, 2> sides;
     std::optional<SimTime> parting;
 };
 
-/// Time as pixels. Waiting takes hardly more room than a burst of packets, and the common past leaves most of it to
-/// what differs.
+/// Maps time to pixels. Long waits and the history that both branches share are compressed, so that most of the width
+/// goes to what differs.
 class ComparisonScale {
 public:
     ComparisonScale() = default;
-    /// For a picture of that width with letters of so many pixels. O(n log n) in bands and marks; the questions are
-    /// O(log n).
+    /// `width` and the font size, `pixels`, are in pixels. Construction is O(n log n) in the number of bands and marks,
+    /// and each lookup is O(log n).
     ComparisonScale(const ComparisonTracks& tracks, double width, int pixels);
     double xOf(SimTime time) const;
     SimTime timeAt(double x) const;
-    /// Where something begins or ends, ascending; between two of them time is even.
+    /// The times at which something begins or ends, in ascending order. The scale is linear between two of them.
     const std::vector<SimTime>& knots() const { return m_knots; }
 
 private:
@@ -39,14 +39,15 @@ private:
     std::vector<double> m_xs{0.0};
 };
 
-/// Heights of the two pictures, in sizes of their letters.
+/// The heights of the two pictures, as multiples of the font size.
 inline constexpr double kComparisonAxisHeight = 5.8, kComparisonRowHeight = 1.7;
 
-/// Bands have bounds and a tip. Marks have bounds, and in their target the side as `sequence` and the event.
+/// Draws the axis. Each band has bounds and a tooltip. Each mark has bounds, and a target that holds its event and, in
+/// `sequence`, its side.
 std::vector<ShapeGroup> comparisonAxisScene(const ComparisonTracks& tracks, const ComparisonScale& scale,
                                             const Theme& theme, int pixels);
-/// A heading, and as many of the first differences as have room, each with its server or client as its target. Empty if
-/// none has.
+/// Draws a heading and as many differences as fit, each with its server or client as its target. The result is empty if
+/// no difference fits.
 std::vector<ShapeGroup> comparisonRowScene(const std::vector<DifferenceWords>& differences, double width,
                                            const Theme& theme, int pixels);
 

@@ -7,7 +7,8 @@
 namespace zab {
 
 void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
-/// At the right end of `line`, if it fits. Only a simulated run in the window has it. Returns its width.
+/// Draws the step size switch at the right end of `line`, if it fits, and returns its width. Only a simulated run in
+/// the window has this switch.
 double drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line);
 
 }  // namespace zab

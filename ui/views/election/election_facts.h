@@ -21,13 +21,14 @@ struct VoteComparison {
     bool receivedWins = false;
 };
 
-/// The comparison of the step just taken, or the one that decided a question. In logs, the newest of this election.
+/// Returns the comparison of the last step, or the one that decided a question. For real logs, returns the newest
+/// comparison of this election.
 std::optional<VoteComparison> shownComparison(const ViewInput& in);
 
 /// The arrival of the vote that the step just taken has handled; nullptr if there is none.
 const Event* handledVote(const ViewInput& in);
 
-/// Among the events that this vote has caused at its receiver.
+/// Whether any event that the vote's arrival caused at its receiver satisfies `matches`.
 template <class Predicate>
 bool anyEffectOf(const ViewInput& in, const Event& arrival, Predicate matches) {
     for (EventId id = arrival.id + 1; id < in.trace.size() && in.trace.at(id).time == arrival.time &&
@@ -37,27 +38,31 @@ bool anyEffectOf(const ViewInput& in, const Event& arrival, Predicate matches) {
     return false;
 }
 
-/// Of a PacketSent or PacketDelivered of a vote: its sender is not LOOKING, and names its leader.
+/// Whether the vote comes from a server that is not LOOKING and names its leader. `vote` is a PacketSent or
+/// PacketDelivered event.
 bool isReplyWithLeader(const Event& vote);
 
 /// The arrivals that made the servers of this step change their votes, reach a quorum, or join a leader.
 std::vector<const Event*> decisiveVotes(const ViewInput& in);
 
-/// What it offers as a candidate. A server that has decided may have taken over its leader's history since.
+/// Returns the vote that the server casts for itself. This can differ from its current history, because a server that
+/// has decided may since have adopted its leader's.
 std::optional<VoteView> voteForItself(const ViewInput& in, const ServerView& server);
 
 /// The running voter whose election the step is about; nullptr if there is no election. Never an observer.
 const ServerView* featuredVoter(const ViewInput& in);
-/// The running voters whose votes can reach it, directly or through others, and itself.
+/// Returns `voter` and the running voters whose votes can reach it, directly or through others.
 ServerIds votersInReach(const ViewInput& in, const ServerView& voter);
-/// A leader that a quorum in its reach still follows; nullptr if there is none.
+/// Returns a leader that a quorum within the voter's reach still follows, or nullptr if there is none.
 const ServerView* leaderToJoin(const ViewInput& in, const ServerView& voter);
 
 struct CandidateRanking {
-    std::vector<VoteView> votes;                   ///< the best first; by id while nothing is decided
-    std::optional<VoteComparison::Field> decides;  ///< between the first two; none until a vote has changed
+    /// The best vote comes first. Until something is decided, the votes are sorted by id.
+    std::vector<VoteView> votes;
+    /// The field that separates the first two votes. It is empty until a vote has changed.
+    std::optional<VoteComparison::Field> decides;
 };
-/// The servers of `group` that are in the voter's election, and all for whom they vote.
+/// Ranks the servers of `group` that take part in the voter's election, and every candidate that they vote for.
 CandidateRanking rankCandidates(const ViewInput& in, const ServerView& voter, const ServerIds& group);
 
 }  // namespace zab

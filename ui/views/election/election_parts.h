@@ -7,7 +7,7 @@
 
 namespace zab {
 
-/// A stretch of every row.
+/// A horizontal range that is the same in every row.
 struct ElectionZone {
     double left = 0, width = 0;
 
@@ -15,14 +15,14 @@ struct ElectionZone {
     double right() const { return left + width; }
 };
 
-/// What each server has: its epoch, zxid and myid.
+/// Draws each server's epoch, zxid and myid.
 void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
                     ElectionZone zone);
-/// What it has sent, as arrows from its row on the left to its receivers' rows on the right.
+/// Draws the messages as arrows from the senders' rows on the left to the receivers' rows on the right.
 void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
                           bool hasVotes, ElectionZone zone);
 
-/// How far it has come with its leader: the new epoch, the synchronization, and serving.
+/// These two draw a server's progress in joining its leader: the new epoch, the synchronization, and serving.
 void drawJoinHeads(Canvas& canvas, const QRectF& line);
 void drawJoinSteps(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& lane);
 

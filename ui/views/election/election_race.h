@@ -10,13 +10,14 @@ namespace zab {
 
 inline constexpr std::size_t kVoteFields = 3;
 
-/// A server's epoch, zxid and myid, and what they are worth.
+/// A server's epoch, zxid and myid, and how they compare with those of its rivals.
 struct Candidacy {
     std::optional<VoteView> has = {};
     bool isRival = false, isBest = false;
-    bool mayJoin = false;  ///< it is within reach of an open election, which it could still win
-    std::optional<VoteComparison::Field> decides = {};  ///< among its rivals
-    std::optional<VoteComparison::Field> lostBy = {};   ///< if it was out before that field
+    bool mayJoin = false;  ///< The server is within reach of an open election that it could still win.
+    std::optional<VoteComparison::Field> decides = {};  ///< The field that decides between this server and its rivals.
+    /// The field on which the server lost, if that comes before the deciding field.
+    std::optional<VoteComparison::Field> lostBy = {};
 };
 
 struct ElectionRace {
@@ -25,10 +26,11 @@ struct ElectionRace {
     std::optional<VoteComparison::Field> decides = {};
     std::array<QString, kVoteFields> verdicts = {};  ///< "equal", "decides", "not needed"
     std::optional<Round> round = {};
-    bool isVoting = false;        ///< servers that have just decided still show their ballots
-    bool isHopeless = false;      ///< as things stand, the race that the step is about elects nobody
-    QString remark = {};          ///< what the rows cannot show
-    EventId decision = kNoEvent;  ///< of the one comparison that is shown
+    bool isVoting = false;  ///< servers that have just decided still show their ballots
+    /// The election that the step is about cannot elect anybody unless something changes.
+    bool isHopeless = false;
+    QString remark = {};          ///< A note about what the rows cannot show.
+    EventId decision = kNoEvent;  ///< The event of the comparison that is shown.
 };
 
 ElectionRace electionRaceOf(const ViewInput& in);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Election view. A row tells what its server has, what it has sent and received, and whom it votes for now.
+// The Election view. Each row shows a server's epoch, zxid and myid, its messages, and whom it votes for now.
 #pragma once
 
 #include "ui/views/roster/roster.h"

@@ -9,11 +9,11 @@ namespace zab {
 struct AckCounter {
     ProposalView proposal;
     bool isCommitted = false;
-    std::vector<ServerId> late = {};  ///< whose ACKs came after the commit
+    std::vector<ServerId> late = {};  ///< The servers whose ACKs arrived after the commit.
 };
 
-/// At most `most`, oldest first: at least the last commit, and after it the proposals that wait for ACKs. Commits from
-/// before a question are left out once their COMMITs have arrived, because their ACKs could give away the answer.
+/// Returns up to `most` counters, oldest first: the last commit, and then the proposals that wait for ACKs. Commits
+/// from before a question are left out once their COMMITs have arrived, because their ACKs could give away the answer.
 std::vector<AckCounter> ackCounters(const ViewInput& in, const ServerView& leader, std::size_t most);
 
 /// The proposal that the step just taken is about at this server; zero if there is none.
@@ -22,7 +22,7 @@ Zxid focusedZxid(const ViewInput& in, ServerId server);
 /// A filled check for an ACK that was counted, a hollow one for a late ACK, and a dashed circle for none.
 void drawAckLamp(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
                  ServerId voter, QPointF center, double radius);
-/// The check alone, as part of the current thing.
+/// Draws only the check mark, as part of the current thing (see Canvas::begin()).
 void drawAckCheck(Canvas& canvas, QPointF center, double radius, bool isLate);
 
 }  // namespace zab

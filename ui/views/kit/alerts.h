@@ -11,10 +11,10 @@ inline constexpr double kBadgeLineHeight = 1.6;
 
 /// Returns what is left of `area`. A run that keeps all rules and properties has no such row.
 QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area);
-/// What the badge takes with all its sentences.
+/// Returns the width that the badge needs to show all its sentences.
 double badgeWidth(const Canvas& canvas, const ViewInput& in);
-/// At the left end of `line`, if nothing is drawn there, with as many sentences as fit. Returns the width that it
-/// takes.
+/// Draws the badge at the left end of `line`, with as many sentences as fit, unless something is already drawn there.
+/// Returns its width.
 double drawBadge(Canvas& canvas, const ViewInput& in, const QRectF& line);
 
 }  // namespace zab

@@ -8,7 +8,7 @@ namespace zab {
 
 Tone candidateTone(const Canvas& canvas, ServerId candidate);
 double candidateWidth(const Canvas& canvas, ServerId candidate, const MyIds& ids);
-/// A pill with its id at the left end of `line`, as part of the current thing. Returns the pill's width.
+/// Draws a pill with the candidate's id at the left end of `line`, as part of the current thing. Returns its width.
 double drawCandidate(Canvas& canvas, const QRectF& line, ServerId candidate, const MyIds& ids);
 
 }  // namespace zab

@@ -13,7 +13,7 @@ namespace zab {
 struct Tone {
     QColor fill, edge, text;
     QColor stripes = {};
-    bool isDashed = false;  ///< with any Edge
+    bool isDashed = false;  ///< The outline is dashed, whichever Edge is used.
 };
 
 enum class TextSize : std::uint8_t {
@@ -28,7 +28,8 @@ struct Type {
     TextSize size = TextSize::Body;
     FontRole font = FontRole::Body;  ///< Body, Strong, Mono or MonoStrong
     Qt::Alignment align = Qt::AlignLeft;
-    QColor color = {};  ///< default: that of the last box of this thing, or ordinary text
+    /// By default, text takes the color that goes with the current thing's last box, or the ordinary text color.
+    QColor color = {};
 };
 
 enum class Edge : std::uint8_t {
@@ -56,8 +57,8 @@ public:
     static constexpr int kPhonePixels = 12;
     static constexpr double kNarrowestWidth = 30;
 
-    /// `hasWords`: things get their accessible names, which take as long to make as the picture.
-    /// `lostWidth`: see StageOptions. A `zoom` below 1 makes everything smaller, the smallest text too.
+    /// If `hasWords` is set, things get their accessible names, which take as long to build as the picture.
+    /// StageOptions explains `lostWidth`. A `zoom` below 1 makes everything smaller, even the smallest text.
     Canvas(const Theme& theme, QSizeF pixels, bool hasWords, double lostWidth = 0, double zoom = 1,
            Scaling scaling = Scaling::Screen);
 
@@ -77,14 +78,15 @@ public:
     Tone frozen() const;   ///< striped like ice
     bool isDark() const { return m_theme.isDark(); }
 
-    /// Starts a thing; all that is drawn next belongs to it. Things with the same `key` in two scenes move from one to
-    /// the other, and a thing with a new key fades in. A thing with a target can be clicked inside `bounds`.
+    /// Starts a thing, which is a ShapeGroup that receives all shapes drawn next. Things with the same `key` in two
+    /// scenes move from one to the other, and a thing with a new key fades in. A thing with a target can be clicked
+    /// inside `bounds`.
     void begin(const QString& key, const HitTarget& target = {}, const QRectF& bounds = {});
     /// For screen readers and tooltips. Check hasWords() first if the words are costly.
     void describe(const QString& name, const QString& state = {});
     /// The step is about this thing: it gets a halo, and all others are dimmed. Edge::Bold implies this.
     void focus();
-    /// The thing is what the steps happen on, so none of them dims it.
+    /// Makes the current thing part of the background, which is never dimmed.
     void backdrop();
     /// The thing has not happened yet, so it is pale.
     void fade();
@@ -92,9 +94,9 @@ public:
     void onClick(Command command);
     /// The thing comes from one point when it appears, and goes to the other when it disappears.
     void travels(QPointF from, QPointF to);
-    /// The thing is a cell of that queue, behind the one that was drawn before it. It never moves through that one.
+    /// Makes the current thing a cell of `queue`. In an animation, it never passes the cell that was drawn before it.
     void queuesIn(int queue);
-    /// The thing is clicked near this line.
+    /// Makes the current thing respond to clicks near `path`.
     void follows(const QPolygonF& path);
 
     void box(const QRectF& rect, const Tone& tone, Edge edge = Edge::Normal, double radius = 0.55);
@@ -113,7 +115,7 @@ public:
     double paragraph(const QRectF& box, const QString& text, const Type& type = {});
     double widthOf(const QString& text, const Type& type = {}) const;
 
-    /// Nothing has been drawn there so far.
+    /// Whether nothing has been drawn in `rect` so far.
     bool isBlank(const QRectF& rect) const;
     bool has(const HitTarget& target) const { return m_scene.find(target) != nullptr; }
     StageScene finish() { return std::move(m_scene); }

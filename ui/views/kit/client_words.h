@@ -7,20 +7,21 @@
 namespace zab {
 
 struct LastCall {
-    QString call, outcome;  ///< both empty if it has made none
+    QString call, outcome;  ///< Both are empty if the client has made no call.
     bool hasFailed = false, isOpen = false;
-    bool isOld = false;       ///< a write that has succeeded, and that others have followed
-    bool isOfRecipe = false;  ///< the words say where a recipe has brought it
+    /// The call is an earlier write that succeeded, and other writes have been committed since.
+    bool isOld = false;
+    bool isOfRecipe = false;  ///< The words describe the client's state in a recipe, rather than a call.
 };
 
 LastCall lastCallOf(const ViewInput& in, const ClientView& client);
-/// Empty while all is well.
+/// Describes what is wrong with the client. The text is empty if nothing is.
 QString troubleOf(const ViewInput& in, const ClientView& client);
 /// setData /a
 QString callWords(std::string_view op, const std::string& path);
 /// setData /a "new"
 QString requestWords(const Request& request);
-/// False until it is first used, and once it has closed its session.
+/// Whether the views show the client. They don't before it is first used, or after it has closed its session.
 bool isOnStage(const ClientView& client);
 
 }  // namespace zab

@@ -9,13 +9,14 @@ namespace zab {
 
 /// "S3 leads", "Leader S4 is frozen", "2 leaders", "No leader".
 QString leadersTitle(const ClusterView& cluster);
-/// About an old leader that the title does not count; empty if there is none.
+/// Describes an old leader that leadersTitle() does not count. The text is empty if there is none.
 QString replacedLeaderWords(const ClusterView& cluster);
 
-/// The newest write that it has, applied or not.
+/// Returns the newest write that the server has, whether or not it is applied.
 Zxid newestWriteOf(const ServerView& server);
 
-/// What it would vote with. That differs from its newest write after a snapshot of an epoch without writes.
+/// Returns the zxid that the server would vote with. It differs from the newest write after a snapshot of an epoch
+/// without writes.
 Zxid historyZxidOf(const ClusterView& cluster, const ServerView& server);
 
 int unknownServers(const ClusterView& cluster);

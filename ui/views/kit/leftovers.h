@@ -9,13 +9,15 @@ namespace zab {
 /// False in the first experiment, and in a lesson, whose captions may speak of anything that has happened in it.
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);
 
-/// Without their replies, their lost places in line, and the packets on connections that ended in them.
+/// Returns the cluster without what earlier experiments left: their replies, their finished or lost places in recipes,
+/// and the packets on connections that ended during them.
 ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace);
 
-/// Whether a client loses its part in a recipe with this event, or gets to the front of a line.
+/// Whether the event makes a client lose its part in a recipe or, if `isLine` is set, reach the front of the line.
 bool changesHands(const Event& e, bool isLine);
 
-/// The znode is not in the cast, and no lock on it has changed hands in this experiment.
+/// Whether the znode is not among the experiment's participants, and no lock on it has changed hands in this
+/// experiment.
 bool isLeftOver(const ViewInput& in, std::string_view path);
 
 }  // namespace zab

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A message that leaves the picture travels to its receiver, unless it is known to be lost.
+// The animation moves a message that disappears to its receiver. These functions mark lost messages, which must not
+// arrive.
 #pragma once
 
 #include "ui/views/kit/parts.h"
@@ -8,7 +9,7 @@ namespace zab {
 
 /// The PacketLost events since the step began.
 std::vector<const Event*> lossesOfStep(const ViewInput& in);
-/// Adds things without shapes, whose keys tell the motion.
+/// Adds an empty shape group for each message lost in this step. The animation finds it by keyOfLoss().
 void markLostMessages(Canvas& canvas, const ViewInput& in);
 QString keyOfLoss(const QString& messageKey);
 

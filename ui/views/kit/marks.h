@@ -8,7 +8,7 @@
 namespace zab {
 
 void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme);
-/// What marks an item that differs in the other branch. Lengths are in pixels.
+/// Draws the sign on an item that differs in the other branch. Lengths are in pixels.
 void drawDifferenceSign(ShapeGroup& thing, QPointF center, double radius, const Theme& theme);
 
 }  // namespace zab

@@ -10,8 +10,8 @@ namespace zab {
 /// other things fade in or out. Words change when the messages have landed. To step back, let `time` run from 1 to 0.
 StageScene sceneBetween(const StageScene& before, const StageScene& after, double time);
 
-/// The things of `goal` as they are now, but only `share` of the way from their places in `shown`. New ones come from
-/// their senders, or fade in.
+/// Returns `goal` with each thing moved only `share` of the way from its place in `shown`. New things come from their
+/// senders, or fade in.
 StageScene sceneNearer(const StageScene& shown, StageScene goal, double share);
 
 }  // namespace zab

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// Groups of servers between which every link is cut both ways. One group if there is no partition.
+/// Groups the servers so that every link between two groups is cut both ways. Without a partition, there is one group.
 std::vector<std::vector<ServerId>> networkSides(const ClusterView& cluster);
 
 }  // namespace zab

@@ -6,9 +6,9 @@
 
 namespace zab {
 
-/// The one that ends first. nullptr if there is none, or if it could answer an open question.
+/// Returns the owner's countdown that ends first, or nullptr if there is none or it could answer an open question.
 const Countdown* shownCountdown(const ViewInput& in, ActorId owner);
-/// A thing of its own, with words in `room`. If that is too small for words, it is a bar on the bottom of the card.
+/// Draws the countdown as a separate thing in `room`. If words don't fit there, draws a bar at the bottom of the card.
 void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const QRectF& card, const QRectF& room = {});
 
 }  // namespace zab

@@ -9,7 +9,8 @@
 
 namespace zab {
 
-/// The translation context of all views. It has the name of the class, which lupdate takes where it misses the macro.
+/// The translation context of all views. It is named after the class, because lupdate uses the class name wherever it
+/// misses the macro.
 struct ViewText {
     Q_DECLARE_TR_FUNCTIONS(ViewText)
 };
@@ -39,12 +40,12 @@ void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const
 /// The button of `target`, with the command that the caller adds.
 void drawPowerButton(Canvas& canvas, const HitTarget& target, QPointF center, double radius, bool isOn,
                      const QString& name);
-/// What the power button of a running server does: whatever it still has in its queues is lost.
+/// Returns the command of a running server's power button. Whatever the server still has in its queues is lost.
 Command powerOffOf(const ServerView& server);
 
 /// Draws the frame of a server with its id, state and power button, and returns the room below them. A card under 11 em
 /// wide puts the state on a second line, if it is at least 3.4 em high. `drawContent` adds to the same thing.
-/// `headHeight` is that of the first line, where the usual one would leave too little room.
+/// `headHeight` overrides the height of the first line, for cards on which the usual height leaves too little room.
 using CardContent = std::function<void(const QRectF& room)>;
 void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
                     const CardContent& drawContent = {}, double headHeight = 0);
@@ -60,8 +61,8 @@ double drawMenuButton(Canvas& canvas, const ViewInput& in, const QRectF& line, c
 
 /// Starts the thing for a link, which is clicked near `path`.
 void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path, const MyIds& ids);
-/// Scissors that cut a link, shown while the pointer is on the link; or, always, the mark of a cut link, which heals
-/// it.
+/// Draws scissors that cut the link, which appear while the pointer is on it. A cut link always shows a mark instead,
+/// and a click on the mark heals it.
 void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPointF center);
 /// nullptr if there is none.
 const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
@@ -70,12 +71,12 @@ const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
 bool isPing(const PacketView& packet);
 
-/// Filled: applied. Tinted: on disk. Dashed: being written.
+/// An entry is filled if it is applied, tinted if it is on disk, and dashed while it is being written.
 Tone toneOf(const Canvas& canvas, LogLook look, Ink ink = Ink::LogCell);
 Edge edgeOf(LogLook look);
 void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, const MyIds& ids,
                   Ink ink = Ink::LogCell);
-/// Explains these three from the right end of `line`.
+/// Draws the legend for the three looks of a log entry, from the right end of `line`.
 void drawLogLegend(Canvas& canvas, const QRectF& line);
 
 }  // namespace zab

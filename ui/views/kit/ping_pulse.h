@@ -11,9 +11,9 @@ struct PingPulse {
     double faded = 0;  ///< from 0 to 1
 };
 
-/// Of the working links that have just carried a ping. None while other messages are in flight.
+/// Returns a pulse for each working link that has just carried a ping, or none while other messages are in flight.
 std::vector<PingPulse> pingPulsesOf(const ViewInput& in);
-/// A dot, at most 0.8 em wide, as a thing of its own.
+/// Draws the pulse as a separate thing: a dot that is at most 0.8 em wide.
 void drawPingPulse(Canvas& canvas, const PingPulse& pulse, QPointF center);
 
 }  // namespace zab

@@ -6,21 +6,23 @@
 
 namespace zab {
 
-/// Cells line up at the end where they come out. From 2.3 em of height on, they have two lines.
+/// The place of a queue. Its cells line up at the end where they leave, and have two lines if the lane is at least 2.3
+/// em high.
 struct QueueLane {
     QRectF rect;
     bool flowsRight = true;
     QPointF sender = {}, receiver = {};
-    bool isWire = false;  ///< its messages have left their sender, and are round
+    bool isWire = false;  ///< The messages have already left their sender, and are drawn round.
 };
 
 /// The step is about sending this message.
 bool isFocusedMessage(const ViewInput& in, const PacketView& packet);
 
-/// Sent and not yet received, the next to arrive first. Votes are not on this connection.
+/// Returns the messages that are sent but not yet received, in order of arrival. Votes use another connection.
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to);
 
-/// As many as fit with their whole names. A last cell, which gets `key`, counts the rest. Returns the room left.
+/// Draws as many messages as fit with their full names. A last cell, which gets `key`, counts the rest. Returns the
+/// room that is left.
 QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<const PacketView*>& messages,
                       const QueueLane& lane, const QString& key);
 

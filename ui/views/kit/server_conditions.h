@@ -10,10 +10,11 @@ struct ServerCondition {
     QString text;
     Ink ink = Ink::Down;
     QString shortText = {};
-    const char* icon = nullptr;  ///< only trouble has one, which a card shows even if it has no room for the words
+    const char* icon = nullptr;  ///< Only a problem has an icon. A card shows it even if there is no room for the text.
 };
 
-/// The most telling first. `listsDiffer` is voterListsDiffer(), which is the same for all servers.
+/// Returns the conditions, the most important first. Pass voterListsDiffer() as `listsDiffer`, which is the same for
+/// all servers.
 std::vector<ServerCondition> conditionsOf(const ViewInput& in, const ServerView& server, bool listsDiffer);
 bool voterListsDiffer(const ClusterView& cluster);
 

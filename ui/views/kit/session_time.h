@@ -8,9 +8,10 @@
 
 namespace zab {
 
-/// By the leader's session tracker. None without a leader, or if the leader has closed the session.
+/// Returns the time left according to the leader's session tracker, or nothing if there is no leader or it has closed
+/// the session.
 std::optional<SimTime> timeLeftOf(const ViewInput& in, SessionId session);
-/// A countdown or a legend would answer a lesson's question.
+/// Whether a lesson's question is waiting for an answer, which a countdown or a legend could give away.
 bool isQuestionOpen(const ViewInput& in);
 /// "2.5 s"
 QString countdownWord(SimTime time);

@@ -12,7 +12,7 @@ namespace zab {
 
 struct ViewInput {
     const ClusterView& cluster;
-    const Trace& trace;  ///< up to the same moment
+    const Trace& trace;  ///< The trace ends at the moment that `cluster` shows.
     const StageOptions& options;
     const Event* focus = nullptr;        ///< what the caption is about; see focusOf()
     bool hasEarlierExperiments = false;  ///< see leftovers.h

@@ -10,17 +10,17 @@ namespace zab {
 std::optional<std::int64_t> sequenceOf(std::string_view name);
 /// "lock #2" for "_c_<uuid>-lock-0000000002".
 QString znodeLabel(std::string_view path);
-/// A path with that label at its end. Other texts stay as they are.
+/// Returns the path with znodeLabel() as its last part. Text that is not a path is returned unchanged.
 QString shortPathWord(const std::string& path);
 /// The beginning of a znode's data, in quotes.
 QString quotedData(std::string_view data, qsizetype letters);
-/// Either may be empty.
+/// Joins two texts with a middle dot. Either may be empty.
 QString joinedByDot(const QString& first, const QString& second);
 
-/// nullptr for the session of a client that has started a new one since.
+/// Returns the client that has this session, or nullptr if that client has since started a new one.
 const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session);
 
-/// What the server's tree has at `path` comes from a write that no leader has committed. ZooKeeper applies its whole
+/// Whether the server's value at `path` comes from a write that no leader has committed. ZooKeeper applies its whole
 /// log when a role ends, and serves no client until a leader has decided about those writes.
 bool isUncommitted(const ServerView& server, const std::string& path);
 /// The warning for such a value. Only a server with a disabled rule serves it.

@@ -21,9 +21,9 @@ struct LockColumn {
 
     ClientId client = {};                  ///< 0: the column has no card
     const RecipePartView* part = nullptr;  ///< nullptr for a client that has crashed and is not in line
-    int place = 0;                         ///< among those who wait in line, from 1
+    int place = 0;                         ///< The client's position among those that wait, counted from 1.
 
-    int foldedZnodes = 0, foldedClients = 0;  ///< the column stands for that many others
+    int foldedZnodes = 0, foldedClients = 0;  ///< The numbers of znodes and clients that are folded into this column.
 
     bool isFold() const { return foldedZnodes + foldedClients > 0; }
     bool exists() const { return presence == Presence::Exists; }
@@ -33,7 +33,7 @@ struct LockColumn {
 /// A watch or a notification, between the client of one column and the znode of another.
 struct LockLink {
     std::size_t client = 0, znode = 0;
-    int count = 1;  ///< more only for a fold
+    int count = 1;  ///< This is more than 1 only for a folded column.
     bool isInFlight = false;
 };
 
@@ -43,7 +43,8 @@ struct LockLine {
     int hiddenDone = 0;  ///< clients that are done and have no column
 };
 
-/// At most `most` columns, which is at least 3. Clients that are done stay while there are no more than `roomy`.
+/// Returns up to `most` columns, and `most` must be at least 3. Clients that are done keep their columns while there
+/// are no more than `roomy` columns.
 LockLine lockLineOf(const ViewInput& in, const RecipeView& recipe, std::size_t roomy, std::size_t most);
 
 }  // namespace zab

@@ -6,9 +6,9 @@
 
 namespace zab {
 
-/// The path of its button for what can be done with the shown recipe.
+/// The HitTarget::path of the button that opens the menu of the shown recipe.
 inline constexpr const char* kRecipeMenu = "recipe menu";
-/// In StageOptions::toggled, it compares the last handover of a lock with that of a herd.
+/// While this key is in StageOptions::toggled, the view compares a lock's last handover with that of a herd.
 inline constexpr const char* kHerdToggle = "herd";
 
 void drawLocks(Canvas& canvas, const ViewInput& in, const Roster& roster);

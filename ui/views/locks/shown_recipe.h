@@ -9,8 +9,8 @@ namespace zab {
 
 /// The recipe that a thing of the Locks view belongs to; nullptr for any other thing.
 const RecipeView* recipeOfTarget(const ClusterView& cluster, const HitTarget& target);
-/// That of the selection, or else of the cast, or else the one that something happened to last.
-/// nullptr if the run has none.
+/// Returns the recipe of the selection, or else that of the experiment's participants, or else the one that changed
+/// last. Returns nullptr if the run has no recipe.
 const RecipeView* shownRecipe(const ClusterView& cluster, const HitTarget& selected);
 
 }  // namespace zab

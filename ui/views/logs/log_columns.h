@@ -11,7 +11,7 @@ inline constexpr double kLogColumnGap = 0.8;
 struct LogColumn {
     enum class Kind : std::uint8_t {
         Entry,
-        Folded,      ///< stands for all zxids from `first` to `last`
+        Folded,      ///< The column represents all zxids from `first` to `last`.
         EmptyEpoch,  ///< the leader has not written yet
     };
     Kind kind = Kind::Entry;
@@ -19,8 +19,8 @@ struct LogColumn {
     double left = 0, right = 0;
 };
 
-/// The end of each log and what a recovery changes come first, and then the newest entries that fit from `left` to
-/// `right`.
+/// Chooses the columns that fit between `left` and `right`. The end of each log and the entries that a recovery changes
+/// have priority, and the newest entries fill the rest.
 std::vector<LogColumn> logColumnsOf(const ViewInput& in, const std::vector<LogRow>& rows, double left, double right,
                                     double leastWidth);
 

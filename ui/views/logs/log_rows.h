@@ -14,22 +14,23 @@ struct LogRecovery {
     SyncMode mode = SyncMode::None;
     ServerId leader;
     bool isOver = false;
-    Zxid had = {}, got = {};         ///< where its log and the leader's ended when the leader decided
-    std::vector<Zxid> removed = {};  ///< by TRUNC; the newest few
+    /// The ends of the learner's log and of the leader's when the leader chose the mode.
+    Zxid had = {}, got = {};
+    std::vector<Zxid> removed = {};  ///< The newest few entries that TRUNC removed.
 };
 
 struct LogRow {
     const ServerView* server = nullptr;
     std::vector<const PacketView*> incoming = {};  ///< proposals in flight; the newest few
-    /// A snapshot that is in flight or only in memory reaches up to here.
+    /// The last zxid of a snapshot that is in flight or only in memory.
     std::optional<Zxid> newSnapshot = {};
     LogRecovery recovery = {};
-    bool isPartial = false;  ///< of a real server: only some of its entries are known
+    bool isPartial = false;  ///< The server is real, so only some of its entries are known.
 
     bool wasCopied(Zxid zxid) const {
         return recovery.mode == SyncMode::Diff && recovery.had < zxid && zxid <= recovery.got;
     }
-    /// How far its disk reaches.
+    /// Returns the newest zxid on the server's disk.
     Zxid end() const;
     /// How many entries from `first` to `last` its log has; nothing if there may be some, but the number is unknown.
     std::optional<std::int64_t> countOf(Zxid first, Zxid last) const;
@@ -42,7 +43,7 @@ const ServerView* leaderOfLogs(const ViewInput& in);
 /// The entry that the step is about, in the log of the event's actor.
 std::optional<Zxid> focusedEntryOf(const ViewInput& in);
 bool isAboutSnapshot(const Event& e);
-/// By id.
+/// Returns a row for each server, sorted by id.
 std::vector<LogRow> logRowsOf(const ViewInput& in);
 
 }  // namespace zab

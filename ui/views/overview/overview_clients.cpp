@@ -121,7 +121,7 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
                 FreeRoom& room) {
     const bool areFew = in.cluster.clients.size() <= kMostClientCards;
     std::map<ServerId, int> counted;
-    // The cast chooses first, because the room may not be enough for a card each.
+    // The participants are placed first, because there may not be room for every card.
     std::vector<std::pair<ServerId, const ClientView*>> ordered;
     for (const auto& [home, all] : clients)
         for (const ClientView* client : all) ordered.emplace_back(home, client);

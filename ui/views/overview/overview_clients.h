@@ -9,7 +9,8 @@ namespace zab::overview {
 
 using ClientsByServer = std::map<ServerId, std::vector<const ClientView*>>;
 
-/// Adds their wires to `ways`. Returns how many clients had no room even to be counted at their server.
+/// Draws the clients and adds their connections to `ways`. Returns how many had no room even to be counted at their
+/// server.
 int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clients, const Floor& floor, Ways& ways,
                 FreeRoom& room);
 

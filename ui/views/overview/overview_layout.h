@@ -20,12 +20,12 @@ struct SidePlace {
 struct Floor {
     std::vector<SidePlace> sides;  ///< in reading order
     std::map<ServerId, QRectF> cards;
-    std::size_t valueRows = 0;  ///< so many of StageOptions::paths fit on a card
+    std::size_t valueRows = 0;  ///< The number of StageOptions::paths that fit on a card.
 
     const SidePlace& sideOf(ServerId server) const;
 };
 
-/// With the largest cards that fit. `whole` is the size that StageOptions::moved refers to.
+/// Lays out the sides with the largest cards that fit. `whole` is the size that StageOptions::moved refers to.
 Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF& area, QSizeF whole);
 
 /// Lengthens the cards that have a countdown, where there is room. Their tops and power buttons stay in place.

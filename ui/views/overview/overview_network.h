@@ -7,7 +7,7 @@
 
 namespace zab::overview {
 
-/// The lines only: they lie under the cards.
+/// Draws only the lines of the links, because they lie under the cards.
 void drawLinks(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways);
 
 struct UndrawnMessages {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cards of the servers: last zxid, the values that are followed, and badges for standing conditions.
+// Draws the cards of the servers, with the last zxid, the followed values, and badges for ongoing conditions.
 #pragma once
 
 #include "ui/views/kit/parts.h"

@@ -17,19 +17,20 @@ public:
     void add(ActorId from, ActorId to, const QPolygonF& way);
     /// Empty if there is none.
     QPolygonF between(ActorId from, ActorId to) const;
-    /// Whether a way runs through the place or across its wire. The wires of clients always count.
+    /// Whether an existing path runs through `place` or crosses `wire`. Clients' connections always count, and links
+    /// between servers count if `countsLinks` is set.
     bool cross(const QRectF& place, const QLineF& wire, bool countsLinks) const;
 
 private:
     std::map<std::pair<ActorId, ActorId>, QPolygonF> m_ways;  ///< from the smaller id to the larger
 };
 
-/// The straight piece of a way from the point that is `share` of its length along it.
+/// Returns the straight segment that begins at the fraction `share` of the path's length.
 QLineF wayAhead(const QPolygonF& way, double share);
-/// Level or upright where the two face each other.
+/// Returns a line between two rectangles. It is horizontal or vertical where they face each other.
 QLineF wireBetween(const QRectF& from, const QRectF& to);
 
-/// Keeps what is drawn later from covering what is there.
+/// Tracks the occupied areas, so that later shapes don't cover earlier ones.
 class FreeRoom {
 public:
     explicit FreeRoom(const Floor& floor);
@@ -37,7 +38,8 @@ public:
     void take(const QRectF& rect) { m_taken.push_back(rect); }
     bool isFree(const QRectF& rect) const;
     bool isFree(const QLineF& line) const;
-    /// The share of the way, as near to `wanted` as can be and below `limit`, at which something of that size is free.
+    /// Finds a free spot of `size` on the path, as a fraction of its length that is below `limit` and nearest to
+    /// `wanted`.
     std::optional<double> shareOn(const QPolygonF& way, double wanted, QSizeF size, double limit = 1) const;
     /// A place next to a server that a wire can reach, and that none of `ways` crosses. The first
     /// size is preferred.

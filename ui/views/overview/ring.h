@@ -13,7 +13,7 @@ namespace zab {
 
 class Ring {
 public:
-    /// Clockwise from the top. The cards reach the edges of the area.
+    /// Places the cards clockwise from the top, so that they reach the edges of the area.
     Ring(const std::vector<ServerId>& servers, const QRectF& area, QSizeF card);
     explicit Ring(std::map<ServerId, QRectF> cards) : m_cards(std::move(cards)) {}
 
@@ -21,7 +21,7 @@ public:
     QRectF cardOf(ServerId server) const;
     QPointF center() const;
     bool touchesCard(const QRectF& rect) const;
-    /// From edge to edge. Null if it would pass behind another card.
+    /// Returns the line between the edges of two cards, or a null line if it would pass behind another card.
     QLineF wayBetween(ServerId from, ServerId to) const;
 
 private:

@@ -68,7 +68,7 @@ double placeServers(Roster& roster, const ViewInput& in, const QRectF& column, b
     return card.bottom();
 }
 
-/// The cast comes first, then the bystanders that have had news in this experiment, and the traffic comes last.
+/// The participants come first, then other clients with events in this experiment, and the traffic comes last.
 void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
     std::map<ClientId, EventId> lastActed;
     for (EventId id = in.trace.size() - 1; id >= std::max(in.oldestEvent(), in.cluster.experiment.first); --id) {

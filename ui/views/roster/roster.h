@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where the servers and clients stand, in one column, and what room that leaves to a view. The places of the servers
-// depend only on the numbers of servers and clients, the height, and the width without a drawer. So no view and no
-// drawer moves one.
+// Places the servers and clients in one column, and gives the remaining room to a view. The places of the servers
+// depend only on the numbers of servers and clients, the height, and the width without a drawer, so switching views or
+// opening a drawer never moves them.
 #pragma once
 
 #include "ui/views/kit/parts.h"
@@ -23,7 +23,7 @@ struct Roster {
     // The column, from top to bottom.
     QRectF title, summary;
     std::vector<ServerRow> servers;         ///< by id
-    std::vector<const ServerView*> folded;  ///< those that even the lowest cards leave no room for
+    std::vector<const ServerView*> folded;  ///< The servers that don't fit even with the smallest cards.
     QRectF foldedCard;
     std::vector<ClientRow> clients;  ///< by id
     std::vector<const ClientView*> chips;
@@ -35,9 +35,9 @@ struct Roster {
     /// nullptr if it has no row.
     const ServerRow* rowOf(ServerId server) const;
     bool hasRow(ActorId actor) const;
-    /// For a view that does not go by rows: all between its heading and its footer.
+    /// Returns the whole area between the heading and the footer, for a view that does not use rows.
     QRectF body() const { return {columnHeads.topLeft(), below.bottomRight()}; }
-    /// The middle of its row, or of the line that it shares with others.
+    /// Returns the vertical middle of the actor's row, or of the line that it shares with others.
     double yOf(ActorId actor) const;
     double rowHeight() const { return servers.front().card.height(); }
     /// The view has to leave out or stack columns, as on a phone.

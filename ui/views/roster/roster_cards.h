@@ -7,7 +7,8 @@
 namespace zab {
 
 void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster);
-/// Takes out the clients whose cards the view has drawn, and marks their rows, so that none seems to be gone.
+/// Removes the clients whose cards the view has drawn elsewhere, and marks their rows so that they don't seem to be
+/// gone.
 void vacateRowsOfDrawnClients(Canvas& canvas, Roster& roster);
 
 }  // namespace zab

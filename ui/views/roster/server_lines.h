@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a server's card says below its name: a countdown, its trouble, its values, or else how far it is.
+// Draws the lines below a server's name: a countdown, a problem, its values, or else its progress.
 #pragma once
 
 #include "ui/views/roster/roster.h"
@@ -9,9 +9,9 @@ namespace zab {
 /// `listsDiffer` is voterListsDiffer().
 void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& row, bool listsDiffer);
 
-/// The followed znodes that its card has no line for.
+/// Returns the followed znodes that don't fit on the server's card.
 std::vector<std::string> valuesLeftOff(const ViewInput& in, const ServerRow& row);
-/// What the server's tree has at `path`, as a thing of its own. Returns its width.
+/// Draws the server's value at `path` as a separate thing, and returns its width.
 double drawHeldValue(Canvas& canvas, const ViewInput& in, const ServerView& server, const std::string& path,
                      const QRectF& line);
 

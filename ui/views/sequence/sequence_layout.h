@@ -26,14 +26,14 @@ struct PlacedColumn {
     double end() const { return column->arrows.empty() ? middle() : right; }
 };
 
-/// From the left edge of the lanes on, up to the first column that reaches beyond `right`.
+/// Places columns from the left edge of the lanes, and stops at the first one that reaches beyond `right`.
 std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roster,
                                        std::span<const SequenceColumn> columns, const MyIds& ids,
                                        double right = std::numeric_limits<double>::max());
 
-/// As far as it has come: a packet that has not arrived ends short of its receiver.
+/// Returns the line of an arrow. If the packet has not arrived, the line ends short of its receiver.
 QLineF sequenceLineOf(const Roster& roster, const PlacedColumn& placed, const SequenceArrow& arrow);
-/// Of the icon or the log entry that a column has on a lane.
+/// Returns the bounds of the icon or log entry that a column has on `lane`.
 QRectF sequenceMarkOf(const Roster& roster, const PlacedColumn& placed, ActorId lane);
 
 }  // namespace zab

@@ -33,25 +33,27 @@ private:
         EventId made = kNoEvent, answered = kNoEvent;
         bool wasSent = false;
         std::optional<std::size_t> reply = {};  ///< its column
-        bool makesEphemeral = false;            ///< of a real client: it may, because the trace lacks its flags
+        /// For a real client, this means that the call may do so, because the trace lacks its flags.
+        bool makesEphemeral = false;
         EventId action = kNoEvent;
     };
     struct Write {
-        std::set<ServerId> receivers = {};  ///< of its PROPOSAL, and its leader
-        std::set<ServerId> writing = {};    ///< they have appended it, and wait for their disks
+        std::set<ServerId> receivers = {};  ///< The leader and the servers that received the PROPOSAL.
+        /// The servers that have appended the write and are waiting for their disks.
+        std::set<ServerId> writing = {};
         bool isDecided = false;
     };
 
     void readStretch(EventId first, EventId end);
-    /// Takes only the actions, and what the lanes are at the end.
+    /// Reads only the actions in this range of events, and the state of the lanes at its end.
     void skimStretch(EventId first, EventId end);
 
     /// The newest column that has this event or one of its causes; -1 if there is none.
     int columnBehind(EventId event) const;
-    /// The column that `e` is a part of: a recent one like `like`, or a new one.
+    /// Returns the column for `e`: a recent column that matches `like`, or else a new one.
     std::size_t columnFor(Column like, const Event& e, SimTime within);
     std::size_t addArrow(Column like, const Event& e, SequenceArrow arrow);
-    /// For a PacketSent. What becomes of the packet is filled in later.
+    /// Adds the arrow of a PacketSent event. Whether the packet arrives is filled in later.
     std::size_t addPacket(Column like, const Event& e);
     void addMark(Column like, const Event& e, ActorId lane, SimTime within = {});
     void addLine(Column like, const Event& e);
@@ -74,16 +76,18 @@ private:
     void takeSession(const Event& e);
     void takeSessionEnd(const Event& e, SessionId session);
     void takeConnection(const Event& e);
-    /// nullptr if there was none, and for the crowd, where each search would slow the frame down.
+    /// Returns the client's last connection before `e`. Returns nullptr if there was none, and also if isOfCrowd(),
+    /// because a search for each of those clients would slow the frame down.
     const Event* connectionBefore(ActorId client, const Event& e) const;
-    /// ", with 1.3": what a new leader's history means for the writes that were undecided.
+    /// Settles the writes that were undecided when a leader was established, and returns a suffix for its label, such
+    /// as ", with 1.3".
     QString decideWrites(const Event& established);
     Call* callOf(ActorId client, std::int64_t xid);
     bool isOfTraffic(ActorId client) const;
-    /// One of so many clients without a lane that they are told of together.
+    /// Whether the client has no lane, and there are so many such clients that they are drawn together.
     bool isOfCrowd(ActorId client) const;
     bool isParticipant(ActorId client) const { return m_in.cluster.experiment.participants.has(client.client()); }
-    /// Whether the znode that the event names is in the cast.
+    /// Whether the znode that the event names is among the experiment's participants.
     bool isAboutParticipants(const Event& e) const {
         return m_in.cluster.experiment.participants.has(m_in.trace.text(e.text));
     }
@@ -94,28 +98,32 @@ private:
 
     const ViewInput& m_in;
     const Roster* m_roster;   ///< null: every client has a lane
-    const EventId m_start;    ///< of the experiment
-    EventId m_firstRead = 0;  ///< of the stretch that is being read
+    const EventId m_start;    ///< The first event of the experiment.
+    EventId m_firstRead = 0;  ///< The first event of the range that is being read.
     SequenceStory m_story;
     std::vector<int> m_columnsBehind;         ///< by event, from the first that is read
     std::map<std::int64_t, Drawn> m_packets;  ///< by number, until they arrive
     const Event *m_arrival = nullptr, *m_previous = nullptr;
     std::optional<std::size_t> m_arrived;  ///< the column of that arrival
 
-    std::map<ServerId, std::size_t> m_lastVote;  ///< the column of the vote that it has switched to in this round
+    /// For each server, the column of the vote that it has switched to in this round.
+    std::map<ServerId, std::size_t> m_lastVote;
     std::set<ServerId> m_stalled;
     std::map<ServerId, Column> m_recoveries;  ///< by learner, until its NEWLEADER is sent
-    std::set<ServerId> m_owesAck;             ///< for NEWLEADER
+    std::set<ServerId> m_owesAck;             ///< The learners that have yet to acknowledge NEWLEADER.
 
     std::map<std::pair<ClientId, std::int64_t>, Call> m_calls;
-    std::set<std::pair<SessionId, std::int64_t>> m_received;  ///< those calls, as the servers know them
+    /// The same calls, by the session and xid that the servers know.
+    std::set<std::pair<SessionId, std::int64_t>> m_received;
     std::map<Zxid, Write> m_writes;
     ActorId m_forwarder;
-    std::map<SessionId, bool> m_ending;             ///< true if it expires, and false if its client closes it
-    std::map<std::string, SessionId> m_ephemerals;  ///< that the user has created, with their owners
+    std::map<SessionId, bool> m_ending;  ///< true if it expires, and false if its client closes it
+    /// The ephemeral znodes that the user has created, with their owners.
+    std::map<std::string, SessionId> m_ephemerals;
     std::map<SessionId, ClientId> m_owners;
 
-    std::set<std::tuple<RuleId, ActorId, ActorId>> m_told;                ///< since the last action
+    /// The retried decisions that have been drawn since the last action.
+    std::set<std::tuple<RuleId, ActorId, ActorId>> m_told;
     std::map<std::pair<std::int32_t, std::int64_t>, ActorId> m_places;    ///< by a recipe's path and a sequence number
     std::map<std::pair<ActorId, std::int64_t>, const Event*> m_lookups;   ///< their starts, by client and number
     std::map<std::pair<ActorId, std::int64_t>, Column::Values> m_listed;  ///< the last outcome, by client and registry

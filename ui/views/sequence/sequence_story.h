@@ -21,7 +21,7 @@ struct SequenceMark {
     EventId event = kNoEvent;
 };
 
-/// How much a picture tells. A long story is told with less.
+/// How much detail the diagram shows. A long experiment is shown with less.
 enum class SequenceDepth : std::uint8_t {
     Outline,  ///< without waits, timeouts and votes
     Summary,  ///< an uneventful call is one arrow, and an election is its outcome
@@ -36,7 +36,7 @@ struct SequenceColumn {
         Disk,    ///< a write has reached the disks of some lanes
         Line,    ///< an action that concerns several lanes
         Pause,   ///< time that is skipped
-        Repeat,  ///< stands for columns that repeat those before it, or that were not read
+        Repeat,  ///< replaces columns that repeat earlier ones, or events that were not read
     };
     /// What a column means. Its color follows from this, and nothing follows from its color or its label.
     enum class Role : std::uint8_t {
@@ -72,34 +72,34 @@ struct SequenceColumn {
     Role role = Role::Step;
     Chapter chapter = Chapter::None;
     QString label = {};
-    Values values = {};                            ///< all that its label says beyond its role and its source
-    SequenceDepth depth = SequenceDepth::Outline;  ///< the least that tells it
+    Values values = {};                            ///< Everything that the label says beyond the role and the source.
+    SequenceDepth depth = SequenceDepth::Outline;  ///< The lowest depth at which the column is shown.
     const char* icon = nullptr;
     Kind kind = Kind::Fan;
-    std::pair<EventKind, MessageType> source = {};  ///< of its events
+    std::pair<EventKind, MessageType> source = {};  ///< The kind and the message type of the column's events.
     Ink messageInk = Ink::OnClient;
-    ServerId candidate = {};  ///< of a vote, which has its color
+    ServerId candidate = {};  ///< The candidate of a vote, which gives the column its color.
     std::vector<SequenceArrow> arrows = {};
     std::vector<SequenceMark> marks = {};
     EventId first = kNoEvent, last = kNoEvent;
     SimTime from = {}, to = {};
-    Zxid write = {};          ///< whose way it is a part of
-    EventId call = kNoEvent;  ///< that it is the request or the reply of
+    Zxid write = {};          ///< The write that the column belongs to.
+    EventId call = kNoEvent;  ///< The call whose request or reply the column shows.
 };
 
 struct SequenceStory {
     std::vector<SequenceColumn> columns;
     LaneBands bands;
-    /// What comes before this event only sets the scene. A request that was still open then is no part of that.
+    /// The events before this one are only setup, except for a request that was still open then.
     EventId setUpEnd = 0;
     bool hasFault = false;
     /// Things that are no further apart than this happen together.
     SimTime together;
-    bool isDecided = false;  ///< the newest column is no step of something under way
+    bool isDecided = false;  ///< The newest column is a final result, rather than a step of something in progress.
 };
 
-/// Leaves out pings, retries, votes that did not last, the requests of traffic and of recipes, and what bystanders
-/// merely live through. With a `roster`, it spends no time on the past of clients that have no row there.
+/// Leaves out pings, retries, votes that did not last, the requests of traffic and of recipes, and routine events of
+/// clients that take no part. With a `roster`, it skips the past of clients that have no row there.
 SequenceStory sequenceStoryOf(const ViewInput& in, const Roster* roster = nullptr);
 
 /// Whether the rule has a mark of its own. Other turning points are drawn by the kind of their event.

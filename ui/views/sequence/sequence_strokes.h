@@ -10,7 +10,8 @@ namespace zab {
 void drawSequenceBand(Canvas& canvas, const LaneBand& band, double left, double right, double y);
 void drawSequenceArrow(Canvas& canvas, const QLineF& line, SequenceArrow::Fate fate, const QColor& color);
 
-/// For a view of that size: as wide, and as high as its lines. It has only what occurs in the experiment.
+/// Returns the legend for a view of `viewSize`. It is as wide as the view, and explains only what occurs in the
+/// experiment.
 StageScene sequenceKeyOf(const ViewInput& in, const Theme& theme, QSizeF viewSize);
 
 }  // namespace zab

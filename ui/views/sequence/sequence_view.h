@@ -8,10 +8,10 @@ namespace zab {
 
 void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster);
 
-/// The target is an arrow or a mark whose label says the same and leads to the same step.
+/// Whether the target is an arrow or a mark whose label says the same and leads to the same step.
 bool repeatsSequenceLabel(const HitTarget& target);
 
-/// The scene has a Sequence view that lacks the room for all of its experiment.
+/// Whether the scene has a Sequence view that is too small for the whole experiment.
 bool isSequenceCutOff(const StageScene& scene);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Time with the silence taken out: an election is 4 ms of votes and 200 ms of waiting.
+// A time axis that shortens idle periods. Without it, an election's 200 ms of waiting would dwarf its 4 ms of votes.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -9,21 +9,21 @@
 
 namespace zab {
 
-/// Places are microseconds, of which every silence takes kWidth however long it is. Both directions are O(log
-/// silences).
+/// A place on the axis is measured in microseconds, except that every idle period (a silence) counts as kWidth.
+/// Converting either way is O(log silences).
 class CompressedTime {
 public:
     static constexpr double kWidth = 2000;
     struct Silence {
         SimTime from, to;
-        double place = 0;  ///< of `from`
+        double place = 0;  ///< The place of `from` on the axis.
     };
 
-    /// Something happens then; times come in order.
+    /// Records that something happened at `time`. Calls must come in order of time.
     void note(SimTime time);
-    /// Nobody knows what happens until then: it is no silence.
+    /// Advances to `time` without recording a silence, for a period whose events are unknown.
     void pass(SimTime time) { m_last = std::max(m_last, time); }
-    /// As it was when last() was that time.
+    /// Restores the state from when last() returned `time`.
     void rewind(SimTime time);
     SimTime last() const { return m_last; }
 

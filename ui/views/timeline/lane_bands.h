@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What each server and client is over time. The timeline and the Sequence view draw their lanes from this.
+// The state of each server and client over time. The timeline and the Sequence view draw their lanes from this.
 #pragma once
 
 #include "engine/core/base/certainty.h"
@@ -12,7 +12,7 @@
 
 namespace zab {
 
-/// A moment of a run: so many events have happened, and it is that late.
+/// A moment of a run, given as the number of events so far and the time.
 struct RunSpot {
     EventId events = 0;
     SimTime time;
@@ -20,9 +20,9 @@ struct RunSpot {
     static RunSpot after(const Event& e) { return {e.id + 1, e.time}; }
 };
 
-/// What a server or a client is, until its next band begins.
+/// The state of a server or a client, which lasts until its next band begins.
 struct LaneBand {
-    /// The first four as ServerState. Unknown: the events that would tell have left memory.
+    /// The first four values equal those of ServerState. Unknown means that the events are no longer in memory.
     enum class State : std::uint8_t {
         Looking,
         Following,
@@ -32,14 +32,15 @@ struct LaneBand {
         Connected,
         Unconnected,
         Expired,
-        NotServing,  ///< a real server that runs and has not told its role
+        NotServing,  ///< a real server that is running and has not reported its role
         Unknown
     };
     RunSpot from;
     State state = State::Down;
-    ServerId server;  ///< Connected: to which
+    ServerId server;  ///< The server that a Connected client is connected to.
     bool frozen = false;
-    bool cutOff = false;        ///< a server from at least half of all servers, a client from all
+    /// A server is cut off from at least half of all servers, or a client from all of them.
+    bool cutOff = false;
     bool waitsForDisk = false;  ///< a real server, during a slow fsync
     bool isPreparing = false;   ///< a real server that has a role and does not serve yet
     Certainty certainty = Certainty::Logged;
@@ -54,10 +55,10 @@ public:
     /// Events come in their order. `servers` is the size of the ensemble.
     void take(const Event& e, const Trace& trace, int servers);
 
-    /// Oldest first; none before the first thing that happens to it.
+    /// Returns the actor's bands, oldest first. There are none before its first event.
     std::span<const LaneBand> of(ActorId actor) const;
     LaneBand lastBand(ActorId actor) const;
-    /// For what is known without an event.
+    /// Gives write access to the bands, for a state that is known without an event.
     std::vector<LaneBand>& change(ActorId actor) { return m_bands[actor]; }
 
 private:

@@ -11,16 +11,16 @@ namespace zab {
 /// Fields that do not apply stay empty.
 struct Pointing {
     EventId event = kNoEvent;  ///< the event, or the sending of the packet
-    ActorId actor, peer;       ///< a server or a client; both: a link
+    ActorId actor, peer;       ///< A server or a client. If both are set, they name a link.
     Zxid zxid;                 ///< the write that the event is about, the proposal, or the last write of the znode
     std::string path;
 
     static Pointing at(const Selection& thing, const Trace& trace, const ClusterView& view);
-    /// The event is that thing, or a part of its story.
+    /// Whether to highlight `e`, because it is the item under the pointer or involves that item.
     bool lights(const Event& e) const;
 };
 
-/// So many events have happened up to and at that time; at least firstKept(). O(log events).
+/// Returns the number of events up to and including `time`, and at least firstKept(). O(log events).
 EventId eventsUpTo(const Trace& trace, SimTime time);
 
 }  // namespace zab

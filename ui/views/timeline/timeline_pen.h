@@ -32,9 +32,9 @@ private:
     /// The strokes that begin between two events.
     struct Column {
         std::array<std::size_t, kTrafficKinds> first{}, end{};
-        std::size_t packets = 0, most = 0;  ///< how many are packets; their most frequent kind
-        EventId events = 0;                 ///< of every kind
-        bool dense = false;                 ///< a part of a surface, and no lines
+        std::size_t packets = 0, most = 0;  ///< The number of packets, and their most frequent kind.
+        EventId events = 0;                 ///< The number of events of all kinds.
+        bool dense = false;                 ///< The column is drawn as part of a filled area instead of as lines.
     };
     struct Silence {
         QRectF area;
@@ -50,10 +50,10 @@ private:
     void drawRange();
     void drawOverview();
     void drawOverviewMarks(const OverviewScale& scale);
-    /// A word on a colour, from `x` on within the row. False, and nothing, where another one is.
+    /// Draws a colored label in `row`, starting at `x`. Draws nothing and returns false if another label is in the way.
     bool tag(ShapeGroup& g, const QRectF& row, double x, const QString& text, Ink fill, Ink ink);
     bool claim(const QRectF& box);
-    /// The same over whatever is there, in the middle of the area and only if it fits.
+    /// Draws a label in the middle of `area`, over whatever is there, if it fits.
     void note(const QRectF& area, const QString& text);
     void hatch(const QRectF& area, const QString& text);
 
@@ -63,18 +63,17 @@ private:
     void findSilences();
     void drawSilences();
     void drawTraffic();
-    /// Those with more than `few` packets, and the cracks between them: stripes flicker, and cost twice what a surface
-    /// costs.
+    /// Marks the columns with more than `few` packets as dense, and also narrow gaps between them, because stripes
+    /// flicker and cost twice as much as a filled area.
     static void findDense(std::vector<Column>& columns, std::size_t few);
     void drawSurface(const std::vector<Column>& columns);
     QRectF surfaceOf(LaneReach reach, double left, double right) const;
     static QString packetsText(std::size_t count);
     void drawTicks(const std::vector<Column>& columns);
     void drawStroke(const Stroke& stroke, bool head, bool lit);
-    /// Empty for a kind that has none.
     void drawMarks();
     void drawLit(EventId event);
-    /// `count` of them side by side; `edge` gives the place where each begins.
+    /// Divides the strokes into `count` columns. `edge` gives the place where each column begins.
     std::vector<Column> columnsOf(int count, const std::function<double(int)>& edge) const;
 
     ShapeGroup& group() { return m_scene.things.emplace_back(); }
@@ -86,18 +85,18 @@ private:
     double xOf(const Event& e) const { return xOf(RunSpot::after(e)); }
     double inLanes(double x) const { return std::clamp(x, m_frame.lanes.left(), m_frame.lanes.right()); }
     QColor faint(Ink ink, int alpha) const;
-    /// Those in the picture.
+    /// Returns the marks in the visible range.
     std::span<const Timeline::Mark> marks() const;
 
     const Timeline& m_line;
     const TimelineOptions& m_options;
     TimelineFrame m_frame;
     ShapeBuilder m_b;
-    RunSpot m_horizon;            ///< nothing after it is told
+    RunSpot m_horizon;            ///< Nothing after this moment is drawn.
     RunSpot m_from, m_to;         ///< at the edges of the picture
-    std::vector<QRectF> m_taken;  ///< by words
+    std::vector<QRectF> m_taken;  ///< The areas that labels already occupy.
     std::vector<Silence> m_silences;
-    ShapeGroup m_bandWords;  ///< they lie over the lines
+    ShapeGroup m_bandWords;  ///< The labels of the bands, which are drawn over the lines.
     StageScene m_scene;
 };
 

@@ -28,7 +28,7 @@ enum class TrafficKind : std::uint8_t {
 };
 constexpr std::size_t kTrafficKinds = 10;
 using TrafficSet = std::bitset<kTrafficKinds>;
-/// Of an event about a packet, a timer or an fsync.
+/// Returns the kind of an event about a packet, a timer or an fsync.
 TrafficKind trafficOf(const Event& e);
 /// The color of its arrows, in the timeline and in the Sequence view.
 Ink trafficInk(TrafficKind kind);
@@ -49,7 +49,7 @@ struct Stroke {
     LaneReach lanes;
 };
 
-/// In the order of their beginnings, with a summary for every 64 of them.
+/// Holds strokes in the order in which they begin, with a summary for every 64 of them.
 class Strokes {
 public:
     void add(const Stroke& stroke);
@@ -57,19 +57,20 @@ public:
     void forgetBefore(EventId first);
 
     const std::vector<Stroke>& all() const { return m_all; }
-    /// So many begin before that event. O(log n).
+    /// Returns how many strokes begin before `event`. O(log n).
     std::size_t before(EventId event) const;
     /// The one that begins with that event, or nullptr. O(log n).
     const Stroke* find(EventId begin) const;
-    /// The lanes that strokes first..end-1 touch. O(n / 64), as the next one.
+    /// Returns the lanes that the strokes from `first` to `end` - 1 touch. O(n / 64).
     LaneReach reach(std::size_t first, std::size_t end) const;
-    /// Adds those that begin before the event and end with it or later.
+    /// Adds to `found` the strokes that begin before `event` and end with it or later. It skips blocks that end
+    /// earlier.
     void addCrossing(EventId event, std::vector<Stroke>& found) const;
 
 private:
     static constexpr std::size_t kBlock = 64;
     std::vector<Stroke> m_all;
-    std::vector<Stroke> m_blocks;  ///< the first beginning, the last end and all lanes
+    std::vector<Stroke> m_blocks;  ///< For each block of strokes: the first beginning, the last end, and all lanes.
 };
 
 }  // namespace zab

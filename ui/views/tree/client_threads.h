@@ -6,13 +6,14 @@
 
 namespace zab {
 
-/// With no room for both threads, a client is not opened.
+/// A client's card shows its threads only if it has this much room.
 inline constexpr double kLeastThreadsHeight = 7, kLeastThreadsWidth = 17;
 
-/// Its last call that has a reply, and the result: "getData /a" and "OK". Both are empty if there is none.
+/// Returns the client's last answered call and its result, such as "getData /a" and "OK". Both are empty if there is
+/// none.
 std::pair<QString, QString> lastReplyWords(const ClientView& client);
 
-/// What drawClientThreads() takes if it has room for everything.
+/// Returns the height that drawClientThreads() needs to show everything.
 double threadsHeightOf(const ViewInput& in, const ClientView& client);
 void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room);
 

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// A znode, or the row that stands for the children of `path` that are left out.
+/// A znode, or the row that represents the hidden children of `path`.
 struct OutlineItem {
     std::string path;
     const Znode* znode = nullptr;  ///< nullptr: the shown server does not have it
@@ -16,14 +16,14 @@ struct OutlineItem {
     int depth = 0;
     std::vector<std::size_t> children = {};
     std::string toggle = {};  ///< what a click adds to StageOptions::toggled or removes; empty: nothing to fold
-    int rows = 1;             ///< of it and all that is drawn below it
+    int rows = 1;             ///< The number of rows that this item and its visible descendants take.
 };
 
 struct Outline {
     std::vector<OutlineItem> items;  ///< the root first, and parents before their children
     int depth = 0;
 
-    /// The znode, or else the nearest of its ancestors.
+    /// Returns the index of the znode at `path`, or else of its nearest ancestor.
     std::size_t nearest(std::string_view path) const;
 };
 

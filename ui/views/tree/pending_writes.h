@@ -8,11 +8,12 @@ namespace zab {
 
 struct PendingWrite {
     std::string path;
-    std::string op;   ///< as opName() has it
+    std::string op;   ///< The name of the operation, from opName().
     ClientId client;  ///< 0 if it is no longer known
 };
 
-/// Those in a log first, by zxid. A write that the leader has refused changes no znode, and is left out.
+/// Returns the writes, starting with the logged ones in zxid order. A write that the leader has refused changes no
+/// znode, and is left out.
 std::vector<PendingWrite> pendingWritesOn(const ViewInput& in, const ServerView& shown);
 
 }  // namespace zab

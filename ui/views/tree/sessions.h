@@ -25,9 +25,9 @@ struct SessionColumn {
     QRectF area;
 };
 
-/// The clients that lines and notifications may have to reach. All others keep their place in the roster.
+/// Returns the clients that lines and notifications may have to reach. All others keep their place in the roster.
 std::vector<const ClientView*> clientsAtTree(const ViewInput& in, const ServerView* shown, const SpentWatches& spent);
-/// What their cards need if each has a line below its name.
+/// Returns the height that `count` cards need if each has a line below its name.
 double sessionsHeightOf(const ViewInput& in, std::size_t count, const ClientView* opened);
 /// If not all clients fit, those that have to do with the drawn znodes come first. The open card grows to the left.
 SessionColumn layOutSessions(const ViewInput& in, const ServerView* shown, const TreeLayout& tree,

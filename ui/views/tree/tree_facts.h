@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the Tree view asks of the engine. No answer takes longer in a larger tree.
+// The facts that the Tree view needs from the engine. No function here gets slower as the tree grows.
 #pragma once
 
 #include "ui/views/kit/client_words.h"

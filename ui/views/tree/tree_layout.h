@@ -35,11 +35,12 @@ struct TreeLayout {
     std::vector<std::pair<double, double>> spans;
     bool hasRootCard = false;  ///< the root is wide enough for the bands of its watches
     int outside = 0;           ///< items that the window leaves out
-    double right = 0;          ///< of all that is drawn
+    double right = 0;          ///< The right edge of everything that is drawn.
 
-    /// What the bands of its watches add to the height of an item.
+    /// Returns the height that an item's watch bands add to it.
     double bandsHeight(std::size_t item) const;
-    /// From an item to `right`, past the znodes on that side of it. Empty if the item is outside.
+    /// Returns a path from an item to `right` that avoids the znodes on that side. It is empty if the item is outside
+    /// the window.
     QPolygonF wayOut(std::size_t item) const;
 };
 

@@ -24,7 +24,7 @@ using WatchesOnZnode = std::map<WatchBand, Watchers>;
 using SpentWatches = std::map<std::string, Watchers>;
 SpentWatches spentWatchesOf(const ViewInput& in);
 
-/// Of all running servers: a watch is only on the server that its client is connected to.
+/// Collects the watches from all running servers, because a watch exists only on the server that its client uses.
 WatchesOnZnode watchesOn(const ClusterView& cluster, const SpentWatches& spent, const std::string& path);
 
 /// "data watch"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A leader's connection to one learner: its FIFO queue, and the way back.
+// Draws a leader's connection to one learner: the FIFO queue to the learner, and the messages coming back.
 #pragma once
 
 #include "ui/views/kit/parts.h"

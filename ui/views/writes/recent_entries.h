@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// In the same columns for all servers, within the first `width` of each lane.
+/// Draws the newest entries within the first `width` of each lane. A zxid has the same column for all servers.
 void drawRecentEntries(Canvas& canvas, const ViewInput& in, const Roster& roster, const ServerView* leader,
                        double width);
 
