@@ -4,6 +4,7 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/cap/cap_looks.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -148,8 +149,6 @@ QString capRegistryName(Registry registry) {
     return registry == Registry::Eureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
 }
 
-QString capSecondsWord(SimTime time) { return StageText::tr("%1 s").arg(time.us / sec(1).us); }
-
 bool hasCapAnswerInFocus(const ViewInput& in, const CapClient& client) {
     return std::ranges::any_of(client.service->answers,
                                [&](const auto& answer) { return answer && isCapAnswerInFocus(in, client, *answer); });
@@ -171,7 +170,8 @@ void drawCapAnswer(Canvas& canvas, const ViewInput& in, const CapClient& client,
     }
     const bool isOld = isOfEarlierNetwork(*answer, in.cluster.cap.score), isLow = cell.height() < 3.2;
     const SimTime age = in.cluster.now - answer->time;
-    const QString ago = isOld || age >= sec(3) ? ViewText::tr("%1 ago").arg(capSecondsWord(age)) : QString();
+    const SimTime shownAge = age < sec(1) ? age : sec(age.us / sec(1).us);
+    const QString ago = isOld || age >= sec(3) ? ViewText::tr("%1 ago").arg(outageText(shownAge)) : QString();
     const QString call = capCallWord(*answer, *client.process);
     const CapLook look = capLookOf(answer->kind, registry);
     if (canvas.hasWords()) canvas.describe(name, capAnswerSentence(*answer, look, {call, ago}));

@@ -8,8 +8,6 @@
 namespace zab {
 
 QString capRegistryName(Registry registry);
-/// "41 s"
-QString capSecondsWord(SimTime time);
 /// Whether the current step is about one of this client's answers, rather than the client itself.
 bool hasCapAnswerInFocus(const ViewInput& in, const CapClient& client);
 /// Draws the answer in `cell`, with an arrow toward the client's card, whose nearer edge is at `clientX`.

@@ -5,6 +5,7 @@
 #include "ui/views/cap/cap_facts.h"
 #include "ui/views/cap/cap_layout.h"
 #include "ui/views/cap/cap_looks.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
 #include <bit>
@@ -117,7 +118,8 @@ void drawCapPeriod(Canvas& canvas, const ViewInput& in, const QRectF& line, cons
     rest.setRight(rest.right() - 1 -
                   (hidden.isEmpty() ? canvas.text(rest, {key, {}}, remark) : canvas.text(rest, {hidden}, remark)));
     if (!score.partitioned) return;
-    const QString length = capSecondsWord(score.healed.value_or(in.cluster.now) - *score.partitioned);
+    const SimTime elapsed = score.healed.value_or(in.cluster.now) - *score.partitioned;
+    const QString length = outageText(elapsed < sec(1) ? elapsed : sec(elapsed.us / sec(1).us));
     canvas.text(rest, {(score.healed ? ViewText::tr("healed after %1") : ViewText::tr("%1 so far")).arg(length), {}},
                 softType(canvas));
 }

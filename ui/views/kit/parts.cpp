@@ -95,12 +95,6 @@ QString serverSentence(const ViewInput& in, const ServerView& server) {
     return in.cluster.isReal() ? stateWord(server) : serverStateSentence(server, in.cluster.myIds);
 }
 
-QString shortDurationWords(SimTime time) {
-    const auto micros = static_cast<double>(time.us);
-    return time < sec(1) ? QStringLiteral("%1 ms").arg(micros / 1e3, 0, 'g', 3)
-                         : QStringLiteral("%1 s").arg(micros / 1e6, 0, 'g', 4);
-}
-
 QString writeWord(const LogCell& entry) {
     if (!entry.isDescribed) return {};
     if (entry.op == OpCode::CreateSession) return ViewText::tr("new session");

@@ -29,8 +29,6 @@ Tone toneOf(const Canvas& canvas, const ClientView& client);
 Tone toneOf(const Canvas& canvas, MessageType type);
 /// For tooltips and screen readers.
 QString serverSentence(const ViewInput& in, const ServerView& server);
-/// "400 ms", "2 s".
-QString shortDurationWords(SimTime time);
 /// "create /a", "new session".
 QString writeWord(const LogCell& entry);
 

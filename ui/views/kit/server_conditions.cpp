@@ -3,6 +3,7 @@
 
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "engine/simulator/lab/view_voting.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -57,8 +58,8 @@ std::vector<ServerCondition> conditionsOf(const ViewInput& in, const ServerView&
     else if (listsDiffer) conditions.push_back(listCondition(server, in.cluster.myIds));
     add(obstacleWord(in.cluster, server), Ink::Down, {}, "warning");
     if (server.slowDisk.us > 0)
-        add(ViewText::tr("slow disk: %1").arg(shortDurationWords(server.slowDisk)), Ink::Looking,
-            ViewText::tr("slow disk"), "disk");
+        add(ViewText::tr("slow disk: %1").arg(durationText(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"),
+            "disk");
     if (server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving && !onlyLeads)
         add(server.resigning ? ViewText::tr("stepping down") : ViewText::tr("not serving yet"), Ink::Looking);
     if (server.pipeline.prepare.size + server.pipeline.final.size + server.pipeline.throttled > 0)

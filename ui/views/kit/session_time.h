@@ -13,7 +13,8 @@ namespace zab {
 std::optional<SimTime> timeLeftOf(const ViewInput& in, SessionId session);
 /// Whether a lesson's question is waiting for an answer, which a countdown or a legend could give away.
 bool isQuestionOpen(const ViewInput& in);
-/// "2.5 s"
+/// Formats a running countdown, such as "2.5 s" or "0.3 s". Unlike durationText(), it always uses seconds, so that the
+/// number does not jump to 999 as the time runs out.
 QString countdownWord(SimTime time);
 
 }  // namespace zab

@@ -4,6 +4,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/lost_messages.h"
 #include "ui/views/writes/writes_facts.h"
+#include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
@@ -55,7 +56,7 @@ std::pair<QString, QString> queueRemark(const ViewInput& in, const ServerView& l
         return {ViewText::tr("already sent"), {}};
     if (const std::int64_t unread = learner.unreadProposals; unread > 0)
         return {ViewText::tr("proposals delivered but unread: %1").arg(unread), ViewText::tr("%1 unread").arg(unread)};
-    return {link.slow ? ViewText::tr("takes %1").arg(shortDurationWords(link.latency)) : QString(), {}};
+    return {link.slow ? ViewText::tr("takes %1").arg(durationText(link.latency)) : QString(), {}};
 }
 
 void drawNoConnection(Canvas& canvas, const ViewInput& in, const QRectF& room, const ServerView& learner,

@@ -24,7 +24,8 @@ QHBoxLayout* captionRow(QWidget* holder) {
     return row;
 }
 
-/// At most seven characters, so that the slider keeps its length.
+/// Formats the clock beside the slider. Unlike durationText(), it drops digits and switches to minutes and hours to
+/// stay within seven characters, so that the slider keeps its length.
 QString elapsedText(SimTime time) {
     const std::int64_t ms = time.us / 1000, seconds = ms / 1000;
     if (ms < 10 && time.us % 1000 >= 100) return QStringLiteral("+%1.%2 ms").arg(ms).arg(time.us / 100 % 10);
