@@ -40,9 +40,20 @@ bool isOfEarlierNetwork(const LookupAnswer& answer, const LookupScore& score) {
     return answer.time < score.healed.value_or(score.partitioned.value_or(SimTime()));
 }
 
+bool isLookupOutcome(EventKind kind) {
+    switch (kind) {
+        case EventKind::LookupAnswered:
+        case EventKind::LookupRefused:
+        case EventKind::LookupJudged:
+        case EventKind::InstanceCalled:
+        case EventKind::LookupDone: return true;
+        default: return false;
+    }
+}
+
 bool isCapAnswerInFocus(const ViewInput& in, const CapClient& client, const LookupAnswer& answer) {
-    return in.isFocus(client.process->id) && in.focus->kind >= EventKind::LookupAnswered &&
-           in.focus->kind <= EventKind::LookupDone && fields::Lookup{*in.focus}.number() == answer.lookup;
+    return in.isFocus(client.process->id) && isLookupOutcome(in.focus->kind) &&
+           fields::Lookup{*in.focus}.number() == answer.lookup;
 }
 
 QString capAnswerSentence(const LookupAnswer& answer, const CapLook& look, const QStringList& remarks) {

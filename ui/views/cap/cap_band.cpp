@@ -13,9 +13,25 @@ namespace {
 
 ViewInput withoutCapFocus(const ViewInput& in) { return {in.cluster, in.trace, in.options, nullptr}; }
 
+/// Whether the message belongs to Eureka or to a call of a service, rather than to ZooKeeper.
+bool isHttpMessage(MessageType type) {
+    switch (type) {
+        case MessageType::EurekaRegister:
+        case MessageType::EurekaRenew:
+        case MessageType::EurekaCancel:
+        case MessageType::EurekaFetch:
+        case MessageType::EurekaBatch:
+        case MessageType::EurekaResponse:
+        case MessageType::HttpReset:
+        case MessageType::ServiceCall:
+        case MessageType::ServiceAnswer: return true;
+        default: return false;
+    }
+}
+
 /// Eureka and ZooKeeper share the ids of their machines, so an event names both.
 bool isEurekaInFocus(const ViewInput& in) {
-    return in.focus && (isOfEureka(*in.focus) || in.focus->message >= MessageType::EurekaRegister);
+    return in.focus && (isOfEureka(*in.focus) || isHttpMessage(in.focus->message));
 }
 
 /// What the latest reply on this side says about the trade. Before there is one, that is left to the questions.

@@ -76,7 +76,7 @@ ShapeGroup* thingOf(const Evidence::Spot& spot, StageScene& scene) {
 bool clientDiffers(const Differences& d, ClientId client) {
     return std::ranges::any_of(d.entries, [client](const auto& entry) {
         const DifferenceKey& key = entry.first;
-        return key.actor == ActorId(client) && (key.aspect <= Aspect::Cut || key.aspect == Aspect::RecipePart);
+        return key.actor == ActorId(client) && (isMajorAspect(key.aspect) || key.aspect == Aspect::RecipePart);
     });
 }
 

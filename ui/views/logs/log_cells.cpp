@@ -91,7 +91,7 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     if (canvas.hasWords()) {
         const EntryState open = state == EntryState::Unsure ? state : EntryState::NotCommitted;
         QStringList states{writeWord(entry), entryStateWord(entry.committed ? EntryState::Committed : open)};
-        if (state >= EntryState::NotOnDisk) states << entryStateWord(state);
+        if (state == EntryState::NotOnDisk || state == EntryState::Doomed) states << entryStateWord(state);
         canvas.describe(
             ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server.id, in.cluster.myIds)),
             states.join(QLatin1Char('\n')));
@@ -138,7 +138,6 @@ void drawRemovedEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid
 
 // --- What a row has in a column --------------------------------------------------------------------------------------
 
-/// Neighbors from `Folded` on are drawn as one bar.
 enum class LogContent : std::uint8_t {
     Entry,
     Incoming,
@@ -151,6 +150,11 @@ enum class LogContent : std::uint8_t {
     Unknown,
     Nothing
 };
+
+/// Whether the column gets a cell of its own. Neighboring columns with any other equal content are drawn as one bar.
+bool isSingleEntry(LogContent content) {
+    return content == LogContent::Entry || content == LogContent::Incoming || content == LogContent::Removed;
+}
 
 const PacketView* incomingAt(const LogRow& row, Zxid zxid) {
     const auto found = std::ranges::find(row.incoming, zxid, &PacketView::zxid);
@@ -259,11 +263,10 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
     for (std::size_t end = columns.size(), first = 0; end > 0; end = first) {
         const LogColumn& last = columns[first = end - 1];
         const LogContent content = logContentOf(in.cluster, row, last);
-        while (content >= LogContent::Folded && first > 0 &&
-               logContentOf(in.cluster, row, columns[first - 1]) == content)
+        while (!isSingleEntry(content) && first > 0 && logContentOf(in.cluster, row, columns[first - 1]) == content)
             --first;
         const QRectF box(columns[first].left, lane.top, last.right - columns[first].left, lane.height);
-        if (content < LogContent::Folded) {
+        if (isSingleEntry(content)) {
             drawSingleColumn(canvas, in, row, last.first, box, lane.leaderY);
         } else if (content == LogContent::Folded) {
             drawFoldedEntries(canvas, row, columns[first].first, last.last, box);

@@ -92,6 +92,20 @@ struct PlaceInLine : fields::Reader<EventKind::RecipeCreated, EventKind::RecipeW
     std::int64_t watched() const { return at(2); }
 };
 
+bool changesRecipeState(EventKind kind) {
+    switch (kind) {
+        case EventKind::RecipeAsked:
+        case EventKind::RecipeCreated:
+        case EventKind::RecipeWaits:
+        case EventKind::RecipeAcquired:
+        case EventKind::RecipeUnsure:
+        case EventKind::RecipeReleased:
+        case EventKind::RecipeLost:
+        case EventKind::RecipeEnded: return true;
+        default: return false;
+    }
+}
+
 }  // namespace
 
 bool hasSequenceMark(RuleId rule) { return ruleMarkOf(rule) != nullptr; }
@@ -121,7 +135,7 @@ void SequenceReader::takeRule(const Event& e) {
 }
 
 void SequenceReader::takeRecipe(const Event& e) {
-    if (e.kind < EventKind::RecipeAsked || e.kind > EventKind::RecipeEnded || isOfTraffic(e.actor)) return;
+    if (!changesRecipeState(e.kind) || isOfTraffic(e.actor)) return;
     if (e.kind == EventKind::RecipeCreated) m_places[{e.text, PlaceInLine{{e}}.own()}] = e.actor;
     const std::string& path = m_in.trace.text(e.text);
     const RecipeView* recipe = recipeIn(m_in.cluster, path);

@@ -21,12 +21,12 @@ struct SequenceMark {
     EventId event = kNoEvent;
 };
 
-/// How much detail the diagram shows. A long experiment is shown with less.
+/// How much detail the diagram shows. The values rank the depths, and a long experiment gets a lower one.
 enum class SequenceDepth : std::uint8_t {
-    Outline,  ///< without waits, timeouts and votes
-    Summary,  ///< an uneventful call is one arrow, and an election is its outcome
-    Brief,    ///< without the ordinary PROPOSALs, ACKs and COMMITs
-    Full,
+    Outline = 0,  ///< without waits, timeouts and votes
+    Summary = 1,  ///< an uneventful call is one arrow, and an election is its outcome
+    Brief = 2,    ///< without the ordinary PROPOSALs, ACKs and COMMITs
+    Full = 3,
 };
 
 struct SequenceColumn {
@@ -62,7 +62,9 @@ struct SequenceColumn {
     enum class Chapter : std::uint8_t { None, Write, Read, Election, Synchronization, Clients };
     using Values = std::array<std::int64_t, 3>;
 
-    bool isAction() const { return role <= Role::OtherAction; }
+    bool isAction() const { return role == Role::Fault || role == Role::Repair || role == Role::OtherAction; }
+    /// Whether the column is drawn across the lanes.
+    bool isDivider() const { return kind == Kind::Line || kind == Kind::Pause || kind == Kind::Repeat; }
     bool saysTheSameAs(const SequenceColumn& other) const {
         return role == other.role && source == other.source && values == other.values;
     }

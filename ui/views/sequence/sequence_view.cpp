@@ -384,7 +384,7 @@ void drawSequence(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     drawSharedLanes(canvas, roster, page);
     const double bottom = roster.clients.empty() ? roster.lanes.bottom() : roster.clients.back().card.bottom();
     for (const PlacedColumn& placed : page.placed)
-        if (placed.column->kind >= ColumnKind::Line) drawSequenceDivider(canvas, roster, placed, bottom);
+        if (placed.column->isDivider()) drawSequenceDivider(canvas, roster, placed, bottom);
     for (const PlacedColumn& placed : page.placed)
         if (placed.column->kind != ColumnKind::Disk) drawSequenceShapes(canvas, in, roster, placed);
     // A screen reader follows this order, and a write on disk is its own label.

@@ -6,6 +6,16 @@
 
 namespace zab {
 
+LaneBand::State laneStateOf(ServerState state) {
+    switch (state) {
+        case ServerState::Looking: return LaneBand::State::Looking;
+        case ServerState::Following: return LaneBand::State::Following;
+        case ServerState::Leading: return LaneBand::State::Leading;
+        case ServerState::Observing: return LaneBand::State::Observing;
+    }
+    return LaneBand::State::Unknown;
+}
+
 Ink bandInk(const LaneBand& band) {
     using S = LaneBand::State;
     if (band.frozen) return Ink::Track;
@@ -45,7 +55,7 @@ void LaneBands::takeState(const Event& e, const Trace& trace) {
     };
     switch (e.kind) {
         case K::ServerStarted: return become(trace.has(e.id) ? S::Looking : S::Unknown);
-        case K::StateChanged: return become(static_cast<S>(fields::State{e}.state()));
+        case K::StateChanged: return become(laneStateOf(fields::State{e}.state()));
         case K::ServerCrashed:
         case K::ServerExited:
         case K::ServerRefused: return become(S::Down);
@@ -85,7 +95,7 @@ void LaneBands::takeObservedState(const Event& e, const Trace& trace) {
         case EventKind::ServerStarted:
         case EventKind::PhaseChanged: become(S::NotServing); break;
         case EventKind::StateChanged:
-            become(static_cast<S>(fields::State{e}.state()));
+            become(laneStateOf(fields::State{e}.state()));
             band.isPreparing = band.state != S::Looking;
             break;
         case EventKind::LeaderEstablished:
@@ -100,7 +110,7 @@ void LaneBands::takeObservedState(const Event& e, const Trace& trace) {
         case EventKind::FsyncDone: band.waitsForDisk = e.kind == EventKind::FsyncStarted; break;
         default: return;
     }
-    band.isPreparing = band.isPreparing && band.state < S::Down;
+    band.isPreparing = band.isPreparing && band.hasServerState();
     if (of(e.actor).empty() && band.state == S::Down && e.kind != EventKind::ServerCrashed) {
         band.state = S::Unknown;
         band.certainty = Certainty::Unknown;

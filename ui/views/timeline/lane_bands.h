@@ -22,7 +22,7 @@ struct RunSpot {
 
 /// The state of a server or a client, which lasts until its next band begins.
 struct LaneBand {
-    /// The first four values equal those of ServerState. Unknown means that the events are no longer in memory.
+    /// Unknown means that the events are no longer in memory.
     enum class State : std::uint8_t {
         Looking,
         Following,
@@ -45,8 +45,15 @@ struct LaneBand {
     bool isPreparing = false;   ///< a real server that has a role and does not serve yet
     Certainty certainty = Certainty::Logged;
     bool operator==(const LaneBand&) const = default;
+
+    /// Whether this is the band of a running server whose ServerState is known.
+    bool hasServerState() const {
+        return state == State::Looking || state == State::Following || state == State::Leading ||
+               state == State::Observing;
+    }
 };
 
+LaneBand::State laneStateOf(ServerState state);
 /// The color of a band.
 Ink bandInk(const LaneBand& band);
 

@@ -99,7 +99,7 @@ void Timeline::learnFrom(const ClusterView& view) {
             band->server = server;
         }
     };
-    for (const ServerView& s : view.servers) learn(s.id, static_cast<LaneBand::State>(s.state), {});
+    for (const ServerView& s : view.servers) learn(s.id, laneStateOf(s.state), {});
     for (const ClientView& c : view.clients)
         learn(c.id, c.connected ? LaneBand::State::Connected : LaneBand::State::Unconnected, c.server);
 }

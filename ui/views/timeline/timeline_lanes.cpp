@@ -155,7 +155,7 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     }
     // Votes have the colour of LOOKING, and proposals that of FOLLOWING: a band has its full colour only where it
     // begins.
-    const bool pale = !band.frozen && band.state < LaneBand::State::Down;
+    const bool pale = !band.frozen && band.hasServerState();
     m_b.rect(g, box, 0, m_b.ink(Ink::Surface));
     const int alpha = band.isPreparing ? 20 : band.state == LaneBand::State::Leading ? 120 : 64;
     const QColor fill = faint(bandInk(band), pale ? alpha : 255);

@@ -10,6 +10,11 @@
 namespace zab {
 namespace {
 
+bool firesOnlyOnce(WatchRegistration::Kind kind) {
+    using Kind = WatchRegistration::Kind;
+    return kind == Kind::Data || kind == Kind::Exist || kind == Kind::Child;
+}
+
 constexpr double kThreadHeight = 3.7, kMainThreadHeight = 1.9, kThreadGap = 0.35, kWatchRowHeight = 1.65;
 constexpr double kWatcherHeight = 4.6;
 constexpr std::size_t kMostWatchRows = 3;
@@ -336,7 +341,7 @@ void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watc
         rest.setRight(chip.left() - 0.3);
     }
     canvas.begin(keyOf("client watch", name));
-    const bool isUsedUp = watch.queued != kNoEvent && watch.kind < WatchRegistration::Kind::Persistent;
+    const bool isUsedUp = watch.queued != kNoEvent && firesOnlyOnce(watch.kind);
     const WatchBand band = kBands.at(static_cast<std::size_t>(watch.kind));
     if (!isUsedUp)
         canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, watchBandIcon(band), canvas.color(Ink::OnClient));

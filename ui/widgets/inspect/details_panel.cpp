@@ -123,7 +123,8 @@ Selection DetailsPanel::subject() const {
         const Event* step = real::lastStepOf(m_shell.bench.feed.trace(), size);
         return step ? Selection::ofEvent(step->id) : Selection();
     }
-    return newestDecision(m_shell.bench.feed.trace(), m_shell.part<RunActions>().stepSize() < RunActions::Step::Beat);
+    return newestDecision(m_shell.bench.feed.trace(),
+                          RunActions::isProtocolUnit(m_shell.part<RunActions>().stepSize()));
 }
 
 void DetailsPanel::inspectRun(const Selection& subject) {

@@ -80,14 +80,16 @@ void RunActions::addStepSizes() {
                                        QT_TRANSLATE_NOOP("Shell", "One exchange of votes"),
                                        QT_TRANSLATE_NOOP("Shell", "One election round")};
     m_shell.actions.addMenu({"speed.step", QT_TRANSLATE_NOOP("Shell", "Step size"), {"speed", 0}});
+    const auto menuGroupOf = [](Step size) {
+        if (size == Step::Milestone || size == Step::Beat) return 0;
+        return isProtocolUnit(size) ? 20 : 10;
+    };
     for (int i = 0; i < std::ssize(kLabels); ++i) {
         const auto size = static_cast<Step>(i);
         m_shell.actions.add({.id = "step.size" + std::to_string(i + 1),
                              .label = kLabels[i],
                              .keys = i < 9 ? "Alt+" + std::to_string(i + 1) : std::string(),
-                             .menu = {"speed.step", size == Step::Milestone || size == Step::Beat ? 0
-                                                    : size > Step::Milestone                      ? 10
-                                                                                                  : 20},
+                             .menu = {"speed.step", menuGroupOf(size)},
                              .isChecked = [this, size] { return m_size == size; }},
                             [this, size] { setStepSize(size); });
     }

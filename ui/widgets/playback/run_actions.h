@@ -32,6 +32,18 @@ public:
         Round,
     };
 
+    /// Whether the size is one of the protocol's own units, from a single event to a commit.
+    static bool isProtocolUnit(Step size) {
+        switch (size) {
+            case Step::Event:
+            case Step::Packet:
+            case Step::VoteRound:
+            case Step::Phase:
+            case Step::Commit: return true;
+            default: return false;
+        }
+    }
+
     explicit RunActions(Shell& shell);
 
     Step stepSize() const { return m_size; }

@@ -163,7 +163,7 @@ void EnsembleForm::addDisks() {
                              tr("One is behind\nS%1: −2 writes"), tr("One is ahead\nS%1: +1 write")};
     for (int i = 0; i < EnsemblePlan::kKindsOfDisks; ++i) {
         const auto disks = static_cast<EnsemblePlan::Disks>(i);
-        const bool hasOdd = disks >= EnsemblePlan::Disks::OneBehind;
+        const bool hasOdd = disks == EnsemblePlan::Disks::OneBehind || disks == EnsemblePlan::Disks::OneAhead;
         const auto take = [disks, hasOdd](EnsemblePlan& p) {
             if (hasOdd && p.disks == disks) p.odd = p.odd % p.voters + 1;
             p.disks = disks;

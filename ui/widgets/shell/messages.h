@@ -13,11 +13,12 @@
 namespace zab {
 
 struct UserMessage {
+    /// The values rank the levels, from the least to the most serious.
     enum class Level : std::uint8_t {
-        Hint,
-        Done,
-        Problem,
-        Fatal,
+        Hint = 0,
+        Done = 1,
+        Problem = 2,
+        Fatal = 3,
     };
     enum class Until : std::uint8_t {
         Withdrawn,

@@ -25,7 +25,8 @@ struct StageView::Private {
     Trace trace;
 
     StageScene scene;
-    enum class Built : std::uint8_t { No, Picture, Words } built = Built::No;
+    /// The values rank how much of the scene has been built, and each level includes those below it.
+    enum class Built : std::uint8_t { No = 0, Picture = 1, Words = 2 } built = Built::No;
     FramePainter painter;
     bool isAnimated = true;
     StepMotion motion;

@@ -14,14 +14,14 @@
 namespace zab {
 
 struct KeyMoment {
-    /// From the lightest to the weightiest.
+    /// The values rank the moments, from the least to the most important.
     enum class Weight : std::uint8_t {
-        Gap,         ///< it stands for moments that are not told
-        Detail,      ///< a step of the servers, as StepTracker marks them
-        Call,        ///< what a client does or learns
-        Error,       ///< the error that a client is told, or its expired session
-        UserAction,  ///< any other command
-        Outcome,     ///< a new or lost leader, a new list, a server that ends by itself, a violation
+        Gap = 0,         ///< it stands for moments that are not told
+        Detail = 1,      ///< a step of the servers, as StepTracker marks them
+        Call = 2,        ///< what a client does or learns
+        Error = 3,       ///< the error that a client is told, or its expired session
+        UserAction = 4,  ///< any other command
+        Outcome = 5,     ///< a new or lost leader, a new list, a server that ends by itself, a violation
     };
     std::vector<EventId> events;  ///< one, or actions of one instant; of a gap its last event
     Weight weight = Weight::Detail;

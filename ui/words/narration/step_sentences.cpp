@@ -180,9 +180,27 @@ QString StepText::ofElection() const {
     }
 }
 
+bool comesAfterProposal(StepTopic topic) {
+    switch (topic) {
+        case StepTopic::FirstReceived:
+        case StepTopic::Received:
+        case StepTopic::Acked:
+        case StepTopic::Counted:
+        case StepTopic::Applied:
+        case StepTopic::Countdown: return true;
+        default: return false;
+    }
+}
+
+/// Whether StepText::ofWrite() has the sentence for this topic.
+bool isWordedAsWrite(StepTopic topic) {
+    return topic == StepTopic::Read || topic == StepTopic::Forwarded || topic == StepTopic::Proposed ||
+           comesAfterProposal(topic);
+}
+
 QString StepText::ofWrite() const {
     const fields::Acks acks{{m_event}};
-    const QString write = m_step.topic > StepTopic::Proposed ? zxid(acks.zxid()) : QString();
+    const QString write = comesAfterProposal(m_step.topic) ? zxid(acks.zxid()) : QString();
     switch (m_step.topic) {
         case StepTopic::Forwarded:
             return say(tr("%1 forwarded the request to the leader, %2."), m_who, name(m_event.peer));
@@ -263,9 +281,9 @@ QString Narrator::stepSentence(const StepSubject& step) const {
     QString own;
     if (!step.isDetail && m_trace.has(step.event)) {
         const StepText text(step, m_trace);
-        own = step.isOfElection               ? text.ofElection()
-              : step.topic >= StepTopic::Read ? text.ofWrite()
-                                              : text.ofClients(naming);
+        if (step.isOfElection) own = text.ofElection();
+        else if (isWordedAsWrite(step.topic)) own = text.ofWrite();
+        else own = text.ofClients(naming);
     }
     return own.isEmpty() ? headline(*event, naming) : own;
 }

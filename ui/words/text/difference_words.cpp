@@ -289,12 +289,30 @@ std::vector<const DifferenceKey*> byImportance(const Differences& differences) {
     std::vector<const DifferenceKey*> keys;
     keys.reserve(differences.entries.size());
     for (const auto& entry : differences.entries) keys.push_back(&entry.first);
-    const auto fields = std::ranges::find_if(keys, [](const DifferenceKey* key) { return key->aspect > Aspect::Cut; });
+    const auto fields =
+        std::ranges::find_if(keys, [](const DifferenceKey* key) { return !isMajorAspect(key->aspect); });
     std::stable_partition(keys.begin(), fields, [&](const DifferenceKey* key) { return !isNoNews(differences, *key); });
     return keys;
 }
 
 }  // namespace
+
+bool isMajorAspect(Aspect aspect) {
+    switch (aspect) {
+        case Aspect::Property:
+        case Aspect::Leader:
+        case Aspect::Epoch:
+        case Aspect::Write:
+        case Aspect::Role:
+        case Aspect::Znode:
+        case Aspect::Connection:
+        case Aspect::Answer:
+        case Aspect::Holder:
+        case Aspect::Eureka:
+        case Aspect::Cut: return true;
+        default: return false;
+    }
+}
 
 std::vector<DifferenceWords> differenceWords(const Differences& differences) {
     std::vector<DifferenceWords> all;

@@ -10,6 +10,7 @@
 
 namespace zab {
 
+enum class Aspect : std::uint8_t;
 struct Differences;
 
 /// "leader", "S4", "S5". Plain text: it may hold a znode's data.
@@ -23,5 +24,8 @@ struct DifferenceWords {
 std::vector<DifferenceWords> differenceWords(const Differences& differences);
 /// All that differs of one server or client, a line each, for tooltips and screen readers; empty if nothing does.
 QString differenceLines(const Differences& differences, ActorId actor);
+
+/// Whether a class would notice a difference of this kind, as opposed to one in a detail such as a field of a card.
+bool isMajorAspect(Aspect aspect);
 
 }  // namespace zab
