@@ -56,6 +56,18 @@ class TestWritesView : public ViewFixture {
         return std::ranges::any_of(thingsOf(scene, kind), &ShapeGroup::isFocus);
     }
 
+    /// The Writes view names its main leader last. In the Logs view, S1's entries come from the leader's row.
+    static void expectBothViewsToShow(const tests::Moment& moment, int leader, int other) {
+        const QString writes = textOf(sceneOf(ViewKind::Writes, moment));
+        QVERIFY2(writes.contains(QStringLiteral("FIFO queue from S%1, S%2").arg(other).arg(leader)),
+                 qPrintable(writes));
+        const StageScene logs = sceneOf(ViewKind::Logs, moment);
+        const ShapeGroup* entry = thingWithKey(logs, keyOf("entry", 1, Zxid::make(1, 1).value));
+        const ShapeGroup* card = logs.find({.kind = HitKind::Server, .server = ServerId{leader}});
+        QVERIFY(entry && card);
+        QVERIFY(card->bounds.top() < entry->route.y1() && entry->route.y1() < card->bounds.bottom());
+    }
+
 private slots:
     void everyPictureCanBeRead() { expectLegible(ViewKind::Writes, m_moments); }
 
@@ -79,6 +91,21 @@ private slots:
         for (const StageScene& later : {after, sceneAfter(script + "crash S5\nrun 50ms\n")})
             for (const ShapeGroup* card : thingsOf(before, HitKind::Server))
                 QCOMPARE(later.find(card->target)->bounds, card->bounds);
+    }
+
+    void theWritesAndLogsViewsChooseTheSameOfTwoLeaders() {
+        // S3's slow clock keeps it from noticing that S2 has replaced it.
+        const std::string script =
+            "servers 3\nstart all\nrun until leader S3\nrun until quiet\nC1 connect S3\nrun until quiet\n"
+            "clock S3 10%\npartition S3 | S1 S2\nrun until leader S2 within 60s\nrun 100ms\n";
+        tests::Moment moment = tests::momentAfter(script + "C1 create /old async\nrun 10ms\n");
+        expectBothViewsToShow(moment, 3, 2);
+
+        // A follower that does not serve yet is still being synchronized by the new leader.
+        moment.cluster.servers.front().serving = false;
+        expectBothViewsToShow(moment, 2, 3);
+
+        expectBothViewsToShow(tests::momentAfter(script + "C2 connect S1\nrun 100ms\n"), 2, 3);
     }
 
     void theLastCommitStaysInViewAndHiddenEntriesAreCounted() {

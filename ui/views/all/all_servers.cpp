@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/all/all_parts.h"
 #include "ui/views/kit/ballot_box.h"
+#include "ui/views/kit/leadership.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"

@@ -11,7 +11,7 @@ namespace {
 std::vector<const ServerView*> leadersIn(const ClusterView& cluster) {
     std::vector<const ServerView*> leaders;
     for (const ServerView& server : cluster.servers)
-        if (isRunning(server) && server.state == ServerState::Leading) leaders.push_back(&server);
+        if (isLeading(server)) leaders.push_back(&server);
     return leaders;
 }
 
@@ -26,7 +26,38 @@ const ServerView* staleLeader(const ClusterView& cluster) {
     return other->resigning || (hasInferredState(other) && other->serving) ? other : nullptr;
 }
 
+bool sendsRequest(const Event& e) { return e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest; }
+
+/// nullptr if no client has asked for anything lately.
+const ServerView* serverAskedLast(const ViewInput& in) {
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        if (sendsRequest(e) || e.kind == EventKind::ClientConnected) return in.server(e.peer.server());
+    }
+    return nullptr;
+}
+
+bool synchronizesLearner(const ClusterView& cluster, const ServerView& leader) {
+    return std::ranges::any_of(cluster.servers, [&leader](const ServerView& server) {
+        const bool isLearner = server.state == ServerState::Following || server.state == ServerState::Observing;
+        return isRunning(server) && isLearner && server.leader == leader.id && !server.serving;
+    });
+}
+
 }  // namespace
+
+bool isLeading(const ServerView& server) { return isRunning(server) && server.state == ServerState::Leading; }
+
+const ServerView* shownLeader(const ViewInput& in) {
+    const std::vector<const ServerView*> leaders = leadersIn(in.cluster);
+    if (leaders.empty()) return nullptr;
+    const ServerView* newest = *std::ranges::max_element(leaders, {}, &ServerView::epochCandidate);
+    if (leaders.size() == 1 || synchronizesLearner(in.cluster, *newest)) return newest;
+    const ServerView* asked = serverAskedLast(in);
+    for (const ServerId id : {asked && asked->serving ? asked->leader : ServerId(), in.cluster.leader})
+        if (const ServerView* server = in.server(id); server && isLeading(*server)) return server;
+    return newest;
+}
 
 Zxid newestWriteOf(const ServerView& server) {
     if (!isRunning(server)) return std::max(server.diskLast, server.diskSnapshot);

@@ -1,11 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The words for who leads. Headings get them here, so that the views agree.
+// Which leader the views show, and the words for who leads. Both are decided here, so that the views agree.
 #pragma once
 
 #include "engine/simulator/lab/view_voting.h"
 #include "ui/views/kit/view_input.h"
 
 namespace zab {
+
+bool isLeading(const ServerView& server);
+
+/// Returns the leader that the Writes and Logs views are drawn around, or nullptr if no running server is LEADING.
+/// If several are, the first of these rules that applies decides:
+/// 1. The leader with the newest epoch, while it is synchronizing a learner.
+/// 2. The leader that the last request went to, even if it has been replaced.
+/// 3. ClusterView::leader.
+/// 4. The leader with the newest epoch.
+const ServerView* shownLeader(const ViewInput& in);
 
 /// "S3 leads", "Leader S4 is frozen", "2 leaders", "No leader".
 QString leadersTitle(const ClusterView& cluster);

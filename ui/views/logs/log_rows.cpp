@@ -87,15 +87,6 @@ std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
 
 const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid) { return findBy(entries, zxid, &LogCell::zxid); }
 
-const ServerView* leaderOfLogs(const ViewInput& in) {
-    const ServerView* leader = nullptr;
-    for (const ServerView& server : in.cluster.servers) {
-        if (!isRunning(server) || server.state != ServerState::Leading) continue;
-        if (!leader || server.epochCandidate > leader->epochCandidate) leader = &server;
-    }
-    return leader;
-}
-
 std::optional<Zxid> focusedEntryOf(const ViewInput& in) {
     if (!in.focus) return std::nullopt;
     const EventKind kind = in.focus->kind;

@@ -38,8 +38,6 @@ struct LogRow {
 
 /// nullptr if there is none.
 const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid);
-/// Of the servers that lead, the one with the newest epoch; nullptr if there is none.
-const ServerView* leaderOfLogs(const ViewInput& in);
 /// The entry that the step is about, in the log of the event's actor.
 std::optional<Zxid> focusedEntryOf(const ViewInput& in);
 bool isAboutSnapshot(const Event& e);

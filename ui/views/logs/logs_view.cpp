@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/logs_view.h"
 
+#include "ui/views/kit/leadership.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/views/logs/log_epochs.h"
 #include "ui/views/roster/request_lines.h"
@@ -89,7 +90,7 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     if (featuredRecoveryOf(in, rows)) tag = lanes.width() >= 50 ? 7.8 : 3.9;
     const std::vector<LogColumn> columns =
         logColumnsOf(in, rows, lanes.left(), lanes.right() - tag - 0.6, leastLogColumnOf(canvas, rows, roster));
-    const ServerView* leader = leaderOfLogs(in);
+    const ServerView* leader = shownLeader(in);
 
     drawHeading(canvas, roster.title, ViewText::tr("Logs"));
     const double band = std::min(1.7, roster.columnHeads.height() - 0.1);

@@ -2,6 +2,7 @@
 #include "ui/views/writes/fifo_queues.h"
 
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/leadership.h"
 #include "ui/views/kit/lost_messages.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/event_text.h"

@@ -2,6 +2,7 @@
 #include "ui/views/writes/recent_entries.h"
 
 #include "ui/views/kit/acks.h"
+#include "ui/views/kit/leadership.h"
 #include "ui/views/roster/server_lines.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"

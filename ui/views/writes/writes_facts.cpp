@@ -2,34 +2,15 @@
 #include "ui/views/writes/writes_facts.h"
 
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/leadership.h"
 #include "ui/views/kit/parts.h"
 
 #include <set>
 
 namespace zab {
-namespace {
-
-bool sendsRequest(const Event& e) { return e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest; }
-
-/// nullptr if no client has asked for anything lately.
-const ServerView* serverAskedLast(const ViewInput& in) {
-    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
-        const Event& e = in.trace.at(id);
-        if (sendsRequest(e) || e.kind == EventKind::ClientConnected) return in.server(e.peer.server());
-    }
-    return nullptr;
-}
-
-}  // namespace
-
-bool isLeading(const ServerView& server) { return isRunning(server) && server.state == ServerState::Leading; }
 
 const ServerView* leaderOfWrites(const ViewInput& in) {
-    const ServerView* asked = serverAskedLast(in);
-    for (const ServerId id : {asked && asked->serving ? asked->leader : ServerId(), in.cluster.leader})
-        if (const ServerView* server = in.server(id); server && isLeading(*server)) return server;
-    if (const auto any = std::ranges::find_if(in.cluster.servers, isLeading); any != in.cluster.servers.end())
-        return &*any;
+    if (const ServerView* leader = shownLeader(in)) return leader;
     const Event* last = in.trace.lastMoment(EventKind::LeaderEstablished, in.trace.size());
     return last ? in.server(last->actor.server()) : nullptr;
 }

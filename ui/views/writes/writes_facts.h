@@ -9,10 +9,8 @@
 
 namespace zab {
 
-bool isLeading(const ServerView& server);
-
-/// Of two leaders, the one that the last request went to. While no server leads, the one that led last, because its
-/// messages may still be in flight. nullptr before the first leader.
+/// Returns shownLeader(). While no server leads, returns the one that led last, because its messages may still be in
+/// flight. Returns nullptr before the first leader.
 const ServerView* leaderOfWrites(const ViewInput& in);
 
 /// Another server that is LEADING; nullptr if there is none.

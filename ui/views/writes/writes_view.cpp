@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/writes_view.h"
 
+#include "ui/views/kit/leadership.h"
 #include "ui/views/roster/request_lines.h"
 #include "ui/views/writes/ack_counters.h"
 #include "ui/views/writes/fifo_queues.h"
