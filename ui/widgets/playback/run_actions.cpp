@@ -149,8 +149,13 @@ std::optional<StepSize> RunActions::engineSize() const {
         case Step::Vote: return StepSize::Vote;
         case Step::Exchange: return StepSize::Exchange;
         case Step::Round: return StepSize::Round;
-        default: return static_cast<StepSize>(m_size);
+        case Step::Event: return StepSize::Event;
+        case Step::Packet: return StepSize::Packet;
+        case Step::VoteRound: return StepSize::VoteRound;
+        case Step::Phase: return StepSize::Phase;
+        case Step::Commit: return StepSize::Commit;
     }
+    return std::nullopt;
 }
 
 bool RunActions::mayContinue() const {
