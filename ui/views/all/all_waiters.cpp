@@ -44,17 +44,17 @@ AllWaiters allWaitersOf(const ViewInput& in, const RecipeView& lock, std::size_t
 void drawAllWaiter(Canvas& canvas, const ViewInput& in, const RecipeView& lock, const LockColumn& column,
                    const QRectF& card) {
     const ClientView& client = *clientIn(in.cluster, column.client);
-    const LockStatus standing = standingInLock(canvas, lock, column, client);
+    const LockStatus status = statusInLock(canvas, lock, column, client);
     const QString id = clientWord(client.id);
     canvas.begin(keyOf("lock part", client.id.value),
                  {.kind = HitKind::RecipePart, .client = client.id, .path = lock.path}, card);
-    if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), standing.full);
-    canvas.box(card, !client.alive || client.frozen ? toneOf(canvas, client) : standing.card,
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), status.full);
+    canvas.box(card, !client.alive || client.frozen ? toneOf(canvas, client) : status.card,
                in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
     const bool isWide = card.width() >= 5.6;
     const double margin = isWide ? 0.6 : 0.3;
     canvas.userText(lineOf(card, 0.15, 1.4, margin), id, {TextSize::Body, FontRole::Strong});
-    QString state = standing.brief.isEmpty() ? standing.full : standing.brief;
+    QString state = status.brief.isEmpty() ? status.full : status.brief;
     const Countdown* timeout = shownCountdown(in, client.id);
     if (timeout && timeout->kind == Countdown::Kind::SessionExpires && column.exists())
         state = ViewText::tr("%1 left").arg(countdownWord(timeout->deadline - in.cluster.now));

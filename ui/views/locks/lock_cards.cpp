@@ -48,21 +48,21 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : QStringLiteral("%1 \"%2\"").arg(role, detail);
 }
 
-void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& standing, const QString& note) {
-    canvas.box(plate, standing.plate, Edge::Thin, 0.4);
+void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStatus& status, const QString& note) {
+    canvas.box(plate, status.plate, Edge::Thin, 0.4);
     const bool hasNote = !note.isEmpty() && plate.height() >= 2.5;
     QRectF line = lineOf(plate, hasNote ? 0.1 : 0, plate.height() * (hasNote ? 0.52 : 1), 0.2);
     Type type{TextSize::Large, FontRole::Strong, Qt::AlignHCenter};
-    const double iconRoom = standing.icon ? 1.7 : 0;
+    const double iconRoom = status.icon ? 1.7 : 0;
     const auto fits = [&](const QString& words) { return canvas.widthOf(words, type) + iconRoom <= line.width(); };
-    if (plate.height() < 2.2 || !fits(standing.full)) type.size = TextSize::Body;
-    if (!fits(standing.full)) type.size = TextSize::Small;
-    const bool fitsAlone = canvas.widthOf(standing.full, type) <= line.width();
-    const QString& words = fitsAlone || standing.brief.isEmpty() ? standing.full : standing.brief;
-    if (standing.icon && fits(words)) {
+    if (plate.height() < 2.2 || !fits(status.full)) type.size = TextSize::Body;
+    if (!fits(status.full)) type.size = TextSize::Small;
+    const bool fitsAlone = canvas.widthOf(status.full, type) <= line.width();
+    const QString& words = fitsAlone || status.brief.isEmpty() ? status.full : status.brief;
+    if (status.icon && fits(words)) {
         line.setLeft(line.left() + iconRoom);
         const double left = line.center().x() - canvas.widthOf(words, type) / 2;
-        canvas.icon({left - 0.95, line.center().y()}, 1.25, standing.icon, standing.plate.text);
+        canvas.icon({left - 0.95, line.center().y()}, 1.25, status.icon, status.plate.text);
     }
     canvas.userText(line, words, type);
     if (hasNote)
@@ -111,7 +111,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
                   const QRectF& card) {
     const ViewInput& in = picture.in;
     const RecipeView& recipe = picture.recipe;
-    const LockStatus standing = standingInLock(canvas, recipe, column, client);
+    const LockStatus status = statusInLock(canvas, recipe, column, client);
     const bool obeys = in.options.powerButtons && !isRealClient(client.id), isLow = card.height() < 8.1;
     const bool isFocus = in.isFocus(client.id) && !picture.isFocusOnWake() && !picture.isFocusOnResource();
     const double margin = isLow || card.width() < 10 ? 0.35 : 0.6;
@@ -135,7 +135,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)),
                         clientStateSentence(client, picture.in.cluster.myIds));
-    canvas.box(card, client.frozen ? canvas.frozen() : standing.card, isFocus ? Edge::Bold : Edge::Normal);
+    canvas.box(card, client.frozen ? canvas.frozen() : status.card, isFocus ? Edge::Bold : Edge::Normal);
     drawLockCardHead(canvas, obeys ? head.adjusted(0, 0, -2 * kButtonRadius, 0) : head, client);
     drawCountdownOn(canvas, in, client.id, card, forCountdown);
 
@@ -145,7 +145,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     if (canvas.hasWords() && column.part)
         canvas.describe(ViewText::tr("%1 in %2").arg(clientWord(client.id), QString::fromStdString(recipe.path)),
                         recipePartSentence(recipe, *column.part));
-    drawLockPlate(canvas, plate, standing, column.part ? noteOfLockPart(recipe, *column.part) : QString());
+    drawLockPlate(canvas, plate, status, column.part ? noteOfLockPart(recipe, *column.part) : QString());
     if (!obeys) return;
     drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
     if (column.part) drawLockButton(canvas, picture, *column.part, client, button);
@@ -156,9 +156,9 @@ void drawLiveLockCard(Canvas& canvas, const RecipeView& recipe, const LockColumn
     const RecipePartView& part = *column.part;
     ClientView client;
     client.id = part.client;
-    LockStatus standing = standingInLock(canvas, recipe, column, client);
+    LockStatus status = statusInLock(canvas, recipe, column, client);
     const bool isFirst = part.state == RecipeState::Holding;
-    for (QString* words : {&standing.full, &standing.brief})
+    for (QString* words : {&status.full, &status.brief})
         if (isFirst && !words->isEmpty()) *words = doubtedWord(*words);
     const QString id = clientWord(part.client), session = real::hexText(part.session.value);
     canvas.begin(keyOf("lock part", std::string(column.path)),
@@ -166,12 +166,12 @@ void drawLiveLockCard(Canvas& canvas, const RecipeView& recipe, const LockColumn
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("%1 in %2").arg(id, QString::fromStdString(recipe.path)),
                         recipePartSentence(recipe, part) + QLatin1Char('\n') + session);
-    canvas.box(card, standing.card, isFirst ? Edge::Dashed : Edge::Normal);
+    canvas.box(card, status.card, isFirst ? Edge::Dashed : Edge::Normal);
     const QRectF head = lineOf(card, 0.1, 2, 0.5);
     const double used = canvas.userText(head, id, {TextSize::Large, FontRole::Strong});
     canvas.text(head.adjusted(used + 0.4, 0.1, 0, 0), {session, QChar(u'…') + session.right(6), {}},
                 {TextSize::Small, FontRole::Body, Qt::AlignRight});
-    drawLockPlate(canvas, lineOf(card, 2.1, card.height() - 2.5, 0.4), standing,
+    drawLockPlate(canvas, lineOf(card, 2.1, card.height() - 2.5, 0.4), status,
                   isFirst ? ViewText::tr("inferred from its place") : QString());
 }
 
@@ -192,8 +192,8 @@ void drawLockFold(Canvas& canvas, const QString& key, const QRectF& box, int cou
 
 }  // namespace
 
-LockStatus standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
-                          const ClientView& client) {
+LockStatus statusInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                        const ClientView& client) {
     const auto quiet = [&canvas](const QString& full, const QString& brief, const Tone& card,
                                  const char* icon = nullptr) {
         return LockStatus{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};

@@ -34,8 +34,8 @@ struct LockStatus {
     Tone card, plate;
     const char* icon = nullptr;
 };
-LockStatus standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
-                          const ClientView& client);
+LockStatus statusInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                        const ClientView& client);
 
 void drawLockZnodes(Canvas& canvas, const LockPicture& picture);
 void drawLockCards(Canvas& canvas, const LockPicture& picture);

@@ -168,7 +168,7 @@ std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roste
                                        std::span<const SequenceColumn> columns, const MyIds& ids, double right) {
     // Narrow lanes show fewer columns rather than shortened labels.
     const double widestLabel = std::max(roster.lanes.width() * 0.6, std::min(17.0, roster.lanes.width() - 3.5));
-    OccupiedWidths skyline(roster);
+    OccupiedWidths occupied(roster);
     std::vector<PlacedColumn> all;
     for (const SequenceColumn& column : columns) {
         const double width = ownWidthOf(canvas, roster, column);
@@ -176,7 +176,7 @@ std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roste
         const double left = column.arrows.empty() ? start - width / 4 : start;
         PlacedColumn placed{&column, left, left + width};
         std::vector<QRectF> rects = outlineOfColumn(roster, placed);
-        double shift = skyline.shiftFor(rects);
+        double shift = occupied.shiftFor(rects);
         if (column.kind != SequenceColumn::Kind::Disk) {
             placed.words = sequenceWordsOf(roster, column, ids);
             const bool isPill = column.kind == SequenceColumn::Kind::Fan;
@@ -187,7 +187,7 @@ std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roste
             for (const QPointF center : labelCentersOf(roster, placed, size.width())) {
                 const QRectF label(center - QPointF(size.width(), size.height()) / 2, size);
                 const double needed =
-                    std::max(shift, skyline.shiftFor({label.adjusted(isPill ? -kSequenceGap : 0, 0, 0, 0)}));
+                    std::max(shift, occupied.shiftFor({label.adjusted(isPill ? -kSequenceGap : 0, 0, 0, 0)}));
                 const double cost = needed + 0.3 * (label.right() - placed.right);
                 if (cost > best - 0.2) continue;
                 best = cost, shiftOfBest = needed, placed.label = label;
@@ -199,7 +199,7 @@ std::vector<PlacedColumn> placeColumns(const Canvas& canvas, const Roster& roste
         placed.left += shift, placed.right += shift;
         placed.label.translate(shift, 0);
         for (const QRectF& rect : rects) {
-            skyline.take(rect.translated(shift, 0));
+            occupied.take(rect.translated(shift, 0));
             placed.reach = std::max(placed.reach, rect.right() + shift);
         }
         all.push_back(std::move(placed));
