@@ -165,7 +165,7 @@ StepSubject Playback::subjectOf(const PlayedRun& run) const {
 
 void Playback::stepForward(StepSize size) {
     const bool isLesson = can().hasScript && m_branches.shownId() == BranchInfo::kLesson && !m_branches.both();
-    if (isLesson && stopsAtKeyMoments(size) && m_branches.shown().player.isLessonOver()) return stop(say::lessonIsOver);
+    if (isLesson && isLecturePace(size) && m_branches.shown().player.isLessonOver()) return stop(say::lessonIsOver);
     afterMove(paused().stepForward(size), [this](Unit unit) {
         if (unit == Unit::Quiet && m_branches.both() && alignment() == Alignment::Moment) stop(say::noCommonMoment);
         else continuesAfter(unit);
@@ -174,7 +174,7 @@ void Playback::stepForward(StepSize size) {
 
 void Playback::stepBack(StepSize size) {
     pause();
-    if (stopsAtKeyMoments(size) && backToQuestion()) return;
+    if (isLecturePace(size) && backToQuestion()) return;
     const std::int64_t from = m_source->place().step, start = can().hasScript ? m_branches.start().step : 0;
     m_source->stepBack(size);
     if (can().hasScript && m_branches.shown().lab.goal() && m_source->place() < m_branches.start())

@@ -47,7 +47,7 @@ void SimulatedSource::advanceTo(SimTime time) {
 
 Unit SimulatedSource::stepForward(StepSize size) {
     if (!both()) return shown().player.stepForward(size);
-    const bool isCoarse = stopsAtKeyMoments(size) && m_alignment == Alignment::Time;
+    const bool isCoarse = isLecturePace(size) && m_alignment == Alignment::Time;
     return isCoarse && narrator().player.isPreparing() ? nextCaption() : both()->stepForward(size, m_alignment);
 }
 

@@ -159,7 +159,7 @@ bool ScriptPlayer::actsBeforeNextText() const {
 
 bool ScriptPlayer::isAtStop(StepSize size) const {
     if (!m_lab->isAtStepEnd(size)) return false;
-    if (!stopsAtKeyMoments(size) || !narrates()) return true;
+    if (!isLecturePace(size) || !narrates()) return true;
     const StepSubject& step = m_lab->subject();
     if (step.end != m_lab->step()) return false;  // only a verdict, and a lesson draws its own conclusions
     if (isRepeated(step, m_lab->trace())) return false;
@@ -189,7 +189,7 @@ Unit ScriptPlayer::restAtText(Unit text) {
 }
 
 Unit ScriptPlayer::stepForward(StepSize size) {
-    const bool isHuman = stopsAtKeyMoments(size);
+    const bool isHuman = isLecturePace(size);
     if (isHuman && isPreparing()) return nextBeat();
     // A real client's pings can keep away the step that a look ahead has promised.
     const SimTime longest = isTracked(size) ? Lab::kStepLimit : kLongestStep;
@@ -247,7 +247,7 @@ bool ScriptPlayer::stepBack(StepSize size) {
     do m_lab->stepBack(size);
     while (m_lab->step() > text && isPassed());
     m_lab->seek(std::max(m_lab->step(), text));
-    if (stopsAtKeyMoments(size) && isPreparing()) m_lab->seek(0);
+    if (isLecturePace(size) && isPreparing()) m_lab->seek(0);
     return true;
 }
 

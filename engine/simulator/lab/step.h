@@ -27,8 +27,8 @@ enum class StepSize : std::uint8_t {
     OfLocks,
 };
 
-/// Whether steps of this size stop only at key moments, which is the pace for a lecture.
-constexpr bool stopsAtKeyMoments(StepSize size) {
+/// Whether this is the usual size of Next, which stops at each step of StepTracker.
+constexpr bool isLecturePace(StepSize size) {
     switch (size) {
         case StepSize::Milestone:
         case StepSize::OfElection:
@@ -43,7 +43,7 @@ constexpr bool stopsAtKeyMoments(StepSize size) {
 /// Whether StepTracker decides where steps of this size end. The other sizes end at a kind of event, and `.lab` files
 /// count them.
 constexpr bool isTracked(StepSize size) {
-    return size == StepSize::Vote || size == StepSize::Exchange || size == StepSize::Round || stopsAtKeyMoments(size);
+    return size == StepSize::Vote || size == StepSize::Exchange || size == StepSize::Round || isLecturePace(size);
 }
 
 /// Returns the view's own step size, or Milestone if it has none.
