@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The ongoing conditions that engine/teaching/badges shows. They continue clauses_list.h. A badge must be readable from
-// the back of a room in two seconds: at most 60 characters, in the words of a first lecture. It describes the present
-// and never the future; only a violation uses the past tense. A server that only thinks that it leads is not "the
-// leader". A badge has no zxid, no time, and no number that changes while it is being read.
+// the back of a room in two seconds: at most 60 characters, in the words of a first lecture. It describes the
+// present, or what led to it, and never the future. A server that only thinks that it leads is not "the leader". A
+// badge has no zxid and no running time.
 // clang-format off
 
 // What has been violated, in the order of Property

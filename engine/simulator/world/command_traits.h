@@ -25,7 +25,7 @@ struct CommandTraits {
         Sudden,   ///< It could happen at any moment, like a crash.
         Setting,  ///< It changes a speed or a value, which matters only when that is used.
         Files,    ///< It replaces the files of a stopped server.
-        Armed,    ///< It waits for a request.
+        Armed,    ///< It takes effect when a matching request comes.
         Packet,   ///< It names one pending input, so it depends on the exact run before it.
     };
     /// What a fault leaves broken until a repair.
@@ -42,7 +42,7 @@ struct CommandTraits {
         ClientPort,
     };
 
-    /// A client that closes its session is no fault, but it takes znodes and locks away like one.
+    /// This is true for a fault, and for closing a session, which also removes znodes and locks.
     bool disturbs() const { return role == CommandRole::Fault || kind == Kind::Close; }
     bool isPlainRequest() const { return role == CommandRole::Request && !disturbs(); }
     bool isFaultOrRepair() const { return role == CommandRole::Fault || role == CommandRole::Repair; }

@@ -22,8 +22,8 @@ struct Stop : Panel {
 /// A chapter covers one branch.
 struct Chapter {
     std::vector<Stop> stops;
-    bool isCut = false;             ///< it has more than ExportedRun::kMostStops
-    bool isOfEarlierClass = false;  ///< the same lesson was given once more after it
+    bool isCut = false;             ///< Stops beyond ExportedRun::kMostStops were left out.
+    bool isOfEarlierClass = false;  ///< The same lesson was given again later.
     bool hasAllResults = true;
 
     const BranchInfo& branch() const { return stops.front().still.progress.branch; }
@@ -42,7 +42,7 @@ struct Lecture {
     bool isWhole() const;
     /// Returns the title in the current language. A lecture with a single lesson has that lesson's title.
     QString title() const;
-    /// Empty where the title says it.
+    /// Returns the chapter's heading, or nothing if the lecture's title already names it.
     QString headingOf(const Chapter& chapter) const;
     /// Returns the notices for the end of the lecture, such as that it was cut short or that a line failed.
     QStringList closingWords() const;
@@ -56,7 +56,7 @@ enum class Prelude : bool { InWords, WithSteps };
 /// they were given, and an earlier class's answers to the same lesson come last.
 Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Prelude prelude);
 
-/// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.
+/// Returns the lecture in the current language: its captions, questions, answers, votes, notes and key moments.
 QByteArray markdownOf(const Lecture& lecture);
 
 struct PageOptions {

@@ -34,12 +34,13 @@ public:
     /// The acting client and one on another server write at the same moment.
     RequestPlan race(const std::string& path);
     RequestPlan read(const std::string& path);
-    /// The watcher is not the client that write() chooses, so that the user sees the notification travel.
+    /// The selected client watches. Without a selection, a client other than the writer does, so that the user sees the
+    /// notification travel.
     RequestPlan watch(const std::string& path);
     /// One more client asks for the newest lock. A new lock gets a holder and a waiter first, so that there is a line.
     RequestPlan lock();
     RequestPlan addClient();
-    /// Exactly this request: nothing is created for it.
+    /// Sends the request without creating missing parents. It may connect a client.
     RequestPlan call(const Request& request);
     RequestPlan callByNewClient(const Request& request);
 

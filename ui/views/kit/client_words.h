@@ -19,7 +19,7 @@ LastCall lastCallOf(const ViewInput& in, const ClientView& client);
 QString troubleOf(const ViewInput& in, const ClientView& client);
 /// setData /a
 QString callWords(std::string_view op, const std::string& path);
-/// setData /a "new"
+/// Returns a short label, such as `setData /a "new"`.
 QString requestWords(const Request& request);
 /// Whether the views show the client. They don't before it is first used, or after it has closed its session.
 bool isOnStage(const ClientView& client);

@@ -17,7 +17,7 @@ ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace);
 bool changesHands(const Event& e, bool isLine);
 
 /// Whether the znode is not among the experiment's participants, and no lock on it has changed hands in this
-/// experiment.
+/// experiment. It is always false without earlier experiments, and under traffic.
 bool isLeftOver(const ViewInput& in, std::string_view path);
 
 }  // namespace zab
