@@ -35,3 +35,4 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: build/packages/zablab-web
+          retention-days: 14  # A release may repeat a failed job days later.
