@@ -23381,6 +23381,14 @@ Screenshots: %1, saved in %2</source>
         <source>Retry missed claims</source>
         <translation>重做答错的判断题</translation>
     </message>
+    <message>
+        <source>Copy details for a bug report</source>
+        <translation>复制缺陷报告所需的信息</translation>
+    </message>
+    <message>
+        <source>Copies the version, the system, and this run&apos;s share code</source>
+        <translation>复制版本、系统和本次运行的分享码</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -36438,6 +36446,14 @@ S%1 多一次写入</translation>
     <message>
         <source>Link copied. It opens this point in the run, with this view.</source>
         <translation>链接已复制。它会以当前视图打开这个时间点。</translation>
+    </message>
+    <message>
+        <source>Copied the version and the system. This run has no share code.</source>
+        <translation>已复制版本和系统信息。本次运行没有分享码。</translation>
+    </message>
+    <message>
+        <source>Copied the version, the system, and this run&apos;s share code.</source>
+        <translation>已复制版本、系统和本次运行的分享码。</translation>
     </message>
 </context>
 <context>
