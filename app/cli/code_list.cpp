@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <span>
 
 namespace zab {
 namespace {
@@ -41,37 +42,22 @@ CodeListRecord takeCodeListRecord(const QString& text, qsizetype& at) {
     return record;
 }
 
-/// A student's role or remark may have such words too, but it follows the name. Taking that row for a header would lose
-/// students.
-bool isCodeListHeader(const CodeListRecord& record) {
-    static const QRegularExpression heading(
-        QStringLiteral(
-            R"((\b|_)((first|last|full|student|user|sur)?(name|id)|student|e-?mail|codes?|timestamp|identifier)\b|\A\s*(#|no\.?)\s*\z|序号|编号|班级|姓名|名字|学号|学生|分享码|代码|时间)"),
-        QRegularExpression::CaseInsensitiveOption);
-    const auto isHeading = [](const CodeListCell& cell) { return cell.text.contains(heading); };
-    const auto isBare = [](const CodeListCell& cell) {
-        return heading.match(cell.text).captured() == cell.text.trimmed();
-    };
-    const auto first = std::ranges::find_if(record, [](auto& cell) { return !cell.text.trimmed().isEmpty(); });
-    const bool startsWithHeading = first != record.end() && isHeading(*first) &&
-                                   std::ranges::none_of(first->text, [](QChar c) { return c.isDigit(); });
-    const auto isBareHeading = [&](const CodeListCell& cell) { return isHeading(cell) && isBare(cell); };
-    if (!startsWithHeading) return std::ranges::count_if(record, isBareHeading) > 1;
-    return std::ranges::count_if(record, isHeading) > 1 || std::ranges::all_of(record, isBare);
+bool isTimestampCell(const CodeListCell& cell) {
+    static const QRegularExpression timestamp(QStringLiteral(R"(\A\d+[-/.]\d+[-/.]\d+[ T]+\d+:\d\d)"));
+    return cell.text.contains(timestamp);
 }
 
 HandedInCodes codesOfRecord(const CodeListRecord& record) {
     static const QRegularExpression code(QStringLiteral("zab1[:\uff1a] *[-\\w]*"),
                                          QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression separator(QStringLiteral("[,;:\"\uff0c\uff1a]"));
-    static const QRegularExpression timestamp(QStringLiteral(R"(\A\d+[-/.]\d+[-/.]\d+[ T]+\d+:\d\d)"));
     HandedInCodes found;
     QString answer;  // what the student has written around the codes
     for (const CodeListCell& cell : record) {
         const qsizetype before = found.codes.size();
         for (const QRegularExpressionMatch& match : code.globalMatch(cell.text))
             found.codes << cell.text.mid(match.capturedStart());
-        if (found.codes.size() == before && cell.text.contains(timestamp)) continue;
+        if (found.codes.size() == before && isTimestampCell(cell)) continue;
         const bool isAnswer = cell.isQuoted && found.codes.size() > before;
         (isAnswer ? answer : found.student) +=
             u' ' + QString(cell.text).remove(code).replace(separator, QStringLiteral(" "));
@@ -80,30 +66,97 @@ HandedInCodes codesOfRecord(const CodeListRecord& record) {
     return found;
 }
 
-}  // namespace
+struct CodeListRow {
+    CodeListRecord cells;
+    HandedInCodes found;
 
-std::vector<HandedInCodes> readCodeList(const QString& text) {
-    std::vector<HandedInCodes> all;
-    bool mayBeHeader = true;
+    bool hasCodes() const { return !found.codes.isEmpty(); }
+    QString textAt(std::size_t column) const {
+        return column < cells.size() ? cells[column].text.trimmed() : QString();
+    }
+    bool hasCodeAt(std::size_t column) const {
+        return column < cells.size() && !codesOfRecord({cells[column]}).codes.isEmpty();
+    }
+};
+
+std::vector<CodeListRow> codeListRows(const QString& text) {
+    std::vector<CodeListRow> rows;
     int line = 1;
     for (qsizetype at = 0; at < text.size();) {
         const qsizetype start = at;
-        const CodeListRecord record = takeCodeListRecord(text, at);
+        CodeListRecord record = takeCodeListRecord(text, at);
         HandedInCodes found = codesOfRecord(record);
         found.line = line;
         line += static_cast<int>(QStringView(text).mid(start, at - start).count(u'\n'));
         const QStringView rest = QStringView(text).mid(start);
         const bool isComment = rest.startsWith(u'#') || rest.startsWith(u"sep=") || rest.startsWith(u"```");
         if (found.codes.isEmpty() && (isComment || found.student.isEmpty())) continue;
-        mayBeHeader = mayBeHeader && found.codes.isEmpty();
-        if (mayBeHeader && isCodeListHeader(record)) {
-            all.clear();
-            mayBeHeader = false;
-        } else {
-            all.push_back(std::move(found));
-        }
+        rows.push_back({std::move(record), std::move(found)});
     }
-    return all;
+    return rows;
+}
+
+/// A header has text above the codes, and none of its other cells looks like a student's: a number, a time, an e-mail
+/// address, or a value that a student has in the same column.
+bool isCodeListHeader(const CodeListRow& row, std::span<const CodeListRow> below) {
+    static const QRegularExpression value(QStringLiteral(R"(\A\w?\d[\d\W]*\z|\w@\w)")), digit(QStringLiteral(R"(\d)"));
+    if (row.textAt(0).contains(digit)) return false;
+    bool labelsCodes = false;
+    for (std::size_t column = 0; column < row.cells.size(); ++column) {
+        const QString text = row.textAt(column);
+        if (text.isEmpty()) continue;
+        const auto hasCode = [&](const CodeListRow& other) {
+            // In a list of plain lines, the only column has the names too.
+            return other.hasCodeAt(column) && (row.cells.size() > 1 || other.found.student.isEmpty());
+        };
+        const auto hasSame = [&](const CodeListRow& other) { return other.hasCodes() && other.textAt(column) == text; };
+        if (std::ranges::any_of(below, hasCode)) labelsCodes = true;
+        else if (text.contains(value) || isTimestampCell(row.cells[column]) || std::ranges::any_of(below, hasSame))
+            return false;
+    }
+    return labelsCodes;
+}
+
+/// The number of rows up to and including the header; 0 if there is none. Only titles of one cell may stand above it.
+std::size_t codeListHeaderSize(std::span<const CodeListRow> rows) {
+    constexpr std::size_t kMostRows = 10;
+    const auto isFilled = [](const CodeListCell& cell) { return !cell.text.trimmed().isEmpty(); };
+    for (std::size_t i = 0; i < std::min(rows.size(), kMostRows) && !rows[i].hasCodes(); ++i) {
+        if (isCodeListHeader(rows[i], rows.subspan(i + 1))) return i + 1;
+        if (std::ranges::count_if(rows[i].cells, isFilled) > 1) break;
+    }
+    return 0;
+}
+
+/// A form counts its answers from 1 in the first column. Deleted answers leave gaps, and then only a timestamp tells
+/// the count from sorted student numbers.
+bool hasRunningNumbers(std::span<const CodeListRow> rows) {
+    constexpr int kMostAnswers = 9999;
+    int last = 0;
+    for (const CodeListRow& row : rows) {
+        const int number = row.textAt(0).toInt();
+        if (number <= last || number > kMostAnswers || row.textAt(0) != QString::number(number)) return false;
+        if (number != last + 1 && std::ranges::none_of(row.cells, isTimestampCell)) return false;
+        last = number;
+    }
+    return true;
+}
+
+}  // namespace
+
+CodeList readCodeList(const QString& text) {
+    const std::vector<CodeListRow> all = codeListRows(text);
+    const std::size_t headerSize = codeListHeaderSize(all);
+    const std::span<const CodeListRow> rows = std::span(all).subspan(headerSize);
+    const bool isNumbered = hasRunningNumbers(rows);
+    CodeList list;
+    for (const CodeListRow& row : std::span(all).first(headerSize)) list.header.push_back(row.found);
+    for (const CodeListRow& row : rows) {
+        HandedInCodes& found = list.rows.emplace_back(row.found);
+        found.identity =
+            isNumbered ? codesOfRecord(CodeListRecord(row.cells.begin() + 1, row.cells.end())).student : found.student;
+    }
+    return list;
 }
 
 }  // namespace zab

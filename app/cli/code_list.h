@@ -11,10 +11,16 @@ namespace zab {
 struct HandedInCodes {
     int line = 0;  ///< where the record begins
     QString student;
+    QString identity;   ///< `student` without a form's running number, so that it is the same in all of their rows
     QStringList codes;  ///< each with the rest of its cell, in which a wrapped code may go on
 };
 
-/// Without comments, empty records, and a header with what stands above it. Lines end in "\n".
-std::vector<HandedInCodes> readCodeList(const QString& text);
+struct CodeList {
+    std::vector<HandedInCodes> header;  ///< the row that was taken for a header, after any titles above it
+    std::vector<HandedInCodes> rows;
+};
+
+/// Leaves out comments and empty records. Lines end in "\n".
+CodeList readCodeList(const QString& text);
 
 }  // namespace zab

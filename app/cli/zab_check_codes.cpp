@@ -39,7 +39,15 @@ public:
 
     int check(const QString& file, const QString& text) {
         if (!hasMoment(text)) return badInput(tr("'%1' has no share codes. Share codes start with 'zab1:'.").arg(file));
-        for (const HandedInCodes& record : readCodeList(text)) {
+        const CodeList list = readCodeList(text);
+        for (const HandedInCodes& row : list.header) {
+            const QString note =
+                tr("Line %1 was taken for a header and skipped: '%2'. If it is a student's, "
+                   "add a header above it.");
+            platform::ConsoleStream(stderr)
+                << "zab: " << printable(note.arg(QString::number(row.line), row.student.left(80))) << '\n';
+        }
+        for (const HandedInCodes& record : list.rows) {
             if (record.codes.isEmpty()) addRow(record, {tr("not checked"), {}, tr("this line has no share code")});
             for (const QString& code : record.codes) addRow(record, resultOf(code));
         }
@@ -60,7 +68,7 @@ private:
             cells << guardedForSpreadsheet(printable(cell));
         platform::ConsoleStream(stdout) << cells.join(u'\t') << '\n';
         // Nothing shows that two rows without a name, or two codes that cannot be read, are the same.
-        const QString student = record.student.isEmpty() ? u'\n' + QString::number(record.line) : record.student;
+        const QString student = record.identity.isEmpty() ? u'\n' + QString::number(record.line) : record.identity;
         const QString challenge =
             result.challenge.isEmpty() ? u'\n' + QString::number(m_attempts.size()) : result.challenge;
         m_attempts[{student, challenge}] |= result.isWin;

@@ -129,6 +129,32 @@ class Exports(Files):
                 self.assertFalse(re.findall(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", page))
 
 
+class CodeLists(Files):
+    def check(self, rows, code=0):
+        win = re.search("zab1:[-\\w]+", (ROOT / "tests/compat/fa970200/codes.csv").read_text("utf-8"))[0]
+        data = rows if isinstance(rows, bytes) else rows.encode()
+        return self.zab("check", "--codes", self.file(data.replace(b"*", win.encode()), "list.csv"), code=code)
+
+    def test_a_header_in_any_words_is_skipped_and_named(self):
+        for header in "Wer,Lösung", "同学,作答", "Who,Question 1":
+            done = self.check(header + "\nIvo,*\n")
+            self.assertIn("Won: 1 of 1.", done.stdout)
+            self.assertRegex(done.stderr, "Line 1 was taken for a header.*" + header.replace(",", " "))
+
+    def test_a_first_student_without_a_code_is_no_header(self):
+        for rows in "Uma,\nIvo,*", "Uma\nIvo *", "Uma,u@example.org,ill\nIvo,i@example.org,*", "Uma,B,ill\nIvo,B,*":
+            done = self.check(rows, code=1)
+            self.assertEqual((done.stdout.splitlines()[-1], done.stderr), ("Won: 1 of 2.", ""), rows)
+
+    def test_a_running_number_makes_no_second_student(self):
+        for rows, count in (("1,Ivo,*\n2,Uma,*\n3,Ivo,*", 2), ("4,2026-05-01 9:00,Ivo,*\n7,2026-05-01 9:05,Ivo,*", 1),
+                            ("2026001,Ivo,*\n2026002,Ivo,*", 2), ("1,*\n2,*", 2)):
+            self.assertIn(f"Won: {count} of {count}.", self.check(rows).stdout, rows)
+
+    def test_a_name_in_gbk_that_is_also_utf8(self):
+        self.assertIn("\t郑思\t", self.check("郑思,*".encode("gbk")).stdout)
+
+
 class Growth(Files):
     def megabytes(self, lines):
         zab = subprocess.Popen([ZAB, "run", self.file(CLIENTS + "".join(lines) + "run until quiet\n"), "--quiet"])

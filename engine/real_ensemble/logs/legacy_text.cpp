@@ -58,6 +58,17 @@ bool hasOnlyShortCharacters(std::string_view utf8) {
     return std::ranges::none_of(utf8, [](char byte) { return static_cast<unsigned char>(byte) >= 0xe0; });
 }
 
+/// Other GBK characters turn into what no text has: an accent without a letter, or a code that is not assigned.
+bool hasStrayCharacter(std::string_view utf8) {
+    QChar before = u' ';
+    for (const QChar c : QString::fromUtf8(utf8.data(), std::ssize(utf8))) {
+        if (c.isMark() && !before.isLetter() && !before.isMark()) return true;
+        if (c.category() == QChar::Other_NotAssigned) return true;
+        before = c;
+    }
+    return false;
+}
+
 /// Empty if that gives no Chinese.
 QString fromGbk(std::string_view bytes) {
     const QString text = platform::decodeCodePage(platform::CodePage::Gbk, bytes);
@@ -77,7 +88,7 @@ std::string asValidUtf8(std::string_view bytes) {
 std::string fromAnyCodePage(std::string_view bytes) {
     const auto mayBeGbk = [](std::string_view utf8) { return hasOnlyShortCharacters(utf8) && looksLikeGbk(utf8); };
     const bool isUtf8 = isWholeUtf8(bytes);
-    if (isUtf8 && !(mayBeGbk(bytes) && mixesAlphabets(bytes))) return std::string(bytes);
+    if (isUtf8 && !(mayBeGbk(bytes) && (mixesAlphabets(bytes) || hasStrayCharacter(bytes)))) return std::string(bytes);
     const std::vector<std::string_view> lines = splitAt('\n', bytes);
     std::string legacy, text;
     for (const std::string_view line : lines)
