@@ -130,6 +130,9 @@ private:
                 tr("Checked: whether the program keeps running, and gets back the ephemeral znodes and "
                    "watches that it has without a fault."));
             line(tr("Watches that ZabLab fired and the program set again: %1.").arg(m_result.renewedWatches));
+        } else if (!m_result.inCallback.isEmpty()) {
+            line(tr("Checked: whether the program exits in time, with code 0 and no FAIL: line."));
+            line(tr("An exception in a callback fails no run, but kazoo logged one: %1").arg(m_result.inCallback));
         } else {
             line(tr(
                 "Checked: whether the program exits in time, with code 0, no uncaught exception and no FAIL: line."));

@@ -201,6 +201,16 @@ class Reports(Testing):
                 done = self.zab("test", "--budget", "1", *tutorial(name), code=2)
                 self.assertRegex(sentences(done)[0], r"^Fails without any fault: a thread ends with an uncaught exception \(ValueError")
 
+    def test_an_exception_in_a_callback_is_told(self):
+        done = self.zab("test", "--faults", "lose-request", "--budget", "1", *tutorial("callback_fails"), code=0)
+        self.assertRegex(sentences(done)[0], r"^Warning without any fault: kazoo logs an exception in a callback \(ValueError")
+        self.assertIn("kazoo logged one: ValueError", done.stdout)
+        self.assertNotIn("no uncaught exception", done.stdout)
+
+    def test_an_error_that_the_program_raises_itself_is_another_bug(self):
+        done = self.zab("test", "--faults", "lose-request", *tutorial("gives_up_or_fails"), code=1)
+        self.assertEqual(len(sentences(done)), 2, done.stdout)
+
     def test_a_caught_exception_fails_nothing(self):
         self.zab("test", "--budget", "1", *tutorial("thread_catches"), code=0)
 

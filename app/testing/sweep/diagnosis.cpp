@@ -57,6 +57,17 @@ const TraceFinding* decisiveFinding(const TrialResult& failed) {
     return failed.failsByFinding || (failed.hasHung && blocks && failed.log.hit()) ? &first : nullptr;
 }
 
+/// The file and line at which a Python program has raised its last exception. It is empty if kazoo has raised it,
+/// because one retry loop cures all requests that end in that way.
+QString placeOfOwnException(const QString& output) {
+    static const QRegularExpression frame(QStringLiteral(R"re((?m)^  File "([^"\n]*)", line (\d+))re"));
+    const qsizetype start = output.lastIndexOf(QLatin1String("\n  File \""));
+    if (start < 0) return {};
+    const QRegularExpressionMatch match = frame.match(output, start);
+    const QStringList path = match.captured(1).replace(u'\\', u'/').split(u'/');
+    return path.contains(QLatin1String("kazoo")) ? QString() : path.last() + u':' + match.captured(2);
+}
+
 }  // namespace
 
 QString gistOf(QString message) {
@@ -127,6 +138,8 @@ Diagnosis diagnose(const TrialResult& failed, const TrialResult& baseline, const
         return {sentenceOf(false, when, reason), cause};
     }
     if (cause.kind == BugCause::Kind::Unknown) cause.subject = gistOf(lastWordsOf(failed.output));
+    const bool isKnownByError = cause.kind == BugCause::Kind::Unknown || cause.kind == BugCause::Kind::NoRetry;
+    if (isKnownByError && options.readsTrace && !failed.hasHung) cause.subject += placeOfOwnException(failed.output);
     return {sentenceOf(failed.hasHung, when, explanation ? explanation->clause : QString()), cause};
 }
 

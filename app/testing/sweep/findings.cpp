@@ -95,6 +95,18 @@ std::optional<TraceFinding> findUncaughtException(const TrialResult& run) {
         namesConnectionError(run.uncaught) ? QString() : gistOf(run.uncaught)};
 }
 
+std::optional<TraceFinding> findCallbackException(const TrialResult& run, bool isService) {
+    if (run.inCallback.isEmpty() || std::ranges::any_of(run.probed, &HeldWatch::isOnChildren)) return std::nullopt;
+    const bool isOfConnection = namesConnectionError(run.inCallback);
+    // Any finding fails a service, and the other findings tell whether it has recovered from a lost connection.
+    if (isService && isOfConnection) return std::nullopt;
+    return TraceFinding{
+        TraceFinding::Kind::CallbackException,
+        QCoreApplication::translate("Sweep", "kazoo logs an exception in a callback (%1)").arg(run.inCallback),
+        isOfConnection ? QString() : gistOf(run.inCallback),
+        QCoreApplication::translate("Sweep", "The program keeps running, but the rest of that callback is skipped.")};
+}
+
 }  // namespace
 
 std::optional<BugCause> broaderCauseOf(const BugCause& cause) {
@@ -144,6 +156,7 @@ std::vector<TraceFinding> findingsOf(const TrialResult& run, const TrialResult& 
     add(findMissedChange(log));
     add(findUncaughtException(run));
     add(findHerd(log));
+    add(findCallbackException(run, isService));
     return findings;
 }
 

@@ -18,7 +18,6 @@ struct BugCause {
     enum class Kind : std::uint8_t {
         NoFault,  ///< the program fails without one
         BusyLoop,
-        // The program could still repair these, if it were given more time.
         MissingZnode,
         Orphan,
         LostZnode,
@@ -26,11 +25,11 @@ struct BugCause {
         NoSession,
         IgnoredError,
         NoCreate,
-        // It cannot repair these.
         Exception,
         OutOfTurn,
         Exit,
         Herd,
+        CallbackException,
         // These only explain a run that has failed anyway.
         BadRetry,
         NoRetry,
@@ -56,7 +55,12 @@ struct TraceFinding {
     QString advice{};
 
     BugCause cause() const { return {kind, subject}; }
-    bool mayPass() const { return kind > Kind::BusyLoop && kind < Kind::Exception; }
+    /// Whether the program could still repair this, if it were given more time.
+    bool mayPass() const {
+        return kind == Kind::MissingZnode || kind == Kind::Orphan || kind == Kind::LostZnode ||
+               kind == Kind::LostWatch || kind == Kind::NoSession || kind == Kind::IgnoredError ||
+               kind == Kind::NoCreate;
+    }
 };
 
 /// The cause that also explains this one if a sweep finds both. An expiry starts with a disconnect, so a service that

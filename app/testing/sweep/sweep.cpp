@@ -164,6 +164,7 @@ private:
     void take(const Place& place, TrialResult trial) {
         using Status = SweepCase::Status;
         const bool isPlaced = !place || trial.log.hit();
+        if (m_result.inCallback.isEmpty()) m_result.inCallback = trial.inCallback;
         if (!trial.hasPassed) {
             m_cases[place] = {trial.log.fault(), trial.hasHung ? Status::Hung : Status::Failed, trial.seconds};
             if (!place) countRequests(trial.log);

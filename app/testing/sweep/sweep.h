@@ -88,6 +88,7 @@ struct SweepResult {
     std::vector<RequestFault> firstSkipped{};  ///< at most 1,000 of them, because naming one takes O(requests)
 
     bool failsWithoutFault() const { return !failures.empty() && !failures.front().fault; }
+    QString inCallback{};  ///< the first exception in a callback that kazoo has logged in any run
 };
 
 struct SweepProgress {

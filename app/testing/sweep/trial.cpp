@@ -65,6 +65,19 @@ QString uncaughtExceptionIn(const QByteArray& lines) {
     return (match.hasMatch() ? match.captured(1) : text.section(u'\n', 0, 0)).trimmed().left(kLongest);
 }
 
+/// Empty until the line that names the exception is complete.
+QString callbackExceptionIn(const QByteArray& output) {
+    constexpr qsizetype kLongest = 200, kMostRead = 16'000;
+    static const QRegularExpression exception(QStringLiteral(R"(\A.*\nTraceback .*\n(?:\h.*\n)++(.+)\n)"));
+    for (const char* heading : {"Exception in worker queue thread", "Error in connection state listener"}) {
+        const qsizetype start = output.indexOf(heading);
+        if (start < 0) continue;
+        const QRegularExpressionMatch match = exception.match(decodedOutput(output.mid(start, kMostRead)));
+        if (match.hasMatch()) return match.captured(1).trimmed().left(kLongest);
+    }
+    return {};
+}
+
 }  // namespace
 
 Trial::Trial(const SweepOptions& options, const TrialResult& baseline, std::optional<RequestFault> fault,
@@ -185,6 +198,7 @@ void Trial::takeOutput() {
                                     : m_result.uncaught.startsWith(QLatin1String(kUncaughtStart)))
         if (QString named = uncaughtExceptionIn(m_output.left(m_output.lastIndexOf('\n') + 1)); !named.isEmpty())
             m_result.uncaught = std::move(named);
+    if (m_result.inCallback.isEmpty()) m_result.inCallback = callbackExceptionIn(m_output);
     if (m_output.size() > 2 * kKept) m_output = m_output.right(kKept);
 }
 

@@ -29,7 +29,8 @@ struct TrialResult {
     QString output, reason;  ///< as in SweepFailure
     QString record;
     RunPlace end;
-    QString uncaught;  ///< the first exception that has ended a thread
+    QString uncaught;    ///< the first exception that has ended a thread
+    QString inCallback;  ///< the first exception that has left a callback, and that kazoo has logged
     std::vector<TraceFinding> findings;
     bool failsByFinding = false;               ///< it would have passed otherwise
     std::vector<HeldWatch> probed;             ///< see probeWatches()

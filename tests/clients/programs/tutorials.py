@@ -273,6 +273,24 @@ def thread_fails():
     in_threads(lambda: int("x"))
 
 
+def callback_fails():
+    logging.disable(logging.NOTSET)
+    done = Queue()
+    zk.retry(zk.exists, "/a", lambda event: int("x"))
+    zk.retry(zk.exists, "/b", done.put)
+    for path in "/a", "/b":
+        zk.retry(zk.ensure_path, path)
+    done.get()
+
+
+def gives_up_or_fails():
+    try:
+        zk.exists("/")
+    except Exception as error:
+        raise type(error)() from None
+    zk.get("/")
+
+
 def bare_thread_fails():
     reported = Queue()
     sys.unraisablehook = lambda failure: (sys.__unraisablehook__(failure), reported.put(failure))
