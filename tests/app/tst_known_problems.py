@@ -112,6 +112,29 @@ class Summaries(Logs):
         wrapped = "\n".join(line[at:at + 80] for at in range(0, len(line), 80))
         self.assertRegex(self.summary(wrapped + server("Disk is odd", 1)), r"an fsync took 9\.1 s.*Disk is odd[^(]*\([^)]*:4\)")
 
+    def test_a_stack_trace_that_a_terminal_broke_is_joined(self):
+        log = server("Invalid config, exiting abnormally", level="ERROR")
+        log += "java.lang.IllegalArgumentException: /var/lib/ensembles/orders/second/data/myid file is missing\n"
+        wrapped = "".join(line[at:at + 80] + "\n" for line in log.splitlines() for at in range(0, len(line), 80))
+        self.assertIn("myid-missing", self.problems(wrapped))
+
+    def test_kazoo_runs_out_of_files(self):
+        log = "2026-03-02 10:00:00,100 WARNING kazoo.client Connection dropped: socket connection error: Too many open files\n"
+        self.assertEqual(self.problems(log), ["client-no-socket"])
+
+    def test_no_break_spaces_are_spaces(self):
+        copied = {name: log.replace(b" ", "\u00a0".encode()) for name, log in PAUSED.items()}
+        plain, pasted = (self.summary(files).partition("Cited files")[0] for files in (PAUSED, copied))
+        self.assertEqual(plain, pasted)
+
+    def test_a_search_for_a_leader_does_not_last_through_a_gap(self):
+        search = server("Notification time out: 800", level="INFO")
+        lead = server("******* GOODBYE /192.0.2.1:50000 ********")
+        lead += server("Expiring session 0x20000000001, timeout of 6000ms exceeded", 9, "INFO")
+        said = self.summary(search + lead.replace("10:00:", "10:45:"))
+        self.assertIn("when S2 was leading", said)
+        self.assertNotRegex(said, "no working leader|no quorum")
+
     def test_a_message_without_a_time_keeps_its_exception(self):
         self.assertEqual(self.problems(REFUSED + "\n"), ["peer-refuses"])
 

@@ -105,6 +105,9 @@ private:
 
     /// For lines of other threads, which may go on for a while after the role has ended.
     void suggest(Role role, const LogFact& fact) {
+        // A server that looks for a leader logs that every minute, so the end of this search is among missing lines.
+        if (now().role == Role::Looking && fact.stamp - m_confirmed > kLongestTrustedSearchMs)
+            open(Role::Unknown, m_confirmed, {});
         const bool isSettled = fact.stamp - now().from > kReactionMs;
         if (now().role == Role::Unknown || now().role == role || (m_hasOnlyWarnings && isSettled)) show(role, fact);
     }

@@ -14,7 +14,10 @@ void LineOrder::addPiece(std::string_view text, bool isClean) {
         return;
     }
     endWrappedLine();
-    if (type != LogLine::Type::Record || !isTerminalWidth(text.size())) return addWholeLine(text, isClean);
+    // A longer line shows that no terminal has broken this log, so prose below a stack trace stays apart from it.
+    const bool isOfTrace = type == LogLine::Type::Exception || type == LogLine::Type::Frame;
+    const bool mayGoOn = type == LogLine::Type::Record || (isOfTrace && text.size() == m_longestLine);
+    if (!mayGoOn || !isTerminalWidth(text.size())) return addWholeLine(text, isClean);
     m_wrapped = text;
     m_wrapWidth = text.size();
     m_pieces = 1;

@@ -5,14 +5,17 @@
 
 #include "engine/real_ensemble/logs/log_collector.h"
 
+#include <algorithm>
+
 namespace zab::real {
 
 class LineOrder {
 public:
     explicit LineOrder(LogCollector& collector) : m_collector(collector) {}
 
-    /// It joins the pieces of a record that a terminal has broken at its edge.
+    /// It joins the pieces of a record or a stack trace's line that a terminal has broken at its edge.
     void addLine(std::string_view text, bool isClean) {
+        m_longestLine = std::max(m_longestLine, text.size());
         if (m_wrapWidth == 0 && !isTerminalWidth(text.size())) addWholeLine(text, isClean);
         else addPiece(text, isClean);
     }
@@ -47,6 +50,7 @@ private:
     Order m_order = Order::Undecided;
     std::string m_text, m_wrapped;
     std::size_t m_wrapWidth = 0, m_pieces = 0;  ///< of m_wrapped
+    std::size_t m_longestLine = 0;
     std::vector<HeldLine> m_held;
     std::int64_t m_lines = 0;                                   ///< that were passed on
     std::map<std::string, WallTime, std::less<>> m_lastStamps;  ///< by origin

@@ -11,6 +11,22 @@
 
 namespace zab::real {
 
+namespace {
+
+/// Text that was copied from a web page has these in place of spaces.
+constexpr std::string_view kNoBreakSpace = "\xc2\xa0";
+
+std::string withOrdinarySpaces(std::string_view line) {
+    std::string plain;
+    for (std::size_t at = 0; (at = line.find(kNoBreakSpace)) != scan::kNowhere;) {
+        plain.append(line.substr(0, at)).push_back(' ');
+        line.remove_prefix(at + kNoBreakSpace.size());
+    }
+    return plain.append(line);
+}
+
+}  // namespace
+
 struct LineStream::Gzip {
     z_stream stream = {};
     bool isReady = inflateInit2(&stream, 16 + MAX_WBITS) == Z_OK;
@@ -139,7 +155,8 @@ void LineStream::split(std::string_view text) {
 void LineStream::emitLine(std::string_view line) {
     scan::take(line, "\xef\xbb\xbf");
     while (line.ends_with('\r')) line.remove_suffix(1);
-    m_onLine(line);
+    if (line.find(kNoBreakSpace) == scan::kNowhere) m_onLine(line);
+    else m_onLine(withOrdinarySpaces(line));
 }
 
 }  // namespace zab::real

@@ -30,7 +30,8 @@ constexpr KnownProblem kClientProblems[] = {
     {.id = "client-no-socket",
      .harm = Harm::Refuses,
      .signs = "Too many open files|Cannot assign requested address|No buffer space available|"
-              "Permission denied: connect & @client & Session 0x|Unable to open socket|dial tcp",
+              "Permission denied: connect & @client & Session 0x|Unable to open socket|dial tcp|"
+              "socket connection error",
      .cause = QT_TRANSLATE_NOOP("Incident", "The client's own system did not let it open a connection."),
      .nextStep = QT_TRANSLATE_NOOP(
          "Incident",
