@@ -5,8 +5,8 @@
 namespace zab::real {
 namespace {
 
-/// How much a cause from the course of events explains.
-enum class Reach : std::uint8_t { Reason, OneSide, Symptom, Health, Nothing };
+/// How much a cause from the course of events explains. The values rank the members: a lower one explains more.
+enum class Reach : std::uint8_t { Reason = 0, OneSide = 1, Symptom = 2, Health = 3, Nothing = 4 };
 
 Reach reachOf(Cause cause) {
     switch (cause) {

@@ -9,13 +9,13 @@
 
 namespace zab::real {
 
-/// The gravest first.
+/// The values rank the members: a lower one is graver.
 enum class Harm : std::uint8_t {
-    Stops,    ///< it ends a server or its service, or keeps it from starting
-    Blocks,   ///< it keeps servers apart
-    Refuses,  ///< it concerns single clients or requests
-    Follows,  ///< it accompanies many faults and even a normal start, so it counts only if nothing explains more
-    None,     ///< it only looks like an error
+    Stops = 0,    ///< it ends a server or its service, or keeps it from starting
+    Blocks = 1,   ///< it keeps servers apart
+    Refuses = 2,  ///< it concerns single clients or requests
+    Follows = 3,  ///< it accompanies many faults and even a normal start, so it counts only if nothing explains more
+    None = 4,     ///< it only looks like an error
 };
 
 struct KnownProblem {     // NOLINT(clang-analyzer-optin.performance.Padding): a row reads best in this order
