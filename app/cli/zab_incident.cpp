@@ -7,6 +7,7 @@
 #include "engine/core/platform/signals.h"
 #include "engine/core/platform/standard_input.h"
 #include "engine/real_ensemble/incident/incident_json.h"
+#include "engine/script/language/zoo_cfg.h"
 #include "ui/words/incidents/recreation.h"
 #include "ui/words/incidents/summary.h"
 #include "ui/words/incidents/tree_listing.h"
@@ -14,7 +15,10 @@
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
+#include <QFile>
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace zab {
 namespace {
@@ -172,6 +176,23 @@ real::LoadedIncident loadWithProgress(const QStringList& paths) {
     return loaded;
 }
 
+bool isZooCfgFile(const QString& path) {
+    constexpr qint64 kLargestConfiguration = 1 << 20;
+    const QFileInfo info(path);
+    QFile file(path);
+    return info.isFile() && info.size() <= kLargestConfiguration && file.open(QIODevice::ReadOnly) &&
+           script::isWholeZooCfg(file.readAll().toStdString(), path.toStdString());
+}
+
+QString whyNoIncident(const real::LoadedIncident& loaded, const QStringList& paths) {
+    if (!loaded.warnings.empty()) return real::problemText(loaded.warnings.front());
+    const auto configuration = std::ranges::find_if(paths, isZooCfgFile);
+    if (configuration == paths.end()) return real::noContentText(loaded.incident);
+    return QCoreApplication::translate(
+               "zab", "'%1' is a configuration file, not a log. Use 'zab check' to check it, or 'zab run' to run it.")
+        .arg(*configuration);
+}
+
 real::IncidentRemarks remarksOn(const real::LoadedIncident& loaded) {
     real::IncidentRemarks remarks;
     const real::Summary summary = real::summarize(loaded.incident);
@@ -220,9 +241,7 @@ int explainIncident(const QStringList& words, Language& texts) {
     kept = new real::LoadedIncident(loadWithProgress(read.paths));
     const real::LoadedIncident& loaded = *kept;
     if (loaded.problem) return badInput(real::problemText(*loaded.problem));
-    if (!loaded.hasContent())
-        return badInput(loaded.warnings.empty() ? real::noContentText(loaded.incident)
-                                                : real::problemText(loaded.warnings.front()));
+    if (!loaded.hasContent()) return badInput(whyNoIncident(loaded, read.paths));
 
     // Nothing is written unless every result can be made.
     std::vector<std::string> results;

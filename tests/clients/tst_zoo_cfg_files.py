@@ -40,11 +40,25 @@ class ZooCfg(Case):
             self.assertEqual(len(self.modes("--script", path)), 2)
 
     def test_every_command_warns_and_goes_on(self):
-        path = self.file(HEAD + "leaderServes=no\nforceSync=no\n")
+        path = self.file(HEAD + "leaderServes=no\nforceSync=no\n" + servers(1))
         for words, count in (["run"], 2), (["check"], 2), (["serve", "--client-port", 0, "--script"], 1):
             done = zab(*words, path, typed="quit\n")
             self.assertEqual((done.returncode, done.stderr.count("warning: ")), (0, count), done.stderr)
             self.assertIn("zoo.cfg:5:1: warning: ", done.stderr)
+
+    def test_a_file_without_a_client_port_gets_a_warning(self):
+        portless = HEAD + servers(1, 2).replace(";2181", "")
+        for text, count in ((portless, 1), (HEAD, 1), (portless + "clientPort=2181", 0),
+                            (portless + "secureClientPort=2281", 0), (HEAD + servers(1, 2), 0)):
+            for command in "run", "check":
+                done = zab(command, self.file(text))
+                self.assertEqual((done.returncode, done.stderr.count("warning: clientPort is missing")), (0, count), text)
+
+    def test_zab_incident_names_the_commands_that_read_it(self):
+        done = zab("incident", self.file(HEAD + servers(1, 2)))
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, "is a configuration file.*'zab check'")
+        self.assertNotIn("configuration", zab("incident", self.file("Dear team,\n", "note.txt")).stderr)
 
     def test_a_java_option_needs_set(self):
         path = self.file(HEAD + "jute.maxbuffer=100\n")

@@ -36,6 +36,12 @@ std::vector<Token> setupTokens(const ZooSetting& setting, std::string value, int
             {Token::Kind::End, {}, column}};
 }
 
+bool givesClientPort(const ZooLine* line) {
+    if (!line->is("server.*")) return line->is("clientPort") || line->is("secureClientPort");
+    const std::string value = line->bareValue();
+    return value.find(';') != std::string::npos && !value.ends_with(';');
+}
+
 }  // namespace
 
 ZooCfg::ZooCfg(const std::vector<const ZooLine*>& lines, bool isWhole, Script& script, Setup& setup)
@@ -173,6 +179,8 @@ void ZooCfg::checkWhole() {
         if (servers && !ensemble.standalone() && (!limit || javaLong(javaTrimmed(limit->value)) == 0))
             refuses(m_lines.front(), say::settingIsMissing(key));
     }
+    // ZooKeeper starts without a client port, but then it takes no clients.
+    if (std::ranges::none_of(m_lines, givesClientPort)) warn(*m_lines.front(), 1, say::settingIsMissing("clientPort"));
 }
 
 Phrase applySetOption(const ZooSetting& setting, std::string_view value, Scenario& scenario) {

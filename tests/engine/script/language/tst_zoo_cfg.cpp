@@ -16,7 +16,7 @@ using namespace zab;
 namespace {
 
 const char* const kCfgHead = "dataDir=/data\ntickTime=2000\ninitLimit=10\nsyncLimit=5\n";
-const char* const kCfgServers = "server.0=a:2888:3888\nserver.7=b:2888:3888\nserver.1001=c:2888:3888\n";
+const char* const kCfgServers = "server.0=a:2888:3888;2181\nserver.7=b:2888:3888\nserver.1001=c:2888:3888\n";
 
 std::variant<Script, ScriptError> readCfg(const std::string& text, const std::string& file = "zoo.cfg") {
     return parseScript(text, file, {}, [](const std::string& path) {
