@@ -96,6 +96,15 @@ std::vector<CodeListRow> codeListRows(const QString& text) {
     return rows;
 }
 
+/// The columns cannot tell a lone word from the name of a student without a code, so only here does the word decide.
+bool isLoneHeading(const CodeListRow& row) {
+    static const QRegularExpression heading(
+        QStringLiteral(R"(\A((first|last|full|student|user|sur)?(name|id)|student|e-?mail|codes?|timestamp|identifier)"
+                       R"(|no\.?|序号|编号|班级|姓名|名字|学号|学生|分享码|代码|时间)\z)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return row.found.student.contains(heading);
+}
+
 /// A header has text above the codes, and none of its other cells looks like a student's: a number, a time, an e-mail
 /// address, or a value that a student has in the same column.
 bool isCodeListHeader(const CodeListRow& row, std::span<const CodeListRow> below) {
@@ -122,7 +131,7 @@ std::size_t codeListHeaderSize(std::span<const CodeListRow> rows) {
     constexpr std::size_t kMostRows = 10;
     const auto isFilled = [](const CodeListCell& cell) { return !cell.text.trimmed().isEmpty(); };
     for (std::size_t i = 0; i < std::min(rows.size(), kMostRows) && !rows[i].hasCodes(); ++i) {
-        if (isCodeListHeader(rows[i], rows.subspan(i + 1))) return i + 1;
+        if (isLoneHeading(rows[i]) || isCodeListHeader(rows[i], rows.subspan(i + 1))) return i + 1;
         if (std::ranges::count_if(rows[i].cells, isFilled) > 1) break;
     }
     return 0;

@@ -307,6 +307,7 @@ private slots:
             << QByteArray("Section,Name,Code\nA,Bo,@\n") << "2 A Bo won|Won: 1 of 1.";
         QTest::newRow("a numbered header") << QByteArray("No.,Name,Code\n1,Bo,@\n") << "2 1 Bo won|Won: 1 of 1.";
         QTest::newRow("a Markdown fence") << QByteArray("```csv\nBo,@\n```\n") << "2 Bo won|Won: 1 of 1.";
+        QTest::newRow("a lone heading") << QByteArray("Code\nBo,@\n") << "2 Bo won|Won: 1 of 1.";
         QTest::newRow("a header of one column") << QByteArray("Code\n@\n") << "2 won|Won: 1 of 1.";
         QTest::newRow("a cell of two lines")
             << QByteArray("Ada,\"Here:\n@\"\nBo \"B,@\n") << "1 Ada won|3 Bo B won|Won: 2 of 2.";
