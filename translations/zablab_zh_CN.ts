@@ -24506,6 +24506,14 @@ Screenshots: %1, saved in %2</source>
         <source>The program lists the children after the connection loss, so check how it recognizes its own: getChildren returns names, but create returns a whole path.</source>
         <translation>程序在连接丢失后列出了子节点，所以请检查它如何识别自己的节点：getChildren 返回的是名字，而 create 返回的是完整路径。</translation>
     </message>
+    <message>
+        <source>kazoo logs an exception in a callback (%1)</source>
+        <translation>kazoo 记录了回调中的异常（%1）</translation>
+    </message>
+    <message>
+        <source>The program keeps running, but the rest of that callback is skipped.</source>
+        <translation>程序会继续运行，但该回调的其余部分不会执行。</translation>
+    </message>
 </context>
 <context>
     <name>Verdict</name>
@@ -32626,6 +32634,18 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>Result: %1</source>
         <translation>结果：%1</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; is a configuration file, not a log. Use &apos;zab check&apos; to check it, or &apos;zab run&apos; to run it.</source>
+        <translation>“%1”是配置文件，不是日志。请用“zab check”检查它，或用“zab run”运行它。</translation>
+    </message>
+    <message>
+        <source>Checked: whether the program exits in time, with code 0 and no FAIL: line.</source>
+        <translation>已检查：程序是否按时退出、退出码是否为 0，以及是否没有 FAIL: 行。</translation>
+    </message>
+    <message>
+        <source>An exception in a callback fails no run, but kazoo logged one: %1</source>
+        <translation>回调中的异常不会使运行失败，但 kazoo 记录了一个：%1</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -33306,6 +33326,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>&apos;%1&apos; has the same title as another challenge, so their share codes cannot be told apart.</source>
         <translation>“%1”与另一个挑战标题相同，无法区分它们的分享码。</translation>
+    </message>
+    <message>
+        <source>Line %1 was taken for a header and skipped: &apos;%2&apos;. If it is a student&apos;s, add a header above it.</source>
+        <translation>第 %1 行被当作表头，已跳过：“%2”。如果这是学生的记录，请在它上方添加表头。</translation>
     </message>
 </context>
 <context>
