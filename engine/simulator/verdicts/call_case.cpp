@@ -235,6 +235,7 @@ CaseResult CallCase::judgeCall(const CaseInput& h) {
     if (m_session && (isWrite(m_request.op()) || m_wasStuck) && h.isSettling(m_ended)) return {};
     if (!m_answer) {
         CaseResult result = judgeUnanswered(h);
+        m_isParked = result.state == CaseResult::State::Parked;
         const bool tellsOnlyOfWrite =
             m_session && isWrite(m_request.op()) && !result.clauses.empty() && m_txnError == ErrorCode::Ok;
         if (tellsOnlyOfWrite && m_error == ErrorCode::ConnectionLoss && !m_request.path().empty())
@@ -273,7 +274,9 @@ CaseResult CallCase::judgeUnanswered(const CaseInput& h) const {
         if (m_error == ErrorCode::Ok) return CaseResult::closed(clauseOf(Abandoned, m_client));
         return CaseResult::closed(clauseOf(m_session ? NoReply : NeverSent, m_client, m_error));
     }
-    if (h.isUnsettled) return {};  // the fault and the write that it hit get one verdict
+    // A fault and the write that it hit get one verdict. A later fault must not bring that verdict up again.
+    const bool isOldNews = m_isParked && !m_proposer;
+    if (h.isUnsettled && !isOldNews) return {};
     // The request may still wait behind a cut, or in a frozen server's socket.
     if (!m_proposer) return CaseResult::parked(Topic::Write, clauseOf(NotProposed, m_client));
     if (m_txnError != ErrorCode::Ok)  // it has a zxid, but changes nothing even if it survives

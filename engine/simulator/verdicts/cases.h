@@ -135,6 +135,7 @@ private:
     ServerId m_proposer, m_successor;  ///< the successor is the next leader, which keeps or drops the write
     ServerSet m_acks;
     bool m_isCommitted = false, m_isInherited = false, m_wasStuck = false;
+    bool m_isParked = false;    ///< A verdict has said that no leader has proposed the write.
     bool m_overwrites = false;  ///< another client has written the same znode while this request was under way
     FiredWatches m_fired;
     std::vector<Clause> m_members;      ///< what a reconfig changes if it commits

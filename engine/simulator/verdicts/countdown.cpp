@@ -183,7 +183,14 @@ private:
                 return in.to == ActorId(s) && std::holds_alternative<Ping>(in.message);
             });
             const SimTime pinged = ping != kNever ? ping : timerDue(workingLeader, TimerKind::LeaderTick) + way;
-            last = std::max(last.value_or(SimTime()), pinged + way);
+            SimTime arrives = pinged + way;
+            // The reply cannot overtake a packet that TCP has yet to resend.
+            world.pending().forEach([&](const PendingInput& in) {
+                const bool isAhead =
+                    in.kind == InputKind::Packet && in.from == ActorId(s) && in.to == ActorId(workingLeader);
+                if (isAhead && !world.isVoid(in)) arrives = std::max(arrives, in.due);
+            });
+            last = std::max(last.value_or(SimTime()), arrives);
         });
         return last;
     }

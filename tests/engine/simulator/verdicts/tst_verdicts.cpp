@@ -114,7 +114,8 @@ class TestVerdicts : public QObject {
 private slots:
     void everyActionGetsATrueVerdict() {
         VerdictAudit audit;
-        const auto seeds = tests::seedsToTry(20, 60);
+        std::vector<std::uint64_t> seeds = tests::seedsToTry(20, 60);
+        if (seeds.size() > 1) seeds.push_back(10012);  // A write that was never proposed outlives its experiment.
         for (const std::uint64_t seed : seeds) audit.watch(seed);
         const std::size_t kinds = audit.seen.size();
         const int vague = audit.seen[ClauseId::StillOpen] + audit.seen[ClauseId::StillNoLeader];
@@ -202,7 +203,8 @@ private slots:
     void countdownsComeTrue() {
         int count = 0, wrong = 0;
         std::vector<std::uint64_t> seeds = tests::seedsToTry(60, 60);
-        if (seeds.size() > 1) seeds.push_back(328);  // a follower's ACK is still held up after a heal
+        // After a heal, a follower's ACK and its report of a session are still held up.
+        if (seeds.size() > 1) seeds.insert(seeds.end(), {328, 40028});
         for (const std::uint64_t seed : seeds) {
             RandomLecture run(seed);
             for (int i = 0; i < 20; ++i) {
