@@ -10,6 +10,13 @@
 namespace zab::why {
 namespace {
 
+bool hasLogged(const Server& server, Zxid zxid) {
+    for (const LogFile& file : server.replica().disk().log.files())
+        for (std::size_t i = 0; i < file.records.size(); ++i)
+            if (file.records[i]->zxid == zxid) return true;
+    return false;
+}
+
 constexpr std::size_t kMostLines = 3;
 
 SimTime delayOf(const Clause& news) { return std::get<SimTime>(news.values.front()); }
@@ -174,7 +181,9 @@ void Forecast::judgeEvent(const Event& e) {
         m_outcome = now(WillCommit, m_goal.zxid);
     } else if (is(Kind::Commit, EventKind::LeaderEstablished) && fields::Established{e}.epoch() > m_goal.zxid.epoch()) {
         const Zxid inherited = fields::Established{e}.lastZxid();
-        hasFailed = inherited.epoch() != m_goal.zxid.epoch() || inherited < m_goal.zxid;
+        // If there has been an epoch in between, only the new leader's log says whether that epoch kept the write.
+        const bool isOfLastEpoch = inherited.epoch() == m_goal.zxid.epoch();
+        hasFailed = isOfLastEpoch ? inherited < m_goal.zxid : !hasLogged(server(), m_goal.zxid);
         m_outcome = now(hasFailed ? WillBeLost : WillSurvive, m_goal.zxid, e.actor);
         std::erase(m_news, leads(e.actor.server()));
     } else if (isOwn(Kind::Apply, EventKind::TxnApplied) || isOwn(Kind::Apply, EventKind::ServerServing)) {

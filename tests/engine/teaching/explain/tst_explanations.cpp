@@ -166,7 +166,9 @@ class TestExplanations : public QObject {
 private slots:
     void holdInRandomLectures() {
         ExplanationAudit audit;
-        for (const std::uint64_t seed : tests::seedsToTry(5, 12)) {
+        std::vector<std::uint64_t> seeds = tests::seedsToTry(5, 12);
+        if (seeds.size() > 1) seeds.push_back(30008);  // A write survives two changes of leader.
+        for (const std::uint64_t seed : seeds) {
             RandomLecture run(seed);
             for (int i = 0; i < 20; ++i) {
                 const std::string line = run.act();
