@@ -166,7 +166,11 @@ Document Branches::document() {
                                     branch.start,
                                     *branch.actions});
     }
-    if (m_lessonAsLeft) document.futures.front().resumes = placeOf(*m_lessonAsLeft);
+    if (m_lessonAsLeft) {
+        // A user who has moved on during the comparison stays there when it ends, also after reopening.
+        const bool hasMovedOn = m_shownId == BranchInfo::kLesson && lesson.run->lab.step() != m_lessonPairedAt;
+        document.futures.front().resumes = placeOf(hasMovedOn ? *lesson.run : *m_lessonAsLeft);
+    }
     document.shown = places.at(m_shownId);
     document.beside = places.at(m_besideId);
     return document;

@@ -111,7 +111,9 @@ class TestDocuments : public QObject {
 
 private slots:
     void aDocumentOpensAsItWasSaved() {
-        for (const std::uint64_t seed : tests::seedsToTry(35, 2000)) {
+        std::vector<std::uint64_t> seeds = tests::seedsToTry(35, 2000);
+        if (seeds.size() > 1) seeds.push_back(30018);  // The lesson has moved on during a comparison.
+        for (const std::uint64_t seed : seeds) {
             if (QTest::currentTestFailed()) return;
             Demonstration here(seed);
             here.improvise(20);
