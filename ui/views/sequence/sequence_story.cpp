@@ -421,13 +421,22 @@ void SequenceReader::finish() {
     m_story.hasFault = experiment.hasFault();
     const EventId main = std::max(m_start, m_story.hasFault ? experiment.firstFault : experiment.lastActions);
     m_story.setUpEnd = main;
+    std::map<QString, std::vector<std::pair<ActorId, const Call*>>> unsent;  // Equal requests share a column.
     for (const auto& [key, call] : m_calls) {
         if (call.made < m_start) continue;
         if (call.answered == kNoEvent || call.answered > main) m_story.setUpEnd = std::min(m_story.setUpEnd, call.made);
         if (call.wasSent || call.answered != kNoEvent) continue;
-        addMark({Role::Wait, call.chapter, ViewText::tr("%1: not sent yet").arg(call.words), call.values,
-                 Depth::Outline, "timeout"},
-                m_in.trace.at(m_in.trace.size() - 1), key.first);
+        unsent[call.words].emplace_back(key.first, &call);
+    }
+    const Event& newest = m_in.trace.at(m_in.trace.size() - 1);
+    for (const auto& [words, calls] : unsent) {
+        const Call& first = *calls.front().second;
+        const Column like{Role::Wait,   first.chapter,  ViewText::tr("%1: not sent yet").arg(words),
+                          first.values, Depth::Outline, "timeout"};
+        addMark(like, newest, calls.front().first);
+        std::vector<SequenceMark>& marks = m_story.columns.back().marks;
+        for (const auto& [client, call] : calls)
+            if (!findBy(marks, client, &SequenceMark::lane)) marks.push_back({client, newest.id});
     }
     std::vector<Column>& columns = m_story.columns;
     std::erase_if(columns, [this](const Column& column) {
