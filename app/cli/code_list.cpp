@@ -96,13 +96,21 @@ std::vector<CodeListRow> codeListRows(const QString& text) {
     return rows;
 }
 
-/// The columns cannot tell a lone word from the name of a student without a code, so only here does the word decide.
-bool isLoneHeading(const CodeListRow& row) {
+bool isUsualHeading(const QString& text) {
     static const QRegularExpression heading(
         QStringLiteral(R"(\A((first|last|full|student|user|sur)?(name|id)|student|e-?mail|codes?|timestamp|identifier)"
                        R"(|no\.?|序号|编号|班级|姓名|名字|学号|学生|分享码|代码|时间)\z)"),
         QRegularExpression::CaseInsensitiveOption);
-    return row.found.student.contains(heading);
+    return text.trimmed().contains(heading);
+}
+
+/// The columns cannot tell a lone word from the name of a student without a code, so only here does the word decide.
+bool isLoneHeading(const CodeListRow& row) { return isUsualHeading(row.found.student); }
+
+/// Such a row cannot be a student's, so skipping it needs no notice.
+bool hasOnlyUsualHeadings(const CodeListRow& row) {
+    return std::ranges::all_of(
+        row.cells, [](const CodeListCell& cell) { return cell.text.isEmpty() || isUsualHeading(cell.text); });
 }
 
 /// A header has text above the codes, and none of its other cells looks like a student's: a number, a time, an e-mail
@@ -159,7 +167,8 @@ CodeList readCodeList(const QString& text) {
     const std::span<const CodeListRow> rows = std::span(all).subspan(headerSize);
     const bool isNumbered = hasRunningNumbers(rows);
     CodeList list;
-    for (const CodeListRow& row : std::span(all).first(headerSize)) list.header.push_back(row.found);
+    for (const CodeListRow& row : std::span(all).first(headerSize))
+        if (!hasOnlyUsualHeadings(row)) list.header.push_back(row.found);
     for (const CodeListRow& row : rows) {
         HandedInCodes& found = list.rows.emplace_back(row.found);
         found.identity =

@@ -16,7 +16,7 @@ struct HandedInCodes {
 };
 
 struct CodeList {
-    std::vector<HandedInCodes> header;  ///< the row that was taken for a header, after any titles above it
+    std::vector<HandedInCodes> header;  ///< These rows were skipped as a header, but could be a student's.
     std::vector<HandedInCodes> rows;
 };
 
