@@ -151,9 +151,9 @@ private slots:
             const std::size_t sent = std::ranges::count_if(shown.packets, std::not_fn(isPing));
             drawn += thingsOf(scene, HitKind::Packet).size();
             QVERIFY2(thingsOf(scene, HitKind::Packet).size() + counted(scene, "packet") == sent, whereIs(moment));
-            QVERIFY2(
-                thingsOf(scene, HitKind::Client).size() + counted(scene, "client") == moment.cluster.clients.size(),
-                whereIs(moment));
+            const std::size_t unclosed =
+                std::ranges::count_if(moment.cluster.clients, [](const ClientView& c) { return c.alive || !c.closes; });
+            QVERIFY2(thingsOf(scene, HitKind::Client).size() + counted(scene, "client") == unclosed, whereIs(moment));
         }
         QVERIFY(drawn > 0);
     }

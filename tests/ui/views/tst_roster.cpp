@@ -79,10 +79,11 @@ private slots:
     }
 
     void onlyAThirdClientMovesAServer() {
-        std::map<std::pair<std::size_t, bool>, std::vector<QRectF>> bySize;
+        std::map<std::tuple<std::size_t, bool, bool>, std::vector<QRectF>> bySize;
         for (const tests::Moment& moment : tests::randomMoments()) {
             const std::vector<QRectF> cards = cardsOf(sceneOf(ViewKind::Writes, moment));
-            const std::pair size(cards.size(), moment.cluster.clients.size() > 2);
+            // A disabled rule has a banner for the whole run.
+            const std::tuple size(cards.size(), moment.cluster.clients.size() > 2, moment.options.variants.empty());
             QVERIFY2(bySize.try_emplace(size, cards).first->second == cards, whereIs(moment));
         }
     }

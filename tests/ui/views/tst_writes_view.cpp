@@ -210,9 +210,12 @@ private slots:
                 const auto open = std::ranges::find(leader.outstanding, lamp->target.zxid, &ProposalView::zxid);
                 const bool isOpen = open != leader.outstanding.end();
                 const QString counter = textOf(*std::ranges::find_if(scene.things, [lamp](const ShapeGroup& thing) {
-                    return thing.target.kind == HitKind::Proposal && thing.target.zxid == lamp->target.zxid;
+                    return thing.target.kind == HitKind::Proposal && thing.target.zxid == lamp->target.zxid &&
+                           thing.target.server == lamp->target.server;
                 }));
-                QVERIFY2(counter.contains(isOpen ? "ACKs" : "committed"), whereIs(moment));
+                const QRegularExpression wanted(isOpen ? R"(ACKs|\d/\d)"
+                                                       : "committed|done");  // A narrow counter is brief.
+                QVERIFY2(counter.contains(wanted), whereIs(moment) + " " + counter.toUtf8());
                 if (!isOpen) continue;
                 QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0),
                          whereIs(moment));

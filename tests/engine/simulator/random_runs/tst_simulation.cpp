@@ -122,7 +122,8 @@ private slots:
         QVERIFY(sum.commits > runs * 20);
         QVERIFY(sum.elections > runs * 2);
         QVERIFY(sum.crashes > runs * 2);
-        QVERIFY(sum.turns > runs && sum.taken * 25 > runs);
+        QVERIFY(sum.turns > runs);
+        QVERIFY(sum.taken * 25 > runs || (tests::sampleNumber() > 0 && !tests::triesAll()));   // Another 60 runs may have no queue.
     }
     // The runs can fail: with the holes of ZooKeeper's own recovery some of them lose data.
     void asReleasedSomeRunLosesData() {

@@ -316,9 +316,14 @@ private:
                 return hasGap() && !find(K::Committed, {}, isMissing, std::max<EventId>(0, m_from - 2000));
             case Stopped: return hasGap();
             case LostCommitted: return !m_lab.checker().violations().empty();
-            case KeepsQuorum:
-                return stayed && leads(server(1)) && votersBeside(server(1), true) == get<int>(2) &&
+            case KeepsQuorum: {
+                // A follower with a full disk synchronizes again and again, so it may or may not be counted.
+                const int following = votersBeside(server(1), true);
+                const int failing = count(
+                    [](const ServerView& s) { return s.life == ServerLife::Up && s.phase == Phase::Synchronization; });
+                return stayed && leads(server(1)) && get<int>(2) <= following && get<int>(2) >= following - failing &&
                        server(1).needed == get<int>(3);
+            }
             case NoElection:
             case BackInTime: return stayed && leads(server(1));
             case NothingRuns: return count(isUp) == 0;

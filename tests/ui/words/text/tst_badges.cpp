@@ -155,6 +155,8 @@ private slots:
         const bool all = qEnvironmentVariableIsSet("ZAB_ALL");
         Audience audience;
         for (const std::uint64_t seed : tests::seedsToTry(20, 3000)) audience.watchImprovisation(seed);
+        // A few sentences appear only in these runs, so every sample includes them.
+        for (std::uint64_t seed = 1; seed <= 20 && tests::sampleNumber() > 0; ++seed) audience.watchImprovisation(seed);
         QStringList missing;
         for (const auto& situation : kSituations)
             if (all && !audience.situations.contains(situation.name)) missing << QString::fromUtf8(situation.name);
