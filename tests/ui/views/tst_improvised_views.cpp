@@ -61,9 +61,10 @@ private slots:
             const StageScene scene = writes("cut S4-S5\nC1 create /p\nC1 create /q\nC1 create /r\nrun 100ms\n", size);
             QVERIFY(textOf(scene).contains(size == kQuarter ? "link cut" : "link cut: 6 held"));
             QVERIFY(!thingsOf(scene, HitKind::Packet).empty());
+            // Only a narrow view may leave out the zxid to keep the name whole.
+            const QRegularExpression label(size == kUsualSize ? "^(PROPOSAL|COMMIT) 1" : "^(PROPOSAL|COMMIT)( 1|$)");
             for (const ShapeGroup* cell : thingsOf(scene, HitKind::Packet))
-                QVERIFY2(textOf(*cell).contains(QRegularExpression("^(PROPOSAL|COMMIT)( 1|$)")),
-                         qPrintable(textOf(*cell)));
+                QVERIFY2(textOf(*cell).contains(label), qPrintable(textOf(*cell)));
             QVERIFY(textAt(writes(m_uncommitted, size), keyOf("answer", 1)).contains("CONNECTIONLOSS"));
         }
     }
@@ -178,7 +179,8 @@ private slots:
             "C2 get /a/workers watch\nC3 children /a/workers watch\nrun until quiet\n");
         QCOMPARE(znodesOf(scene).size(), 7U);
         for (const ShapeGroup* znode : znodesOf(scene)) QVERIFY(znode->shapes.at(1).fontPixels >= 20);
-        QVERIFY(boundsOf(scene, "tree extent").width() > 0.45 * kUsualSize.width());
+        const double roomBesideRoster = kUsualSize.width() - boundsOf(scene, keyOf("server", 1)).right();
+        QCOMPARE_GT(boundsOf(scene, "tree extent").width(), 0.55 * roomBesideRoster);
         QVERIFY(textOf(scene).contains("data watch: C2") && textOf(scene).contains("child watch: C3"));
         QVERIFY(!boundsOf(scene, keyOf("fold", "/a/workers"))
                      .intersects(thingWithKey(scene, keyOf("watches", "/a/workers"))->extent()));
