@@ -15818,7 +15818,7 @@ Screenshots: %1, saved in %2</source>
         <translation>客户端怎样选出 leader？</translation>
     </message>
     <message>
-        <source>Three clients stand in line under /master, and the lowest number leads. Next, C1 exits.</source>
+        <source>Three clients are in line under /master, and the lowest number leads. Next, C1 exits.</source>
         <translation>三个客户端在 /master 下排队，编号最小的当选。接下来 C1 退出。</translation>
     </message>
     <message>
