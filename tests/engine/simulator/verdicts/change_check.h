@@ -114,10 +114,14 @@ protected:
         return !comes([](const Event& e) { return e.kind == K::LeaderEstablished; }, {}, sec(5));
     }
 
+    /// A follower that has just thawed may still name a leader that dropped it long ago.
+    static bool follows(const ServerView& follower, const ServerView& leader) {
+        const bool isKnown = follower.id == leader.id || std::ranges::count(leader.synced, follower.id) > 0;
+        return isKnown && follower.leader == leader.id && follower.phase >= Phase::Synchronization;
+    }
     int votersBeside(const ServerView& s, bool mustFollow) const {
         return count([&](const ServerView& o) {
-            return o.life == ServerLife::Up && o.votes() && !isCut(s.id, o.id) &&
-                   (!mustFollow || (o.leader == s.id && o.phase >= Phase::Synchronization));
+            return o.life == ServerLife::Up && o.votes() && !isCut(s.id, o.id) && (!mustFollow || follows(o, s));
         });
     }
     bool leads(const ServerView& s) const {
