@@ -181,7 +181,7 @@ void Forecast::judgeEvent(const Event& e) {
         m_outcome = now(WillCommit, m_goal.zxid);
     } else if (is(Kind::Commit, EventKind::LeaderEstablished) && fields::Established{e}.epoch() > m_goal.zxid.epoch()) {
         const Zxid inherited = fields::Established{e}.lastZxid();
-        // If there has been an epoch in between, only the new leader's log says whether that epoch kept the write.
+        // The trace may have forgotten an epoch in between. Then only the new leader's log says if the write was kept.
         const bool isOfLastEpoch = inherited.epoch() == m_goal.zxid.epoch();
         hasFailed = isOfLastEpoch ? inherited < m_goal.zxid : !hasLogged(server(), m_goal.zxid);
         m_outcome = now(hasFailed ? WillBeLost : WillSurvive, m_goal.zxid, e.actor);

@@ -150,9 +150,11 @@ Facts whyUndecided(const Explainer& q, const Write& w) {
 Answers aboutMissingAck(const Explainer& q, const Write& w, ServerId voter) {
     const Clause question = clauseOf(WhyNoAck, voter, w.zxid);
     if (q.replica(voter).isObserver()) return q.answer(question, fact(IsObserver, voter));
-    if (w.outstanding && !w.outstanding->acks.has(voter))
-        return q.answer(question, q.apart(w.leader, only(voter)) + whyNoAcks(q, w, only(voter)),
-                        {Goal::Kind::Commit, {}, w.zxid});
+    if (w.outstanding && !w.outstanding->acks.has(voter)) {
+        // A deposed leader may still wait for ACKs, but its successor has already kept or dropped the write.
+        const Goal goal = w.successor ? Goal() : Goal{Goal::Kind::Commit, {}, w.zxid};
+        return q.answer(question, q.apart(w.leader, only(voter)) + whyNoAcks(q, w, only(voter)), goal);
+    }
     if (!w.committed || !w.proposed || acksOf(q, w).has(voter)) return {};
     return q.answer(question, q.faultsBefore(*w.committed, w.committed->actor, only(voter), w.proposed) +
                                   fact(w.committed, AckNotNeeded, w.zxid, voter));

@@ -218,6 +218,21 @@ private slots:
         audit.report(60);
     }
 
+    void aWriteThatTheNextLeaderHasKeptIsNotForecast() {
+        OwnPlayer run(
+            scriptOf("servers 3\nstart all\nrun 1s\nC1 connect S3\nrun 1s\ncut S1-S3 one-way\ncut S2-S3 one-way\n"
+                     "C1 create /a\nrun 50ms\nfreeze S3\nrun 15s\n"));
+        QVERIFY(run.play());
+        const ClusterView view = run.own.view();
+        QCOMPARE(view.servers[2].outstanding.size(), std::size_t{1});
+        QVERIFY(run.own.world().host(ServerId{2}).server.tree().find("/a"));
+        const Subject missingAck{
+            .kind = Subject::Kind::Write, .other = ServerId{1}, .zxid = view.servers[2].outstanding.front().zxid};
+        const Answer answer = explain(run.own, missingAck).at(0);
+        QCOMPARE(answer.question.id, ClauseId::WhyNoAck);
+        QCOMPARE(answer.goal.kind, Goal::Kind::None);
+    }
+
     void theChecksRefute() {
         const RandomLecture run(2);
         const ClusterView view = run.own.view();
