@@ -135,6 +135,26 @@ class Summaries(Logs):
         self.assertIn("when S2 was leading", said)
         self.assertNotRegex(said, "no working leader|no quorum")
 
+    def test_an_outage_with_a_gap_in_its_log_is_only_an_upper_bound(self):
+        def at(minute, *messages):
+            return "".join(server(message, second, "INFO") for second, message in enumerate(messages)).replace(
+                "10:00:", f"10:{minute:02}:")
+
+        term, search = ("LEADING", "Peer state changed: leading - broadcast"), ("LOOKING", "Notification time out: 800")
+        session = ("Established session 0x20000000001 with negotiated timeout 6000 for client /192.0.2.9:5000",)
+        for after in (term, search, session, ("A line that says nothing about a role",)):
+            with self.subTest(after):
+                said = " ".join(self.summary(at(0, *term) + at(10, *search) + at(55, *after)).split())
+                self.assertRegex(said, r"no working leader for at most 45 min")
+                self.assertNotIn("from 10:10:00.100 until the logs end", said)
+        self.assertNotIn("no working leader", self.summary(at(10, *search) + at(55, *session)))
+
+    def test_a_search_that_is_logged_every_minute_is_an_outage(self):
+        timeouts = (server("Notification time out: 60000", level="INFO").replace("10:00:", f"10:{minute:02}:")
+                    for minute in range(1, 46))
+        said = " ".join(self.summary(server("LOOKING", level="INFO") + "".join(timeouts)).split())
+        self.assertIn("no working leader from 10:00:00.100 until the logs end at 10:45:00.100", said)
+
     def test_a_message_without_a_time_keeps_its_exception(self):
         self.assertEqual(self.problems(REFUSED + "\n"), ["peer-refuses"])
 

@@ -221,10 +221,52 @@ void addPeriodsBetweenTerms(Incident& incident) {
         addOpenPeriod(incident, last->after);
 }
 
+bool isAnyLooking(const Incident& incident, WallTime at) {
+    return std::ranges::any_of(incident.servers, [at](const ServerHistory& server) {
+        const Interval* interval = server.hasLog ? intervalAt(server, at) : nullptr;
+        return interval && interval->role == Role::Looking;
+    });
+}
+
+/// The last gap that interrupts a search for a leader in that period, unless another log covers it.
+const Interval* lastGapIn(const Incident& incident, const LeaderlessPeriod& period) {
+    const Interval* last = nullptr;
+    for (const ServerHistory& server : incident.servers) {
+        if (!server.hasLog) continue;
+        for (const Interval& gap : itemsBetween(server.intervals, &Interval::from, period.from, period.to)) {
+            const bool endsSearch =
+                gap.role == Role::Unknown && &gap != server.intervals.data() && (&gap - 1)->role == Role::Looking;
+            const WallTime length = std::min(gap.to, period.to) - gap.from;
+            if (!endsSearch || length <= kLongestTrustedSearchMs || isAnyLooking(incident, gap.from + length / 2))
+                continue;
+            if (!last || gap.to > last->to) last = &gap;
+        }
+    }
+    return last;
+}
+
+/// A leader may have served during a gap in the logs, so a period that contains one is only an upper bound.
+void allowForGaps(Incident& incident) {
+    const Interval* searchAfterGap = nullptr;
+    for (LeaderlessPeriod& period : incident.withoutLeader) {
+        const Interval* gap = lastGapIn(incident, period);
+        if (!gap) continue;
+        period.isUpperBound = true;
+        if (!period.isOpen) continue;
+        period.isOpen = false;
+        period.end = {};
+        searchAfterGap = searchBetween(incident, gap->to, incident.end);
+        if (searchAfterGap) period.to = searchAfterGap->from;
+    }
+    if (searchAfterGap)
+        addOpenPeriod(incident, periodFrom(searchAfterGap->from, kNoServer, inferredFrom(searchAfterGap->evidence)));
+}
+
 }  // namespace
 
 void findLeaderlessPeriods(Incident& incident) {
     addPeriodsBetweenTerms(incident);
+    allowForGaps(incident);
     for (LeaderlessPeriod& period : incident.withoutLeader) {
         limitToWitnesses(incident, period);
         addStall(incident, period);

@@ -23,7 +23,9 @@ public:
         m_lastLine = m_log.firstLine;
         for (const LogFact& fact : m_log.facts) {
             if (fact.kind == FactKind::Silence) continue;
+            if (fact.kind != FactKind::Started) endSearchAtGap(fact.stamp);
             readRole(fact);
+            readSignOfSearch(fact);
             readService(fact);
             readChoice(fact);
             m_lastStamp = fact.stamp;
@@ -32,6 +34,7 @@ public:
         if (m_stopping && m_log.lastStamp - m_stopping->stamp <= kReactionMs)
             open(Role::Down, m_log.lastStamp, inferredFrom(*m_stopping));
         else if (m_hasOnlyWarnings && now().role == Role::Looking) open(Role::Unknown, m_confirmed, {});
+        else endSearchAtGap(m_log.lastStamp);
         now().to = m_log.lastStamp;
         return std::move(m_intervals);
     }
@@ -50,6 +53,19 @@ private:
         if (isLearner(role)) now().leader = m_choice;
         if (role != Role::Looking) m_choice = kNoServer;
         m_isAnnounced = false;
+    }
+
+    /// A server that looks for a leader logs that every minute, so a longer gap may hide the end of its search.
+    void endSearchAtGap(WallTime next) {
+        const WallTime lastSign = std::max(m_confirmed, m_lastRepeat);
+        if (now().role == Role::Looking && next - lastSign > kLongestTrustedSearchMs) open(Role::Unknown, lastSign, {});
+    }
+
+    void readSignOfSearch(const LogFact& fact) {
+        const bool isVote = fact.kind == FactKind::Notification && fact.myState == ServerState::Looking;
+        if (now().role != Role::Looking || (!isVote && fact.kind != FactKind::CannotReach)) return;
+        m_confirmed = fact.stamp;
+        m_lastRepeat = std::max(m_lastRepeat, fact.lastStamp);
     }
 
     void start(const LogFact& fact) {
@@ -105,9 +121,6 @@ private:
 
     /// For lines of other threads, which may go on for a while after the role has ended.
     void suggest(Role role, const LogFact& fact) {
-        // A server that looks for a leader logs that every minute, so the end of this search is among missing lines.
-        if (now().role == Role::Looking && fact.stamp - m_confirmed > kLongestTrustedSearchMs)
-            open(Role::Unknown, m_confirmed, {});
         const bool isSettled = fact.stamp - now().from > kReactionMs;
         if (now().role == Role::Unknown || now().role == role || (m_hasOnlyWarnings && isSettled)) show(role, fact);
     }
@@ -157,9 +170,7 @@ private:
                     (now().role != Role::Starting && !m_isAnnounced && fact.stamp - now().from > kReactionMs))
                     show(roleOf(fact.myState), fact);
                 return;
-            case FactKind::CannotReach:
-                if (now().role == Role::Looking) m_confirmed = fact.stamp;
-                return;
+
             case FactKind::SessionOpened:
             case FactKind::NewLogFile:  // a server without an ensemble has no role, but it is no longer starting
                 if (now().role == Role::Starting) open(Role::Unknown, fact.stamp, {});
@@ -211,6 +222,7 @@ private:
     std::vector<Interval> m_intervals;
     bool m_isAnnounced = false;  ///< the line that names the present state may still come
     WallTime m_confirmed = 0;    ///< the last sign of the present state
+    WallTime m_lastRepeat = 0;   ///< the last line that was folded into a sign of a search
     MyId m_choice = kNoServer;
     const LogFact* m_stopping = nullptr;
     WallTime m_lastStamp = 0;
