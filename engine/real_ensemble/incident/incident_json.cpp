@@ -35,8 +35,12 @@ Json jsonOf(const std::optional<Value>& value) {
 }
 
 Json jsonOf(const Evidence& evidence) {
-    constexpr const char* kNames[] = {"logged", "inferred", "unknown"};
-    return jsonText(kNames[static_cast<int>(evidence.certainty)]);
+    switch (evidence.certainty) {
+        case Certainty::Logged: return jsonText("logged");
+        case Certainty::Inferred: return jsonText("inferred");
+        case Certainty::Unknown: break;
+    }
+    return jsonText("unknown");
 }
 
 /// On one line if that is short enough to read, or else one part to a line.
@@ -83,11 +87,22 @@ Json jsonItem(JsonMembers members, const Evidence& evidence) {
     return jsonObject(members);
 }
 
+const char* roleId(Role role) {
+    switch (role) {
+        case Role::Starting: return "STARTING";
+        case Role::Looking: return "LOOKING";
+        case Role::Following: return "FOLLOWING";
+        case Role::Leading: return "LEADING";
+        case Role::Observing: return "OBSERVING";
+        case Role::Down: return "DOWN";
+        case Role::Unknown: break;
+    }
+    return "UNKNOWN";
+}
+
 Json intervalJson(const Interval& interval) {
-    constexpr const char* kNames[] = {"STARTING", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN", "UNKNOWN"};
-    JsonMembers members{{"state", jsonText(kNames[static_cast<int>(interval.role)])},
-                        {"from", jsonOf(interval.from)},
-                        {"to", jsonOf(interval.to)}};
+    JsonMembers members{
+        {"state", jsonText(roleId(interval.role))}, {"from", jsonOf(interval.from)}, {"to", jsonOf(interval.to)}};
     if (interval.beganEarlier) members.emplace_back("began_earlier", jsonFlag(true));
     if (interval.earliestFrom) members.emplace_back("earliest_from", jsonOf(interval.earliestFrom));
     if (interval.latestFrom) members.emplace_back("latest_from", jsonOf(interval.latestFrom));
@@ -174,22 +189,28 @@ Json pauseJson(const Pause& pause) {
                     pause.evidence);
 }
 
+Json sessionEndJson(SessionEnd why, bool isOpen) {
+    switch (why) {
+        case SessionEnd::Closed: return jsonText("closed by the client");
+        case SessionEnd::Expired: return jsonText("expired");
+        case SessionEnd::Forgotten: return jsonText("forgotten: the data were wiped");
+        case SessionEnd::Unknown: break;
+    }
+    return isOpen ? jsonText("open at the end") : "null";
+}
+
 Json sessionJson(const SessionHistory& session, bool hasAllLogs) {
-    constexpr const char* kWhy[] = {"open at the end", "closed by the client", "expired",
-                                    "forgotten: the data were wiped"};
     const bool isOpen = session.begin && !session.end && hasAllLogs;  // only its own server logs that a client closes
     Evidence evidence = session.endEvidence;
     evidence.lines.insert(evidence.lines.end(), session.beginEvidence.lines.begin(), session.beginEvidence.lines.end());
-    return jsonItem(
-        {{"session", jsonOf(session.id)},
-         {"begin", jsonOf(session.begin)},
-         {"end", jsonOf(session.end)},
-         {"why",
-          session.why == SessionEnd::Unknown && !isOpen ? "null" : jsonText(kWhy[static_cast<int>(session.why)])},
-         {"timeout_ms", jsonIfKnown(session.timeoutMs)},
-         {"servers", jsonList(session.servers, jsonServer)},
-         {"address", jsonIfKnown(session.address)}},
-        evidence);
+    return jsonItem({{"session", jsonOf(session.id)},
+                     {"begin", jsonOf(session.begin)},
+                     {"end", jsonOf(session.end)},
+                     {"why", sessionEndJson(session.why, isOpen)},
+                     {"timeout_ms", jsonIfKnown(session.timeoutMs)},
+                     {"servers", jsonList(session.servers, jsonServer)},
+                     {"address", jsonIfKnown(session.address)}},
+                    evidence);
 }
 
 Json epochJson(const EpochTransactions& epoch) {
@@ -252,9 +273,17 @@ Json problemJson(const FoundProblem& found) {
                     found.evidence);
 }
 
+const char* severityId(QuotedError::Severity severity) {
+    switch (severity) {
+        case QuotedError::Severity::Exit: return "exit";
+        case QuotedError::Severity::Error: return "error";
+        case QuotedError::Severity::Warning: return "warning";
+    }
+    return "";
+}
+
 Json quoteJson(const QuotedError& quote) {
-    constexpr const char* kSeverities[] = {"exit", "error", "warning"};
-    return jsonItem({{"severity", jsonText(kSeverities[static_cast<int>(quote.severity)])},
+    return jsonItem({{"severity", jsonText(severityId(quote.severity))},
                      {"quotes", jsonList(quote.parts, jsonText)},
                      {"times", jsonOf(quote.times)}},
                     quote.evidence);

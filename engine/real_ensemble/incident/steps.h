@@ -51,8 +51,13 @@ inline void cite(Evidence& evidence, const Evidence& other) {
 inline bool isLearner(Role role) { return role == Role::Following || role == Role::Observing; }
 
 inline Role roleOf(ServerState state) {
-    constexpr Role kRoles[] = {Role::Looking, Role::Following, Role::Leading, Role::Observing};
-    return kRoles[static_cast<int>(state)];
+    switch (state) {
+        case ServerState::Looking: return Role::Looking;
+        case ServerState::Following: return Role::Following;
+        case ServerState::Leading: return Role::Leading;
+        case ServerState::Observing: return Role::Observing;
+    }
+    return Role::Unknown;
 }
 
 /// How long a leader and a learner wait for each other; 0 = unknown.

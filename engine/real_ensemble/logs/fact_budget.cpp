@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
+#include <type_traits>
 
 namespace zab::real {
 
 namespace {
 
-constexpr std::size_t kFactKinds = static_cast<std::size_t>(FactKind::LastLine) + 1;
+constexpr std::size_t kFactKinds = std::numeric_limits<std::underlying_type_t<FactKind>>::max() + 1;
 
 /// What the fact will take once it is whole.
 std::size_t bytesOfFact(const FactDraft& draft, const LogPiece& piece) {

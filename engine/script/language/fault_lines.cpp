@@ -93,15 +93,17 @@ std::optional<Command> parseClaim(LineReader& line, ClientId client) {
 }
 
 std::string_view faultWords(FaultKind kind) {
-    constexpr std::string_view kWords[] = {"lose request",
-                                           "lose reply",
-                                           "fail with",
-                                           "crash leader before commit",
-                                           "crash leader after commit",
-                                           "expire session",
-                                           "disconnect after reply",
-                                           "expire session after reply"};
-    return kWords[static_cast<std::size_t>(kind)];
+    switch (kind) {
+        case FaultKind::LoseRequest: return "lose request";
+        case FaultKind::LoseReply: return "lose reply";
+        case FaultKind::FailWithError: return "fail with";
+        case FaultKind::CrashBeforeCommit: return "crash leader before commit";
+        case FaultKind::CrashAfterCommit: return "crash leader after commit";
+        case FaultKind::ExpireSession: return "expire session";
+        case FaultKind::DisconnectAfter: return "disconnect after reply";
+        case FaultKind::ExpireAfter: return "expire session after reply";
+    }
+    return {};
 }
 
 std::string faultText(const RequestFault& fault) {

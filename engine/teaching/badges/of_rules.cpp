@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Badges of what must not happen: a property is violated, or a disabled rule has just changed a decision.
+#include "engine/core/base/kind_table.h"
 #include "engine/teaching/badges/situations.h"
 
 #include "engine/teaching/badges/violation_clause.h"
@@ -9,19 +10,31 @@
 namespace zab::badges {
 namespace {
 
-static_assert(violationOf(Property::Count_) == HalfWasQuorum, "a sentence for each property");
+struct DisabledRule {
+    Seal kind;
+    RuleId decision;
+    ClauseId sentence;
+};
 
 /// The protocol records each decision that a disabled rule has changed. Each sentence is about the deciding server.
-constexpr std::pair<RuleId, ClauseId> kWithoutRule[] = {
-    {RuleId::WithoutQuorumMajority, HalfWasQuorum},       {RuleId::WithoutVoteOrder, ComparedOnlyIds},
-    {RuleId::WithoutElectionRound, CountedOldVote},       {RuleId::WithoutFsyncBeforeAck, AckedUnwritten},
-    {RuleId::WithoutEpochPromise, ForgotPromise},         {RuleId::WithoutSyncBeforeServe, SkippedSync},
-    {RuleId::WithoutTruncateSurplus, SkippedTrunc},       {RuleId::WithoutCommitInOrder, CommittedOutOfOrder},
-    {RuleId::WithoutFifoLinks, PacketOvertook},           {RuleId::WithoutProposeWhileSyncing, WithheldWrite},
-    {RuleId::WithoutNewLeaderQuorum, LeadsTooEarly},      {RuleId::WithoutLeaderNeedsQuorum, DoesNotStepDown},
-    {RuleId::WithoutClientNotAhead, AcceptedClientAhead}, {RuleId::WithoutLeaderExpires, EndedSessionAlone},
-    {RuleId::WithoutApplyOnCommit, ShowsUncommitted}};
-static_assert(std::size(kWithoutRule) == static_cast<std::size_t>(Seal::Count_));
+constexpr DisabledRule kWithoutRule[] = {
+    {Seal::QuorumMajority, RuleId::WithoutQuorumMajority, HalfWasQuorum},
+    {Seal::VoteOrder, RuleId::WithoutVoteOrder, ComparedOnlyIds},
+    {Seal::ElectionRound, RuleId::WithoutElectionRound, CountedOldVote},
+    {Seal::FsyncBeforeAck, RuleId::WithoutFsyncBeforeAck, AckedUnwritten},
+    {Seal::EpochPromise, RuleId::WithoutEpochPromise, ForgotPromise},
+    {Seal::SyncBeforeServe, RuleId::WithoutSyncBeforeServe, SkippedSync},
+    {Seal::TruncateSurplus, RuleId::WithoutTruncateSurplus, SkippedTrunc},
+    {Seal::CommitInOrder, RuleId::WithoutCommitInOrder, CommittedOutOfOrder},
+    {Seal::FifoLinks, RuleId::WithoutFifoLinks, PacketOvertook},
+    {Seal::ProposeWhileSyncing, RuleId::WithoutProposeWhileSyncing, WithheldWrite},
+    {Seal::NewLeaderQuorum, RuleId::WithoutNewLeaderQuorum, LeadsTooEarly},
+    {Seal::LeaderNeedsQuorum, RuleId::WithoutLeaderNeedsQuorum, DoesNotStepDown},
+    {Seal::ClientNotAhead, RuleId::WithoutClientNotAhead, AcceptedClientAhead},
+    {Seal::LeaderExpires, RuleId::WithoutLeaderExpires, EndedSessionAlone},
+    {Seal::ApplyOnCommit, RuleId::WithoutApplyOnCommit, ShowsUncommitted},
+};
+static_assert(hasRowForEachKind(kWithoutRule));
 
 }  // namespace
 
@@ -31,8 +44,8 @@ Said propertyViolated(const BadgeInput& f) {
     // One event may violate several: the first of them is the plainest.
     const Property property = std::ranges::find(found, found.back().event, &ViolationFound::event)->property;
     Badge said = tell(violationOf(property));
-    for (std::size_t i = 0; i < std::size(kWithoutRule); ++i) {
-        const auto seal = static_cast<Seal>(i);
+    for (const DisabledRule& rule : kWithoutRule) {
+        const Seal seal = rule.kind;
         if (!f.config->variants.holds(seal) &&
             (said.ruleOff.empty() || sealInfo(seal).guards == propertyInfo(property).id))
             said.ruleOff = sealInfo(seal).id;
@@ -50,9 +63,9 @@ Said ruleOff(const BadgeInput& f) {
     const SimTime since = f.view.now - f.config->tickTime * 2;
     for (EventId id = f.trace.size(); id-- > f.oldestInSight() && f.trace.at(id).time >= since;) {
         const Event& e = f.trace.at(id);
-        const auto* row = std::ranges::find(kWithoutRule, e.rule, &std::pair<RuleId, ClauseId>::first);
+        const auto* row = std::ranges::find(kWithoutRule, e.rule, &DisabledRule::decision);
         if (row != std::end(kWithoutRule))
-            return e.rule == RuleId::WithoutFifoLinks ? tell(row->second) : tell(row->second, e.actor);
+            return e.rule == RuleId::WithoutFifoLinks ? tell(row->sentence) : tell(row->sentence, e.actor);
     }
     return {};
 }

@@ -10,9 +10,24 @@
 namespace zab {
 namespace {
 
-/// By Selection::Kind.
-constexpr std::array<std::string_view, 11> kSelectionWords{
-    "none", "server", "client", "link", "packet", "proposal", "event", "znode", "recipe", "property", "variant"};
+struct SelectionWord {
+    Selection::Kind kind;
+    const char* word;
+};
+
+constexpr SelectionWord kSelectionWords[] = {
+    {Selection::Kind::Server, "server"},     {Selection::Kind::Client, "client"},
+    {Selection::Kind::Link, "link"},         {Selection::Kind::Packet, "packet"},
+    {Selection::Kind::Proposal, "proposal"}, {Selection::Kind::Event, "event"},
+    {Selection::Kind::Znode, "znode"},       {Selection::Kind::RecipePart, "recipe"},
+    {Selection::Kind::Property, "property"}, {Selection::Kind::Variant, "variant"},
+};
+
+Selection::Kind selectionKindNamed(const QByteArray& word) {
+    for (const SelectionWord& row : kSelectionWords)
+        if (word == row.word) return row.kind;
+    return Selection::Kind::None;
+}
 
 QByteArray asOneWord(const std::string& text) { return QByteArray::fromStdString(text).toPercentEncoding("/"); }
 
@@ -54,10 +69,7 @@ private:
     double fraction() { return std::clamp(static_cast<double>(number()) / 1000, 0.0, 1.0); }
 
     bool readSelection(const QByteArray& word, Selection& s) {
-        if (word == "select")
-            s.kind = static_cast<Selection::Kind>(
-                (std::ranges::find(kSelectionWords, take().toStdString()) - kSelectionWords.begin()) %
-                std::ssize(kSelectionWords));
+        if (word == "select") s.kind = selectionKindNamed(take());
         else if (word == "server") s.server = server();
         else if (word == "other") s.other = server();
         else if (word == "client") s.client = client();
@@ -97,7 +109,8 @@ std::string formatView(const ViewState& view) {
     const auto add = [&](const char* word, const QByteArray& value) { words << word << value; };
     const auto number = [](auto value) { return QByteArray::number(static_cast<qlonglong>(value)); };
     const Selection& s = view.selection;
-    if (s.kind != Selection::Kind::None) add("select", kSelectionWords.at(static_cast<std::size_t>(s.kind)).data());
+    for (const SelectionWord& row : kSelectionWords)
+        if (row.kind == s.kind) add("select", row.word);
     if (s.server) add("server", 'S' + number(s.server.value));
     if (s.other) add("other", 'S' + number(s.other.value));
     if (s.client) add("client", 'C' + number(s.client.value));

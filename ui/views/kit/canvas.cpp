@@ -31,6 +31,17 @@ double emFor(const Theme& theme, QSizeF pixels, double fullWidth, Scaling scalin
     return std::floor(std::max(4.0, std::min(std::max<double>(roomy, smallestPixelsOf(theme)), most)));
 }
 
+double emsOf(TextSize size) {
+    switch (size) {
+        case TextSize::Small: return 0.875;
+        case TextSize::Body: break;
+        case TextSize::Large: return 1.25;
+        case TextSize::Huge: return 1.5;
+        case TextSize::Giant: return 2.0;
+    }
+    return 1.0;
+}
+
 }  // namespace
 
 QColor mixed(const QColor& from, const QColor& to, double share) {
@@ -167,10 +178,7 @@ void Canvas::icon(QPointF center, double side, const char* name, const QColor& c
 
 // --- Text ------------------------------------------------------------------------------------------------------------
 
-int Canvas::pixelsOf(TextSize size) const {
-    constexpr std::array kFactors{0.875, 1.0, 1.25, 1.5, 2.0};
-    return std::max(m_smallest, qRound(m_em * kFactors.at(static_cast<std::size_t>(size))));
-}
+int Canvas::pixelsOf(TextSize size) const { return std::max(m_smallest, qRound(m_em * emsOf(size))); }
 
 double Canvas::widthOf(const QString& text, const Type& type) const {
     return textWidth(type.font, pixelsOf(type.size), text) / m_em;

@@ -24,11 +24,20 @@ TrafficKind trafficOf(const Event& e) {
 }
 
 Ink trafficInk(TrafficKind kind) {
-    // Votes run over LOOKING, which has their amber: they take that of its letters.
-    constexpr Ink kInks[kTrafficKinds] = {Ink::LookingText, Ink::Sync,     Ink::Proposal,   Ink::Ack,
-                                          Ink::Commit,      Ink::OnClient, Ink::LineStrong, Ink::Text,
-                                          Ink::LineStrong,  Ink::TextSoft};
-    return kInks[static_cast<std::size_t>(kind)];
+    switch (kind) {
+        // Votes are drawn over the amber of LOOKING, so they take the color of its text.
+        case TrafficKind::Votes: return Ink::LookingText;
+        case TrafficKind::Sync: return Ink::Sync;
+        case TrafficKind::Proposals: return Ink::Proposal;
+        case TrafficKind::Acks: return Ink::Ack;
+        case TrafficKind::Commits: return Ink::Commit;
+        case TrafficKind::Clients: return Ink::OnClient;
+        case TrafficKind::Connections:
+        case TrafficKind::Pings: return Ink::LineStrong;
+        case TrafficKind::Disk: return Ink::Text;
+        case TrafficKind::Timers: break;
+    }
+    return Ink::TextSoft;
 }
 
 void Strokes::add(const Stroke& stroke) {

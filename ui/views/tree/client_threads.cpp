@@ -312,12 +312,21 @@ std::vector<WatchRegistration> watchRowsOf(const ViewInput& in, const ClientView
     return rows;
 }
 
+std::pair<std::string, WatchBand> nameAndBandOf(WatchRegistration::Kind kind) {
+    switch (kind) {
+        case WatchRegistration::Kind::Data: break;
+        case WatchRegistration::Kind::Exist: return {"exist", WatchBand::Data};
+        case WatchRegistration::Kind::Child: return {"child", WatchBand::Child};
+        case WatchRegistration::Kind::Persistent: return {"persistent", WatchBand::Persistent};
+        case WatchRegistration::Kind::Recursive: return {"recursive", WatchBand::Recursive};
+    }
+    return {"data", WatchBand::Data};
+}
+
 void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watch, bool hasSteps, const QRectF& line) {
-    constexpr std::array kKinds{"data", "exist", "child", "persistent", "recursive"};
-    constexpr std::array kBands{WatchBand::Data, WatchBand::Data, WatchBand::Child, WatchBand::Persistent,
-                                WatchBand::Recursive};
     const std::array steps{ViewText::tr("1. registered"), ViewText::tr("2. triggered"), ViewText::tr("3. called")};
-    const std::string kind = kKinds.at(static_cast<std::size_t>(watch.kind)), name = kind + ' ' + watch.path;
+    const auto [kind, band] = nameAndBandOf(watch.kind);
+    const std::string name = kind + ' ' + watch.path;
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     QRectF rest = line;
     for (int step = WatchRegistration::kSteps; step > 0 && hasSteps; --step) {
@@ -342,7 +351,7 @@ void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watc
     }
     canvas.begin(keyOf("client watch", name));
     const bool isUsedUp = watch.queued != kNoEvent && firesOnlyOnce(watch.kind);
-    const WatchBand band = kBands.at(static_cast<std::size_t>(watch.kind));
+
     if (!isUsedUp)
         canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, watchBandIcon(band), canvas.color(Ink::OnClient));
     rest.setLeft(rest.left() + 1.6);

@@ -81,13 +81,18 @@ void SearchDialog::addActors() {
                  goTo(what);
              }});
     };
-    const QString roles[] = {QStringLiteral("LOOKING"), tr("follower (FOLLOWING)"), tr("leader (LEADING)"),
-                             tr("observer (OBSERVING)")};
-    for (const ServerView& s : m_bench.feed.view()->servers) {
-        const QString halted = s.life == ServerLife::Frozen ? tr("frozen") : tr("not running");
-        add(tr("Server"), s.id, s.life == ServerLife::Up ? roles[static_cast<int>(s.state)] : halted,
-            Selection::ofServer(s.id));
-    }
+    const auto stateOf = [](const ServerView& s) {
+        if (s.life != ServerLife::Up) return s.life == ServerLife::Frozen ? tr("frozen") : tr("not running");
+        switch (s.state) {
+            case ServerState::Following: return tr("follower (FOLLOWING)");
+            case ServerState::Leading: return tr("leader (LEADING)");
+            case ServerState::Observing: return tr("observer (OBSERVING)");
+            case ServerState::Looking: break;
+        }
+        return QStringLiteral("LOOKING");
+    };
+    for (const ServerView& s : m_bench.feed.view()->servers)
+        add(tr("Server"), s.id, stateOf(s), Selection::ofServer(s.id));
     for (const ClientView& c : m_bench.feed.view()->clients)
         add(tr("Client"), c.id, QString::fromLatin1(clientStateName(c.state)), Selection::ofClient(c.id));
 }

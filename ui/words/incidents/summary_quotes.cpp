@@ -10,15 +10,21 @@
 namespace zab::real {
 namespace {
 
+const char* firstSentenceOf(QuotedError::Severity severity) {
+    switch (severity) {
+        case QuotedError::Severity::Exit: return QT_TRANSLATE_NOOP("Incident", "Exit reason: \"%1\".");
+        case QuotedError::Severity::Error: return QT_TRANSLATE_NOOP("Incident", "Error: \"%1\".");
+        case QuotedError::Severity::Warning: return QT_TRANSLATE_NOOP("Incident", "Warning: \"%1\".");
+    }
+    return "";
+}
+
 QString quoteText(const QuotedError& quote) {
     constexpr qsizetype kLongestPart = 300;
-    constexpr const char* kBySeverity[] = {QT_TRANSLATE_NOOP("Incident", "Exit reason: \"%1\"."),
-                                           QT_TRANSLATE_NOOP("Incident", "Error: \"%1\"."),
-                                           QT_TRANSLATE_NOOP("Incident", "Warning: \"%1\".")};
     QStringList sentences;
     for (const std::string& part : quote.parts) {
-        const char* words = sentences.isEmpty() ? kBySeverity[static_cast<int>(quote.severity)]
-                                                : QT_TRANSLATE_NOOP("Incident", "Exception: \"%1\".");
+        const char* words =
+            sentences.isEmpty() ? firstSentenceOf(quote.severity) : QT_TRANSLATE_NOOP("Incident", "Exception: \"%1\".");
         sentences << filledText(words, {inputText(part, kLongestPart)});
     }
     if (quote.times > 1) sentences << moreCasesText(quote.times - 1);
