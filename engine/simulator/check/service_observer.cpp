@@ -2,6 +2,7 @@
 #include "engine/simulator/check/service_observer.h"
 
 #include "engine/simulator/check/stale_lists.h"
+#include "engine/simulator/world/world.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
