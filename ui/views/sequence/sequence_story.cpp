@@ -428,8 +428,8 @@ void SequenceReader::finish() {
         if (call.wasSent || call.answered != kNoEvent) continue;
         unsent[call.words].emplace_back(key.first, &call);
     }
-    const Event& newest = m_in.trace.at(m_in.trace.size() - 1);
     for (const auto& [words, calls] : unsent) {
+        const Event& newest = m_in.trace.at(m_in.trace.size() - 1);
         const Call& first = *calls.front().second;
         const Column like{Role::Wait,   first.chapter,  ViewText::tr("%1: not sent yet").arg(words),
                           first.values, Depth::Outline, "timeout"};
