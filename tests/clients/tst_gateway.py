@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`zab serve` as a program: its words, its faults, its record, and clients that misbehave."""
+import os
 import random
 import resource
 import signal
@@ -7,6 +8,9 @@ import socket
 import struct
 
 from serving import ALL, SUPER, WINE, Case, Raw, Serving, Writer, connected, creation, frame, main, proto, until, wait_for_unread_bytes, word, zab
+
+# AddressSanitizer keeps 256 MB of freed memory by default, which would count as the server's.
+os.environ.setdefault("ASAN_OPTIONS", "quarantine_size_mb=64")
 
 
 class Program(Case):
