@@ -54,7 +54,7 @@ QString sequenceWordsOf(const Roster& roster, const SequenceColumn& column, cons
     std::vector<ActorId> clients = column.lanes();
     std::erase_if(clients, [](ActorId actor) { return !actor.isClient(); });
     if (std::ranges::all_of(clients, [&roster](ActorId client) { return roster.hasRow(client); })) return words;
-    std::ranges::sort(clients, {}, &ActorId::client);
+    std::ranges::sort(clients, {}, [](ActorId actor) { return actor.client(); });
     return ViewText::tr("%1: %2").arg(actorsText(clients, ids, 3), words);
 }
 
