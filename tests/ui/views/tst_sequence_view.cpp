@@ -65,7 +65,12 @@ class TestSequenceView : public ViewFixture {
     }
 
     static QString nameOf(RuleId rule) { return QString::fromUtf8(ruleInfo(rule).id); }
-    static bool isToldInStories(RuleId rule) { return isTurningPoint({.rule = rule, .actor = ServerId{1}}); }
+    static bool isToldInStories(RuleId rule) {
+        Event decision;
+        decision.rule = rule;
+        decision.actor = ServerId{1};
+        return isTurningPoint(decision);
+    }
 
     /// By a mark, a message or a new band that its actor gets from the same input.
     static bool isDrawn(const Event& e, const tests::Moment& moment) {
