@@ -5,6 +5,7 @@
 #include "engine/core/platform/socket_address.h"
 #include "ui/features/phones/small_png.h"
 
+#include <QTcpServer>
 #include <QThread>
 #include <QThreadPool>
 #include <QtEndian>
@@ -157,6 +158,8 @@ std::unique_ptr<PhoneServer> PhoneServer::listen(const QHostAddress& address, co
     for (int tried = 0; tried <= limits.ports; ++tried) {
         // At last any port will do: Hyper-V reserves whole blocks of them.
         int port = tried < limits.ports ? limits.firstPort + tried : 0;
+        // If the port is taken, libmicrohttpd 1.0 closes its socket twice, which can close another thread's file.
+        if (port != 0 && !QTcpServer().listen(address, quint16(port))) continue;
         sockaddr_in place{};
         place.sin_family = AF_INET;
         place.sin_port = qToBigEndian(quint16(port));
