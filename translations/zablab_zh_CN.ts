@@ -9502,6 +9502,14 @@ Screenshots: %1, saved in %2</source>
         <source>ZabLab finds no fault in these lines.</source>
         <translation>ZabLab 在这些行中没有发现故障。</translation>
     </message>
+    <message>
+        <source>No leader for %1 between %2 and %3. The logs do not show how long.</source>
+        <translation>%2 到 %3 之间，没有 leader 的时间：%1。从日志看不出确切时长。</translation>
+    </message>
+    <message>
+        <source>%4 had no working leader for %1 between %2 and %3. The logs do not show how long.</source>
+        <translation>%2 到 %3 之间，%4 曾没有可用的 leader，持续%1。从日志看不出确切时长。</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>

@@ -25,6 +25,16 @@ def server(message, second=0, level="WARN", myid=2):
     return f"2026-03-02 10:00:{second:02},100 [myid:{myid}] - {level} [worker:o.a.z.s.Part@1] - {message}\n"
 
 
+def at(minute, *messages, myid=2):
+    lines = (server(message, second, "INFO", myid) for second, message in enumerate(messages))
+    return "".join(lines).replace("10:00:", f"10:{minute:02}:")
+
+
+def searching(minutes, myid=2):
+    first, *others = minutes
+    return at(first, "LOOKING", myid=myid) + "".join(at(one, "Notification time out: 60000", myid=myid) for one in others)
+
+
 def client(message, second=0, level="WARN"):
     return f"[2026-03-02 10:00:{second:02},100] {level} {message} (org.apache.zookeeper.ClientCnxn)\n"
 
@@ -136,23 +146,27 @@ class Summaries(Logs):
         self.assertNotRegex(said, "no working leader|no quorum")
 
     def test_an_outage_with_a_gap_in_its_log_is_only_an_upper_bound(self):
-        def at(minute, *messages):
-            return "".join(server(message, second, "INFO") for second, message in enumerate(messages)).replace(
-                "10:00:", f"10:{minute:02}:")
-
         term, search = ("LEADING", "Peer state changed: leading - broadcast"), ("LOOKING", "Notification time out: 800")
         session = ("Established session 0x20000000001 with negotiated timeout 6000 for client /192.0.2.9:5000",)
         for after in (term, search, session, ("A line that says nothing about a role",)):
             with self.subTest(after):
                 said = " ".join(self.summary(at(0, *term) + at(10, *search) + at(55, *after)).split())
-                self.assertRegex(said, r"no working leader for at most 45 min")
+                self.assertRegex(said, r"no working leader for at most 45 min \d s between 10:10:00.100 and 10:55")
                 self.assertNotIn("from 10:10:00.100 until the logs end", said)
         self.assertNotIn("no working leader", self.summary(at(10, *search) + at(55, *session)))
 
+    def test_another_log_that_covers_only_the_middle_of_a_gap_leaves_an_upper_bound(self):
+        term = ("LEADING", "Peer state changed: leading - broadcast")
+        logs = at(0, *term) + searching([10, 11]) + at(55, *term) + searching(range(30, 36), myid=1)
+        self.assertRegex(" ".join(self.summary(logs).split()), "leader for at most 45 min")
+
+    def test_a_log_that_covers_the_gap_of_another_speaks_only_for_its_own_server(self):
+        term = ("LEADING", "Peer state changed: leading - broadcast")
+        logs = at(0, *term) + searching([10, 11]) + at(55, *term) + searching(range(10, 56), myid=1)
+        self.assertRegex(" ".join(self.summary(logs).split()), r"\] S1 had no working leader for about 45 min")
+
     def test_a_search_that_is_logged_every_minute_is_an_outage(self):
-        timeouts = (server("Notification time out: 60000", level="INFO").replace("10:00:", f"10:{minute:02}:")
-                    for minute in range(1, 46))
-        said = " ".join(self.summary(server("LOOKING", level="INFO") + "".join(timeouts)).split())
+        said = " ".join(self.summary(searching(range(46))).split())
         self.assertIn("no working leader from 10:00:00.100 until the logs end at 10:45:00.100", said)
 
     def test_a_message_without_a_time_keeps_its_exception(self):

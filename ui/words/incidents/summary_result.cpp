@@ -35,17 +35,22 @@ QString lengthText(WallTime likely, std::pair<WallTime, WallTime> bounds) {
 const char* outageSentence(const LeaderlessPeriod& outage) {
     if (outage.begin.certainty == Certainty::Unknown)
         return QT_TRANSLATE_NOOP("Incident", "The logs show no leader from %2 to %3, but they may just be incomplete.");
-    const bool isBeginVague = hasVagueBeginning(outage);
     if (outage.onlyFor.empty()) {
-        return outage.isOpen
-                   ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, and still none when the logs end at %3.")
-               : isBeginVague
-                   ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, until %3. No line marks the beginning.")
-                   : QT_TRANSLATE_NOOP("Incident", "No leader for %1, from %2 to %3.");
+        if (outage.isOpen)
+            return QT_TRANSLATE_NOOP("Incident", "No leader for %1, and still none when the logs end at %3.");
+        if (hasVagueBeginning(outage))
+            return QT_TRANSLATE_NOOP("Incident", "No leader for %1, until %3. No line marks the beginning.");
+        if (outage.isUpperBound)
+            return QT_TRANSLATE_NOOP("Incident", "No leader for %1 between %2 and %3. The logs do not show how long.");
+        return QT_TRANSLATE_NOOP("Incident", "No leader for %1, from %2 to %3.");
     }
-    return outage.isOpen  ? QT_TRANSLATE_NOOP("Incident", "%4 had no working leader from %2 until the logs end at %3.")
-           : isBeginVague ? QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, until %3.")
-                          : QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, from %2 to %3.");
+    if (outage.isOpen)
+        return QT_TRANSLATE_NOOP("Incident", "%4 had no working leader from %2 until the logs end at %3.");
+    if (hasVagueBeginning(outage)) return QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, until %3.");
+    if (outage.isUpperBound)
+        return QT_TRANSLATE_NOOP("Incident",
+                                 "%4 had no working leader for %1 between %2 and %3. The logs do not show how long.");
+    return QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, from %2 to %3.");
 }
 
 SummaryLine outageFinding(const Incident& incident, const LeaderlessPeriod& outage) {
