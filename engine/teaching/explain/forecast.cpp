@@ -2,20 +2,13 @@
 #include "engine/teaching/explain/forecast.h"
 
 #include "engine/simulator/trace/event_fields.h"
-#include "engine/teaching/explain/explainer.h"
+#include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace zab::why {
 namespace {
-
-bool hasLogged(const Server& server, Zxid zxid) {
-    for (const LogFile& file : server.replica().disk().log.files())
-        for (std::size_t i = 0; i < file.records.size(); ++i)
-            if (file.records[i]->zxid == zxid) return true;
-    return false;
-}
 
 constexpr std::size_t kMostLines = 3;
 
@@ -181,9 +174,14 @@ void Forecast::judgeEvent(const Event& e) {
         m_outcome = now(WillCommit, m_goal.zxid);
     } else if (is(Kind::Commit, EventKind::LeaderEstablished) && fields::Established{e}.epoch() > m_goal.zxid.epoch()) {
         const Zxid inherited = fields::Established{e}.lastZxid();
-        // The trace may have forgotten an epoch in between. Then only the new leader's log says if the write was kept.
-        const bool isOfLastEpoch = inherited.epoch() == m_goal.zxid.epoch();
-        hasFailed = isOfLastEpoch ? inherited < m_goal.zxid : !hasLogged(server(), m_goal.zxid);
+        hasFailed = inherited < m_goal.zxid;
+        // The trace may have forgotten an epoch in between. A write that the log lacks may then be in a snapshot.
+        const bool isKnown =
+            inherited.epoch() <= m_goal.zxid.epoch() || recordOf(server().replica().disk().log, m_goal.zxid);
+        if (!isKnown) {
+            m_goal = {};
+            return;
+        }
         m_outcome = now(hasFailed ? WillBeLost : WillSurvive, m_goal.zxid, e.actor);
         std::erase(m_news, leads(e.actor.server()));
     } else if (isOwn(Kind::Apply, EventKind::TxnApplied) || isOwn(Kind::Apply, EventKind::ServerServing)) {

@@ -47,6 +47,8 @@ Answers aboutServer(const Explainer& q, ServerId s);
 Answers aboutEnsemble(const Explainer& q);
 
 // writes.cpp
+/// Returns nullptr if the log has no readable record with that zxid.
+TxnRef recordOf(const TxnLog& log, Zxid zxid);
 /// What is known of one zxid.
 struct Write {
     Write(const Explainer& q, Zxid zxid);

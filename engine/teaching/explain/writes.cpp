@@ -20,13 +20,6 @@ std::size_t recordsUpTo(const LogFile& file, Zxid zxid) {
     return low;
 }
 
-TxnRef recordOf(const TxnLog& log, Zxid zxid) {
-    for (const LogFile& file : log.files())
-        if (const std::size_t count = recordsUpTo(file, zxid); count > 0 && file.records[count - 1]->zxid == zxid)
-            return file.records[count - 1];
-    return nullptr;
-}
-
 /// A leader's zxids ascend, so its events are bisected. `term` is its LeaderEstablished event.
 const Event* eventOfWrite(const Explainer& q, EventKind kind, Zxid zxid, const Event& term) {
     for (EventId low = term.id, high = q.trace.size(), middle = high; low < high; middle = low + (high - low + 1) / 2) {
@@ -161,6 +154,13 @@ Answers aboutMissingAck(const Explainer& q, const Write& w, ServerId voter) {
 }
 
 }  // namespace
+
+TxnRef recordOf(const TxnLog& log, Zxid zxid) {
+    for (const LogFile& file : log.files())
+        if (const std::size_t count = recordsUpTo(file, zxid); count > 0 && file.records[count - 1]->zxid == zxid)
+            return file.records[count - 1];
+    return nullptr;
+}
 
 Write::Write(const Explainer& q, Zxid zxid) : zxid(zxid) {
     if (zxid.value <= 0 || zxid.counter() == 0) return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // In random runs and in the shipped scripts, everything that can be clicked has an answer, every fact is true, every
 // forecast comes true and every repair works. With -v1, the answers are printed.
+#include "engine/teaching/explain/forecast.h"
 #include "engine/teaching/explain/outlook.h"
 #include "tests/engine/simulator/verdicts/clause_english.h"
 #include "tests/engine/simulator/verdicts/random_lecture.h"
@@ -231,6 +232,21 @@ private slots:
         const Answer answer = explain(run.own, missingAck).at(0);
         QCOMPARE(answer.question.id, ClauseId::WhyNoAck);
         QCOMPARE(answer.goal.kind, Goal::Kind::None);
+    }
+
+    void aWriteThatTheNextLeaderHasOnlyInASnapshotIsNotCalledLost() {
+        OwnPlayer run(
+            scriptOf("servers 3\nstart S1 S2\nrun 1s\nC1 connect S1\nC1 create /a\nrun 1s\ncrash S2\nrun 1s\n"
+                     "start S2\nrun 5s\nstart S3\nrun 5s\nC1 create /b\nrun 5s\ncrash S2\n"));
+        QVERIFY(run.play());
+        const Server& next = run.own.world().host(ServerId{3}).server;
+        QVERIFY(next.tree().find("/a"));
+        const Zxid created = next.tree().find("/a")->czxid;
+        QVERIFY(next.replica().disk().log.files().front().name() > created);
+        why::Forecast forecast(run.own.world(), run.own.trace(), {Goal::Kind::Commit, {}, created}, {});
+        while (!forecast.play()) continue;
+        QVERIFY(!forecast.outcome());
+        QCOMPARE(std::ranges::count(forecast.story(), ClauseId::WillLead, &Clause::id), 1);
     }
 
     void theChecksRefute() {
