@@ -4,10 +4,10 @@
 
 #include "app/testing/control/controller.h"
 #include "engine/core/platform/socket_address.h"
+#include "engine/core/platform/sockets.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <QtEndian>
 
 #include <microhttpd.h>
 
@@ -102,20 +102,20 @@ ControlPort::Private::~Private() {
 }
 
 QString ControlPort::Private::open(int wanted) {
-    sockaddr_in place{};
-    place.sin_family = AF_INET;
-    place.sin_port = qToBigEndian(static_cast<quint16>(wanted));
-    place.sin_addr.s_addr = qToBigEndian<quint32>(INADDR_LOOPBACK);
+    const QString refusal = tr("Cannot open control port %1. Another program may be using it.").arg(wanted);
+    const auto listening = platform::listenOn(INADDR_LOOPBACK, static_cast<quint16>(wanted));
+    if (!listening) return refusal;
     // The library's epoll loop reads 128 events at a time. After exactly that many, it waits for more before it handles
     // any, and at the connection limit no new client can wake it.
     const unsigned polling = MHD_is_feature_supported(MHD_FEATURE_POLL) == MHD_YES ? MHD_USE_POLL_INTERNAL_THREAD
                                                                                    : MHD_USE_INTERNAL_POLLING_THREAD;
-    m_daemon = MHD_start_daemon(polling | MHD_ALLOW_SUSPEND_RESUME, static_cast<quint16>(wanted), nullptr, nullptr,
-                                &onRequest, this, MHD_OPTION_SOCK_ADDR, &place, MHD_OPTION_NOTIFY_COMPLETED,
-                                &onCompleted, this, MHD_OPTION_CONNECTION_LIMIT, kMostControlConnections,
-                                MHD_OPTION_CONNECTION_TIMEOUT, kControlIdleSeconds, MHD_OPTION_END);
-    if (!m_daemon) return tr("Cannot open control port %1. Another program may be using it.").arg(wanted);
-    port = wanted != 0 ? wanted : MHD_get_daemon_info(m_daemon, MHD_DAEMON_INFO_BIND_PORT)->port;
+    m_daemon =
+        MHD_start_daemon(polling | MHD_ALLOW_SUSPEND_RESUME, listening->port, nullptr, nullptr, &onRequest, this,
+                         MHD_OPTION_LISTEN_SOCKET, static_cast<MHD_socket>(listening->socket),
+                         MHD_OPTION_NOTIFY_COMPLETED, &onCompleted, this, MHD_OPTION_CONNECTION_LIMIT,
+                         kMostControlConnections, MHD_OPTION_CONNECTION_TIMEOUT, kControlIdleSeconds, MHD_OPTION_END);
+    if (!m_daemon) return refusal;
+    port = listening->port;
     return {};
 }
 

@@ -3,12 +3,11 @@
 
 #include "engine/core/platform/process.h"
 #include "engine/core/platform/socket_address.h"
+#include "engine/core/platform/sockets.h"
 #include "ui/features/phones/small_png.h"
 
-#include <QTcpServer>
 #include <QThread>
 #include <QThreadPool>
-#include <QtEndian>
 
 #include <microhttpd.h>
 
@@ -157,21 +156,17 @@ std::unique_ptr<PhoneServer> PhoneServer::listen(const QHostAddress& address, co
     own.limits.connections = phoneConnectionsAllowed(limits.connections);
     for (int tried = 0; tried <= limits.ports; ++tried) {
         // At last any port will do: Hyper-V reserves whole blocks of them.
-        int port = tried < limits.ports ? limits.firstPort + tried : 0;
-        // If the port is taken, libmicrohttpd 1.0 closes its socket twice, which can close another thread's file.
-        if (port != 0 && !QTcpServer().listen(address, quint16(port))) continue;
-        sockaddr_in place{};
-        place.sin_family = AF_INET;
-        place.sin_port = qToBigEndian(quint16(port));
-        place.sin_addr.s_addr = qToBigEndian(address.toIPv4Address());
+        const int port = tried < limits.ports ? limits.firstPort + tried : 0;
+        const auto listening = platform::listenOn(address.toIPv4Address(), quint16(port));
+        if (!listening) continue;
         own.daemon = MHD_start_daemon(
-            MHD_USE_AUTO, quint16(port), nullptr, nullptr, &Private::onRequest, &own, MHD_OPTION_SOCK_ADDR, &place,
-            MHD_OPTION_NOTIFY_CONNECTION, &Private::onConnection, &own, MHD_OPTION_CONNECTION_LIMIT,
-            unsigned(own.limits.connections + kPhoneSpareConnections), MHD_OPTION_CONNECTION_MEMORY_LIMIT,
-            kPhoneRequestBytes, MHD_OPTION_LISTEN_BACKLOG_SIZE, 1024U, MHD_OPTION_END);
-        if (!own.daemon) continue;
-        if (port == 0) port = MHD_get_daemon_info(own.daemon, MHD_DAEMON_INFO_BIND_PORT)->port;
-        own.site = std::make_unique<PhoneSite>(QStringLiteral("%1:%2").arg(address.toString()).arg(port).toLatin1());
+            MHD_USE_AUTO, listening->port, nullptr, nullptr, &Private::onRequest, &own, MHD_OPTION_LISTEN_SOCKET,
+            static_cast<MHD_socket>(listening->socket), MHD_OPTION_NOTIFY_CONNECTION, &Private::onConnection, &own,
+            MHD_OPTION_CONNECTION_LIMIT, unsigned(own.limits.connections + kPhoneSpareConnections),
+            MHD_OPTION_CONNECTION_MEMORY_LIMIT, kPhoneRequestBytes, MHD_OPTION_END);
+        if (!own.daemon) return nullptr;
+        own.site = std::make_unique<PhoneSite>(
+            QStringLiteral("%1:%2").arg(address.toString()).arg(listening->port).toLatin1());
         own.thread.reset(QThread::create(&PhoneServer::serve, server.get()));
         own.thread->setObjectName(QStringLiteral("phones"));
         own.thread->start();

@@ -26,6 +26,25 @@ Transfer failedTransfer() {
 
 }  // namespace
 
+std::optional<ListeningSocket> listenOn(std::uint32_t address, std::uint16_t port) {
+    const int descriptor = ::socket(AF_INET, SOCK_STREAM, 0);
+    if (descriptor < 0) return std::nullopt;
+    fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+    switchOn(descriptor, SOL_SOCKET, SO_REUSEADDR);  // Otherwise, closed connections block the port for a minute.
+    sockaddr_in place{};
+    place.sin_family = AF_INET;
+    place.sin_port = htons(port);
+    place.sin_addr.s_addr = htonl(address);
+    auto* const name = reinterpret_cast<sockaddr*>(&place);
+    socklen_t size = sizeof place;
+    if (::bind(descriptor, name, size) != 0 || ::listen(descriptor, SOMAXCONN) != 0 ||
+        getsockname(descriptor, name, &size) != 0) {
+        ::close(descriptor);
+        return std::nullopt;
+    }
+    return ListeningSocket{descriptor, ntohs(place.sin_port)};
+}
+
 void prepareSocket(Socket socket) {
     const int descriptor = static_cast<int>(socket);
     fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK);

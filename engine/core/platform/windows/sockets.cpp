@@ -19,6 +19,29 @@ Transfer failedTransfer() {
 
 }  // namespace
 
+std::optional<ListeningSocket> listenOn(std::uint32_t address, std::uint16_t port) {
+    static const bool isStarted = [] {
+        WSADATA details;
+        return WSAStartup(MAKEWORD(2, 2), &details) == 0;
+    }();
+    if (!isStarted) return std::nullopt;
+    const SOCKET descriptor =
+        WSASocketW(AF_INET, SOCK_STREAM, IPPROTO_TCP, nullptr, 0, WSA_FLAG_OVERLAPPED | WSA_FLAG_NO_HANDLE_INHERIT);
+    if (descriptor == INVALID_SOCKET) return std::nullopt;
+    sockaddr_in place{};
+    place.sin_family = AF_INET;
+    place.sin_port = htons(port);
+    place.sin_addr.s_addr = htonl(address);
+    auto* const name = reinterpret_cast<sockaddr*>(&place);
+    int size = sizeof place;
+    if (::bind(descriptor, name, size) != 0 || ::listen(descriptor, SOMAXCONN) != 0 ||
+        getsockname(descriptor, name, &size) != 0) {
+        ::closesocket(descriptor);
+        return std::nullopt;
+    }
+    return ListeningSocket{static_cast<Socket>(descriptor), ntohs(place.sin_port)};
+}
+
 void prepareSocket(Socket socket) {
     u_long doesNotBlock = 1;
     ioctlsocket(static_cast<SOCKET>(socket), FIONBIO, &doesNotBlock);
