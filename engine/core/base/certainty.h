@@ -6,10 +6,11 @@
 
 namespace zab {
 
+/// A higher value is less certain. Traces store the values.
 enum class Certainty : std::uint8_t {
-    Logged,    ///< a log line, a file or a server's reply says so
-    Inferred,  ///< it follows from other facts, and could be wrong
-    Unknown,   ///< the input does not tell
+    Logged = 0,    ///< a log line, a file or a server's reply says so
+    Inferred = 1,  ///< it follows from other facts, and could be wrong
+    Unknown = 2,   ///< the input does not tell
 };
 
 }  // namespace zab

@@ -129,7 +129,7 @@ bool isMoment(EventKind kind);
 std::string_view messageName(MessageType type);
 
 enum class ServerState : std::uint8_t { Looking, Following, Leading, Observing };
-enum class Phase : std::uint8_t { Election, Discovery, Synchronization, Broadcast };
+enum class Phase : std::uint8_t { Election = 0, Discovery = 1, Synchronization = 2, Broadcast = 3 };
 enum class SyncMode : std::uint8_t { None, Diff, Snap, Trunc };
 std::string_view stateName(ServerState s);  ///< "LOOKING"
 std::string_view phaseName(Phase p);        ///< "ELECTION"

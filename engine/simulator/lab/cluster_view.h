@@ -39,7 +39,7 @@ struct HeardVote {
     VoteView vote;
     ServerState state = ServerState::Looking;
 };
-enum class LogLook : std::uint8_t { Queued, Appended, Fsynced, Committed, Applied };  ///< in this order of progress
+enum class LogLook : std::uint8_t { Queued = 0, Appended = 1, Fsynced = 2, Committed = 3, Applied = 4 };  ///< in this order of progress
 struct LogCell {
     Zxid zxid;
     LogLook look = LogLook::Appended;

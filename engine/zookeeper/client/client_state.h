@@ -2,7 +2,6 @@
 // The state that an application sees on its ZooKeeper handle (ZooKeeper.States).
 #pragma once
 
-#include <array>
 #include <cstdint>
 
 namespace zab {
@@ -11,9 +10,16 @@ namespace zab {
 enum class ClientState : std::uint8_t { Dead, NotConnected, Connecting, Connected, ReadOnly, AuthFailed, Closed };
 
 constexpr const char* clientStateName(ClientState state) {
-    constexpr std::array kNames{"",      "NOT_CONNECTED", "CONNECTING", "CONNECTED", "CONNECTEDREADONLY", "AUTH_FAILED",
-                                "CLOSED"};
-    return kNames.at(static_cast<std::size_t>(state));
+    switch (state) {
+        case ClientState::Dead: return "";
+        case ClientState::NotConnected: return "NOT_CONNECTED";
+        case ClientState::Connecting: return "CONNECTING";
+        case ClientState::Connected: return "CONNECTED";
+        case ClientState::ReadOnly: return "CONNECTEDREADONLY";
+        case ClientState::AuthFailed: return "AUTH_FAILED";
+        case ClientState::Closed: return "CLOSED";
+    }
+    return "";
 }
 
 }  // namespace zab

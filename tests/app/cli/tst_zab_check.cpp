@@ -186,7 +186,10 @@ private slots:
                     countCaught(script, counts);
         QCOMPARE(counts.size(), 4U);
         for (const auto& [kind, count] : counts) {
-            const char* name = std::array{"servers", "clients", "zxids", "epochs"}[static_cast<std::size_t>(kind)];
+            using enum Mention::Kind;
+            const std::map<Mention::Kind, const char*> names{
+                {Server, "servers"}, {Client, "clients"}, {Zxid, "zxids"}, {Epoch, "epochs"}};
+            const char* name = names.at(kind);
             qInfo("%s: %d changed, %d caught by the run, %d by the run or the other language", name, count.slips,
                   count.byRun, count.byEither);
         }

@@ -57,10 +57,13 @@ Records onlyWarnings(Records records) {
 
 /// "Starting Looking Following?": a question mark for what is not logged.
 QString rolesOf(const ServerHistory& server) {
-    const QStringList names{"Starting", "Looking", "Following", "Leading", "Observing", "Down", "Unknown"};
+    using enum real::Role;
+    const QMap<real::Role, QString> names{{Starting, "Starting"}, {Looking, "Looking"},     {Following, "Following"},
+                                          {Leading, "Leading"},   {Observing, "Observing"}, {Down, "Down"},
+                                          {Unknown, "Unknown"}};
     QStringList roles;
     for (const Interval& interval : server.intervals)
-        roles << names[static_cast<int>(interval.role)] + (interval.evidence.certainty == Certainty::Logged ? "" : "?");
+        roles << names[interval.role] + (interval.evidence.certainty == Certainty::Logged ? "" : "?");
     return roles.join(' ');
 }
 

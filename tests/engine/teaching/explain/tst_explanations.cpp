@@ -19,6 +19,16 @@ using namespace zab::tests;
 
 namespace {
 
+/// Whether a forecast that ends in this clause has reached its goal.
+bool isSuccess(ClauseId id) {
+    using enum ClauseId;
+    static const std::set successes{WillLead,    WillStartLeading, WillHaveQuorum, WillServe,   WillConnect,
+                                    WillCommit,  WillSurvive,      WillApply,      WillSucceed, WillGet,
+                                    WillReadNew, WillAcquire,      WillDelete,     WillNotify,  WillLearn,
+                                    WillArrive,  KeepsLeading,     KeepsServing,   KeepsSession};
+    return successes.contains(id);
+}
+
 void addSubjectsOn(const ServerView& s, const ClusterView& view, std::vector<Subject>& all) {
     using Kind = Subject::Kind;
     all.push_back({Kind::Server, s.id});
@@ -111,7 +121,8 @@ private:
         for (const Fact& fact : answer.facts) {
             ++m_facts;
             m_kinds.insert(fact.clause.id);
-            const bool quotesItsEvent = fact.clause.id <= ClauseId::Followed && fact.clause.id >= ClauseId::Decided;
+            const std::set quoting{ClauseId::Decided, ClauseId::Acted, ClauseId::Happened, ClauseId::Followed};
+            const bool quotesItsEvent = quoting.contains(fact.clause.id);
             if (fact.event >= view.events || (!quotesItsEvent && englishOf(fact.clause).contains(unfilled)) ||
                 !FactCheck(lab, view, fact).isTrue())
                 fail(QString("false: \"%1\" in: %2").arg(englishOf(fact.clause), whole), fact.clause.id);
@@ -145,8 +156,7 @@ private:
         for (const Repair& repair : outlook.repairs) {
             ++m_repairs;
             const QString context = question + ' ' + englishOf(repair.label);
-            if (repair.outcome.id >= ClauseId::NoRoleChanges || repair.outcome.id == ClauseId::WillBeLost)
-                fail("no repair: " + context);
+            if (!isSuccess(repair.outcome.id)) fail("no repair: " + context);
             checkLines(lab, repair.commands, {repair.outcome}, context);
         }
     }
