@@ -185,7 +185,7 @@ QJsonObject explanations(EventId events) {
             {"decidingActionsMilliseconds", decidingActions()}};
 }
 
-/// What zablab measures, which stands beside this program; empty, and one sentence why.
+/// Returns the measurements of the zablab next to this program. If that fails, `problem` says why.
 QJsonObject measureWindow(EventId events, QString& problem) {
     const QString program =
         QStandardPaths::findExecutable(QStringLiteral("zablab"), {QCoreApplication::applicationDirPath()});

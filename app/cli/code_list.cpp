@@ -134,7 +134,7 @@ bool isCodeListHeader(const CodeListRow& row, std::span<const CodeListRow> below
     return labelsCodes;
 }
 
-/// The number of rows up to and including the header; 0 if there is none. Only titles of one cell may stand above it.
+/// The number of rows up to and including the header; 0 if there is none. Only one-cell titles may precede it.
 std::size_t codeListHeaderSize(std::span<const CodeListRow> rows) {
     constexpr std::size_t kMostRows = 10;
     const auto isFilled = [](const CodeListCell& cell) { return !cell.text.trimmed().isEmpty(); };

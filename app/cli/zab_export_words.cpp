@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What stands behind "zab export".
+// Reads the arguments of "zab export".
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_export.h"
 #include "ui/bridge/share_code.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What stands behind "zab serve".
+// Reads the arguments of "zab serve".
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/common/zab_warnings.h"
 #include "app/cli/zab_serve.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What stands behind "zab test".
+// Reads the arguments of "zab test".
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_serve.h"
 #include "app/cli/zab_test.h"

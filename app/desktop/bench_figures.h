@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the measurements of both programs share: the run, the clock, and the two figures that stand for many.
+// What the measurements of both programs share: the run, the clock, and the two figures that summarize many.
 #pragma once
 
 #include "engine/core/platform/process.h"

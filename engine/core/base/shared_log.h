@@ -42,8 +42,7 @@ public:
     /// The chunk with the entries from number (i / 2^Bits) * 2^Bits on.
     const Chunk& chunkOf(std::size_t i) const { return *m_chunks[i >> Bits]; }
 
-    /// The number of the first entry for which `isBefore` is false; all for which it is true stand before it. O(log
-    /// size).
+    /// Finds the first entry for which `isBefore` is false, by binary search. The entries must be partitioned by it.
     template <class F>
     std::size_t partitionPoint(F isBefore) const {
         std::size_t low = m_first, high = m_end;
@@ -68,10 +67,9 @@ public:
         ZAB_CHECK(end >= m_first);
         m_end = end;
         m_chunks.resize((end + kChunk - 1) >> Bits);
-        m_writes = false;  // others may hold what stood there
+        m_writes = false;  // A copy may still share the removed entries.
     }
-    /// Forgets the oldest, chunk by chunk, until at most `most` entries and the chunk in which the oldest of them
-    /// stands are left.
+    /// Drops the oldest chunks, and keeps each chunk that holds one of the newest `most` entries.
     void keepNewest(std::size_t most) {
         while (m_end - m_first > most && ((m_first >> Bits) + 1) << Bits <= m_end - most) {
             std::shared_ptr<Chunk>& oldest = m_chunks[m_first >> Bits];

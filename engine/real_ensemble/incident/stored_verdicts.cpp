@@ -43,7 +43,7 @@ void addHeldTransactions(Verdicts& verdicts, const std::vector<Directory>& direc
     }
 }
 
-/// A server's word on where the history stood when an epoch began.
+/// What one server says about the end of the history when an epoch began.
 struct Witness {
     Handover handover;
     bool isUnbroken = false;  ///< both sides are in one file, so no file can be missing between them

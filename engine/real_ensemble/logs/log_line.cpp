@@ -146,7 +146,7 @@ MyId idInThread(std::string_view thread) {
     return scan::take(thread, "[myid=") && scan::takeNumber(thread, id) ? id : kNoServer;
 }
 
-/// Takes the level and what stands in brackets around it. Returns whether there is a level.
+/// Takes the level and the bracketed fields around it. Returns whether there is a level.
 bool takeHeading(std::string_view& text, LogLine& line, bool& hasOwnLayout) {
     if (text.size() > 6 && scan::begins(text, " INFO ") && scan::isLetter(text[6]))  // a shortcut for Kafka's lines
         return scan::take(text, " INFO ");

@@ -10,7 +10,7 @@
 
 namespace zab {
 
-/// The run stands at a question with options, on the way to its reveal, or at that.
+/// The state of a multiple-choice question, from when it opens until its answer is revealed.
 struct Asking {
     enum class Stage : std::uint8_t { Open, Playing, Revealed };
     std::shared_ptr<const Question> question;  ///< the same object for as long as its branch lives; never a broken one

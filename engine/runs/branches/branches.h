@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The opened lesson, and the branches that a person has made beside it, as a tree. One of them is shown, and another
-// one may stand beside it.
+// may be shown beside it.
 #pragma once
 
 #include "engine/runs/branches/asking.h"

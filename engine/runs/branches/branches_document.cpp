@@ -11,8 +11,8 @@
 namespace zab {
 namespace {
 
-/// Where they are in the run as it goes now; after Home they may stand beyond what it has played. Notes that come to
-/// one step are joined.
+/// Finds each bookmark in the replayed run, even beyond the part that has been played. Notes that land on the same
+/// step are joined.
 std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>& marks,
                                       const std::function<bool()>& givesUp) {
     std::map<std::int64_t, Bookmark> found;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How two branches stand to each other.
+// How two branches are kept in step, and where they diverge.
 #pragma once
 
 #include "engine/core/base/event.h"

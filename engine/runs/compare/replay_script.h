@@ -7,9 +7,9 @@
 namespace zab {
 
 struct ReplayScript {
-    /// Its commands. Between them stand the goals that its script has reached, and else how long nothing was done.
+    /// The run's commands, separated by the goals that its script reached, or else by the time that passed.
     std::vector<Statement> statements;
-    std::size_t past = 0;  ///< so many of them end with the newest command where the run stands
+    std::size_t past = 0;  ///< The number of statements up to the last command before the run's position.
     ServerId firstLeader;
 };
 

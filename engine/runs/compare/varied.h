@@ -10,8 +10,8 @@
 namespace zab {
 
 /// The whole history of the run, with what its script still has to do, as a lenient script without texts and
-/// expectations; or one sentence why not. The fault that moves is the newest one where the run stands, or else the
-/// first to come. Costs about two plays of the run.
+/// expectations; or one sentence why not. The fault that moves is the last one before the run's position,
+/// or else the next one. Costs about two plays of the run.
 std::variant<Script, Phrase> varied(const PlayedRun& run, const Variation& variation);
 
 }  // namespace zab

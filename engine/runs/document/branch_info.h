@@ -17,7 +17,7 @@ namespace zab {
 
 struct Script;
 
-/// Where one run stands: so many steps are made, and the clock may have gone on since the last.
+/// A run's position: the number of steps taken, and the time, which may be later than the last step.
 struct RunPlace {
     std::int64_t step = 0;
     SimTime time;

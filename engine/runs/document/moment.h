@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A moment in as few bytes as possible: a lesson that ships by its name, what a person has done in it, and where the
-// run stands.
+// A moment in as few bytes as possible: a lesson that ships by its name, what a person has done in it, and the
+// run's position.
 #pragma once
 
 #include "engine/runs/document/branch_info.h"
@@ -55,7 +55,7 @@ struct SharedMoment {
 /// whole document.
 ToldRun toldRun(const PlayedRun& run, std::span<const ShippedScript> shipped);
 
-/// From the step where the run stands. False if it was given up.
+/// Follows `way` from the run's current step. Returns false if it gave up.
 bool follow(PlayedRun& run, ToldRun::Way way, const std::function<bool()>& givesUp);
 std::uint8_t fingerprintOf(const PlayedRun& run);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The gateway to the shown branch. Real clients cannot go back in time: they wait while the run stands in its past, and
-// they reconnect if it goes on in another branch.
+// The gateway to the shown branch. Real clients cannot go back in time: they wait while the run is rewound, and
+// they reconnect if it continues in another branch.
 #pragma once
 
 #include "engine/runs/branches/branches.h"

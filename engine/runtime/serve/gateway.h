@@ -43,12 +43,10 @@ public:
     /// Why a person may not give this command: it would speak for a client that is connected. Empty if they may.
     Phrase refusal(const Command& command) const;
 
-    /// What has arrived. `mayExecute` false: the run stands in its past, so all waits but pings that the gateway
-    /// answers.
+    /// Handles what has arrived. While the run is rewound, `mayExecute` is false, and the gateway answers only pings.
     void feed(bool mayExecute = true);
     void deliver(const PendingInput& packet);
-    /// Sends what was delivered, and, unless the run stands in its past, opens and closes ports as servers have started
-    /// and ended.
+    /// Sends what was delivered. Unless the run is rewound, it also opens and closes ports as servers start and stop.
     void flush(bool isPresent = true);
     /// For a run that goes on faster than the clients ping, as in a step: pings in their place, if it answers their
     /// pings. O(sockets).

@@ -125,7 +125,7 @@ int FileLines::splitLabFile(std::vector<SourceLine>& shared) {
     return number;
 }
 
-/// The lines of the file come to stand after the line that names it, unless the servers are listed in place.
+/// Inserts the file's lines after the line that names it, unless the servers are already listed.
 void FileLines::addDynamicFile(std::vector<SourceLine>& lines, const std::vector<SourceLine>& shared,
                                const FileReader& readFile) {
     const auto names = [](const SourceLine& line) { return line.property && line.property->is("dynamicConfigFile"); };

@@ -15,7 +15,7 @@ std::string wordAt(const LineReader& line) {
     return line.peek().kind == Token::Kind::Word ? line.peek().text : std::string();
 }
 
-/// The value of the word that stands here, which is taken.
+/// Consumes the next word and returns its value.
 template <class T>
 T takeNamed(LineReader& line, const std::optional<T>& value, const Phrase& expected) {
     if (!value) line.failExpected(expected);

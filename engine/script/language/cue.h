@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lines of a lesson that change nothing in its run: the options of a question, and what stands beside a text.
+// The lines of a lesson that change nothing in its run: the options of a question, and notes on a caption.
 #pragma once
 
 #include "engine/script/language/condition.h"

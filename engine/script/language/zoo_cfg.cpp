@@ -22,7 +22,7 @@ std::string_view intendedKey(const ZooLine& line) {
     return meant && !meant->key.ends_with('*') && meant->use != Use::JvmOnly ? meant->key : std::string_view();
 }
 
-/// A key and its value as the set-up line that the .lab language has for them, so that limits stand in one place.
+/// Applies a key and its value as the matching setup line of the .lab language, so that both have the same limits.
 void applyAsSetupLine(std::vector<Token> tokens, Scenario& scenario, Setup& setup) {
     LineReader line(std::move(tokens), scenario);
     parseSetup(line, scenario, setup);

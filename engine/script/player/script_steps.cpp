@@ -251,7 +251,7 @@ bool ScriptPlayer::stepBack(StepSize size) {
     return true;
 }
 
-/// The step at which the last text before that step stands on the screen; 0 if there is none.
+/// Returns the step that shows the last caption before `step`, or 0 if there is none.
 std::int64_t ScriptPlayer::textBefore(std::int64_t step) const {
     const auto& all = m_lab->commands();
     const auto text = std::find_if(all.rbegin(), all.rend(), [step](const LoggedCommand& c) {

@@ -22,7 +22,7 @@ Phrase claimedEpoch(const ServerView& s, Epoch epoch, const Lab& lab) {
     return s.acceptedEpoch == epoch ? Phrase() : script::check(that::HasEpoch{{s.id}, epoch}, lab);
 }
 
-/// What came by a snapshot, or is in memory only, stands in no log.
+/// A transaction that came in a snapshot, or is only in memory, is not in the log.
 Phrase claimedTxn(const ServerView& s, Zxid zxid, const Lab& lab) {
     const bool inTree =
         zxid <= s.diskSnapshot || (zxid <= s.lastProcessed && (zxid > s.diskLast || zxid < s.diskFirst));

@@ -165,7 +165,7 @@ void findMoods(Words& words) {
 // --- forms
 // ------------------------------------------------------------------------------------------------------------
 
-/// S, C: servers or clients as the subject of a clause. W: one server that is spoken of, wherever it stands; I: "it" or
+/// S, C: servers or clients as the subject of a clause. W: one server that is spoken of, in any position; I: "it" or
 /// "its" for the subject of the sentence. O: another server. Z, N, P: a zxid, a number, a path. $: the clause ends. A
 /// "?" behind words: they may be missing. The first that fits counts.
 struct Form {
@@ -249,7 +249,7 @@ class Reading {
 public:
     Reading(const Words& words, std::size_t first) : m_words(words), m_first(first), m_at(first) {}
 
-    /// A claim for each of its subjects; none if the form does not stand here.
+    /// Returns a claim for each subject, or none if the form does not match here.
     std::vector<Claim> claims(const Form& form, std::string_view text) {
         for (std::string_view pattern = form.pattern; !pattern.empty();) {
             std::string_view part = takeUpTo(pattern, ' ');

@@ -99,7 +99,7 @@ private:
                     if (token.kind == script::Token::Kind::String)
                         m_places.emplace(token.text, std::pair(line, token.column));
         } catch (const script::ParseFailure&) {
-            return;  // what stands behind this line is told by its line alone
+            return;  // Later texts are reported with a line but no column.
         }
     }
 
@@ -180,7 +180,7 @@ private:
         }
     }
 
-    /// Branches stand side by side, so a text may name what only another one has.
+    /// Branches are shown side by side, so a text may name something that exists only in another branch.
     void addRefuted(const Script& branch, const ClaimJudge& judge) {
         for (const auto& [claim, at, seen] : judge.refuted()) {
             const auto isElsewhere = [&judge, named = claim.named](const ClaimJudge& other) {
@@ -227,7 +227,7 @@ private:
 
     std::string m_file;
     std::vector<Script> m_branches;
-    std::multimap<std::string, std::pair<int, int>> m_places;  ///< line and column of whatever stands in quotes
+    std::multimap<std::string, std::pair<int, int>> m_places;  ///< The line and column of each quoted text.
     std::deque<PlayedRun> m_runs;
     std::deque<ClaimJudge> m_judges;
     LessonCheck m_result;

@@ -123,7 +123,7 @@ private:
         m_base.statements.push_back(std::move(statement));
     }
 
-    /// Lines that come first stand before the text, so that the stage shows what it tells.
+    /// Lines that come first go before the caption, so that the stage shows what the caption describes.
     static Phrase changeLines(Script& script, const Try& change) {
         auto parsed = parseTyped(change.line, script.scenario);
         if (const auto* error = std::get_if<ScriptError>(&parsed)) return error->message;

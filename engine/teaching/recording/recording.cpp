@@ -57,7 +57,7 @@ void takeRemark(Entry& entry, const Statement& statement) {
         entry.because = statement.source;
 }
 
-/// The log has the texts, and only the script what stands beside them.
+/// The log has the captions, but only the script has their notes, views and translations.
 void takeRemarks(RecordedRun& recordedRun, const ScriptPlayer& player) {
     Entry* spoken = nullptr;
     std::optional<ViewKind> view;

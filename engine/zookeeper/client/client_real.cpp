@@ -25,7 +25,7 @@ void Client::openReal(SimTime now, ServerId server, const std::string& address, 
                           std::make_shared<ConnectRequest>(handshake, address.substr(0, address.rfind(':')))});
 }
 
-// What is sent behind the handshake stays in the socket until the session stands
+// Requests sent after the handshake stay in the socket until the session is established
 // (ZooKeeperServer.processConnectRequest).
 void Client::sendReal(SimTime now, std::int32_t xid, Request request, Effects& out) {
     const OpCode op = request.op();

@@ -30,8 +30,8 @@ struct Reconfig {
     std::string joining = {}, leaving = {},
                 members = {};       ///< with commas or lines between; a whole new list counts before the two others
     std::int64_t fromVersion = -1;  ///< expected; -1: any
-    /// No client of ZooKeeper can say that: in place of lines stand "4" and "5:observer", with the addresses that the
-    /// lab gives its servers.
+    /// The members are written as "4" or "5:observer", and get the addresses that the lab gives its servers.
+    /// ZooKeeper itself has no such form.
     bool byNumbers = false;
     bool isIncremental = true;  ///< `members` is null; an empty one is a list without voters
     bool operator==(const Reconfig&) const = default;

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view kQuotaRoot = "/zookeeper/quota";
 
-/// Of "count=2,bytes=4=;byteHardLimit=10" (StatsTrack); -1 where it does not stand.
+/// Reads one figure from "count=2,bytes=4=;byteHardLimit=10" (StatsTrack). Returns -1 if the key is missing.
 std::int64_t quotaFigure(std::string_view text, std::string_view key) {
     for (const std::string_view group : splitAt(';', text))
         for (const std::string_view pair : splitAt(',', group))

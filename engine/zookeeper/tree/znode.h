@@ -28,7 +28,7 @@ struct ZnodeHead {
         noteContent(contentCrcOf(path, data), data.size());
     }
     void noteContent(std::uint32_t crc, std::size_t length);
-    /// DigestCalculator; 0 for what stands below /zookeeper. O(1).
+    /// DigestCalculator's digest, which is 0 for znodes below /zookeeper. O(1).
     std::uint32_t digest(std::string_view path) const;
     /// StatPersisted
     static void fields(auto& r, auto& io) {

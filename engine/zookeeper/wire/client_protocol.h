@@ -25,7 +25,7 @@ void writeConnected(std::string& out, std::int32_t timeoutMs, SessionId session,
 /// 16 bytes that any server can compute (§6.2).
 std::string passwordOf(SessionId session);
 
-/// What stands before each part of a multi, and behind the last.
+/// This header precedes each part of a multi, and follows the last one.
 struct MultiHeader {
     OpCode op = OpCode::Error;
     bool isEnd = true;

@@ -108,7 +108,7 @@ constexpr OpCode createOp(CreateMode m) {
     return m == CreateMode::Container ? OpCode::CreateContainer : OpCode::Create;
 }
 
-// What stands as ephemeralOwner where no session owns the znode (EphemeralType, §5.2). No client is shown it.
+// The values of ephemeralOwner for a znode that no session owns (EphemeralType, §5.2). Clients never see them.
 constexpr SessionId kContainerOwner{INT64_MIN};
 constexpr std::int64_t kLongestTtlMs = (std::int64_t{1} << 40) - 1, kTtlMark = -(std::int64_t{1} << 56);
 constexpr SessionId ttlOwner(std::int64_t ttlMs) { return {kTtlMark | (ttlMs & kLongestTtlMs)}; }

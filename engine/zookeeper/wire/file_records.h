@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What stands around transactions in a log file, and around a tree in a snapshot file (§9.1, §9.2).
+// The records that frame the transactions in a log file, and the tree in a snapshot file (§9.1, §9.2).
 #pragma once
 
 #include "engine/zookeeper/wire/codes.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every operation (§8.3): ZAB_OP(id, code, name as in ZooDefs.OpCode, route, what its reply holds, record of the
-// request, record of the transaction). The records stand in engine/zookeeper/ops, each with its codec, its checks and
+// request, record of the transaction). The records are in engine/zookeeper/ops, each with its codec, its checks and
 // its effect. Unknown: no client may send it. NoTxn: it is never logged.
 ZAB_OP(CloseSession, -11, "closeSession", Write, kNothing, CloseSession, CloseSessionTxn)
 ZAB_OP(CreateSession, -10, "createSession", Write, kNothing, Unknown, CreateSessionTxn)

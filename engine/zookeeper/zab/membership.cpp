@@ -18,7 +18,7 @@ int portIn(std::string_view text) {
     return port > 0 && port <= UINT16_MAX ? static_cast<int>(port) : 0;
 }
 
-/// What stands behind the '=' (QuorumPeer.QuorumServer).
+/// Parses the text after the '=' (QuorumPeer.QuorumServer).
 std::optional<MemberLine> memberLineOf(std::string_view text) {
     const std::vector<std::string_view> halves = splitAt(';', text), parts = splitAt(':', halves.front());
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4 ||

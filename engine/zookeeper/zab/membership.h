@@ -25,7 +25,7 @@ struct Membership {
     Zxid version;  ///< of the transaction that has made it; 0: as in the files of the beginning
 
     bool isVoter(std::int64_t id) const { return members.contains(id) && !members.at(id).observer; }
-    /// As it stands in /zookeeper/config.
+    /// Returns the content of /zookeeper/config.
     std::string text() const;
     /// That zoo.cfg with this list. Whom the lab does not have it leaves out.
     EnsembleConfig in(EnsembleConfig config) const;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a replica hands to the server above it. It calls nobody: these stand among its effects, and the server takes
-// each in at its place.
+// What a replica hands to the server above it. A replica makes no calls. It adds these to its effects, and the
+// server handles them in order.
 #pragma once
 
 #include "engine/zookeeper/zab/message.h"

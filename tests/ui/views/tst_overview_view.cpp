@@ -39,7 +39,7 @@ class TestOverviewView : public ViewFixture {
             return QRectF({}, scene.size).contains(card->bounds) && std::ranges::count_if(cards, touches) == 1;
         });
     }
-    /// The sum of the numbers that stand before these words.
+    /// The sum of the numbers that precede these words.
     static std::size_t counted(const StageScene& scene, const QString& words) {
         std::size_t sum = 0;
         for (const auto& match : QRegularExpression("(\\d+) " + words).globalMatch(textOf(scene)))

@@ -133,7 +133,7 @@ std::vector<ChartLabel> chartLabelsOf(const ChartMarks& marks, double width,
         const auto isOlderWithin = [&](double room) {
             return fault != marks.faults.end() && x - xOf(fault->time) < room;
         };
-        QStringList texts;  // lines that stand close together share a label
+        QStringList texts;  // Lines that are close together share a label.
         for (; isOlderWithin(5 * gap); ++fault) texts.prepend(fault->text);
         for (const QString& text :
              {listText(texts), QStringLiteral("%1 +%2").arg(texts.back()).arg(texts.size() - 1)}) {

@@ -146,7 +146,7 @@ private:
                    : out + webDetails(ExportText::tr("Hint"), webElement("p", lessonText(question.hint)));
     }
 
-    /// One for each option, of which the script shows the reader's: on a phone the options stand below the edge.
+    /// Writes a verdict for each option, and the script shows the reader's. On a phone, the options are off screen.
     static QString verdictsMarkup(const Question& question) {
         QString out;
         for (std::size_t i = 0; i < question.choices.size(); ++i) {

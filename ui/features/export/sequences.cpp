@@ -12,7 +12,7 @@
 namespace zab {
 namespace {
 
-/// Whatever could mean something to Mermaid stands as its number.
+/// Writes each character that could mean something to Mermaid as a numeric code.
 QString asMermaidText(const QString& text) {
     constexpr qsizetype kLine = 48;
     QString out;
@@ -105,7 +105,7 @@ QByteArray shivizOf(const Trace& trace, EventId first) {
         QStringList counts;
         for (const auto& [actor, count] : clock)
             counts << QStringLiteral("\"%1\":%2").arg(actorText(actor, trace)).arg(count);
-        // ShiViz is a web page: the signs of markup stand in their wide forms.
+        // ShiViz is a web page: markup characters are replaced by their full-width forms.
         QString words = QStringLiteral("%1 %2").arg(timeText(e.time, trace), describe(e, trace)).simplified();
         for (QChar& c : words)
             if (QStringView(u"<>&{}").contains(c)) c = QChar(c.unicode() + 0xfee0);

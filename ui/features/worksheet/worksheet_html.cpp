@@ -234,7 +234,7 @@ private:
             m_rows += row(cell("note", moment(deed.time), wide(12)) + cell("", plain(words), wide(88)));
     }
 
-    /// What was a blank before is not told again: it stands as its letter.
+    /// A value that was a blank earlier is written as its letter, so that it gives nothing away.
     QString known(const QString& name, const QString& value) const {
         return name.isEmpty() ? value : name + answer(QStringLiteral(" = ") + value);
     }

@@ -96,7 +96,7 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
                         isThere ? ViewText::tr("vote for %1").arg(candidate) : ViewText::tr("not received"));
     if (!isThere) return drawEmptyBallot(canvas, in, from, server.id, cell);
     Tone tone = candidateTone(canvas, vote->vote.leader);
-    // Once a quorum stands, the server records no more votes. Those that lost fade, so that the box has one color.
+    // Once it has a quorum, the server records no more votes. Those that lost fade, so that the box has one color.
     const bool hasLost = vote->vote.leader != box.choice && (server.finalizing || server.state != ServerState::Looking);
     const bool isFaded = hasLost || (!server.finalizing && isBeingReplaced(in, *vote, server.id));
     if (isFaded)

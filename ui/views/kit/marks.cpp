@@ -158,7 +158,7 @@ void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& r
             continue;
         }
         if (thing.shapes.empty() || thing.shapes.front().kind != ShapeKind::Rect || thing.bounds.isEmpty()) continue;
-        // Cards stand close together, where halos would merge. Their bold edges are enough.
+        // Cards are so close together that halos would merge. Their bold edges are enough.
         if (thing.target.kind == HitKind::Server && thing.bounds.width() > 3.2 * thing.bounds.height()) continue;
         QColor glow = thing.shapes.front().stroke;
         glow.setAlpha(80);

@@ -363,7 +363,7 @@ void LessonRecorder::refreshStage() {
     const QSignalBlocker silent(m_list);
     if (!isHere) return delete std::exchange(m_here, nullptr);
     const recording::Moment now = m_draft.present();
-    int before = 0;  // a text at this moment stands above it, an action is still to come
+    int before = 0;  // A caption at this moment goes above the marker, and an action below it.
     for (int i = 0; i < m_list->count(); ++i)
         if (const QListWidgetItem* row = m_list->item(i);
             row != m_here &&

@@ -29,8 +29,8 @@ public:
     /// It has all the keys of `classWindow`.
     PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll, PlanMenus& plans);
 
-    /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right
-    /// answer only while a button or I is down: the class may see that screen too.
+    /// Folded, the window is a strip without the preview and the votes. The class may see that screen too, so the strip
+    /// shows the right answer only while its button or the I key is held down.
     void setFolded(bool folded);
     bool isFolded() const { return m_folded; }
     void setPhones(int phones);

@@ -17,7 +17,7 @@ class Shell;
 class CaptionBar : public QFrame {
     Q_OBJECT
 public:
-    /// A verdict that stands before one caption, whenever that caption is shown.
+    /// A verdict that precedes one caption whenever that caption is shown.
     struct Lead {
         QString caption, verdict;
         const char* tone = "";  ///< The style sheet colors the caption by it.

@@ -33,7 +33,7 @@ CapParties capPartiesOf(const ClusterView& view) {
     return parties;
 }
 
-/// They stand at both ends of the row of servers in turn, so that some are on either side of any partition.
+/// Clients alternate between the two ends of the row of servers, so that a partition leaves some on each side.
 ServerId capPlace(int others, int servers) {
     const int fromEnd = others / 2 % servers;
     return ServerId{others % 2 == 0 ? fromEnd + 1 : servers - fromEnd};

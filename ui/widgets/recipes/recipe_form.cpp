@@ -175,7 +175,7 @@ void RecipeForm::follow() {
     connect(&m_bench.feed, &TraceFeed::viewChanged, this, &RecipeForm::check);  // the run may go on behind it
 }
 
-/// Only with the names of those who stand in line there will they wait for them.
+/// New clients wait for those already in line only if they name their znodes the same way.
 void RecipeForm::joinThoseThere() {
     if (const auto theirs = libraryAt(plan().path.toStdString(), *m_bench.feed.view()))
         m_library->setCurrentIndex(theirs == RecipeLibrary::Kazoo ? 1 : 0);

@@ -271,8 +271,8 @@ private:
     const ClusterView& m_view;
 };
 
-/// It stands all the time, or by chance: a server that one branch lacks, another server for a client, the uuid in a
-/// name.
+/// Whether the difference is permanent or accidental: a server that one branch lacks, a client's choice of server, or
+/// the UUID in a name.
 bool isNoNews(const Differences& d, const DifferenceKey& key) {
     const auto isConnected = [&](const ClusterView& view) {
         return clientIn(view, key.actor) && clientIn(view, key.actor)->connected;

@@ -8,7 +8,7 @@
 
 namespace zab::tests {
 
-/// What the fact says, without where it stood.
+/// What the fact says, without its place in the log.
 inline std::string textOfFact(const real::LogFact& fact) {
     std::ostringstream out;
     out << fact.stamp << " kind " << static_cast<int>(fact.kind) << ' ' << stateName(fact.state) << ' '

@@ -238,7 +238,7 @@ private slots:
               {{"a", first.toStdString()}, {"b", second.toStdString(), problem == "misconception" ? "So." : ""}});
         d.type({"C2 set /a \"y\"", "run until quiet", "crash S3", "run until leader", "run until quiet", "run 3s",
                 "C1 set /a \"z\"", "run until quiet"});
-        d.add(Kind::Reveal, "!").because = "because leader S3";  // from where it stood before
+        d.add(Kind::Reveal, "!").because = "because leader S3";  // moved from its earlier place
         const Lesson lesson = d.lesson();
         const std::string told = english(lesson.verdicts[0].problem);
         QVERIFY2(!lesson.verdicts[0].right && told.find(problem.toStdString()) != std::string::npos, told.c_str());

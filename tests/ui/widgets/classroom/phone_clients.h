@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who stands in for a phone in the tests, on 127.0.0.1 alone: a socket that speaks HTTP, and a real browser.
+// Stand-ins for a phone in the tests, on 127.0.0.1 alone: a socket that speaks HTTP, and a real browser.
 #pragma once
 
 #include <QJsonDocument>

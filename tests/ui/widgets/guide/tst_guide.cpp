@@ -343,7 +343,7 @@ private:
         }
         return QString::fromStdString(problems);
     }
-    /// An expectation stands directly before or after that caption, or the options of its question do.
+    /// Whether an expectation, or the options of its question, directly precede or follow that caption.
     static bool isChecked(const Script& script, int caption) {
         const auto& all = script.statements;
         auto at = std::ranges::find_if(all, [&caption](const Statement& one) { return textOf(one) && --caption == 0; });
