@@ -165,6 +165,15 @@ class Summaries(Logs):
         logs = at(0, *term) + searching([10, 11]) + at(55, *term) + searching(range(10, 56), myid=1)
         self.assertRegex(" ".join(self.summary(logs).split()), r"\] S1 had no working leader for about 45 min")
 
+    def test_only_logs_that_cover_an_outage_make_it_the_whole_ensembles(self):
+        term = ("LEADING", "Peer state changed: leading - broadcast")
+        whole = at(0, *term) + searching(range(10, 55)) + at(55, *term)
+        for minutes, expected in ((range(10, 12), "S2 had no working leader"), (range(50, 56), "S2 had no working leader"),
+                                  (range(10, 56), "No leader")):
+            with self.subTest(minutes):
+                said = " ".join(self.summary(whole + searching(minutes, myid=1)).split())
+                self.assertIn(f"] {expected} for about 45 min", said)
+
     def test_a_search_that_is_logged_every_minute_is_an_outage(self):
         said = " ".join(self.summary(searching(range(46))).split())
         self.assertIn("no working leader from 10:00:00.100 until the logs end at 10:45:00.100", said)

@@ -123,23 +123,23 @@ void addPeriodWithoutAnyLeader(Incident& incident) {
     if (first) addOpenPeriod(incident, periodFrom(first->from, kNoServer, inferredFrom(first->evidence)));
 }
 
-/// The gaps in its log that interrupt a search for a leader in that period.
-std::vector<const Interval*> gapsInSearch(const ServerHistory& server, const LeaderlessPeriod& period) {
-    std::vector<const Interval*> gaps;
-    if (!server.hasLog) return gaps;
-    for (const Interval& gap : itemsBetween(server.intervals, &Interval::from, period.from, period.to)) {
-        const bool endsSearch =
-            gap.role == Role::Unknown && &gap != server.intervals.data() && (&gap - 1)->role == Role::Looking;
-        if (endsSearch && std::min(gap.to, period.to) - gap.from > kLongestTrustedSearchMs) gaps.push_back(&gap);
+/// Whether its role is unknown for a long part of that time, because its log has a gap, begins late or ends early.
+bool hasGap(const ServerHistory& server, WallTime from, WallTime to) {
+    const Interval* first = intervalAt(server, from);
+    WallTime knownUntil = from;
+    for (const Interval& one : itemsBetween(server.intervals, &Interval::from, first ? first->from : from, to)) {
+        if (one.role == Role::Unknown) continue;
+        if (one.from - knownUntil > kLongestTrustedSearchMs) return true;
+        knownUntil = std::max(knownUntil, one.to);
     }
-    return gaps;
+    return to - knownUntil > kLongestTrustedSearchMs;
 }
 
 /// Whether its own log shows that it had no leader in that period.
 bool isWitness(const ServerHistory& server, const LeaderlessPeriod& period) {
     if (!server.hasLog) return false;
-    // Another log that covers the gap says nothing about this server, which may have had a leader meanwhile.
-    if (!period.isUpperBound && !gapsInSearch(server, period).empty()) return false;
+    // The server may have had a leader during a gap, so it cannot confirm the full length of the period.
+    if (!period.isUpperBound && hasGap(server, period.from, period.to)) return false;
     const auto isIdle = [](const Interval& one) { return one.role == Role::Looking || one.role == Role::Down; };
     const Interval* first = intervalAt(server, period.from);
     if (first && first->role == Role::Looking && period.from - first->from > kLongestTrustedSearchMs) first = nullptr;
@@ -235,14 +235,11 @@ void addPeriodsBetweenTerms(Incident& incident) {
         addOpenPeriod(incident, last->after);
 }
 
-/// Whether its log shows a search for a leader in the middle of that time, and has no gap there.
-bool showsSearchThroughout(const ServerHistory& server, WallTime from, WallTime to) {
-    const Interval* middle = server.hasLog ? intervalAt(server, from + (to - from) / 2) : nullptr;
-    if (!middle || middle->role != Role::Looking) return false;
-    const Interval* first = intervalAt(server, from);
-    const WallTime since = first ? first->from : from;
-    return std::ranges::none_of(itemsBetween(server.intervals, &Interval::from, since, to), [=](const Interval& one) {
-        return one.role == Role::Unknown && std::min(one.to, to) - std::max(one.from, from) > kLongestTrustedSearchMs;
+/// Whether some log shows a search for a leader in the middle of that time, and has no gap there.
+bool isCovered(const Incident& incident, WallTime from, WallTime to) {
+    return std::ranges::any_of(incident.servers, [=](const ServerHistory& server) {
+        const Interval* middle = server.hasLog ? intervalAt(server, from + (to - from) / 2) : nullptr;
+        return middle && middle->role == Role::Looking && !hasGap(server, from, to);
     });
 }
 
@@ -250,11 +247,14 @@ bool showsSearchThroughout(const ServerHistory& server, WallTime from, WallTime 
 const Interval* lastGapIn(const Incident& incident, const LeaderlessPeriod& period) {
     const Interval* last = nullptr;
     for (const ServerHistory& server : incident.servers) {
-        for (const Interval* gap : gapsInSearch(server, period)) {
-            const bool isCovered = std::ranges::any_of(incident.servers, [&](const ServerHistory& other) {
-                return showsSearchThroughout(other, gap->from, std::min(gap->to, period.to));
-            });
-            if (!isCovered && (!last || gap->to > last->to)) last = gap;
+        if (!server.hasLog) continue;
+        for (const Interval& gap : itemsBetween(server.intervals, &Interval::from, period.from, period.to)) {
+            const bool endsSearch =
+                gap.role == Role::Unknown && &gap != server.intervals.data() && (&gap - 1)->role == Role::Looking;
+            const WallTime end = std::min(gap.to, period.to);
+            if (!endsSearch || end - gap.from <= kLongestTrustedSearchMs || isCovered(incident, gap.from, end))
+                continue;
+            if (!last || gap.to > last->to) last = &gap;
         }
     }
     return last;

@@ -240,7 +240,7 @@ void appendInterval(std::vector<Interval>& all, Interval interval) {
     all.push_back(std::move(interval));
 }
 
-std::vector<Interval> withPeerReports(std::vector<Interval> own, const Signs& signs, WallTime begin) {
+std::vector<Interval> withPeerReports(std::vector<Interval> own, const Signs& signs, WallTime begin, WallTime end) {
     for (std::size_t i = 1; i < own.size(); ++i)
         if (own[i].role == Role::Down && own[i].latestFrom) dateCrash(own[i - 1], own[i], signs);
     std::vector<Interval> all;
@@ -262,6 +262,14 @@ std::vector<Interval> withPeerReports(std::vector<Interval> own, const Signs& si
     for (const Sign& sign : itemsBetween(signs, &Sign::noticed, lastLine, INT64_MAX))
         if (sign.isLoss() || sign.at > lastLine + kJitterMs) later.push_back(sign);
     follow(all, later, lastLine);
+    // A search that nobody logs anymore may have ended, so it does not last to the end of the other logs.
+    WallTime lastSign = std::max(lastLine, all.back().from);
+    for (const Sign& sign : later)
+        if (sign.role == Role::Looking) lastSign = std::max(lastSign, sign.at);
+    if (all.back().role == Role::Looking && end - lastSign > kLongestTrustedSearchMs) {
+        all.back().to = lastSign;
+        all.emplace_back().from = lastSign;
+    }
     return all;
 }
 
@@ -297,7 +305,8 @@ void addPeerReports(Incident& incident, const ServerLogs& logs) {
     std::map<MyId, Signs> signs = signsIn(incident, logs);
     for (ServerHistory& server : incident.servers) {
         if (server.hasLog) {
-            server.intervals = withPeerReports(std::move(server.intervals), signs[server.id], incident.begin);
+            server.intervals =
+                withPeerReports(std::move(server.intervals), signs[server.id], incident.begin, incident.end);
         } else {
             server.intervals.emplace_back().from = incident.begin;
             follow(server.intervals, signs[server.id], incident.begin);
