@@ -140,6 +140,7 @@ inBrowsers((test) => {
         await drop(tab, "long.lab", `version 3\nshown 1\nfuture 1\n played ${end}\n cursor ${end}\n${longRun}`);
         const early = await tab.until((state) => state.waits && state.step > 1000);
         await tab.until((state) => state.waits && state.step > early.step);
+        await tab.shows("Working"); // Esc does nothing until this message offers to stop.
         await tab.press("Escape");
         assert.ok((await tab.rest()).step < 9_000_000);
     });
@@ -165,6 +166,7 @@ inBrowsers((test) => {
         }
         const early = await tab.until((state) => state.waits && state.step > 1000);
         await tab.until((state) => state.waits && state.step > early.step);
+        await tab.shows("Working"); // Esc does nothing until this message offers to stop.
         await tab.press("Escape");
         assert.ok((await tab.rest()).step < 1_000_000);
     });
