@@ -102,7 +102,7 @@ ControlPort::Private::~Private() {
 }
 
 QString ControlPort::Private::open(int wanted) {
-    const QString refusal = tr("Cannot open control port %1. Another program may be using it.").arg(wanted);
+    QString refusal = tr("Cannot open control port %1. Another program may be using it.").arg(wanted);
     const auto listening = platform::listenOn(INADDR_LOOPBACK, static_cast<quint16>(wanted));
     if (!listening) return refusal;
     // The library's epoll loop reads 128 events at a time. After exactly that many, it waits for more before it handles
