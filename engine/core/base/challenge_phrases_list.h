@@ -7,7 +7,7 @@ ZAB_PHRASE(onlyChallengeLinesAfterGoal, 0,
            QT_TRANSLATE_NOOP("Engine",
                              "the setup ends at the 'goal' line: move this line above it, or start it with 'solution'"))
 ZAB_PHRASE(challengeIsNoLesson, 0,
-           QT_TRANSLATE_NOOP("Engine", "a challenge cannot have captions, questions, or branches"))
+           QT_TRANSLATE_NOOP("Engine", "a challenge cannot have captions, questions, details, or branches"))
 ZAB_PHRASE(goalNeedsAllow, 0,
            QT_TRANSLATE_NOOP("Engine",
                              "a challenge needs a line that lists the allowed actions, such as 'allow crash start'"))

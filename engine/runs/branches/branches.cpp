@@ -268,6 +268,13 @@ std::optional<ViewKind> Branches::chosenView(int id) const {
     return run(run(b).player.tells() && !run(a).player.tells() ? b : a).player.chosenView();
 }
 
+ShownDetails Branches::shownDetails(int id) const {
+    const auto detailsOf = [this](int branch) {
+        return m_all.at(branch).isSequel ? ShownDetails() : run(branch).player.shownDetails();
+    };
+    return m_both && detailsOf(m_shownId) != detailsOf(m_besideId) ? ShownDetails() : detailsOf(id);
+}
+
 bool Branches::seekTrial() {
     const std::optional<Asking> at = empty() ? std::nullopt : askingOf(m_shownId);
     if (!at || at->stage != Asking::Stage::Revealed) return false;

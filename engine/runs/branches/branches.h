@@ -64,6 +64,9 @@ public:
     std::optional<Asking> askingOf(int id) const;
     /// The view that its script asks for. In a comparison, the script that tells decides for both.
     std::optional<ViewKind> chosenView(int id) const;
+    /// The details that its script asks for. A generated question may speak of any of them, and two compared branches
+    /// must show the same.
+    ShownDetails shownDetails(int id) const;
     /// A class cannot vote or try an option while two branches are compared, so askingOf() then reports no question. An
     /// export needs them all.
     void askWhileComparing() { m_asksWhileComparing = true; }

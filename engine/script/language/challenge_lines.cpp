@@ -97,7 +97,7 @@ void checkChallengeLines(const Script& script) {
             fail(*at, say::challengeLineNeedsGoal);
         if (goal == all.end()) continue;
         if (at < goal && cueOf<Hint>(*at)) fail(*at, say::challengeLineNeedsGoal);
-        if (textOf(*at)) fail(*at, say::challengeIsNoLesson);
+        if (textOf(*at) || cueOf<DetailsLine>(*at)) fail(*at, say::challengeIsNoLesson);
         if (at > goal && (!std::holds_alternative<Cue>(at->what) || cueOf<ViewChoice>(*at)))
             fail(*at, say::onlyChallengeLinesAfterGoal);
         if (!word.empty() && !seen.insert(word).second) fail(*at, say::lineStandsAlready(word));

@@ -57,6 +57,19 @@ struct ViewChoice {
     bool operator==(const ViewChoice&) const = default;
 };
 
+enum class Detail : std::uint8_t;
+
+/// The details that the lines after it show as well. See ShownDetails.
+struct DetailsLine {
+    EnumSet<Detail> added;
+    bool operator==(const DetailsLine&) const = default;
+};
+
+/// The caption before it asks the user to click the command after it.
+struct Invitation {
+    bool operator==(const Invitation&) const = default;
+};
+
 enum class ChallengeMove : std::uint8_t;
 
 /// Ends the setup of a challenge. See Challenge for this line and the next five.
@@ -93,6 +106,6 @@ struct SolutionLine {
 };
 
 using Cue = std::variant<Option, Try, Hint, LecturerNote, Translation, ViewChoice, GoalLine, AllowLine, MovesLine,
-                         RememberLine, ImpossibleLine, SolutionLine>;
+                         RememberLine, ImpossibleLine, SolutionLine, DetailsLine, Invitation>;
 
 }  // namespace zab

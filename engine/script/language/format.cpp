@@ -132,7 +132,10 @@ struct Formatter {
     std::string operator()(const DelayClient& c) const { return "delay " + name(c.client) + " by " + timeText(c.by); }
     std::string operator()(const RequestFault& c) const { return script::faultText(c); }
     std::string operator()(const ClaimLock& c) const { return name(c.client) + (c.holds ? " claims " : " yields ") + pathText(c.path); }
-    std::string operator()(const Say& c) const { return (c.asks() ? "ask " : c.kind == Say::Kind::Reveal ? "reveal " : "say ") + quoted(c.text); }
+    std::string operator()(const Say& c) const {
+        if (c.isAside) return "aside " + quoted(c.text);
+        return (c.asks() ? "ask " : c.kind == Say::Kind::Reveal ? "reveal " : "say ") + quoted(c.text);
+    }
 };
 
 /// "1.1-1.5 1.7": runs of consecutive transactions.

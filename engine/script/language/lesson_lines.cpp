@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lines that speak: say, ask and reveal, and the cues that go with them.
+// The lines that speak: say, aside, ask and reveal, and the cues that go with them.
 #include "engine/script/language/branch_lines.h"
+#include "engine/script/language/click.h"
+#include "engine/script/language/detail.h"
 #include "engine/script/language/line_reader.h"
 
 #include <algorithm>
@@ -50,6 +52,37 @@ ViewChoice parseViewChoice(LineReader& line) {
     }
     if (!line.acceptWord("auto")) line.failExpected(say::oneOfWords(names, "auto"));
     return {};
+}
+
+Detail parseDetail(LineReader& line) {
+    std::string names;
+    for (int i = 0; i < static_cast<int>(Detail::Count_); ++i) {
+        const auto detail = static_cast<Detail>(i);
+        if (line.acceptWord(detailName(detail))) return detail;
+        names += (names.empty() ? "" : ", ") + std::string(detailName(detail));
+    }
+    line.failExpected(say::oneOfWords(names, "none"));
+}
+
+DetailsLine parseDetailsLine(LineReader& line) {
+    DetailsLine details;
+    if (line.acceptWord("none")) return details;
+    do details.added.add(parseDetail(line));
+    while (!line.atEnd());
+    return details;
+}
+
+/// An `invite` line is between a caption and the command that it asks the user to click.
+void checkInvitations(const std::vector<Statement>& statements) {
+    for (auto line = statements.begin(); line != statements.end(); ++line) {
+        if (!cueOf<Invitation>(*line)) continue;
+        const auto before = std::find_if_not(std::make_reverse_iterator(line), statements.rend(), isRemark);
+        const auto after = std::find_if_not(line, statements.end(), isRemark);
+        const auto* command = after == statements.end() ? nullptr : std::get_if<Command>(&after->what);
+        const bool followsCaption = before != statements.rend() && textOf(*before) && !textOf(*before)->asks();
+        if (!followsCaption) throw ParseFailure{line->column, say::followsLine("invite", "say"), line->line};
+        if (!command || !isClickable(*command)) throw ParseFailure{line->column, say::inviteNeedsClick, line->line};
+    }
 }
 
 /// Reads the statements in their order.
@@ -113,11 +146,14 @@ private:
 
 std::optional<Statement::What> parseLessonLine(LineReader& line) {
     if (line.acceptWord("say")) return Command(Say{line.string(say::aSentence)});
+    if (line.acceptWord("aside")) return Command(Say{.text = line.string(say::aSentence), .isAside = true});
     if (line.acceptWord("ask")) return Command(Say{line.string(say::aSentence), Say::Kind::Question});
     if (line.acceptWord("reveal")) return Command(Say{line.string(say::aSentence), Say::Kind::Reveal});
     if (line.acceptWord("option")) return Cue(parseOption(line));
     if (line.acceptWord("try")) return Cue(parseTry(line));
     if (line.acceptWord("view")) return Cue(parseViewChoice(line));
+    if (line.acceptWord("details")) return Cue(parseDetailsLine(line));
+    if (line.acceptWord("invite")) return Cue(Invitation{});
     if (line.acceptWord("hint")) return Cue(Hint{line.string(say::aSentence)});
     if (line.acceptWord("note")) return Cue(LecturerNote{line.string(say::aSentence)});
     if (line.acceptWord("translate")) return Cue(Translation{line.string(say::aSentence), line.string(say::aSentence)});
@@ -139,6 +175,7 @@ void checkQuestions(const std::vector<Statement>& statements) {
     QuestionShape shape;
     for (const Statement& statement : statements) shape.take(statement);
     shape.end();
+    checkInvitations(statements);
 }
 
 }  // namespace zab::script

@@ -168,9 +168,8 @@ int ScriptPlayer::saysDone() const {
 // A line after a caption takes effect with the next step, so the caption keeps its picture.
 std::optional<ViewKind> ScriptPlayer::chosenView() const {
     if (m_left && !m_challenge) return std::nullopt;
-    const auto isDone = [this](const Mark& m) { return m.step < m_lab->step(); };
     const auto& all = m_script->statements;
-    auto end = all.begin() + std::min(std::ranges::partition_point(m_marks, isDone) - m_marks.begin(), std::ssize(all));
+    auto end = all.begin() + static_cast<std::ptrdiff_t>(statementsDone());
     if (m_lab->goal()) end = all.begin() + static_cast<std::ptrdiff_t>(m_challenge->end);
     if (end == all.begin()) end = std::ranges::find_if_not(all, isRemark);
     for (auto at = end; at != all.begin();)

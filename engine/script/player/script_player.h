@@ -4,6 +4,7 @@
 
 #include "engine/core/base/slices.h"
 #include "engine/script/language/script.h"
+#include "engine/script/language/shown_details.h"
 #include "engine/script/player/event_index.h"
 #include "engine/script/player/saved_run.h"
 #include "engine/script/player/until.h"
@@ -118,6 +119,14 @@ public:
     int saysDone() const;
     /// What the script's last `view` line before the present step asks for; none if the view follows the action.
     std::optional<ViewKind> chosenView() const;
+    /// What the script's `details` lines ask for at the present step. A run that has left its script shows everything.
+    ShownDetails shownDetails() const;
+    /// The command that the script gives next, before any time passes; nullptr if there is none, or if it is a caption.
+    const Command* nextCommand() const;
+    /// The last step was a caption that asks the user to click nextCommand().
+    bool isAtInvitation() const;
+    /// The script has questions.
+    bool asksQuestions() const { return m_asks; }
     /// The last step was a question.
     bool atQuestion() const;
     /// Before the first text of a lesson that asks: what happens here only sets the stage.
@@ -164,7 +173,7 @@ private:
     const Say* textAt(std::int64_t step) const;
     std::int64_t textBefore(std::int64_t step) const;
     Unit settle();
-    bool commandFollows() const;
+    std::size_t statementsDone() const;
     bool actsBeforeNextText() const;
     bool sentenceFollows() const;
     Unit restAtText(Unit text);

@@ -134,23 +134,11 @@ bool ScriptPlayer::sentenceFollows() const {
     return text && !text->asks();
 }
 
-bool ScriptPlayer::commandFollows() const {
-    if (isReplaying()) {
-        const LoggedCommand* next = commandAt(m_lab->step());
-        return next && !textAt(m_lab->step()) && next->time == m_lab->world().now();
-    }
-    if (m_goal || m_goalOfPerson) return false;
-    const auto& all = m_script->statements;
-    const auto next = std::find_if_not(all.begin() + static_cast<std::ptrdiff_t>(beat()), all.end(), isRemark);
-    return next != all.end() && std::holds_alternative<Command>(next->what) && !textOf(*next);
-}
-
 /// The script does more than start servers before its next text, so that text is about something later.
 bool ScriptPlayer::actsBeforeNextText() const {
-    const auto isDone = [this](const Mark& mark) { return mark.step < m_lab->step(); };
     const auto& all = m_script->statements;
-    const auto done = std::min(std::ranges::partition_point(m_marks, isDone) - m_marks.begin(), std::ssize(all));
-    const auto next = std::find_if(all.begin() + done, all.end(), [](const Statement& statement) {
+    const auto first = all.begin() + static_cast<std::ptrdiff_t>(statementsDone());
+    const auto next = std::find_if(first, all.end(), [](const Statement& statement) {
         const auto* command = std::get_if<Command>(&statement.what);
         return command && !std::holds_alternative<StartServers>(*command);
     });
@@ -170,7 +158,7 @@ bool ScriptPlayer::isAtStop(StepSize size) const {
         if (isPlannedStop(*last, commandAt(last->step - 1))) return false;
         if (isOneOf<CrashServer, CrashClient, Partition, CutLink>(last->command)) return true;
         const bool isFirstWrite = startsWrite(last->command) && !isPastFirstWrite(*m_lab);
-        return !commandFollows() &&
+        return !nextCommand() &&
                (textAt(last->step) || breaksSomething(traitsOf(last->command, m_lab->scenario())) || isFirstWrite);
     }
     const std::optional<ViewKind> view = chosenView();

@@ -133,6 +133,7 @@ struct Say {
     enum class Kind : std::uint8_t { Sentence, Question, Reveal };   ///< Reveal: the sentence at which the question before it is answered
     std::string text;
     Kind kind = Kind::Sentence;
+    bool isAside = false;   ///< A sentence without a number; see caption_numbers.h.
     bool asks() const { return kind == Kind::Question; }
     bool operator==(const Say&) const = default;
 };

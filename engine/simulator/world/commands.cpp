@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a person, a script or a random run does to a world. A command that makes no sense changes nothing and says why.
 #include "engine/core/base/check.h"
+#include "engine/simulator/trace/aside.h"
 #include "engine/simulator/world/client_commands.h"
 #include "engine/simulator/world/disk_commands.h"
 #include "engine/simulator/world/fault_commands.h"
@@ -274,6 +275,7 @@ public:
         Event e;
         e.kind = c.asks() ? EventKind::Ask : EventKind::Say;
         e.text = m_trace.addText(c.text);
+        if (c.isAside) markAsAside(e);
         m_w.log(m_trace, e, kNoEvent);
         return {};
     }
