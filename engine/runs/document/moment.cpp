@@ -7,6 +7,7 @@
 #include "engine/script/player/attempt_observer.h"
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/lab/mark.h"
+#include "engine/simulator/trace/aside.h"
 
 #include <algorithm>
 
@@ -70,8 +71,15 @@ bool findShipped(ToldRun& told, const PlayedRun& run, std::span<const ShippedScr
 std::uint8_t fingerprintOf(const PlayedRun& run) {
     Digest digest;
     digest.add(std::uint64_t{markOf(run.lab.world())});
-    digest.add(std::int64_t{run.lab.trace().size()});
-    digest.add(timeOfNewestEvent(run.lab).us);
+    const auto isDoneAside = [&run](const LoggedCommand& logged) {
+        const auto* text = std::get_if<Say>(&logged.command);
+        return text && text->isAside && logged.step < run.lab.step();
+    };
+    const Trace& trace = run.lab.trace();
+    EventId end = trace.size();
+    while (end > trace.firstKept() && isAside(trace.at(end - 1))) --end;
+    digest.add(std::int64_t{trace.size() - std::ranges::count_if(run.lab.commands(), isDoneAside)});
+    digest.add(end > trace.firstKept() ? trace.at(end - 1).time.us : 0);
     return static_cast<std::uint8_t>(digest.value() % 255 + 1);  // never kUnknownFingerprint
 }
 

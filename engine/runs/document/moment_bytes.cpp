@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A moment as bytes: numbers in seven bits each, and common words in one byte.
 #include "engine/core/base/phrases.h"
+#include "engine/runs/document/asides.h"
 #include "engine/runs/document/fingerprint.h"
 #include "engine/runs/document/moment.h"
 #include "engine/script/language/challenge.h"
@@ -38,6 +39,12 @@ constexpr unsigned kIsShipped = 1, kIsLeft = 2, kIsShown = 4, kHasSecond = 8, kB
 constexpr unsigned kIsFormat2 = 128;
 static_assert(Script::kMostBranches * kBranchUnit <= kIsFormat2);
 
+/// Above that: Asides::Position::asides, at the end of what the shipped script has played.
+constexpr unsigned kAsideUnit = 256, kMostAsidesInRow = 63;
+
+/// The step at which the script's own part of the run ends.
+std::int64_t& endOfScript(ToldRun& told) { return told.leftAt ? *told.leftAt : told.cursor.steps; }
+
 /// Three bytes of its FNV-1a.
 std::string keyOfShipped(std::string_view name) {
     std::uint32_t hash = 2166136261U;
@@ -51,9 +58,20 @@ std::string keyWithoutRule(const std::string& name) { return keyOfShipped(name +
 class MomentWriter {
 public:
     std::string write(const SharedMoment& moment) {
-        for (std::size_t i = 0; i < moment.runs.size(); ++i)
-            run(moment.runs[i], (i == moment.shown ? kIsShown : 0U) | (i + 1 < moment.runs.size() ? kHasSecond : 0U));
-        if (!moment.view.empty()) line(moment.view);
+        std::string view = moment.view;
+        for (std::size_t i = 0; i < moment.runs.size(); ++i) {
+            ToldRun told = moment.runs[i];
+            unsigned flags = (i == moment.shown ? kIsShown : 0U) | (i + 1 < moment.runs.size() ? kHasSecond : 0U);
+            if (!told.shipped.empty()) {
+                const Asides asides(told.script());
+                if (i == moment.shown) view = asides.viewWithoutAsides(view, endOfScript(told));
+                const Asides::Position end = asides.positionOf(endOfScript(told));
+                endOfScript(told) = end.steps;
+                flags |= static_cast<unsigned>(end.asides) * kAsideUnit;
+            }
+            run(told, flags);
+        }
+        if (!view.empty()) line(view);
         return std::move(m_out);
     }
 
@@ -116,12 +134,14 @@ public:
         SharedMoment moment;
         for (std::uint64_t flags = kHasSecond; (flags & kHasSecond) != 0;) {
             demand(moment.runs.size() < 2);
-            flags = number(255);
+            flags = number((kMostAsidesInRow + 1) * kAsideUnit - 1);
             if ((flags & kIsShown) != 0) moment.shown = moment.runs.size();
             moment.runs.push_back(run(flags));
         }
         if (!m_rest.empty()) moment.view = line();
         demand(m_rest.empty());
+        if (ToldRun& shown = moment.runs[moment.shown]; !shown.shipped.empty())
+            moment.view = Asides(shown.script()).viewWithAsides(moment.view, endOfScript(shown));
         return moment;
     }
 
@@ -210,6 +230,8 @@ private:
         told.cursor = way();
         told.fingerprint = byte();
         if ((flags & (kIsShipped | kIsFormat2)) == kIsShipped) told.fingerprint = kUnknownFingerprint;
+        if ((flags & kIsShipped) != 0)
+            endOfScript(told) = Asides(told.script()).stepAt({endOfScript(told), static_cast<int>(flags / kAsideUnit)});
         return told;
     }
 
