@@ -250,9 +250,25 @@ void Playback::toViolation(std::optional<Property> wanted) {
 void Playback::next(std::optional<StepSize> size) {
     const std::optional<Asking> at = asking();
     if (at && at->stage != Asking::Stage::Revealed && isPlaying()) nextCaption(false);
-    else if (at && at->stage == Asking::Stage::Open) play(false);
+    else if (at && (at->stage == Asking::Stage::Open || m_branches.shown().player.isAtInvitation())) play(false);
     else if (size) stepForward(*size);
     else nextCaption(true);
+}
+
+void Playback::playToCaption() {
+    constexpr double kLongestSeconds = 6, kSlowestRate = 1.6;
+    if (!can().hasScript || m_branches.both() || !m_branches.shown().player.narrates())
+        return stepForward(StepSize::Milestone);
+    const bool skips = isPlaying() || m_pacing.unlimited || m_branches.shown().player.isPreparing();
+    const double cost = skips ? 0 : m_simulated.costOfWayToCaption();
+    if (cost == 0) return nextCaption(false);
+    start();
+    if (!playing()) return;
+    playing()->stopsAtCaption = playing()->isOneMotion = true;
+    if (m_pacing.mode != Pacing::Mode::Events) return;
+    const double speed = m_pacing.rate / Pacing().rate;
+    m_pacer.setPacing({Pacing::Mode::Events, std::max(kSlowestRate, cost / kLongestSeconds) * speed});
+    m_pacer.spend(-1);  // The key has been pressed, so the first step comes at once.
 }
 
 bool Playback::backToQuestion() {
@@ -305,7 +321,7 @@ bool Playback::isUnderTraffic() const { return can().hasScript && m_branches.sho
 // Nothing but routine traffic happens while a timeout runs out, so play would pass it in an instant.
 SimTime Playback::limitOfCountdowns(std::int64_t passedUs) const {
     constexpr double kSecondsWatched = 5, kSpeedOfLastWait = 0.15;
-    if (!can().hasScript || asking()) return kNever;
+    if (!can().hasScript || (asking() && !std::get<Playing>(m_state).isOneMotion)) return kNever;
     const Lab& lab = m_branches.shown().lab;
     double speed = kSpeedOfLastWait;
     if (lab.subject().topic != StepTopic::Quorum || lab.subject().isOver) {
@@ -337,7 +353,8 @@ void Playback::hurryToAnswer() {
     constexpr double kMovingSeconds = 11;
     constexpr std::int64_t kRestingUs = 5'000'000;
     const std::optional<Asking> at = asking();
-    if (playing()->restUs > 0 || m_goal || !at || at->stage == Asking::Stage::Revealed) return;
+    if (playing()->restUs > 0 || playing()->isOneMotion || m_goal) return;
+    if (!at || at->stage == Asking::Stage::Revealed) return;
     if (m_pacing.unlimited || m_pacing.mode != Pacing::Mode::Events) return;
     const Question& question = *at->question;
     const double work = static_cast<double>(question.inputs) + Pacer::kNoiseCost * static_cast<double>(question.pings);
@@ -358,7 +375,8 @@ void Playback::playVirtualTime(SimTime target) {
 void Playback::playEvents(SimTime limit) {
     const std::int64_t endUs = m_clock() + kWorkUs, restUs = playing()->restUs;
     const Pacing& chosen = restUs > 0 ? m_pacing : m_pacer.pacing();
-    const bool isWatched = m_readingPauses && !chosen.unlimited && chosen.rate <= kWatchedRate;
+    const bool isWatched =
+        m_readingPauses && !playing()->isOneMotion && !chosen.unlimited && chosen.rate <= kWatchedRate;
     for (int units = 1; m_pacer.mayFire(); ++units) {
         const auto [unit, cost, needsReading] = m_source->playNext(limit, isWatched);
         if (unit == Unit::Waiting && limit != kNever) {
@@ -390,7 +408,9 @@ void Playback::glide(SimTime limit) {
 
 bool Playback::continuesAfterCaption() {
     const std::optional<Asking> at = asking();
-    if (playing() && (playing()->stopsAtCaption || (at && at->stage == Asking::Stage::Revealed))) pause();
+    const bool waitsForUser =
+        (at && at->stage == Asking::Stage::Revealed) || (can().hasScript && m_branches.shown().player.isAtInvitation());
+    if (playing() && (playing()->stopsAtCaption || waitsForUser)) pause();
     if (!playing() || !m_readingPauses) return isPlaying();
     for (const PlayedRun* run : {&m_simulated.shown(), &m_simulated.other()})
         playing()->holdUntilUs = std::max(playing()->holdUntilUs, m_clock() + readingTimeUs(run->lab.trace()));

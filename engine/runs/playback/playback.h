@@ -61,6 +61,10 @@ public:
     /// What Next does: plays from a question to its answer, and otherwise steps; without a size, to the next caption.
     void next(std::optional<StepSize> size);
 
+    /// What Next does for a newcomer: plays up to the next caption as one motion of a few seconds. While that motion is
+    /// under way, it skips to the caption.
+    void playToCaption();
+
     // These need Capabilities::hasScript.
     void playUntil(const RunUntil& until, std::string line, const std::optional<Pacing>& pace);
     void seekCaption(int number);
@@ -83,6 +87,7 @@ private:
         std::int64_t holdUntilUs = 0;  ///< the end of a pause for reading
         std::int64_t restUs = 0;       ///< the pause at a key moment while play hurries to an answer; else 0
         bool stopsAtCaption = false;
+        bool isOneMotion = false;  ///< It has a pace of its own, and rests nowhere before the caption.
     };
 
     Playing* playing() { return std::get_if<Playing>(&m_state); }

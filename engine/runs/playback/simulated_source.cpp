@@ -90,6 +90,19 @@ void SimulatedSource::previousCaption() const {
     follow(run);
 }
 
+double SimulatedSource::costOfWayToCaption() const {
+    constexpr int kMostUnits = 20'000;
+    PlayedRun ahead(shown());
+    double cost = 0;
+    for (int units = 0; units < kMostUnits; ++units) {
+        const EventId before = ahead.lab.trace().size();
+        const Unit unit = ahead.player.next();
+        if (unit != Unit::Input && unit != Unit::Statement && unit != Unit::GoalReached) break;
+        if (ahead.lab.trace().size() > before) cost += isAllRoutine(ahead.lab, before) ? Pacer::kNoiseCost : 1;
+    }
+    return cost;
+}
+
 Unit SimulatedSource::seekCaption(int number) const {
     return lead(narrator(), [number](PlayedRun& run) {
         while (run.player.saysDone() >= number && run.player.previousBeat()) {}

@@ -38,6 +38,8 @@ public:
     void previousCaption() const;
     /// To the caption with this number, from 1; 0 is the start of the run.
     Unit seekCaption(int number) const;
+    /// The sum of Played::cost from here to the shown run's next caption. It plays a copy, up to a limit.
+    double costOfWayToCaption() const;
 
     Alignment alignment() const { return m_alignment; }
     void setAlignment(Alignment alignment) { m_alignment = alignment; }

@@ -9,6 +9,7 @@
 #include "engine/runs/playback/capabilities.h"
 #include "engine/runtime/serve/gateway_options.h"
 #include "engine/script/language/attempt.h"
+#include "engine/script/language/shown_details.h"
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/lab/view_kind.h"
 #include "engine/simulator/trace/trace.h"
@@ -52,6 +53,10 @@ struct Progress {
     bool asksLater = false;     ///< the lesson has a question after this point
     ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
     bool choosesView = false;   ///< it is the lesson's choice
+    ShownDetails details;
+    std::optional<Command> nextClick;   ///< The lesson's next command, if a click can give it.
+    bool invites = false;       ///< The caption asks the user for nextClick.
+    bool keepsCaption = false;  ///< A lesson plays, and its steps go by too fast to read about them.
     std::optional<Asking> asking;
     std::optional<Attempt> attempt;     ///< in a challenge
     std::vector<Clause> result;         ///< of the experiment, as it is true now; empty while the caption has a step to tell

@@ -6,6 +6,7 @@
 #include "engine/core/platform/process.h"
 #include "engine/runtime/host/branch_gateway.h"
 #include "engine/runtime/host/loopback_network.h"
+#include "engine/script/language/click.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"
@@ -39,6 +40,7 @@ struct PlaybackRequests {
     void operator()(const SeekToEvent& r) const { playback.paused().seekEvent(r.event); }
     void operator()(const ToViolation& r) const { playback.toViolation(r.wanted); }
     void operator()(const Play& r) const { playback.play(r.toText); }
+    void operator()(const PlayToCaption&) const { playback.playToCaption(); }
     void operator()(const Pause&) const { playback.pause(); }
     void operator()(const Cancel&) const { playback.cancel(); }
     void operator()(const SetPacing& r) const { playback.setPacing(r.pacing, r.readingPauses); }
@@ -52,7 +54,7 @@ bool onlyBegins(const EngineRequest& request) { return isOneOf<OpenScript, OpenB
 /// Asked again, these go on toward the same place. In a comparison, LockStep keeps the rest of the move instead.
 bool canResume(const EngineRequest& request) {
     return onlyBegins(request) || isOneOf<OpenDocument, OpenMoment, Execute, RunStatement, Compare, Vary, ToParting, ToDifference>(request) ||
-           isOneOf<StepForwardBy, GoOn, NextBeat, ToViolation, PlayScript, SeekTo, SeekToEvent, SeekToTime, SeekToPlace, SeekToCaption>(request);
+           isOneOf<StepForwardBy, GoOn, PlayToCaption, NextBeat, ToViolation, PlayScript, SeekTo, SeekToEvent, SeekToTime, SeekToPlace, SeekToCaption>(request);
 }
 
 // What was played and then rewound lies ahead just as the rest of the script does.
@@ -342,6 +344,10 @@ Progress LabHost::progressOf(int branch) {
     p.choosesView = chosen.has_value();
     const StepSubject& step = m_branches.run(branch).lab.subject();
     p.view = chosen.value_or(its.narrates() ? step.view : step.shownView());
+    p.details = m_branches.shownDetails(branch);
+    if (const Command* next = its.nextCommand(); next && its.narrates() && !m_branches.both() && isClickable(*next)) p.nextClick = *next;
+    p.invites = p.nextClick && its.isAtInvitation() && !p.playing;
+    p.keepsCaption = p.playing && its.narrates() && its.asksQuestions() && !m_branches.both();
     addResult(branch, p);
     if (its.hasGoal()) p.goal = m_playback.goal();
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
