@@ -7,6 +7,7 @@
 #include "engine/script/player/played_branches.h"
 #include "engine/teaching/lesson_check/challenge_check.h"
 #include "engine/teaching/lesson_check/claim_judge.h"
+#include "engine/teaching/lesson_check/hidden_details.h"
 #include "engine/teaching/questions/options.h"
 #include "engine/teaching/questions/trial.h"
 
@@ -144,6 +145,7 @@ private:
                                                   ? std::vector<Claim>()
                                                   : claimsOfStatement(statement, script.scenario.ensemble.myIds);
             judge.hear(claims, at, lab);
+            if (!isRecording(script)) checkDetails(script, at);
             m_result.claims += static_cast<int>(claims.size());
             m_result.expectations += std::holds_alternative<Expect>(statement.what) ? 1 : 0;
             if (!player.playStatement()) add(statement.line, player.problem(), &script);
@@ -153,6 +155,15 @@ private:
         if (player.isBadInput()) m_result.isBadInput = true;
         else judge.finish();
         for (const Question& question : questions) checkQuestion(run, question);
+    }
+
+    void checkDetails(const Script& script, std::size_t at) {
+        const Statement& statement = script.statements[at];
+        if (!textOf(statement) && !cueOf<Option>(statement)) return;
+        const std::string text = shownTextsOf(statement).empty() ? std::string() : shownTextsOf(statement).front();
+        if (const std::optional<HiddenDetail> hidden = hiddenDetailIn(text, ShownDetails(script, at)))
+            addAtText(statement.line, text, say::captionNeedsDetail(hidden->words, detailName(hidden->detail)),
+                      &script);
     }
 
     void checkGoal(const Script& script) {

@@ -50,6 +50,7 @@ Choice choiceOf(const Option& option, const std::string& source) {
 void takeRemark(Entry& entry, const Statement& statement) {
     if (const auto* option = cueOf<Option>(statement)) entry.choices.push_back(choiceOf(*option, statement.source));
     if (cueOf<Try>(statement) && !entry.choices.empty()) entry.choices.back().tries.push_back(statement.source);
+    if (cueOf<Invitation>(statement)) entry.invites = true;
     if (const auto* hint = cueOf<Hint>(statement)) entry.hint = hint->text;
     if (const auto* note = cueOf<LecturerNote>(statement))
         entry.note.append(entry.note.empty() ? "" : " ").append(note->text);
@@ -57,10 +58,11 @@ void takeRemark(Entry& entry, const Statement& statement) {
         entry.because = statement.source;
 }
 
-/// The log has the captions, but only the script has their notes, views and translations.
+/// The log has the captions, but only the script has their notes, views, details and translations.
 void takeRemarks(RecordedRun& recordedRun, const ScriptPlayer& player) {
     Entry* spoken = nullptr;
     std::optional<ViewKind> view;
+    std::optional<EnumSet<Detail>> details;
     std::size_t next = 0;
     for (std::size_t i = 0; i < player.beat(); ++i) {
         const Statement& statement = player.script().statements[i];
@@ -69,12 +71,17 @@ void takeRemarks(RecordedRun& recordedRun, const ScriptPlayer& player) {
         } else if (const auto* choice = cueOf<ViewChoice>(statement)) {
             view = choice->kind;
             if (spoken && spoken->view && !view) spoken->releasesView = true;
+        } else if (const auto* line = cueOf<DetailsLine>(statement)) {
+            details = EnumSet<Detail>{details.value_or(EnumSet<Detail>()).bits | line->added.bits};
         } else if (const Say* text = textOf(statement)) {
             const bool isLogged =
                 next < recordedRun.texts.size() &&
                 recordedRun.texts[next].text == text->text;  // else the script has stepped back over it
             spoken = isLogged ? &recordedRun.texts[next++] : nullptr;
-            if (spoken) spoken->view = view;
+            if (!spoken) continue;
+            spoken->view = view;
+            spoken->details = std::exchange(details, std::nullopt);
+            spoken->isAside = text->isAside;
         } else if (spoken) {
             takeRemark(*spoken, statement);
         }

@@ -48,6 +48,9 @@ struct Entry {
     std::string because{};           ///< An answer keeps the whole `because` line of an existing lesson.
     std::optional<ViewKind> view{};  ///< The entry is shown in this view. Without one, the view follows the action.
     bool releasesView = false;       ///< after it, the view follows the action again
+    std::optional<EnumSet<Detail>> details{};  ///< These are shown as well from this entry on. See ShownDetails.
+    bool isAside = false;
+    bool invites = false;  ///< It is dropped if no click comes next.
     bool operator==(const Entry&) const = default;
 };
 

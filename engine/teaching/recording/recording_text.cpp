@@ -2,7 +2,9 @@
 // From actions and entries to the text of a lesson, and what its run says of them.
 #include "engine/core/base/check.h"
 #include "engine/core/base/phrases.h"
+#include "engine/script/language/click.h"
 #include "engine/script/language/lexer.h"
+#include "engine/script/language/shown_details.h"
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
 #include "engine/teaching/lesson_check/claim_judge.h"
@@ -71,7 +73,8 @@ std::string optionLines(const std::vector<Choice>& choices) {
 
 std::string entryLines(const Entry& entry, Say::Kind kind, bool withOptions) {
     const std::string options = optionLines(entry.choices);
-    return formatCommand(Say{entry.text, kind}) + "\n" + (withOptions ? options : asComment(options)) +
+    return formatCommand(Say{entry.text, kind, entry.isAside && kind == Say::Kind::Sentence}) + "\n" +
+           (withOptions ? options : asComment(options)) +
            (kind == Say::Kind::Question ? lineIf("hint ", entry.hint) : "") +
            (kind == Say::Kind::Reveal && !entry.because.empty() ? entry.because + "\n" : "") +
            lineIf("note ", entry.note);
@@ -202,9 +205,18 @@ private:
         if (!holdsNow(told.because))
             told.because.clear();  // the answer was moved, and a false expectation would stop the class
         std::string lines = switchTo(entry.view);
+        if (entry.details) lines += detailsLine(*entry.details) + "\n";
         lines += entryLines(told, asks || m_isPaired[i] ? entry.kind : Say::Kind::Sentence, hasOptions(i));
+        if (entry.invites && !asks && isClickAfter(i, at)) lines += "invite\n";
         if (entry.releasesView) lines += switchTo(std::nullopt);
         m_text += (asks && !m_text.ends_with("\n\n") ? "\n" : "") + lines + (asks ? "" : "\n");
+    }
+
+    bool isClickAfter(std::size_t entry, const Moment& at) const {
+        if (m_action == m_recordedRun.deeds.size()) return false;
+        const RecordedRun::UserAction& next = m_recordedRun.deeds[m_action];
+        const bool isLastHere = entry + 1 == m_entries.size() || m_entries[entry + 1].at.steps > at.steps;
+        return isLastHere && next.at.steps == at.steps && next.at.time == at.time && isClickable(next.command);
     }
 
     /// Returns the line for that, or nothing if the lesson is in that view already.

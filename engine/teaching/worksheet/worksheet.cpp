@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/worksheet/worksheet.h"
 
+#include "engine/script/language/detail.h"
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/lesson_check/claims.h"
@@ -43,7 +44,8 @@ Script straightened(const Script& script) {
 
 class SheetWriter {
 public:
-    SheetWriter(const Script& script, Worksheet sheet) : m_run(script), m_sheet(std::move(sheet)) {
+    SheetWriter(const Script& script, Worksheet sheet)
+        : m_run(script), m_details(script, script.statements.size()), m_sheet(std::move(sheet)) {
         m_run.lab.keepNewest();
     }
 
@@ -86,6 +88,8 @@ private:
         bool needsTwoQuorums = false;
     };
 
+    /// The blanks of elections and writes are epochs and zxids, which a lesson may never show.
+    bool showsNumbers() const { return m_details.has(Detail::Zxids) && m_details.has(Detail::Epochs); }
     bool isAsking() const { return m_answerAt && m_run.player.beat() <= *m_answerAt; }
     Worksheet::Write& writeAt(std::size_t item) { return std::get<Worksheet::Write>(m_sheet.items[item]); }
     void add(Worksheet::Item item, int lines) {
@@ -194,6 +198,7 @@ private:
         const ServerId leader = e.actor.server();
         const auto own = m_voters.find(leader);
         if (own == m_voters.end()) return;  // it runs standalone
+        if (!showsNumbers()) return;
         if (m_partAsks) fold();
         Worksheet::Election election{++m_elections, e.time, {}, leader, fields::Established{e}.epoch(), true, false};
         const auto voteOf = [](const Worksheet::Election::Voter& v) { return Vote{v.id, v.zxid, v.epoch}; };
@@ -217,6 +222,7 @@ private:
     }
 
     void readProposal(const Event& e) {
+        if (!showsNumbers()) return;
         if (m_partAsks) fold();
         Worksheet::Write write;
         write.time = e.time, write.zxid = fields::Write{e}.zxid();
@@ -280,6 +286,7 @@ private:
     }
 
     PlayedRun m_run;
+    ShownDetails m_details;  ///< at the end of the lesson
     Worksheet m_sheet;
     int m_lines = 0, m_elections = 0, m_writes = 0, m_questions = 0;
     std::int64_t m_writesInRow = 0;

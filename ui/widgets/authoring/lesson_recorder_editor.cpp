@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/authoring/lesson_recorder_editor.h"
 
+#include "engine/script/language/detail.h"
+
 #include <QCheckBox>
 #include <QComboBox>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 
@@ -38,6 +41,7 @@ LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
       m_aboutLabel(new QLabel),
       m_about(new QComboBox),
       m_add(new QPushButton),
+      m_details(new QPushButton),
       m_expert(new QCheckBox),
       m_hint(new QLineEdit),
       m_note(new QLineEdit) {
@@ -55,7 +59,13 @@ LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
     more->addStretch();
     more->addWidget(m_expert);
     question->addWidget(m_hint);
-    column->addWidget(m_note);
+    auto* last = new QHBoxLayout;
+    last->addWidget(m_note, 1);
+    last->addWidget(m_details);
+    column->addLayout(last);
+    m_details->setObjectName(QStringLiteral("lessonDetails"));
+    m_details->setMenu(new QMenu(m_details));
+    connect(m_details->menu(), &QMenu::aboutToShow, this, &LessonEntryEditor::fillDetailsMenu);
     column->addStretch();
     m_text->setObjectName(QStringLiteral("text"));
     m_hint->setObjectName(QStringLiteral("hint"));
@@ -135,6 +145,31 @@ void LessonEntryEditor::addOption() {
     m_rows.at(row).text->setFocus();
 }
 
+// The details go by their words in a `details` line, which the manual explains.
+void LessonEntryEditor::fillDetailsMenu() {
+    QMenu& menu = *m_details->menu();
+    menu.clear();
+    const LessonDraft::Item* item = m_draft.find(m_id);
+    if (!item) return;
+    const std::optional<EnumSet<Detail>> chosen = item->entry.details;
+    const auto add = [&](const QString& label, bool isChecked, std::optional<EnumSet<Detail>> afterClick) {
+        QAction* action = menu.addAction(
+            label, this, [this, afterClick] { edit([afterClick](recording::Entry& e) { e.details = afterClick; }); });
+        action->setCheckable(true);
+        action->setChecked(isChecked);
+    };
+    add(tr("Show only the details that the lesson names"), chosen.has_value(),
+        chosen ? std::nullopt : std::optional(EnumSet<Detail>()));
+    menu.addSeparator();
+    for (int i = 0; i < static_cast<int>(Detail::Count_); ++i) {
+        const auto detail = static_cast<Detail>(i);
+        EnumSet<Detail> one;
+        one.add(detail);
+        add(QString::fromUtf8(detailName(detail)), chosen && chosen->has(detail),
+            EnumSet<Detail>{chosen.value_or(EnumSet<Detail>()).bits ^ one.bits});
+    }
+}
+
 void LessonEntryEditor::setItem(int id) {
     if (std::exchange(m_id, id) == id) return;
     const QSignalBlocker silent(m_text);
@@ -209,6 +244,8 @@ void LessonEntryEditor::retranslate() {
     m_aboutLabel->setText(tr("About"));
     m_about->setAccessibleName(tr("What the question is about"));
     m_add->setText(tr("Add option"));
+    m_details->setText(tr("Details"));
+    m_details->setToolTip(tr("The details that the picture shows from here on"));
     m_expert->setText(tr("Conditions (advanced)"));
     nameField(*m_hint, tr("Hint for students studying alone"), tr("Hint for students studying alone"));
     nameField(*m_note, tr("Private note (only you can see it)"), tr("Private note (only you can see it)"));

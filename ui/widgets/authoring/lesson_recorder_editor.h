@@ -44,6 +44,7 @@ private:
     void makeRow(std::size_t i, QVBoxLayout& column);
     void edit(const std::function<void(recording::Entry&)>& how);
     void addOption();
+    void fillDetailsMenu();
     void refresh();
     void refreshAbout(const LessonDraft::Item& item);
     void retranslate();
@@ -55,7 +56,7 @@ private:
     QLabel* m_aboutLabel;
     QComboBox* m_about;
     std::array<OptionRow, Option::kMost> m_rows;
-    QPushButton* m_add;
+    QPushButton *m_add, *m_details;
     QCheckBox* m_expert;
     QLineEdit *m_hint, *m_note;
     std::string m_shownText;  ///< the field does not give every text back as it has got it
