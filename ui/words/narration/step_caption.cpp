@@ -108,6 +108,7 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     const Event* said = trace.lastMoment(EventKind::Say, trace.size());
     if (n.question) said = n.question;
+    if (said && progress.keepsCaption) return narrator.sentence(*said, Voice::Log);
     const bool isNews = !said || std::max(view.subject.event, view.subject.verdict) > said->id;
     // The lesson has summed up the steps since the last one, so only a verdict is as new as the picture.
     const Verdict* verdict = trace.lastVerdict(trace.size());

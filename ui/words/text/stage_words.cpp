@@ -4,6 +4,7 @@
 #include "engine/simulator/lab/view_voting.h"
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/standalone.h"
 
 #include <QStringList>
 
@@ -165,7 +166,7 @@ QString stateWord(const ServerView& server) {
         case ServerLife::Exited: return StageText::tr("EXITED");
         case ServerLife::Up: break;
     }
-    return latin(stateName(server.state));
+    return isStandalone(server) ? QStringLiteral("STANDALONE") : latin(stateName(server.state));
 }
 
 QString phaseWord(const ServerView& server) {

@@ -14,7 +14,7 @@ namespace {
 /// Finds each string and each comment. Group 1 is the word that makes a string a text, and group 2 is the string.
 QRegularExpressionMatchIterator stringsOfScript(const QString& script) {
     static const QRegularExpression token(
-        QStringLiteral(R"re((?:(?<!\S)(title|branch|say|ask|reveal|option|believes|try|hint|note|)re"
+        QStringLiteral(R"re((?:(?<!\S)(title|branch|say|aside|ask|reveal|option|believes|try|hint|note|)re"
                        R"re(goal|remember|impossible|than|as)[ \t]+)?)re"
                        R"re("((?:[^"\\\n]|\\.)*+)"|#.*)re"));
     return token.globalMatch(script);
