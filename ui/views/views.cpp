@@ -12,6 +12,7 @@
 #include "ui/views/kit/marks.h"
 #include "ui/views/locks/locks_view.h"
 #include "ui/views/logs/logs_view.h"
+#include "ui/views/overview/overview_layout.h"
 #include "ui/views/overview/overview_view.h"
 #include "ui/views/roster/roster_cards.h"
 #include "ui/views/sequence/sequence_view.h"
@@ -101,16 +102,30 @@ void drawBadgeOfRoster(Canvas& canvas, const ViewInput& in, Roster& roster) {
 
 /// The roster comes last, so that a message that arrives slides under its card.
 void drawWithRoster(Canvas& canvas, const ViewSpec& spec, const ViewInput& in, const QRectF& area) {
-    Roster roster = rosterOf(canvas, in, area, true);
+    // A lesson's election has no clients in it, and those of its lock are in the view.
+    const bool needsClients = !in.isPlain() || (spec.kind != ViewKind::Election && spec.kind != ViewKind::Locks);
+    Roster roster = rosterOf(canvas, in, area, needsClients);
     if (spec.staging != Staging::WithoutBadge) drawBadgeOfRoster(canvas, in, roster);
     spec.drawBesideRoster(canvas, in, roster);
-    if (spec.staging == Staging::OtherClients) vacateRowsOfDrawnClients(canvas, roster);
+    if (spec.staging == Staging::OtherClients) vacateRowsOfDrawnClients(canvas, in, roster);
     drawRoster(canvas, in, roster);
 }
 
 Scaling scalingOf(ViewKind kind, const StageOptions& options) {
     if (options.isFile) return Scaling::Slide;
     return kind == ViewKind::All ? Scaling::Wide : Scaling::Screen;
+}
+
+/// These views exist to show many details at once, so no lesson can leave one out of them.
+bool showsAllDetails(ViewKind kind) {
+    return kind == ViewKind::All || kind == ViewKind::Sequence || kind == ViewKind::Cap;
+}
+
+/// The room of the details that are left out goes to the rest.
+double zoomOfPlainView(ViewKind kind, const ViewInput& in, const Theme& theme, QSizeF size) {
+    const QSizeF needed = kind == ViewKind::Overview && overview::hasFewParts(in) ? QSizeF(60, 20) : QSizeF(72, 26);
+    const QSizeF usual = Canvas(theme, size, false, in.options.lostWidth, 1, scalingOf(kind, in.options)).size();
+    return std::max(1.0, std::min(usual.width() / needed.width(), usual.height() / needed.height()));
 }
 
 /// A screen reader tells things apart by their targets, so those that cannot be clicked need one too.
@@ -169,8 +184,18 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
                      const Theme& theme, QSizeF size) {
     std::optional<ClusterView> tidied;
     if (hasEarlierExperiments(cluster, trace)) tidied = withoutLeftovers(cluster, trace);
-    const ViewInput in{tidied ? *tidied : cluster, trace, options, focusOf(cluster, trace, kind), tidied.has_value()};
-    StageScene scene = sceneOfView(kind, in, theme, size, 1);
+    const bool isPlain = !options.details.isEverything();
+    if (isPlain && showsAllDetails(kind)) {
+        StageOptions everything = options;
+        everything.details = {};
+        return buildView(kind, cluster, trace, everything, theme, size);
+    }
+    // In a motion, a focus that jumps at every step would only flicker.
+    const Event* focus = isPlain && cluster.playing ? nullptr : focusOf(cluster, trace, kind);
+    const ViewInput in{tidied ? *tidied : cluster, trace, options, focus, tidied.has_value()};
+    StageScene scene = sceneOfView(kind, in, theme, size, isPlain ? zoomOfPlainView(kind, in, theme, size) : 1);
+    if (!in.shows(Detail::Power))
+        std::erase_if(scene.things, [](const ShapeGroup& thing) { return thing.target.kind == HitKind::Power; });
     // A file cannot be scrolled, so there a long sequence is drawn smaller.
     for (const double zoom : {0.85, 0.72, 0.6})
         if (options.isFile && isSequenceCutOff(scene)) scene = sceneOfView(kind, in, theme, size, zoom);

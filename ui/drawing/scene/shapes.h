@@ -72,6 +72,7 @@ enum class HitKind {
     Scissors,   ///< cut or heal a link
     Toggle,  ///< folds or unfolds something: a click toggles its `path` in StageOptions::toggled
     ViewLink,   ///< opens the view that its `path` names
+    Term,    ///< a heading that the glossary explains; `path` is the term's id
     Button,  ///< any other thing that acts when it is clicked
     // An opened client
     ClientThread, ClientCall, ClientEvent, ClientCallback, WatchStep,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/script/language/attempt.h"
+#include "engine/script/language/shown_details.h"
 #include "engine/teaching/questions/evidence.h"
 #include "ui/words/details/client_story.h"
 #include "ui/words/narration/step_caption.h"
@@ -40,6 +41,9 @@ struct StageOptions {
     bool hidePings = true;
     bool powerButtons = false;             ///< for a picture that can be clicked
     std::optional<Attempt> attempt;        ///< buttons for the moves that it does not allow are left out
+    ShownDetails details;                  ///< Views ask ViewInput::shows().
+    bool isQuiet = false;                  ///< The picture has no controls besides its power buttons.
+    std::shared_ptr<const Command> invited;   ///< The button with this command glows.
     bool stepByVote = false;               ///< Next stops at each vote
     bool isFile = false;                   ///< nobody can scroll it
     double lostWidth = 0;                  ///< pixels that a drawer has taken; sizes go by the width without it

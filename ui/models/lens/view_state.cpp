@@ -89,6 +89,7 @@ private:
         if (word == "shows") view.view = text();
         if (word == "auto") m_isAuto = true;
         if (word == "details") view.details = true;
+        if (word == "everything") view.showsEverything = true;
         if (word == "panel") view.panel = text();
         if (word == "axis")
             view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
@@ -127,6 +128,7 @@ std::string formatView(const ViewState& view) {
     if (view.view.empty()) words << "auto";
     else add("shows", asOneWord(view.view));
     if (view.details) words << "details";
+    if (view.showsEverything) words << "everything";
     if (!view.panel.empty()) add("panel", asOneWord(view.panel));
     if (view.axis) words << "axis" << number(view.axis->measure) << number(view.axis->from) << number(view.axis->span);
     return words.join(' ').toStdString();

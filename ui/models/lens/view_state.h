@@ -29,6 +29,7 @@ struct ViewState {
     std::string view;              ///< the one that the user has chosen: "tree"; empty: whichever the run needs
     std::string panel;             ///< in the bottom drawer: "timeline"; empty: the drawer is closed
     bool details = false;          ///< the details drawer is open
+    bool showsEverything = false;  ///< also the details that the lesson leaves out
     std::optional<Axis> axis;
 
     bool operator==(const ViewState&) const = default;

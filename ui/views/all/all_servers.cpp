@@ -5,6 +5,7 @@
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 namespace zab {
 namespace {
@@ -18,6 +19,7 @@ public:
     }
 
     void draw() {
+        if (runsStandalone(m_in.cluster)) return;  // It has no queue, and counts no ACKs.
         drawHeadings();
         for (const ServerRow& row : m_roster.servers) {
             const ServerView& server = *row.server;

@@ -68,8 +68,7 @@ void drawStagePill(Canvas& canvas, const ViewInput& in, const ElectionProgress& 
     const bool isStuck = progress.isStalled && stage == std::max(ElectionStage::Quorum, progress.stage.value_or(stage));
     const QString name = electionStageName(in, progress, stage), number = QString::number(static_cast<int>(stage) + 1);
     const HitTarget target{.kind = HitKind::ElectionStage, .sequence = static_cast<std::uint64_t>(stage)};
-    canvas.begin(keyOf("election stage", static_cast<int>(stage)), in.options.powerButtons ? target : HitTarget(),
-                 pill);
+    canvas.begin(keyOf("election stage", static_cast<int>(stage)), in.hasButtons() ? target : HitTarget(), pill);
     QString note = ViewText::tr("Click to go to this step.");
     if (isSkipped) note = ViewText::tr("A server that joins an existing leader skips this step.");
     if (isNeedless) note = ViewText::tr("The reconfiguration named the leader, so nobody voted.");
@@ -132,8 +131,7 @@ double drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line)
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     const QString exchange = ViewText::tr("exchange"), vote = ViewText::tr("vote");
     const double pad = line.width() > 20 ? 1.8 : 0.9;
-    if (!in.options.powerButtons || in.cluster.isReal() ||
-        canvas.widthOf(exchange + vote, type) + 2 * pad + 0.3 > line.width())
+    if (!in.hasButtons() || in.cluster.isReal() || canvas.widthOf(exchange + vote, type) + 2 * pad + 0.3 > line.width())
         return 0;
     QRectF rest = line;
     for (const bool isByVote : {true, false}) {

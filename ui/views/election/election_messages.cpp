@@ -75,6 +75,10 @@ public:
                           along = (way.p2() - way.p1()) / way.length() * (areFaint ? 0.7 : 1);
             const QPointF across(-along.y() * 0.4, along.x() * 0.4);
             const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
+            if (m_in.isPlain()) {
+                drawNamedVote(packet, way, way.pointAt(std::max(0.1, 0.8 - 3.2 * place / way.length())));
+                continue;
+            }
             beginMessage(m_canvas, m_in, packet, {center - QPointF(0.5, 0.5), QSizeF(1, 1)});
             m_canvas.travels(way.p1(), way.p2());
             m_canvas.polygon({center - along * 0.3, center + across - along * 0.55, center + along * 0.6,
@@ -97,8 +101,9 @@ public:
             const QLineF way = wayOf(arrival->peer.server(), arrival->actor.server());
             if (way.isNull() || labeled.contains(vote.leader)) continue;
             const QString name = serverWord(vote.leader, m_in.cluster.myIds);
-            QString words = name + QStringLiteral(" · ") + zxidWord(vote.zxid);
-            if (doesEpochDecide) words = name + QStringLiteral(" · ") + StageText::tr("epoch %1").arg(vote.peerEpoch);
+            QString words = m_in.shows(Detail::Zxids) ? name + QStringLiteral(" · ") + zxidWord(vote.zxid) : name;
+            if (doesEpochDecide && m_in.shows(Detail::Epochs))
+                words = name + QStringLiteral(" · ") + StageText::tr("epoch %1").arg(vote.peerEpoch);
             if (isReplyWithLeader(*arrival)) words = ViewText::tr("%1 leads").arg(name);
             const QRectF pill = takePlace(words, way.pointAt(0.4));
             if (pill.isNull()) continue;
@@ -144,6 +149,17 @@ public:
     }
 
 private:
+    /// A newcomer cannot tell a vote by its color.
+    void drawNamedVote(const PacketView& packet, const QLineF& way, QPointF center) {
+        const QString name = serverWord(packet.voteLeader, m_in.cluster.myIds);
+        const QRectF pill = takePlace(name, center);
+        if (pill.isNull()) return;
+        beginMessage(m_canvas, m_in, packet, pill);
+        m_canvas.travels(way.p1(), way.p2());
+        m_canvas.box(pill, candidateTone(m_canvas, packet.voteLeader), Edge::Thin, pill.height() / 2);
+        m_canvas.text(pill, {name}, kExchangeLabelType);
+    }
+
     /// Null unless both have a row.
     QLineF wayOf(ServerId from, ServerId to) const {
         if (from == to || !m_roster.rowOf(from) || !m_roster.rowOf(to)) return {};
@@ -183,12 +199,12 @@ void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& ros
     ElectionExchange exchange(canvas, in, roster, zone);
     std::vector<const Event*> arrivals = decisiveVotes(in);
     std::erase_if(arrivals, [](const Event* e) { return !voteOfEvent(*e).leader; });
-    if (hasVotes) exchange.drawSentVotes(arrivals);
-    else exchange.drawLinksToLeaders();
+    if (!hasVotes) exchange.drawLinksToLeaders();
+    else if (!in.isPlain()) exchange.drawSentVotes(arrivals);
     // Beside the votes that have decided a step, a swarm of others would say nothing.
     if (arrivals.empty() || in.options.stepByVote || in.cluster.playing) exchange.drawVotesInFlight(!arrivals.empty());
     exchange.drawDecisiveVotes(arrivals, race.decides == VoteComparison::Field::Epoch);
-    exchange.drawRecovery();
+    if (in.shows(Detail::Sync)) exchange.drawRecovery();
 }
 
 }  // namespace zab

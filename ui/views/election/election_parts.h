@@ -26,4 +26,7 @@ void drawElectionMessages(Canvas& canvas, const ViewInput& in, const Roster& ros
 void drawJoinHeads(Canvas& canvas, const QRectF& line);
 void drawJoinSteps(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& lane);
 
+/// How much of the width of all three fields is needed for those that are shown.
+double shareOfVoteFields(const ViewInput& in);
+
 }  // namespace zab

@@ -97,7 +97,8 @@ bool enterComparison(ElectionRace& race, const ViewInput& in) {
     const auto name = [&in](ServerId server) { return serverWord(server, in.cluster.myIds); };
     // An answer is about the winner, not about the server that happened to compare the votes.
     if (!in.options.evidence.empty())
-        race.remark = ViewText::tr("Why %1 won against %2").arg(name(votes[0].leader), name(votes[1].leader));
+        race.remark = ViewText::tr("Why %1 won against %2: their numbers when they voted")
+                          .arg(name(votes[0].leader), name(votes[1].leader));
     else
         race.remark = ViewText::tr("%1 compared its vote for %2 with a vote for %3: %4 is better.")
                           .arg(name(comparison->server), name(comparison->own.leader),
@@ -175,6 +176,16 @@ bool isStillVoting(const ViewInput& in, const ServerView& voter) {
     return in.cluster.subject.election.stage <= ElectionStage::Wait && !leader->serving;
 }
 
+/// A server that joins by a snapshot gets the zxid at which the epoch began, so servers in sync can differ in it.
+QString remarkOnEqualHistories(const ViewInput& in, const ElectionRace& race) {
+    std::set<Zxid> zxids;
+    for (const ServerView& server : in.cluster.servers)
+        if (const std::optional<VoteView>& has = race.candidates.at(server.id).has; has && server.serving)
+            zxids.insert(has->zxid);
+    if (zxids.size() < 2 || zxids.rbegin()->counter() != 0) return {};
+    return ViewText::tr("%1 is no write. It only marks the start of an epoch.").arg(zxidWord(*zxids.rbegin()));
+}
+
 /// Logs have single votes but no stages, and they may lack some of the candidates.
 void enterObserved(ElectionRace& race, const ViewInput& in) {
     race.isVoting = in.cluster.source == ViewSource::Logs;
@@ -202,6 +213,7 @@ ElectionRace electionRaceOf(const ViewInput& in) {
     const bool isOfOneVote = in.cluster.subject.isDetail || in.options.stepByVote || !in.options.evidence.empty();
     if (isOfOneVote && enterComparison(race, in)) return race;
     if (race.isVoting) enterRaces(race, in, *voter);
+    else race.remark = remarkOnEqualHistories(in, race);
     if (const QString why = isOfOneVote ? whyNotCompared(in) : QString(); !why.isEmpty()) race.remark = why;
     return race;
 }

@@ -10,6 +10,7 @@
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/roster/request_lines.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 namespace zab {
 namespace {
@@ -35,7 +36,7 @@ ElectionZones electionZonesOf(const ViewInput& in, const Roster& roster) {
     const QRectF& lanes = roster.lanes;
     const double width = lanes.width(), count = std::max<double>(1, std::ssize(zones.voters));
     const bool isWide = width >= 54;
-    const double fields = std::clamp(width * 0.27, 9.6, 15.0), rest = width - fields;
+    const double fields = std::clamp(width * 0.27, 9.6, 15.0) * shareOfVoteFields(in), rest = width - fields;
     double tally = isWide ? 12.2 : 6.2;
     const double pitch = std::clamp((rest - tally - (isWide ? 19 : 10.5)) / count, 1.7, kWidestBallot);
     double received = std::min(pitch * count, rest - tally - 0.6);
@@ -57,7 +58,7 @@ ElectionZones electionZonesOf(const ViewInput& in, const Roster& roster) {
 /// A box that has done its work makes room for what follows the vote.
 std::optional<BallotBox> shownBallotBoxOf(const ViewInput& in, const ElectionRace& race, const ServerView& server) {
     const bool isDone = server.state != ServerState::Looking && (!race.isVoting || server.serving);
-    return isDone ? std::nullopt : ballotBoxOf(in, server);
+    return isDone && in.shows(Detail::Sync) ? std::nullopt : ballotBoxOf(in, server);
 }
 
 /// A vote that was discarded or only replied to leaves the box as it was.
@@ -70,14 +71,16 @@ bool isBallotOfStep(const ViewInput& in, ServerId server, ServerId from) {
 void drawBallotHeads(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionZones& zones) {
     const QRectF line = lineOf(roster.columnHeads, roster.columnHeads.height() - 1.15, 1.1);
     canvas.begin({});
-    if (roster.columnHeads.height() >= 2.2)
+    if (roster.columnHeads.height() >= 2.2 &&
         canvas.text(zones.outcome().of(line).translated(0, -1.1),
                     {ViewText::tr("Ballot box: votes received from"), ViewText::tr("Ballot box"), {}},
-                    softType(canvas));
+                    softType(canvas)) > 0)
+        canvas.explainAs("vote");
     for (std::size_t i = 0; i < zones.voters.size() && zones.received.width > 0; ++i)
         canvas.text(zones.ballotOf(line, i),
                     {serverWord(zones.voters[i], in.cluster.myIds), shortIdWord(zones.voters[i], in.cluster.myIds), {}},
                     softType(canvas, TextSize::Small, Qt::AlignHCenter));
+    if (in.isPlain()) return;
     canvas.text(zones.tally.of(line), {ViewText::tr("Now votes for"), ViewText::tr("Votes for"), {}}, softType(canvas));
 }
 
@@ -100,7 +103,8 @@ bool drawElectionOutcomes(Canvas& canvas, const ViewInput& in, const Roster& ros
         if (std::optional<BallotBox> box = shownBallotBoxOf(in, race, *row.server))
             boxes[row.server->id] = *std::move(box);
     // A minority that keeps voting must not hide how the majority gets its leader.
-    const bool isAboutVotes = !boxes.empty() && (race.isVoting || std::ssize(boxes) * 2 > std::ssize(roster.servers));
+    const bool isAboutVotes = !in.shows(Detail::Sync) ||
+                              (!boxes.empty() && (race.isVoting || std::ssize(boxes) * 2 > std::ssize(roster.servers)));
     if (isAboutVotes) drawBallotHeads(canvas, in, roster, zones);
     else drawJoinHeads(canvas, zones.outcome().of(lineOf(roster.columnHeads, roster.columnHeads.height() - 1.3, 1.2)));
     for (const ServerRow& row : roster.servers) {
@@ -142,6 +146,7 @@ void drawElectionFooter(Canvas& canvas, const ViewInput& in, const ElectionRace&
         line.setRight(
             line.right() -
             drawStepBySwitch(canvas, in, line.adjusted(std::min(line.width() * 0.55, line.width() - 10), 0, 0, 0)));
+    if (in.isPlain()) return;  // The lesson's caption says it.
     const std::optional<Badge>& badge = in.options.badge.condition;
     if (race.remark.isEmpty()) {
         if (badge && badge->clause.id != ClauseId::ElectionOpen) drawBadge(canvas, in, line);
@@ -160,12 +165,19 @@ void drawElectionFooter(Canvas& canvas, const ViewInput& in, const ElectionRace&
 }  // namespace
 
 void drawElection(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    if (runsStandalone(in.cluster) && !in.cluster.isReal()) {
+        drawHeading(canvas, roster.title, ViewText::tr("Election"));
+        canvas.paragraph(roster.lanes, ViewText::tr("A standalone server holds no election."),
+                         softType(canvas, TextSize::Body));
+        return drawRequestLines(canvas, in, roster, roster.below.right());
+    }
     const ElectionRace race = electionRaceOf(in);
     const ElectionZones zones = electionZonesOf(in, roster);
     drawHeading(canvas, roster.title, ViewText::tr("Election"),
-                race.round ? ViewText::tr("round %1").arg(*race.round) : QString());
+                race.round && in.shows(Detail::Rounds) ? ViewText::tr("round %1").arg(*race.round) : QString(),
+                "election");
     if (in.cluster.isReal()) drawObservedElectionHeading(canvas, in, roster.heading);
-    else drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
+    else if (in.shows(Detail::Sync)) drawElectionStrip(canvas, in, roster.heading.adjusted(0, 0, 0, -0.3));
     drawVoteFields(canvas, in, roster, race, zones.fields);
     const bool hasVotes = drawElectionOutcomes(canvas, in, roster, race, zones);
     if (zones.messages.width > 0) drawElectionMessages(canvas, in, roster, race, hasVotes, zones.messages);

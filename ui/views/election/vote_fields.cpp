@@ -8,6 +8,11 @@ namespace zab {
 namespace {
 
 constexpr std::array kVoteFieldNames{"epoch", "zxid", "myid"};
+constexpr std::array kVoteFieldShares{0.32, 0.37, 0.31};
+
+bool isShownVoteField(const ViewInput& in, std::size_t field) {
+    return field == 2 || in.shows(field == 0 ? Detail::Epochs : Detail::Zxids);
+}
 
 QString voteFieldText(const VoteView& vote, std::size_t field, const MyIds& ids) {
     if (field == 0) return QString::number(vote.peerEpoch);
@@ -19,18 +24,21 @@ bool isVoteField(std::optional<VoteComparison::Field> field, std::size_t index) 
 }
 
 /// The order of the fields is told only once two votes have met, because a lesson asks about it.
-void drawVoteFieldHead(Canvas& canvas, const ElectionRace& race, std::size_t field, const QRectF& head) {
-    const QString name = QLatin1String(kVoteFieldNames.at(field));
+void drawVoteFieldHead(Canvas& canvas, const ViewInput& in, const ElectionRace& race, std::size_t field,
+                       const QRectF& head) {
+    const bool isOnlyField = !isShownVoteField(in, 0) && !isShownVoteField(in, 1);
+    const QString name = QLatin1String(isOnlyField ? "id" : kVoteFieldNames.at(field));
     const bool isOrdered = std::ranges::any_of(race.candidates, [](const auto& one) { return one.second.isBest; });
     const bool isMarked = isVoteField(race.decides, field), hasTwoLines = head.height() >= 2.2;
     Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter, canvas.color(isMarked ? Ink::Text : Ink::TextSoft)};
     if (head.width() < 4.4) type.size = TextSize::Small;
     const QString& verdict = race.verdicts.at(field);
     const double top = hasTwoLines && verdict.isEmpty() ? head.height() - 1.3 : 0.05;
-    const bool hasNumber = isOrdered && head.width() >= 4;
+    const bool hasNumber = isOrdered && head.width() >= 4 && !in.isPlain();
     canvas.text(lineOf(head, top, 1.2), {hasNumber ? QStringLiteral("%1. %2").arg(field + 1).arg(name) : name, name},
                 type);
-    if (!hasTwoLines) return;
+    canvas.explainAs(kVoteFieldNames.at(field));
+    if (!hasTwoLines || (isOnlyField && !isMarked)) return;
     type = {TextSize::Small, isMarked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter, type.color};
     canvas.text(lineOf(head, 1.2, 1.05), {verdict, {}}, type);
 }
@@ -81,6 +89,7 @@ void describeVoteFields(Canvas& canvas, const ViewInput& in, const ElectionRace&
     const VoteView vote = race.candidates.at(row.server->id).has.value_or(VoteView());
     QStringList fields;
     for (std::size_t field = 0; field < kVoteFields; ++field) {
+        if (!isShownVoteField(in, field)) continue;
         QString words = QLatin1String(kVoteFieldNames.at(field)) + u' ' + voteFieldText(vote, field, in.cluster.myIds);
         if (isVoteField(race.decides, field)) words = ViewText::tr("%1: %2").arg(words, race.verdicts.at(field));
         fields << words;
@@ -92,9 +101,15 @@ void describeVoteFields(Canvas& canvas, const ViewInput& in, const ElectionRace&
 
 }  // namespace
 
+double shareOfVoteFields(const ViewInput& in) {
+    double share = 1;
+    for (std::size_t field = 0; field < kVoteFields; ++field)
+        if (!isShownVoteField(in, field)) share -= kVoteFieldShares.at(field);
+    return share;
+}
+
 void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, const ElectionRace& race,
                     ElectionZone zone) {
-    constexpr std::array kShares{0.32, 0.37, 0.31};
     const bool hasRace = std::ranges::any_of(race.candidates, [](const auto& one) { return one.second.isRival; });
     const QRectF table(QPointF(zone.left, roster.columnHeads.top() + 0.05),
                        QPointF(zone.right(), roster.lanes.bottom()));
@@ -104,13 +119,15 @@ void drawVoteFields(Canvas& canvas, const ViewInput& in, const Roster& roster, c
     }
     ElectionZone column{zone.left};
     for (std::size_t field = 0; field < kVoteFields; ++field, column.left += column.width) {
-        column.width = zone.width * kShares.at(field);
+        column.width =
+            isShownVoteField(in, field) ? zone.width * kVoteFieldShares.at(field) / shareOfVoteFields(in) : 0;
+        if (column.width == 0) continue;
         canvas.begin(keyOf("field", static_cast<std::int64_t>(field)));
         if (isVoteField(race.decides, field)) {
             canvas.box(column.of(table), canvas.tinted(Ink::Looking));
             if (in.focus) canvas.focus();
         }
-        drawVoteFieldHead(canvas, race, field, column.of(roster.columnHeads));
+        drawVoteFieldHead(canvas, in, race, field, column.of(roster.columnHeads));
         for (const ServerRow& row : roster.servers) {
             const Candidacy& candidacy = race.candidates.at(row.server->id);
             const bool isAside =

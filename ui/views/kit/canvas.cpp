@@ -4,6 +4,7 @@
 #include "engine/simulator/world/command.h"
 #include "ui/drawing/scene/text_fit.h"
 #include "ui/drawing/theme/server_colors.h"
+#include "ui/words/text/glossary.h"
 
 #include <QLineF>
 
@@ -55,7 +56,8 @@ Canvas::Canvas(const Theme& theme, QSizeF pixels, bool hasWords, double lostWidt
       m_smallest(smallestPixelsOf(theme)),
       m_fullWidth(pixels.width() + lostWidth),
       m_em(std::floor(emFor(theme, pixels, m_fullWidth, scaling) * zoom)),
-      m_hasWords(hasWords) {
+      m_hasWords(hasWords),
+      m_isFile(scaling == Scaling::Slide) {
     m_smallest = std::min(qRound(m_smallest * zoom), static_cast<int>(m_em));
     m_scene.size = pixels;
     m_scene.scale = m_em / 16;
@@ -113,6 +115,30 @@ void Canvas::follows(const QPolygonF& path) {
     ShapeGroup& thing = m_scene.things.back();
     for (const QPointF& point : path) thing.path << point * m_em;
     thing.bounds = thing.path.boundingRect();
+}
+
+void Canvas::explainAs(const char* term) {
+    const std::vector<Shape>& shapes = m_scene.things.back().shapes;
+    const Term* known = termNamed(term);
+    ZAB_CHECK(known != nullptr);
+    const HitTarget target{.kind = HitKind::Term, .path = term};
+    if (m_isFile || shapes.empty() || shapes.back().kind != ShapeKind::Label) return;
+    if (std::ranges::count(m_terms, target, &ShapeGroup::target) > 0) return;
+    ShapeGroup& thing = m_terms.emplace_back();
+    thing.target = target;
+    thing.bounds = shapes.back().rect.adjusted(0, 0, 0, 0.15 * m_em);
+    thing.isBackdrop = true;
+    if (m_hasWords) thing.name = known->name(), thing.state = known->meaning();
+    Shape& underline = thing.shapes.emplace_back();
+    underline.kind = ShapeKind::Polyline;
+    underline.points = {thing.bounds.bottomLeft(), thing.bounds.bottomRight()};
+    underline.stroke = color(Ink::LineStrong);
+    underline.dash = {1, 2};
+}
+
+StageScene Canvas::finish() {
+    std::ranges::move(m_terms, std::back_inserter(m_scene.things));
+    return std::move(m_scene);
 }
 
 bool Canvas::isBlank(const QRectF& rect) const {

@@ -115,10 +115,14 @@ public:
     double paragraph(const QRectF& box, const QString& text, const Type& type = {});
     double widthOf(const QString& text, const Type& type = {}) const;
 
+    /// The text that was written last, if any, is a heading that the glossary explains under this id. Files leave it
+    /// unmarked.
+    void explainAs(const char* term);
+
     /// Whether nothing has been drawn in `rect` so far.
     bool isBlank(const QRectF& rect) const;
     bool has(const HitTarget& target) const { return m_scene.find(target) != nullptr; }
-    StageScene finish() { return std::move(m_scene); }
+    StageScene finish();
 
 private:
     QRectF toPixels(const QRectF& rect) const { return {rect.topLeft() * m_em, rect.size() * m_em}; }
@@ -129,8 +133,9 @@ private:
     const Theme& m_theme;
     int m_smallest;
     double m_fullWidth, m_em;
-    bool m_hasWords;
+    bool m_hasWords, m_isFile;
     StageScene m_scene;
+    std::vector<ShapeGroup> m_terms;  ///< They are added last, so that a heading's own thing can go on.
 };
 
 }  // namespace zab

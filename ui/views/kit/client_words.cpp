@@ -3,6 +3,7 @@
 
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/leftovers.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/recipe_words.h"
 #include "ui/words/text/stage_words.h"
@@ -59,13 +60,14 @@ LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
     if (client.loading) return {ViewText::tr("keeps writing"), ViewText::tr("replies: %1").arg(client.done)};
     for (const auto* calls : {&client.pending, &client.outgoing})
         for (const ClientCallView& call : *calls)
-            if (call.xid > 0) return {callWords(call.op, call.path), ViewText::tr("no reply yet"), false, true};
+            if (call.xid > 0)
+                return {shownCallWords(in, call.op, call.path), ViewText::tr("no reply yet"), false, true};
     const AnswerView& answer = client.answer.op != OpCode::None ? client.answer : client.read;
     if (answer.op == OpCode::None) return {};
-    const QString call = callWords(opName(answer.op), answer.path);
+    const QString call = shownCallWords(in, opName(answer.op), answer.path);
     const QString value = QString::fromStdString(answer.value) + (answer.isCut ? QStringLiteral("…") : QString());
     if (answer.error == ErrorCode::Ok && answer.op == OpCode::GetData)
-        return {call, ViewText::tr("read “%1”").arg(value)};
+        return {call, (in.shows(Detail::Calls) ? ViewText::tr("read “%1”") : ViewText::tr("got %1")).arg(value)};
     if (answer.error == ErrorCode::Ok && isGetChildren(answer.op)) return {call, QStringLiteral("[%1]").arg(value)};
     const bool isOk = answer.error == ErrorCode::Ok;
     // The winner of a race has not seen the loser's zxid, but its reply is half of the result.
@@ -75,19 +77,20 @@ LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
                                                   .actor = client.id,
                                                   .from = std::max(experiment.lastActions, in.oldestEvent())});
     return {.call = call,
-            .outcome = QString::fromStdString(std::string(errorName(answer.error))),
+            .outcome = shownErrorWord(in, answer.error),
             .hasFailed = !isOk,
             .isOld = isOk && !isOfLastActions && client.lastZxid < in.cluster.committed};
 }
 
 QString troubleOf(const ViewInput& in, const ClientView& client) {
-    if (!client.alive) return client.closes ? ViewText::tr("closed") : StageText::tr("DOWN");
+    if (!client.alive && client.closes) return ViewText::tr("closed");
+    if (!client.alive) return in.shows(Detail::States) ? StageText::tr("DOWN") : ViewText::tr("crashed");
     if (client.frozen) return StageText::tr("FROZEN");
     if (client.expired) return ViewText::tr("expired");
     if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
     const LinkView* link = linkBetween(in.cluster, client.at, client.server);
     if (client.connected) return link && link->cutAB && link->cutBA ? ViewText::tr("cut off") : QString();
-    if (!client.server) return ViewText::tr("no server");
+    if (!client.server || !in.shows(Detail::Sync)) return ViewText::tr("no server");
     return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
         .arg(serverWord(client.server, in.cluster.myIds));
 }

@@ -4,6 +4,7 @@
 #include "engine/real_ensemble/observed/live_roles.h"
 #include "ui/views/kit/parts.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 namespace zab {
 namespace {
@@ -101,11 +102,10 @@ QString leadersTitle(const ClusterView& cluster) {
         return markedIfInferred(std::ranges::any_of(leaders, hasInferredState),
                                 ViewText::tr("%1 leaders").arg(leaders.size()));
     const ServerView& leader = *leaders.front();
-    const bool isStandalone = leader.serving && leader.voters == 1 && leader.currentEpoch == 0;
     const bool leads = leader.serving || real::leadsWithoutClients(cluster, leader);
     const QString title = leader.life == ServerLife::Frozen ? ViewText::tr("Leader %1 is frozen")
                           : leader.resigning                ? StageText::tr("%1 is stepping down")
-                          : isStandalone                    ? ViewText::tr("%1 is standalone")
+                          : isStandalone(leader)            ? ViewText::tr("%1 is standalone")
                           : leads                           ? ViewText::tr("%1 leads")
                                                             : ViewText::tr("%1 is elected");
     const bool goesByHost = !leader.known.hasId && !leader.known.host.empty();

@@ -2,6 +2,7 @@
 #include "ui/views/kit/marks.h"
 
 #include "engine/runs/compare/difference.h"
+#include "engine/script/language/click.h"
 #include "ui/drawing/scene/shape_builder.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/leftovers.h"
@@ -167,6 +168,20 @@ void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& r
     }
 }
 
+/// A halo below the button that the caption asks for.
+void showInvitation(StageScene& scene, const Command& invited, const Theme& theme) {
+    const auto button = std::ranges::find_if(
+        scene.things, [&](const ShapeGroup& thing) { return thing.command && isSameClick(*thing.command, invited); });
+    if (button == scene.things.end()) return;
+    ShapeGroup halo = ringAround(*button, "invited ", theme.color(Ink::Looking), scene.scale);
+    Shape& shape = halo.shapes.front();
+    const double gap = 8 * scene.scale;
+    shape.rect = button->bounds.adjusted(-gap, -gap, gap, gap);
+    shape.radius = shape.rect.height() / 2;
+    shape.fill = mixed(theme.color(Ink::Surface), theme.color(Ink::Looking), 0.6);
+    scene.things.insert(button, std::move(halo));
+}
+
 void addToState(ShapeGroup& thing, const QString& words) {
     if (!words.isEmpty()) thing.state += (thing.state.isEmpty() ? QString() : QStringLiteral("\n")) + words;
 }
@@ -187,6 +202,7 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
     std::vector<ShapeGroup> rings;
     dimLeftovers(scene, in, theme);
     showFocus(scene, theme, rings);
+    if (options.invited) showInvitation(scene, *options.invited, theme);
     for (const Evidence::Spot& spot : options.evidence) {
         ShapeGroup* thing = thingOf(spot, scene);
         if (!thing) continue;

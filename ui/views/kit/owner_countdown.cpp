@@ -8,7 +8,7 @@
 namespace zab {
 
 const Countdown* shownCountdown(const ViewInput& in, ActorId owner) {
-    return isQuestionOpen(in) ? nullptr : countdownIn(in.cluster, owner);
+    return isQuestionOpen(in) || !in.shows(Detail::Timeouts) ? nullptr : countdownIn(in.cluster, owner);
 }
 
 void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const QRectF& card, const QRectF& room) {

@@ -3,7 +3,9 @@
 
 #include "engine/simulator/world/command.h"
 #include "engine/zookeeper/wire/codes.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 #include <cmath>
 
@@ -74,7 +76,7 @@ Tone toneOf(const Canvas& canvas, const ServerView& server) {
     if (server.known.state == Certainty::Unknown || hasNoRole) return canvas.plain();
     if (!server.member && server.life != ServerLife::Frozen) return canvas.plain();
     if (server.life != ServerLife::Up) return server.life == ServerLife::Frozen ? canvas.frozen() : canvas.crashed();
-    return canvas.tinted(Theme::serverInk(server.life, server.state));
+    return canvas.tinted(isStandalone(server) ? Ink::Following : Theme::serverInk(server.life, server.state));
 }
 
 Tone toneOf(const Canvas& canvas, const ClientView& client) {
@@ -92,6 +94,7 @@ Tone toneOf(const Canvas& canvas, MessageType type) {
 }
 
 QString serverSentence(const ViewInput& in, const ServerView& server) {
+    if (!in.shows(Detail::Zxids)) return shownStateWord(in, server);
     return in.cluster.isReal() ? stateWord(server) : serverStateSentence(server, in.cluster.myIds);
 }
 
@@ -103,11 +106,12 @@ QString writeWord(const LogCell& entry) {
     return QString::fromStdString(std::string(opName(entry.op)) + (entry.path.empty() ? "" : " ") + entry.path);
 }
 
-void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark) {
+void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark, const char* term) {
     canvas.begin({});
     Type type{TextSize::Large, FontRole::Strong};
     if (canvas.widthOf(title, type) > line.width()) type.size = TextSize::Body;
     const double used = canvas.text(line, {title}, type);
+    if (term) canvas.explainAs(term);
     canvas.text(line.adjusted(used + 0.8, 0.15, 0, 0), {remark, {}}, softType(canvas, TextSize::Body));
 }
 
@@ -132,11 +136,13 @@ Command powerOffOf(const ServerView& server) {
 void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
                     const CardContent& drawContent, double headHeight) {
     const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.2;
-    const QString id = serverWord(server.id, in.cluster.myIds), state = stateWord(server);
+    const QString id = serverWord(server.id, in.cluster.myIds), state = shownStateWord(in, server);
     canvas.begin(keyOf("server", server.id.value), {HitKind::Server, server.id}, card);
     if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverSentence(in, server));
     const Edge edge = in.isFocus(server.id) ? Edge::Bold : Edge::Normal;
-    canvas.box(card, toneOf(canvas, server), server.known.state == Certainty::Logged ? edge : Edge::Dashed);
+    const bool hidesRole = !in.shows(Detail::Roles) && server.life == ServerLife::Up;
+    canvas.box(card, hidesRole ? canvas.tinted(Ink::Following) : toneOf(canvas, server),
+               server.known.state == Certainty::Logged ? edge : Edge::Dashed);
     if (in.isFocus(server.id)) canvas.focus();
     // A slim card in the roster splits its head, so that the state has a line of its own.
     const bool isSlim = card.width() < 8 && headHeight >= 2 && card.height() > headHeight;
@@ -145,14 +151,17 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
     if (isSlim) head.setHeight(headHeight - 0.9);
     QRectF rest = head.adjusted(drawId(canvas, head, server.known.hasId ? id : doubtedWord(id)) + 0.4, 0.1, 0, 0);
     const bool isFrozen = server.life == ServerLife::Frozen;
-    if ((isFrozen || (isRunning(server) && server.state == ServerState::Leading)) && rest.width() >= 1.2) {
+    const bool hasCrown =
+        isRunning(server) && server.state == ServerState::Leading && !hidesRole && !isStandalone(server);
+    if ((isFrozen || hasCrown) && rest.width() >= 1.2) {
         canvas.icon({rest.left() + 0.6, head.center().y()}, std::min(1.3, head.height() - 0.3),
                     isFrozen ? "freeze" : "crown", isFrozen ? canvas.frozen().edge : canvas.color(Ink::LeadingText));
         rest.setLeft(rest.left() + 1.6);
     }
     const Type stateType{TextSize::Small, FontRole::Strong};
     if (isSlim) rest = lineOf(card, head.height() - 0.12, 1, head.left() - card.left());
-    const bool isNarrow = canvas.widthOf(QStringLiteral("FOLLOWING"), stateType) + 2.2 > head.width();
+    const bool isNarrow =
+        in.shows(Detail::States) && canvas.widthOf(QStringLiteral("FOLLOWING"), stateType) + 2.2 > head.width();
     if (isNarrow && card.height() >= 3.4 && headHeight == 0) {
         rest = lineOf(card, top - card.top() - 0.1, 1.1, head.left() - card.left());
         top = rest.bottom() + 0.2;
@@ -195,7 +204,7 @@ void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center, d
 void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
                 Command command, bool isMain) {
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    if (!in.options.powerButtons || canvas.widthOf(label, type) > rect.width() - 0.2) return;
+    if (!in.hasButtons() || canvas.widthOf(label, type) > rect.width() - 0.2) return;
     canvas.begin(key, {.kind = HitKind::Button, .path = key.toStdString()}, rect);
     canvas.describe(label);
     canvas.onClick(std::move(command));
@@ -206,7 +215,7 @@ void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const Q
 double drawMenuButton(Canvas& canvas, const ViewInput& in, const QRectF& line, const char* name, const QString& label) {
     const Type type{TextSize::Small, FontRole::Strong};
     const double width = canvas.widthOf(label, type) + 2.3;
-    if (!in.options.powerButtons || in.options.attempt || in.cluster.isReal() || width > line.width()) return 0;
+    if (!in.hasButtons() || in.options.attempt || in.cluster.isReal() || width > line.width()) return 0;
     const QRectF button = line.adjusted(line.width() - width, 0, 0, 0);
     canvas.begin(QLatin1String(name), {.kind = HitKind::Menu, .path = name}, button);
     canvas.describe(label);
@@ -271,15 +280,23 @@ Tone toneOf(const Canvas& canvas, LogLook look, Ink ink) {
 
 Edge edgeOf(LogLook look) { return look < LogLook::Fsynced ? Edge::Dashed : Edge::Thin; }
 
-void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, const MyIds& ids,
-                  Ink ink) {
+void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell) {
+    const QString name = shownWriteName(in, entry.zxid);
     canvas.begin(keyOf("entry", server.value, entry.zxid.value),
                  {.kind = HitKind::LogCell, .server = server, .zxid = entry.zxid}, cell);
     if (canvas.hasWords())
-        canvas.describe(ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server, ids)),
+        canvas.describe(ViewText::tr("%1 in %2's log").arg(name, serverWord(server, in.cluster.myIds)),
                         writeWord(entry) + QLatin1Char('\n') + logLookWord(entry.look));
-    canvas.box(cell, toneOf(canvas, entry.look, ink), edgeOf(entry.look), 0.35);
-    canvas.text(cell, {zxidWord(entry.zxid)}, {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
+    // A plain picture has no legend, so it tells only whether the entry is on disk, and says so in words.
+    const bool isSaving = entry.look < LogLook::Fsynced, hasWord = in.isPlain() && cell.height() >= 2.4;
+    const LogLook look = in.isPlain() && !isSaving ? LogLook::Applied : entry.look;
+    canvas.box(cell, toneOf(canvas, look), edgeOf(look), 0.35);
+    const double half = cell.height() / 2;
+    canvas.userText(hasWord && isSaving ? lineOf(cell, 0.15, half) : cell, name,
+                    {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
+    if (hasWord && isSaving)
+        canvas.text(lineOf(cell, half, half - 0.1), {ViewText::tr("saving"), {}},
+                    {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
 }
 
 void drawLogLegend(Canvas& canvas, const QRectF& line) {

@@ -32,8 +32,9 @@ QString serverSentence(const ViewInput& in, const ServerView& server);
 /// "create /a", "new session".
 QString writeWord(const LogCell& entry);
 
-/// A bold title and, if there is room, a remark after it.
-void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark = {});
+/// A bold title and, if there is room, a remark after it. `term` is the title's id in the glossary.
+void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark = {},
+                 const char* term = nullptr);
 
 /// The button of `target`, with the command that the caller adds.
 void drawPowerButton(Canvas& canvas, const HitTarget& target, QPointF center, double radius, bool isOn,
@@ -72,8 +73,7 @@ bool isPing(const PacketView& packet);
 /// An entry is filled if it is applied, tinted if it is on disk, and dashed while it is being written.
 Tone toneOf(const Canvas& canvas, LogLook look, Ink ink = Ink::LogCell);
 Edge edgeOf(LogLook look);
-void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, const MyIds& ids,
-                  Ink ink = Ink::LogCell);
+void drawLogEntry(Canvas& canvas, const ViewInput& in, ServerId server, const LogCell& entry, const QRectF& cell);
 /// Draws the legend for the three looks of a log entry, from the right end of `line`.
 void drawLogLegend(Canvas& canvas, const QRectF& line);
 

@@ -3,11 +3,13 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {
 namespace {
 
+constexpr double kCellGap = 0.2;
 const Type kQueueCellName{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
 
 struct QueueCellWords {
@@ -15,24 +17,69 @@ struct QueueCellWords {
     double width = 0;
 };
 
-QueueCellWords queueCellWords(const Canvas& canvas, const QString& whole, double height) {
+/// A phrase in everyday words, such as "/a = 1", stays on one line.
+QueueCellWords queueCellWords(const Canvas& canvas, const QString& whole, double height, bool isPhrase) {
     const QString name = whole.section(QLatin1Char(' '), 0, 0), zxid = whole.section(QLatin1Char(' '), 1);
     const double ofName = canvas.widthOf(name, kQueueCellName);
-    if (height >= 2.3)
+    if (height >= 2.3 && !isPhrase)
         return {name, zxid,
                 std::max({ofName, canvas.widthOf(zxid, {TextSize::Body, FontRole::MonoStrong}), 2.6}) + 0.5};
     return {whole, {}, canvas.widthOf(whole, kQueueCellName) + 0.9};
 }
 
-void joinQueue(Canvas& canvas, const PacketView& packet, const QueueLane& lane) {
+/// "P1.3" or "P/a". A packet that has no initial keeps its words.
+QString chipWords(const ViewInput& in, const PacketView& packet) {
+    const QString brief = packetShortWord(packet, in.cluster.myIds);
+    if (!in.shows(Detail::Packets) || brief.indexOf(QLatin1Char(' ')) != 1) return shownPacketWords(in, packet);
+    return brief.front() + shownWriteName(in, packet.zxid);
+}
+
+struct QueuePlan {
+    std::vector<QueueCellWords> cells;  ///< of the first messages
+    int rows = 1;
+    double rowHeight = 0;
+};
+
+/// Where full names would hide the order of a queue, as on a phone, the cells are chips, on two rows if needed.
+QueuePlan planQueue(const Canvas& canvas, const ViewInput& in, std::span<const PacketView* const> messages,
+                    QSizeF room) {
+    constexpr std::size_t kMostCells = 24, kLeastForOrder = 3;
+    messages = messages.first(std::min(messages.size(), kMostCells));
+    const auto widthOf = [](std::span<const QueueCellWords> cells) {
+        double width = -kCellGap;
+        for (const QueueCellWords& cell : cells) width += cell.width + kCellGap;
+        return width;
+    };
+    QueuePlan plan{.rowHeight = room.height()};
+    for (const PacketView* packet : messages) {
+        const bool isPhrase = in.isPlain() && (!in.shows(Detail::Packets) || packet->type == MessageType::Request);
+        plan.cells.push_back(queueCellWords(canvas, shownPacketWords(in, *packet), room.height(), isPhrase));
+    }
+    // A lesson speaks of each message in its queue, so there all of them count.
+    const std::size_t wanted = in.isPlain() ? messages.size() : std::min(messages.size(), kLeastForOrder);
+    const bool mayShorten = canvas.isNarrow() || in.isPlain();
+    if (messages.size() < 2 || !mayShorten || widthOf(std::span(plan.cells).first(wanted)) <= room.width()) return plan;
+    for (std::size_t i = 0; i < messages.size(); ++i) {
+        const QString words = chipWords(in, *messages[i]);
+        plan.cells[i] = {words, {}, canvas.widthOf(words, kQueueCellName) + 0.45};
+    }
+    if (widthOf(plan.cells) > room.width() && room.height() >= 2.4) {
+        plan.rows = 2;
+        plan.rowHeight = (room.height() - kCellGap) / 2;
+    }
+    return plan;
+}
+
+/// Cells on two rows cannot push each other along.
+void joinQueue(Canvas& canvas, const PacketView& packet, const QueueLane& lane, bool isOneRow) {
     canvas.travels(lane.sender, lane.receiver);
-    canvas.queuesIn(packet.from.value * (kMaxServers + 1) + packet.to.value);
+    if (isOneRow) canvas.queuesIn(packet.from.value * (kMaxServers + 1) + packet.to.value);
 }
 
 void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QueueLane& lane,
-                   const QueueCellWords& words, const QRectF& cell) {
+                   const QueueCellWords& words, const QRectF& cell, bool isOneRow) {
     beginMessage(canvas, in, packet, cell);
-    joinQueue(canvas, packet, lane);
+    joinQueue(canvas, packet, lane, isOneRow);
     if (isFocusedMessage(in, packet)) canvas.focus();
     canvas.box(cell, toneOf(canvas, packet.type), Edge::Thin, lane.isWire ? cell.height() / 2 : 0.35);
     if (words.second.isEmpty()) {
@@ -60,7 +107,7 @@ bool isFocusedMessage(const ViewInput& in, const PacketView& packet) {
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to) {
     std::vector<const PacketView*> messages;
     for (const PacketView& packet : in.cluster.packets) {
-        const bool isHidden = packet.type == MessageType::Notification || (in.options.hidePings && isPing(packet));
+        const bool isHidden = packet.type == MessageType::Notification || !isShownPacket(in, packet);
         if (packet.from == from && packet.to == to && !isHidden) messages.push_back(&packet);
     }
     std::ranges::sort(messages, {}, [](const PacketView* p) {
@@ -71,28 +118,32 @@ std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from
 
 QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<const PacketView*>& messages,
                       const QueueLane& lane, const QString& key) {
-    constexpr double kGap = 0.2;
-    QRectF room = lane.rect;
+    const QueuePlan plan = planQueue(canvas, in, messages, lane.rect.size());
+    QRectF room = lineOf(lane.rect, 0, plan.rowHeight);
+    int rowsLeft = plan.rows - 1;
     const auto take = [&](double width) {
         const QRectF cell(lane.flowsRight ? room.right() - width : room.left(), room.top(), width, room.height());
-        room.adjust(lane.flowsRight ? 0 : width + kGap, 0, lane.flowsRight ? -width - kGap : 0, 0);
+        room.adjust(lane.flowsRight ? 0 : width + kCellGap, 0, lane.flowsRight ? -width - kCellGap : 0, 0);
         return cell;
     };
     auto rest = static_cast<qulonglong>(messages.size());
     const double forRest = canvas.widthOf(QStringLiteral("+%1").arg(rest), kQueueCellName) + 0.7;
-    for (const PacketView* packet : messages) {
-        const QueueCellWords words = queueCellWords(canvas, packetWord(*packet, in.cluster.myIds), room.height());
-        const double most = room.width() - (rest > 1 ? forRest + kGap : 0);
-        if (words.width > most && packet != messages.front()) break;
-        drawQueueCell(canvas, in, *packet, lane, words, take(std::min(words.width, most)));
-        --rest;
+    for (std::size_t i = 0; i < plan.cells.size(); ++i, --rest) {
+        const QueueCellWords& words = plan.cells[i];
+        if (words.width > room.width() && rowsLeft > 0 && i > 0) {
+            --rowsLeft;
+            room = lineOf(lane.rect, room.bottom() + kCellGap - lane.rect.top(), plan.rowHeight);
+        }
+        const double most = room.width() - (rest > 1 && rowsLeft == 0 ? forRest + kCellGap : 0);
+        if (words.width > most && i > 0) break;
+        drawQueueCell(canvas, in, *messages[i], lane, words, take(std::min(words.width, most)), plan.rows == 1);
     }
     if (rest == 0) return room;
     const QString more = ViewText::tr("%1 more").arg(rest);
     const QRectF cell = take(std::min(room.width(), canvas.widthOf(more, kQueueCellName) + 0.8));
     canvas.begin(key, {}, cell);
     canvas.describe(more);
-    joinQueue(canvas, *messages.front(), lane);
+    joinQueue(canvas, *messages.front(), lane, plan.rows == 1);
     canvas.box(cell, canvas.plain(), Edge::Dashed, 0.35);
     canvas.text(cell.adjusted(0.15, 0, -0.15, 0), {more, QStringLiteral("+%1").arg(rest)}, kQueueCellName);
     return room;

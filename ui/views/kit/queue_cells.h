@@ -21,7 +21,7 @@ bool isFocusedMessage(const ViewInput& in, const PacketView& packet);
 /// Returns the messages that are sent but not yet received, in order of arrival. Votes use another connection.
 std::vector<const PacketView*> messagesBetween(const ViewInput& in, ActorId from, ActorId to);
 
-/// Draws as many messages as fit with their full names. A last cell, which gets `key`, counts the rest. Returns the
+/// Draws as many messages as fit. A last cell, which gets `key`, counts the rest. Returns the
 /// room that is left.
 QRectF drawQueueCells(Canvas& canvas, const ViewInput& in, const std::vector<const PacketView*>& messages,
                       const QueueLane& lane, const QString& key);

@@ -56,11 +56,13 @@ std::vector<ServerCondition> conditionsOf(const ViewInput& in, const ServerView&
     if (server.dataDirFull || server.dataLogDirFull) add(StageText::tr("disk full"), Ink::Down, {}, "disk");
     if (!server.member) add(ViewText::tr("not a member"), Ink::LineStrong);
     else if (listsDiffer) conditions.push_back(listCondition(server, in.cluster.myIds));
-    add(obstacleWord(in.cluster, server), Ink::Down, {}, "warning");
+    if (in.shows(Detail::Sync)) add(obstacleWord(in.cluster, server), Ink::Down, {}, "warning");
     if (server.slowDisk.us > 0)
         add(ViewText::tr("slow disk: %1").arg(durationText(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"),
             "disk");
-    if (server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving && !onlyLeads)
+    const bool isBetweenRoles =
+        server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving;
+    if (isBetweenRoles && !onlyLeads && in.shows(Detail::Sync))
         add(server.resigning ? ViewText::tr("stepping down") : ViewText::tr("not serving yet"), Ink::Looking);
     if (server.pipeline.prepare.size + server.pipeline.final.size + server.pipeline.throttled > 0)
         for (const QString& queue : queueWords(server)) add(queue, Ink::Looking);

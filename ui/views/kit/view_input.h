@@ -2,6 +2,7 @@
 // All that a view may look at. A view is a pure function from this to shapes.
 #pragma once
 
+#include "engine/script/language/detail.h"
 #include "engine/simulator/lab/cluster_view.h"
 #include "engine/simulator/trace/trace.h"
 #include "ui/drawing/scene/stage_options.h"
@@ -17,6 +18,11 @@ struct ViewInput {
     const Event* focus = nullptr;        ///< what the caption is about; see focusOf()
     bool hasEarlierExperiments = false;  ///< see leftovers.h
 
+    bool shows(Detail detail) const { return options.details.has(detail); }
+    /// A lesson has named its details, so the picture has only what those need.
+    bool isPlain() const { return !options.details.isEverything(); }
+    /// The picture has buttons besides those that turn something off or on.
+    bool hasButtons() const { return options.powerButtons && !options.isQuiet; }
     /// nullptr if there is none.
     const ServerView* server(ServerId id) const { return serverIn(cluster, id); }
     bool isFocus(ActorId actor) const { return focus && (focus->actor == actor || cluster.subject.has(actor)); }

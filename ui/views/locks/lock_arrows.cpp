@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Between the rows: who owns which znode, who watches which, and the notifications of the last change. A link between
 // neighbors is a straight arrow. Longer ones share a rail for each znode, so that a herd does not become a tangle.
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/words/text/stage_words.h"
 
@@ -90,8 +91,7 @@ void drawLockWatch(Canvas& canvas, const LockPicture& picture, const LockLink& l
 
 void drawLockWakePill(Canvas& canvas, const LockPicture& picture, const QPolygonF& way, bool isInFlight) {
     const RecipeWake& wake = picture.recipe.wake;
-    const std::string_view name = watchEventName(wake.type);
-    QString words = QString::fromLatin1(name.data(), std::ssize(name));
+    QString words = shownEventWord(picture.in, watchEventName(wake.type));
     if (wake.notified.size() > 1) words = QStringLiteral("%1 × %2").arg(wake.notified.size()).arg(words);
     const Type type{TextSize::Small, FontRole::MonoStrong, Qt::AlignHCenter};
     QRectF pill(0, 0, canvas.widthOf(words, type) + 1.1, kLockPillHeight);

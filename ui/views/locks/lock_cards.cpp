@@ -120,10 +120,11 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     QRectF button = lineOf(card, card.height() - margin - buttonHeight, buttonHeight, margin);
     QRectF plate = lineOf(card, head.bottom() - card.top(), 0, margin);
     const double aboveButton = button.top() - margin * 0.7;
-    plate.setBottom(in.options.powerButtons ? aboveButton : button.bottom());
+    plate.setBottom(in.hasButtons() ? aboveButton : button.bottom());
     // A countdown takes the place of the button if the client has none, and else shares its line.
     QRectF forCountdown;
-    if (shownCountdown(in, client.id) && !(obeys && client.alive) && aboveButton - plate.top() >= 1.2) {
+    if (shownCountdown(in, client.id) && !(obeys && client.alive && in.hasButtons()) &&
+        aboveButton - plate.top() >= 1.2) {
         forCountdown = button;
         plate.setBottom(aboveButton);
     } else if (shownCountdown(in, client.id) && obeys && button.width() >= 9) {

@@ -60,7 +60,7 @@ double drawRecipeTabs(Canvas& canvas, const ViewInput& in, const RecipeView& sho
 void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, QRectF line) {
     line.setRight(line.right() -
                   drawMenuButton(canvas, in, line.adjusted(0, 0, 0, -0.15), kRecipeMenu, ViewText::tr("Recipes")));
-    if (recipe && in.cluster.recipes.size() > 1) {
+    if (recipe && in.cluster.recipes.size() > 1 && !in.options.isQuiet) {
         line.setLeft(line.left() + drawRecipeTabs(canvas, in, *recipe, line));
     } else if (recipe) {
         const QString path = QString::fromStdString(recipe->path);
@@ -76,7 +76,7 @@ void drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* rec
         canvas.text(line.adjusted(0.5, 0.1, 0, 0),
                     {ViewText::tr("read-only server: may be outdated"), ViewText::tr("may be outdated"), {}},
                     {TextSize::Body, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
-    else if (recipe)
+    else if (recipe && !in.isPlain())
         canvas.text(line.adjusted(0.5, 0.1, 0, 0), {ruleOfRecipe(*recipe), recipeKindWord(*recipe), {}},
                     softType(canvas, TextSize::Body));
 }
@@ -111,8 +111,7 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
 /// empty.
 void placeLockRows(LockPicture& picture, const QRectF& area) {
     const double footer = hasLockFooter(picture) ? std::clamp(2 + 0.3 * (area.height() - 14), 2.0, 6.2) : 0.3;
-    const double least = picture.in.options.powerButtons ? 5.6 : 4.4,
-                 legend = std::clamp(area.height() * 0.16 - 1.9, 0.4, 2.2);
+    const double least = picture.in.hasButtons() ? 5.6 : 4.4, legend = std::clamp(area.height() * 0.16 - 1.9, 0.4, 2.2);
     const double spare = area.height() - footer - legend - 6 - least;
     const double roominess = std::clamp(spare / 6.1, 0.0, picture.pitch < kLockLeastPitch ? 1.7 : 4.0);
     picture.znodes = lineOf(area, legend, 2.7 + 1.7 * roominess);
@@ -130,7 +129,7 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
     picture.pitch = std::min(std::max(kLockWidestPitch, area.width() * 0.3), (area.width() + picture.gap) / count);
     placeLockRows(picture, area);
 
-    if (const double above = picture.znodes.top() - area.top(); above >= 1.5)
+    if (const double above = picture.znodes.top() - area.top(); above >= 1.5 && !in.isPlain())
         drawLockLegend(canvas, picture, lineOf(area, above - 1.45, 1.2));
     if (picture.line.columns.empty() && !real::unreadAt(in.cluster, recipe.path))
         canvas.text(picture.cards, {ViewText::tr("Nobody is in line."), {}},
@@ -150,7 +149,7 @@ QString whyNoLock(const ClusterView& cluster) {
 
 void drawLocks(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const RecipeView* recipe = shownRecipe(in.cluster, in.options.selected);
-    drawHeading(canvas, roster.title, ViewText::tr("Locks"));
+    drawHeading(canvas, roster.title, ViewText::tr("Locks"), {}, "lock");
     drawLocksHeading(canvas, in, recipe, roster.heading);
     const QRectF body = roster.body();
     if (recipe) return drawRecipeColumns(canvas, in, *recipe, body);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_cells.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/words/text/real_words.h"
 
 #include "ui/views/kit/znode_facts.h"
@@ -82,6 +83,26 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
+/// Only the newest write is strong, and says what it does. The rest is history.
+void drawPlainEntry(Canvas& canvas, const ViewInput& in, const LogCell& entry, EntryState state, const QRectF& cell) {
+    const bool isNewest = std::ranges::none_of(in.cluster.servers, [&entry](const ServerView& server) {
+        return !server.log.empty() && server.log.back().zxid > entry.zxid;
+    });
+    const Ink ink = in.shows(Detail::Epochs) ? epochInk(entry.zxid.epoch()) : Ink::LogCell;
+    if (isNewest || state != EntryState::Committed) drawEntryBox(canvas, cell, state, ink, 0.45);
+    else canvas.box(cell, canvas.tinted(ink), Edge::Thin, 0.45);
+    const bool isShortLog =
+        std::ranges::all_of(in.cluster.servers, [](const auto& one) { return one.log.size() <= 2; });
+    const bool hasWrite = isNewest || isShortLog || !in.shows(Detail::Zxids);
+    QRectF room = lineOf(cell, (cell.height() - kEntryLine) / 2, kEntryLine, 0.2);
+    if (in.shows(Detail::Zxids)) room = drawEntryZxid(canvas, cell, entry.zxid, hasWrite ? 1 : 0);
+    if (!hasWrite || room.height() < kEntryLine) return;
+    const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
+    const QString write = entry.path.empty() ? writeWord(entry) : shownCallWords(in, opName(entry.op), entry.path);
+    canvas.text(room, {state == EntryState::Doomed ? entryStateWord(state) : write, shortPathWord(entry.path), {}},
+                type);
+}
+
 void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, const LogCell& entry, const QRectF& cell,
                     double leaderY) {
     const ServerView& server = *row.server;
@@ -98,9 +119,13 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     }
     if (entry.doomed) canvas.travels(cell.center(), cell.center() + QPointF(0, cell.height() / 2));
     else if (server.leader) canvas.travels({cell.center().x(), leaderY}, cell.center());
-    drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
-    drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid),
-                   state == EntryState::NotCommitted && (entry.neverCommits || entry.zxid < in.cluster.committed));
+    if (in.isPlain()) {
+        drawPlainEntry(canvas, in, entry, state, cell);
+    } else {
+        drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
+        drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid),
+                       state == EntryState::NotCommitted && (entry.neverCommits || entry.zxid < in.cluster.committed));
+    }
     const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned &&
                            (in.focus->peer == ActorId(server.id) || in.cluster.subject.has(server.id));
     if ((in.isFocus(server.id) && focusedEntryOf(in) == entry.zxid) || (isPlanned && entry.doomed)) canvas.focus();
@@ -115,7 +140,7 @@ void drawIncomingEntry(Canvas& canvas, const ViewInput& in, const PacketView& pa
     const QColor soft = canvas.color(Ink::TextSoft);
     canvas.box(pill, {canvas.color(Ink::Surface), soft, soft}, Edge::Dashed, height / 2);
     const QRectF line = lineOf(pill, height / 2 - (hasState ? 1 : 0.5) * kEntryLine, kEntryLine);
-    canvas.userText(line, zxidWord(packet.zxid), {TextSize::Small, FontRole::Mono, Qt::AlignHCenter});
+    canvas.userText(line, shownWriteName(in, packet.zxid), {TextSize::Small, FontRole::Mono, Qt::AlignHCenter});
     if (!hasState) return;
     canvas.text(line.translated(0, kEntryLine - 0.1),
                 {packet.held ? ViewText::tr("blocked") : ViewText::tr("in flight"), {}},

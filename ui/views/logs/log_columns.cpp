@@ -75,7 +75,7 @@ std::vector<LogColumn> logColumnsOf(const ViewInput& in, const std::vector<LogRo
     zxids.resize(std::min(zxids.size(), most));
     std::vector<LogColumn> columns;
     for (; !zxids.empty(); zxids.pop_back()) {
-        columns = columnsForZxids({zxids.begin(), zxids.end()}, rows, in.cluster.epoch);
+        columns = columnsForZxids({zxids.begin(), zxids.end()}, rows, in.shows(Detail::Epochs) ? in.cluster.epoch : 0);
         if (entryWidthFor(columns, right - left) >= leastWidth) break;
     }
     const double width = std::min(std::max(kWidestLogColumn, leastWidth), entryWidthFor(columns, right - left));

@@ -2,6 +2,7 @@
 #include "ui/views/logs/log_epochs.h"
 
 #include "engine/simulator/trace/event_fields.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/words/text/stage_words.h"
 
@@ -32,7 +33,7 @@ void drawEpochBand(Canvas& canvas, const ViewInput& in, Epoch epoch, const QRect
     canvas.box(band, tone, Edge::Thin, 0.4);
     Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter};
     if (canvas.widthOf(whole, type) > band.width() - 0.2) type.size = TextSize::Small;
-    canvas.text(band.adjusted(0.1, 0, -0.1, 0), {whole, brief, name, {}}, type);
+    if (canvas.text(band.adjusted(0.1, 0, -0.1, 0), {whole, brief, name, {}}, type) > 0) canvas.explainAs("epoch");
 }
 
 /// Folded entries belong to no band if they may be of several epochs.
@@ -45,6 +46,7 @@ std::optional<Epoch> epochOfColumn(const LogColumn& column) {
 
 void drawEpochBands(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& line,
                     const QRectF& lanes) {
+    if (!in.shows(Detail::Epochs)) return;
     for (auto first = columns.begin(), end = first; first != columns.end(); first = end) {
         const std::optional<Epoch> epoch = epochOfColumn(*first);
         end = std::find_if(first, columns.end(), [&](const LogColumn& c) { return epochOfColumn(c) != epoch; });
@@ -70,7 +72,7 @@ void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogC
     const bool isExact = in.cluster.source != ViewSource::Live &&
                          std::ranges::all_of(in.cluster.servers, [](auto& server) { return server.known.hasTree; });
     const QString words = (isExact ? ViewText::tr("committed up to %1") : ViewText::tr("committed up to at least %1"))
-                              .arg(zxidWord(committed));
+                              .arg(shownWriteName(in, committed));
     const Type type{TextSize::Body, FontRole::Strong};
     QRectF flag(0, line.top(), std::min(canvas.widthOf(words, type) + 2.6, line.width()), line.height());
     flag.moveLeft(std::max(line.left(), x + 0.07 - flag.width()));
@@ -79,7 +81,7 @@ void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogC
     canvas.line({{x, flag.center().y()}, {x, lanes.bottom()}}, tone.edge);
     canvas.box(flag, tone, Edge::Thin, 0.35);
     canvas.icon({flag.left() + 1, flag.center().y()}, 1.1, "check", tone.text);
-    canvas.text(flag.adjusted(1.9, 0, 0, 0), {words, zxidWord(committed)}, type);
+    canvas.text(flag.adjusted(1.9, 0, 0, 0), {words, shownWriteName(in, committed)}, type);
 }
 
 double drawZxidSplit(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& room) {

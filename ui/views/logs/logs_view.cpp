@@ -11,8 +11,9 @@ namespace zab {
 namespace {
 
 /// Wide enough for the longest zxid, and for words where the cells are high enough to have them.
-double leastLogColumnOf(const Canvas& canvas, const std::vector<LogRow>& rows, const Roster& roster) {
-    double width = roster.lanes.width() < 45 ? 5.6 : 7.2;
+double leastLogColumnOf(const Canvas& canvas, const ViewInput& in, const std::vector<LogRow>& rows,
+                        const Roster& roster) {
+    double width = roster.lanes.width() < 45 || in.isPlain() ? 5.6 : 7.2;
     if (roster.rowHeight() < 2.8) width = 4.2;
     if (roster.isNarrow()) width = 3.6;
     for (const LogRow& row : rows)
@@ -40,6 +41,7 @@ QString recoveryWordOf(const LogRow& row, const MyIds& ids) {
 
 /// The one that the step is about, or else one that is under way; nullptr if there is none.
 const LogRow* featuredRecoveryOf(const ViewInput& in, const std::vector<LogRow>& rows) {
+    if (!in.shows(Detail::Sync)) return nullptr;
     const auto row = std::ranges::max_element(rows, {}, [&in](const LogRow& one) {
         const bool isFocus = in.focus && (in.isFocus(one.server->id) || in.focus->peer == ActorId(one.server->id));
         return std::tuple(one.recovery.mode != SyncMode::None, !one.recovery.isOver, isFocus);
@@ -48,7 +50,7 @@ const LogRow* featuredRecoveryOf(const ViewInput& in, const std::vector<LogRow>&
 }
 
 void drawRecoveryTag(Canvas& canvas, const ViewInput& in, const LogRow& row, const QRectF& room) {
-    if (row.recovery.mode == SyncMode::None) return;
+    if (row.recovery.mode == SyncMode::None || !in.shows(Detail::Sync)) return;
     const double height = std::min(1.5, room.height());
     const QRectF tag = lineOf(room, (room.height() - height) / 2, height);
     canvas.begin(keyOf("recovery of", row.server->id.value), {}, tag);
@@ -89,10 +91,10 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     double tag = 0;
     if (featuredRecoveryOf(in, rows)) tag = lanes.width() >= 50 ? 7.8 : 3.9;
     const std::vector<LogColumn> columns =
-        logColumnsOf(in, rows, lanes.left(), lanes.right() - tag - 0.6, leastLogColumnOf(canvas, rows, roster));
+        logColumnsOf(in, rows, lanes.left(), lanes.right() - tag - 0.6, leastLogColumnOf(canvas, in, rows, roster));
     const ServerView* leader = shownLeader(in);
 
-    drawHeading(canvas, roster.title, ViewText::tr("Logs"));
+    drawHeading(canvas, roster.title, ViewText::tr("Logs"), {}, "log");
     const double band = std::min(1.7, roster.columnHeads.height() - 0.1);
     drawEpochBands(
         canvas, in, columns,
@@ -107,6 +109,7 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const Roster& roster) {
         drawRecoveryTag(canvas, in, row, lane.adjusted(lane.width() - tag, 0, 0, 0));
     }
     if (columns.empty()) drawEmptyLogs(canvas, in, lanes);
+    if (in.isPlain()) return drawRequestLines(canvas, in, roster, lanes.right());
     // The halves of a zxid are explained where no client needs the room.
     QRectF free = roster.below.adjusted(roster.clients.empty() ? 0 : 36, 0.3, 0, 0);
     free.setHeight(free.height() >= 4.1 ? 4.1 : 1.6);

@@ -5,6 +5,8 @@
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab::overview {
@@ -14,14 +16,16 @@ constexpr std::size_t kMostClientCards = 8, kMostClientsAtServer = 3;
 constexpr std::array kClientCards{QSizeF(14.6, 5.8), QSizeF(10.8, 5.8)};
 constexpr QSizeF kClientChip{6.2, 2.1};
 
-void drawSeenZxid(Canvas& canvas, const ClientView& client, const QRectF& line, Qt::Alignment align) {
+void drawSeenZxid(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line,
+                  Qt::Alignment align) {
+    if (!in.shows(Detail::Zxids)) return;
     const QString zxid = zxidWord(client.lastZxid);
     canvas.text(line, {ViewText::tr("has seen zxid %1").arg(zxid), ViewText::tr("zxid %1").arg(zxid), {}},
                 {TextSize::Small, FontRole::Body, align});
 }
 
-void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last, const QRectF& inside,
-                  bool hasOneLine) {
+void drawLastCall(Canvas& canvas, const ViewInput& in, const ClientView& client, const LastCall& last,
+                  const QRectF& inside, bool hasOneLine) {
     canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, inside);
     canvas.describe(ViewText::tr("%1's last request").arg(clientWord(client.id)),
                     last.call + QLatin1Char('\n') + last.outcome);
@@ -40,7 +44,7 @@ void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last
                     canvas.color(Ink::DownText));
     // Its first line is taken by its trouble, and the zxid decides which server accepts it.
     if (!client.connected && !last.hasFailed)
-        drawSeenZxid(canvas, client, lineOf(inside, half, half).adjusted(used + 0.6, 0, 0, 0), Qt::AlignRight);
+        drawSeenZxid(canvas, in, client, lineOf(inside, half, half).adjusted(used + 0.6, 0, 0, 0), Qt::AlignRight);
 }
 
 /// As small as its words allow. It sits where the wire meets its place, so that it grows without moving the wire.
@@ -72,7 +76,7 @@ QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client,
         size = countdown ? QSizeF(place.width(), 4.8) : QSizeF(idleClientWidth(canvas, client, state), 2.3);
     const QLineF wire = wireBetween(place, server);
     const QRectF card = clientCardIn(place, size, wire.p1());
-    if (client.alive && client.server == home) {
+    if (client.alive && client.server == home && in.shows(Detail::Servers)) {
         canvas.begin(keyOf("wire", client.id.value, home.value));
         canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient),
                     trouble.isEmpty() ? Edge::Normal : Edge::Dashed);
@@ -84,12 +88,48 @@ QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client,
         const double id = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong});
         const QRectF head(QPointF(inside.left() + id + 0.5, card.top() + 0.2),
                           QPointF(card.right() - 2.3, inside.top()));
-        if (client.lastZxid != Zxid()) drawSeenZxid(canvas, client, head, Qt::AlignLeft);
+        if (client.lastZxid != Zxid()) drawSeenZxid(canvas, in, client, head, Qt::AlignLeft);
     });
-    if (!last.outcome.isEmpty()) drawLastCall(canvas, client, last, below, countdown != nullptr);
+    if (!last.outcome.isEmpty()) drawLastCall(canvas, in, client, last, below, countdown != nullptr);
     drawCountdownOn(canvas, in, client.id, card,
                     isFull ? lineOf(below, below.height() - kCountdownHeight, kCountdownHeight) : QRectF());
     return wire;
+}
+
+/// The one thing that matters most about the client now.
+QString standingOfClient(const ViewInput& in, const ClientView& client) {
+    if (!in.shows(Detail::Servers)) return ViewText::tr("a program");
+    if (QString trouble = troubleOf(in, client); !trouble.isEmpty()) return trouble;
+    const LastCall last = lastCallOf(in, client);
+    if (last.isOpen) return ViewText::tr("waiting");
+    if (const QString news = lastNewsOf(in, client.id); !news.isEmpty()) return ViewText::tr("heard: %1").arg(news);
+    const ServerView* server = in.server(client.server);
+    for (const std::string& path : in.options.paths) {
+        const Znode* znode = server ? server->tree.find(path) : nullptr;
+        if (znode && znode->isEphemeral() && znode->ephemeralOwner == client.session)
+            return ViewText::tr("owns %1").arg(shortPathWord(path));
+    }
+    if (!client.watches.empty()) return ViewText::tr("watches %1").arg(shortPathWord(client.watches.front().path));
+    if (last.hasFailed) return ViewText::tr("refused");
+    return last.call.isEmpty() ? ViewText::tr("client") : ViewText::tr("%1: %2").arg(last.call, last.outcome);
+}
+
+void drawLargeClient(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
+                     const QRectF& server, Ways& ways, ServerId home) {
+    const QLineF wire = wireBetween(card, server);
+    ways.add(client.id, home, {wire.p1(), wire.p2()});
+    if (client.alive && client.connected && in.shows(Detail::Servers)) {
+        canvas.begin(keyOf("wire", client.id.value, home.value));
+        canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient), client.cut ? Edge::Dashed : Edge::Normal);
+    }
+    drawClientCard(canvas, in, client, card, {}, [&](const QRectF& inside) {
+        const QString standing = standingOfClient(in, client);
+        if (canvas.hasWords()) canvas.describe(clientWord(client.id), standing);
+        const QRectF line = lineOf(inside, 0, 1.5).adjusted(0, 0, 0.4, 0);
+        const bool fits = canvas.widthOf(standing) <= line.width();
+        canvas.userText(line, standing, {fits ? TextSize::Body : TextSize::Small});
+    });
+    drawCountdownOn(canvas, in, client.id, card, lineOf(card, card.height() + 0.3, kCountdownHeight));
 }
 
 /// Something this small may cover a link, if it would be left out otherwise.
@@ -130,6 +170,10 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
             return in.cluster.experiment.participants.has(one.second->id);
         });
     for (const auto& [home, client] : ordered) {
+        if (const auto own = floor.clients.find(client->id); own != floor.clients.end()) {
+            drawLargeClient(canvas, in, *client, own->second, floor.cards.at(home), ways, home);
+            continue;
+        }
         const bool isLarge = areFew || in.options.selected.client == client->id;
         const bool isShown = isLarge || (clients.at(home).size() <= kMostClientsAtServer && floor.cards.size() <= 7);
         std::optional<QRectF> place;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_layout.h"
 
+#include "ui/views/kit/network_sides.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/parts.h"
 #include "ui/views/overview/ring.h"
@@ -230,7 +231,41 @@ Floor largestFloor(const ViewInput& in, const std::vector<ServerIds>& sides, con
     return floor;
 }
 
+/// Returns the rectangle of that size at the fractions `x` and `y` of the room that `area` leaves it.
+QRectF placedIn(const QRectF& area, QSizeF size, double x, double y) {
+    return {area.topLeft() + QPointF(x * (area.width() - size.width()), y * (area.height() - size.height())), size};
+}
+
+/// The lines are as long as the area allows, so that a message can be seen to travel.
+Floor floorOfFewParts(const ViewInput& in, const ServerIds& servers, const QRectF& whole) {
+    constexpr double kHighest = 24;
+    const bool isNarrow = whole.width() < 44;
+    const QRectF area = shrunkTo(whole.adjusted(0.3, 0.5, -0.3, -0.3), 64, kHighest);
+    const std::size_t rows = in.options.paths.size();
+    const QSizeF card(isNarrow ? 10.6 : 12.4, 2.9 + kLargeValuePitch * static_cast<double>(rows));
+    const QSizeF client(isNarrow ? 10.6 : 11.4, 4.6);
+    using Spots = std::vector<QPointF>;
+    Spots ofServers = isNarrow ? Spots{{0.5, 0.9}} : Spots{{0.5, 0.45}};
+    Spots ofClients = isNarrow ? Spots{{0, 0.05}, {1, 0.05}} : Spots{{0, 0.45}, {1, 0.45}};
+    if (servers.size() > 1) {
+        ofServers = isNarrow ? Spots{{0, 0}, {1, 1}, {0, 1}} : Spots{{0.46, 0}, {0.76, 1}, {0.17, 1}};
+        ofClients = Spots{{1, 0.03}};
+    }
+    Floor floor{{{servers, whole, {}, whole}}, {}, rows};
+    for (std::size_t i = 0; i < servers.size(); ++i)
+        floor.cards[servers[i]] = placedIn(area, card, ofServers[i].x(), ofServers[i].y());
+    for (std::size_t i = 0; i < in.cluster.clients.size(); ++i)
+        floor.clients[in.cluster.clients[i].id] = placedIn(area, client, ofClients[i].x(), ofClients[i].y());
+    return floor;
+}
+
 }  // namespace
+
+bool hasFewParts(const ViewInput& in) {
+    const std::size_t servers = in.cluster.servers.size(), mostClients = servers == 1 ? 2 : 1;
+    return !in.shows(Detail::Zxids) && servers <= 3 && in.cluster.clients.size() <= mostClients &&
+           in.options.paths.size() <= 1 && networkSides(in.cluster).size() == 1;
+}
 
 const SidePlace& Floor::sideOf(ServerId server) const {
     return *std::ranges::find_if(
@@ -245,7 +280,7 @@ Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF&
         before = planFloor(in, {all}, area, whole).cards;
         sortLeftToRight(sides, before);
     }
-    Floor floor = largestFloor(in, sides, area, before);
+    Floor floor = hasFewParts(in) ? floorOfFewParts(in, sides.front(), area) : largestFloor(in, sides, area, before);
     // Twice, because a server may have been dragged to the place that a later one leaves.
     for (int pass = 0; pass < 2; ++pass)
         for (const auto& [id, share] : in.options.moved)
@@ -256,7 +291,7 @@ Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF&
 
 void makeRoomForCountdowns(const ViewInput& in, Floor& floor) {
     for (auto& [server, card] : floor.cards) {
-        if (card.height() < kFullCardHeight || !shownCountdown(in, server)) continue;
+        if (card.height() < kFullCardHeight || !shownCountdown(in, server) || hasFewParts(in)) continue;
         const QRectF below = lineOf(card, card.height() + 0.1, kBadgeRoom + 0.4);
         if (std::ranges::none_of(floor.cards, [&below](const auto& other) { return other.second.intersects(below); }))
             card.setHeight(card.height() + kBadgeRoom);

@@ -21,9 +21,16 @@ struct Floor {
     std::vector<SidePlace> sides;  ///< in reading order
     std::map<ServerId, QRectF> cards;
     std::size_t valueRows = 0;  ///< The number of StageOptions::paths that fit on a card.
+    /// Only where hasFewParts(). Otherwise each client gets whatever room is free beside its server.
+    std::map<ClientId, QRectF> clients = {};
 
     const SidePlace& sideOf(ServerId server) const;
 };
+
+/// A lesson shows so little that each server and client can have a large place of its own.
+bool hasFewParts(const ViewInput& in);
+/// The height of a value on such a card, with the gap below it.
+inline constexpr double kLargeValuePitch = 2.6;
 
 /// Lays out the sides with the largest cards that fit. `whole` is the size that StageOptions::moved refers to.
 Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF& area, QSizeF whole);

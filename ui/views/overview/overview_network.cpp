@@ -3,6 +3,7 @@
 
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/ping_pulse.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/overview/ring.h"
 #include "ui/words/text/stage_words.h"
 
@@ -99,8 +100,9 @@ bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
     lane.front = *share;
     const QLineF ahead = wayAhead(way, *share);
     const QRectF pill = centeredAt(ahead.p1(), size);
-    const Tone tone = packet.type == MessageType::Notification ? candidateTone(canvas, packet.voteLeader)
-                                                               : toneOf(canvas, packet.type);
+    Tone tone = packet.type == MessageType::Notification ? candidateTone(canvas, packet.voteLeader)
+                                                         : toneOf(canvas, packet.type);
+    if (in.isPlain() && isRefusal(in, packet)) tone = canvas.solid(Ink::Down, Ink::OnDown);
     beginMessage(canvas, in, packet, words.isEmpty() ? grown(pill, 0.15) : pill);
     canvas.travels(way.first(), way.last());
     canvas.box(pill, packet.held || packet.stale ? Tone{canvas.plain().fill, tone.edge, canvas.plain().text} : tone,
@@ -125,7 +127,7 @@ UndrawnMessages drawMessages(Canvas& canvas, const ViewInput& in, const Ways& wa
     std::map<std::pair<ActorId, ActorId>, Lane> lanes;
     std::vector<const PacketView*> shown;  // the next to arrive first
     for (const PacketView& packet : in.cluster.packets) {
-        if (in.options.hidePings && isPing(packet)) continue;
+        if (!isShownPacket(in, packet)) continue;
         const QPolygonF way = shown.size() < kMostMessages ? ways.between(packet.from, packet.to) : QPolygonF();
         if (way.isEmpty()) {
             count(packet);
@@ -139,8 +141,9 @@ UndrawnMessages drawMessages(Canvas& canvas, const ViewInput& in, const Ways& wa
     for (const PacketView* packet : shown) {
         Lane& lane = lanes.at({packet->from, packet->to});
         const auto place = [&](const QString& words) { return placeMessage(canvas, in, *packet, words, lane, room); };
-        const bool isLabeled = shown.size() <= kMostLabeled && (place(packetWord(*packet, in.cluster.myIds)) ||
-                                                                place(packetShortWord(*packet, in.cluster.myIds)));
+        const bool isLabeled =
+            shown.size() <= kMostLabeled && (place(shownPacketWords(in, *packet)) ||
+                                             (!in.isPlain() && place(packetShortWord(*packet, in.cluster.myIds))));
         if (!isLabeled && !place({})) count(*packet);
         --lane.waiting;
     }
@@ -174,7 +177,7 @@ void drawLinks(Canvas& canvas, const ViewInput& in, const Floor& floor, const Wa
     for (const LinkView& link : in.cluster.links) {
         const bool isIdle =
             !link.connected && !hasCut(link) && !isImpaired(link) && !carrying.contains({link.a, link.b});
-        if (isIdle && floor.sideOf(link.a).servers.size() > kMostWithIdleLinks) continue;
+        if (isIdle && (in.isPlain() || floor.sideOf(link.a).servers.size() > kMostWithIdleLinks)) continue;
         if (const QPolygonF way = ways.between(link.a, link.b); !way.isEmpty()) drawLink(canvas, in, link, way);
     }
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_servers.h"
 
+#include "ui/views/kit/acks.h"
 #include "ui/views/kit/candidates.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <cmath>
@@ -50,8 +53,8 @@ double drawOwnVote(Canvas& canvas, const ServerView& server, QRectF line, const 
                        softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 
-void drawLastZxid(Canvas& canvas, const ServerView& server, QRectF line, const MyIds& ids) {
-    line.setRight(line.right() - drawOwnVote(canvas, server, line, ids));
+void drawLastZxid(Canvas& canvas, const ViewInput& in, const ServerView& server, QRectF line) {
+    line.setRight(line.right() - drawOwnVote(canvas, server, line, in.cluster.myIds));
     const QString zxid = zxidWord(newestWriteOf(server));
     const bool hasWrites = newestWriteOf(server) != Zxid();
     QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
@@ -60,7 +63,7 @@ void drawLastZxid(Canvas& canvas, const ServerView& server, QRectF line, const M
         words = brief =
             newestWriteOf(server).counter() > 0 ? ViewText::tr("zxid ≥ %1").arg(zxid) : ViewText::tr("zxid unknown");
     const double used = canvas.text(line, {words, brief, {}});
-    if (!server.known.hasEpoch || server.known.state == Certainty::Unknown) return;
+    if (!server.known.hasEpoch || server.known.state == Certainty::Unknown || !in.shows(Detail::Epochs)) return;
     const QString remark =
         isRunning(server) ? StageText::tr("epoch %1").arg(server.currentEpoch) : ViewText::tr("on disk");
     if (used > 0 && ((hasWrites && server.known.hasZxid) || isRunning(server)))
@@ -82,10 +85,13 @@ bool isUnsettled(const ServerView& server, const LogCell& entry, const std::stri
 /// The most telling first.
 QStringList remarksOnValue(const ViewInput& in, const ServerView& server, const std::string& path, const Znode* znode) {
     QStringList remarks;
-    for (const LogCell& entry : server.log)
-        if (isUnsettled(server, entry, path))
-            remarks = {(entry.look >= LogLook::Fsynced ? StageText::tr("in log: %1") : StageText::tr("writing %1"))
-                           .arg(zxidWord(entry.zxid))};
+    for (const LogCell& entry : server.log) {
+        if (!isUnsettled(server, entry, path)) continue;
+        const bool isSaved = entry.look >= LogLook::Fsynced;
+        if (in.shows(Detail::Zxids))
+            remarks = {(isSaved ? StageText::tr("in log: %1") : StageText::tr("writing %1")).arg(zxidWord(entry.zxid))};
+        else remarks = {isSaved ? ViewText::tr("saved, not final") : ViewText::tr("saving")};
+    }
     for (const WatchView& watch : server.watches) {
         if (watch.path != path || watch.sessions.empty()) continue;
         const QString who = watch.sessions.size() == 1 ? clientOfSession(in.cluster, watch.sessions[0]) : QString();
@@ -125,6 +131,43 @@ void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, co
                 softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 
+/// The whole box says one thing: the value, or that a write to it is saved but does not count yet.
+void drawLargeValue(Canvas& canvas, const ViewInput& in, const ServerView& server, const std::string& path,
+                    const QRectF& row) {
+    if (!isRunning(server)) return;
+    const Znode* znode = server.tree.find(path);
+    const auto open = std::ranges::find_if(server.log, [&](const LogCell& e) { return isUnsettled(server, e, path); });
+    const bool isOpen = open != server.log.end();
+    const QString name = QString::fromStdString(path);
+    QString text = znode ? holdingWord(path, znode->data) : QString(), brief;
+    if (isOpen) {
+        brief = open->look >= LogLook::Fsynced ? ViewText::tr("saved, not final") : ViewText::tr("saving");
+        text = ViewText::tr("%1: %2").arg(name, brief);
+    }
+    canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
+                 row);
+    canvas.describe(ViewText::tr("%1 on %2").arg(name, serverWord(server.id, in.cluster.myIds)), text);
+    Tone tone = canvas.plain();
+    if (!isOpen) tone.edge = canvas.color(znode ? Ink::Text : Ink::Line);
+    canvas.box(row, tone, isOpen ? Edge::Dashed : Edge::Thin, 0.4);
+    const QRectF line = row.adjusted(0.3, 0, -0.3, 0);
+    if (isOpen) canvas.text(line, {text, brief, {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+    else canvas.userText(line, text, {TextSize::Large, FontRole::Strong, Qt::AlignHCenter});
+    const auto isOnIt = [&path](const WatchView& watch) { return watch.path == path && !watch.sessions.empty(); };
+    if (std::ranges::any_of(server.watches, isOnIt) &&
+        canvas.widthOf(text, {TextSize::Large, FontRole::Strong}) + 3.2 <= row.width())
+        canvas.icon({row.right() - 0.9, row.center().y()}, 1.2, "observer", canvas.color(Ink::OnClient));
+}
+
+void drawLargeServer(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
+                     FreeRoom& room) {
+    drawServerCard(canvas, in, server, card,
+                   [&](const QRectF&) { drawBadges(canvas, conditionsOf(in, server, false), card, room); });
+    for (const std::string& path : in.options.paths)
+        drawLargeValue(canvas, in, server, path, lineOf(card, 2.7, kLargeValuePitch - 0.4, 0.6));
+    drawCountdownOn(canvas, in, server.id, card, {});
+}
+
 void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& server,
                         const std::vector<ServerCondition>& badges) {
     QStringList lines{serverSentence(in, server)};
@@ -142,12 +185,16 @@ void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRo
     const bool listsDiffer = voterListsDiffer(in.cluster);
     for (const ServerView& server : in.cluster.servers) {
         const QRectF card = floor.cards.at(server.id);
+        if (hasFewParts(in)) {
+            drawLargeServer(canvas, in, server, card, room);
+            continue;
+        }
         QRectF row, countdown;
         drawServerCard(canvas, in, server, card, [&](const QRectF& inside) {
             const std::vector<ServerCondition> badges = conditionsOf(in, server, listsDiffer);
             if (canvas.hasWords()) describeConditions(canvas, in, server, badges);
-            if (inside.height() >= kZxidLine)
-                drawLastZxid(canvas, server, lineOf(inside, -0.1, kZxidLine), in.cluster.myIds);
+            if (inside.height() >= kZxidLine && in.shows(Detail::Zxids))
+                drawLastZxid(canvas, in, server, lineOf(inside, -0.1, kZxidLine));
             const double top = kZxidLine + kValuePitch * static_cast<double>(floor.valueRows);
             if (inside.height() - top > kCountdownHeight - 0.2)
                 countdown = lineOf(inside, top - 0.05, kCountdownHeight);
@@ -157,6 +204,32 @@ void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRo
         for (std::size_t i = 0; i < floor.valueRows; ++i, row.translate(0, kValuePitch))
             drawValue(canvas, in, server, in.options.paths[i], row);
         drawCountdownOn(canvas, in, server.id, card, countdown);
+    }
+}
+
+void drawLeadersCount(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways, FreeRoom& room) {
+    const ServerView* leader = in.server(in.cluster.leader);
+    if (!leader || !isRunning(*leader) || isStandalone(*leader)) return;
+    const std::vector<AckCounter> counters = ackCounters(in, *leader, 2);
+    if (counters.empty()) return;
+    const auto& [proposal, isCommitted, late] = counters.back();
+    const auto lacksIt = [zxid = proposal.zxid](const ServerView& s) { return s.serving && s.lastProcessed < zxid; };
+    if (shownWriteName(in, proposal.zxid).isEmpty() || std::ranges::none_of(in.cluster.servers, lacksIt)) return;
+    const QRectF card = floor.cards.at(leader->id);
+    const QSizeF size(7.2, 3.2);
+    const QPointF across((card.width() + size.width()) / 2 + 0.3, 0),
+        down(0, (card.height() + size.height()) / 2 + 0.3);
+    for (const QPointF offset : {-across, across, down, -down, across * 0.7 - down * 1.2}) {
+        const QRectF place = centeredAt(card.center() + offset, size);
+        if (!room.isFree(place) || ways.cross(place, {}, true)) continue;
+        const QString count = ViewText::tr("%1 of %2").arg(proposal.acks.size()).arg(leader->voters);
+        const QString words = isCommitted ? ViewText::tr("a quorum") : ViewText::tr("have saved it");
+        canvas.begin(keyOf("count", leader->id.value), {}, place);
+        canvas.describe(count, words);
+        canvas.text(lineOf(place, 0, 1.9), {count, {}},
+                    {TextSize::Huge, FontRole::Strong, Qt::AlignHCenter, canvas.color(Ink::LeadingText)});
+        canvas.text(lineOf(place, 1.9, 1.3), {words, {}}, {TextSize::Body, FontRole::Body, Qt::AlignHCenter});
+        return room.take(place);
     }
 }
 

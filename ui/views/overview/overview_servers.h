@@ -8,6 +8,8 @@
 namespace zab::overview {
 
 void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRoom& room);
+/// Beside the leader, while a write is under way: how many servers have saved it.
+void drawLeadersCount(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways, FreeRoom& room);
 /// Why a server refused to start or exited, in a note beside it.
 void drawRefusals(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways, FreeRoom& room);
 

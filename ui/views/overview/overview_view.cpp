@@ -6,12 +6,14 @@
 #include "ui/views/overview/overview_network.h"
 #include "ui/views/overview/overview_servers.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 namespace zab::overview {
 namespace {
 
 QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
     if (QString replaced = replacedLeaderWords(in.cluster); !replaced.isEmpty()) return replaced;
+    if (runsStandalone(in.cluster) && isRunning(in.cluster.servers.front())) return {};
     if (!in.cluster.knowsVoters) return ViewText::tr("the list of voters is unknown");
     if (const int unknown = unknownServers(in.cluster); unknown > 0)
         return ViewText::tr("the state of %n servers is unknown", nullptr, unknown);
@@ -28,6 +30,7 @@ QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
 
 /// Like the next one, this returns the rest of the title's line.
 QRectF drawHeadline(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
+    if (in.isPlain()) return side.title;
     // The caption and the crown tell who leads a simulated ensemble. Of a real one, that is the news.
     const QString title = in.cluster.isReal() ? leadersTitle(in.cluster) : ViewText::tr("Overview");
     const QString remark = quorumRemark(in, side.servers);
@@ -115,11 +118,15 @@ void drawOverview(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     }
     overview::Ways ways(floor);
     overview::FreeRoom room(floor);
-    overview::drawLinks(canvas, in, floor, ways);
-    overview::drawServers(canvas, in, floor, room);
+    if (in.shows(Detail::Servers)) {
+        overview::drawLinks(canvas, in, floor, ways);
+        overview::drawServers(canvas, in, floor, room);
+    }
     const int hiddenClients =
         overview::drawClients(canvas, in, overview::clientsByServer(in, sides), floor, ways, room);
     overview::drawRefusals(canvas, in, floor, ways, room);
+    if (in.isPlain() && in.shows(Detail::Acks)) overview::drawLeadersCount(canvas, in, floor, ways, room);
+    if (!in.shows(Detail::Servers)) return;
     const overview::UndrawnMessages messages = overview::drawTraffic(canvas, in, ways, room);
     overview::drawOmissions(canvas, spareLine, messages, hiddenClients,
                             static_cast<int>(in.options.paths.size() - floor.valueRows));

@@ -148,6 +148,7 @@ QLineF wireBetween(const QRectF& from, const QRectF& to) {
 
 FreeRoom::FreeRoom(const Floor& floor) : m_floor(floor) {
     for (const auto& [server, card] : floor.cards) take(card);
+    for (const auto& [client, card] : floor.clients) take(card);
     for (const SidePlace& side : floor.sides) {
         take(side.title);
         m_bounds |= side.frame;

@@ -4,7 +4,9 @@
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/queue_cells.h"
+#include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -72,14 +74,14 @@ const PacketView* nextPacketOf(const ViewInput& in, const ClientView& client) {
     for (const PacketView& packet : in.cluster.packets) {
         const bool isOwn = packet.from == ActorId(client.id) || packet.to == ActorId(client.id);
         const bool hasServer = packet.from.isServer() || packet.to.isServer();
-        if (isOwn && hasServer && !(in.options.hidePings && isPing(packet)) && (!next || packet.due < next->due))
-            next = &packet;
+        if (isOwn && hasServer && isShownPacket(in, packet) && (!next || packet.due < next->due)) next = &packet;
     }
     return next;
 }
 
-QString clientPacketWords(const PacketView& packet, const MyIds& ids) {
-    const QString name = packetWord(packet, ids);
+QString wordsWithServer(const ViewInput& in, const PacketView& packet) {
+    const MyIds& ids = in.cluster.myIds;
+    const QString name = shownPacketWords(in, packet);
     return packet.to.isServer() ? ViewText::tr("%1 to %2").arg(name, serverWord(packet.to.server(), ids))
                                 : ViewText::tr("%1 from %2").arg(name, serverWord(packet.from.server(), ids));
 }
@@ -97,7 +99,9 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
     if (last.hasFailed) outcome.color = canvas.color(Ink::DownText);
     const Type mono{size, FontRole::MonoStrong};
     const double forCall = std::max(line.width() * 0.4, line.width() - canvas.widthOf(last.outcome, outcome) - 1);
-    if (way.request && canvas.widthOf(requestWords(*way.request), mono) <= forCall)
+    if (way.request && !in.shows(Detail::Calls) && !way.request->data().empty())
+        last.call += QStringLiteral(" = ") + quotedData(way.request->data(), 10).chopped(1).mid(1);
+    else if (way.request && in.shows(Detail::Calls) && canvas.widthOf(requestWords(*way.request), mono) <= forCall)
         last.call = requestWords(*way.request);
     const double call = std::min(forCall, canvas.widthOf(last.call, mono) + 0.1);
     QRectF words = line;
@@ -108,6 +112,7 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
                     last.call + QLatin1Char('\n') + last.outcome);
     canvas.userText({words.topLeft(), QSizeF(call, words.height())}, last.call, mono);
     canvas.userText(words.adjusted(call + 1, 0, 0, 0), last.outcome, outcome);
+    if (in.isPlain()) return words.width() + 1;
     const auto [full, brief] = requestWayWords(way, in.cluster.myIds);
     const double used =
         canvas.text(line.adjusted(words.width() + 1, 0, 0, 0), {full, brief, {}}, softType(canvas, size));
@@ -117,7 +122,7 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
 void drawRequestLine(Canvas& canvas, const ViewInput& in, const Roster& roster, const ClientRow& row, QRectF line) {
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     const PacketView* packet = nextPacketOf(in, *row.client);
-    const QString name = packet ? clientPacketWords(*packet, in.cluster.myIds) : QString();
+    const QString name = packet ? wordsWithServer(in, *packet) : QString();
     const double pill = packet ? std::min(line.width() / 2, canvas.widthOf(name, type) + 1.2) : 0;
     line.setLeft(line.left() + drawCallAndOutcome(canvas, in, *row.client, line.adjusted(0, 0, -pill - 1, 0)));
     if (packet) {

@@ -10,7 +10,7 @@ namespace {
 
 /// From one server to the next.
 constexpr double kHighestPitch = 12, kLowestTwoLinePitch = 2.7, kOneLinePitch = 2.1, kLowestPitch = 1.45;
-constexpr double kClientsGap = 0.45, kLowestClientPitch = 2.1, kHighestClientPitch = 3;
+constexpr double kClientsGap = 0.45, kLowestClientPitch = 2.1, kPlainClientPitch = 2.4, kHighestClientPitch = 3;
 
 constexpr double kHighestCard = 8.4;
 
@@ -22,6 +22,12 @@ double roomBelowServers(double height, double servers, double clients, bool isNa
     if (clients <= 2) return std::min(usual, kForTwoClients);
     const double wanted = 3 * std::ceil(clients / 3) * (kLowestClientPitch + 0.2) + kBadgeLineHeight;
     return std::max(usual, std::min(wanted, height - kGoodPitch * std::max(5.0, servers)));
+}
+
+/// A plain picture has no footer, and its clients need only their rows.
+double plainRoomBelowServers(const ViewInput& in, bool hasClients) {
+    const auto clients = hasClients ? std::ssize(in.cluster.clients) : 0;
+    return kClientsGap + kPlainClientPitch * static_cast<double>(std::clamp<std::ptrdiff_t>(clients, 1, 3));
 }
 
 /// The room below the servers gives way first to cards of two lines, and then to a card for every server.
@@ -48,13 +54,14 @@ void foldServers(Roster& roster, std::vector<const ServerView*>& servers, std::s
 }
 
 /// Returns the bottom of the last card.
-double placeServers(Roster& roster, const ViewInput& in, const QRectF& column, bool isNarrow) {
+double placeServers(Roster& roster, const ViewInput& in, const QRectF& column, bool isNarrow, bool hasClients) {
     std::vector<const ServerView*> servers;
     servers.reserve(in.cluster.servers.size());
     for (const ServerView& server : in.cluster.servers) servers.push_back(&server);
     const auto count = static_cast<double>(servers.size()), clients = static_cast<double>(in.cluster.clients.size());
-    const double pitch =
-        serverPitchFor(column.height(), count, roomBelowServers(column.height(), count, clients, isNarrow));
+    const double below = in.isPlain() ? plainRoomBelowServers(in, hasClients)
+                                      : roomBelowServers(column.height(), count, clients, isNarrow);
+    const double pitch = serverPitchFor(column.height(), count, below);
     const auto fitting = static_cast<std::size_t>((column.height() - kBadgeLineHeight - 0.29) / pitch);
     if (fitting < servers.size()) foldServers(roster, servers, std::max<std::size_t>(2, fitting) - 1);
     QRectF card = lineOf(column, 0, std::min(kHighestCard, pitch - std::clamp(0.3 * (pitch - 2.1), 0.16, 0.6)));
@@ -147,9 +154,9 @@ Roster rosterOf(const Canvas& canvas, const ViewInput& in, const QRectF& area, b
     roster.chipLine = lineOf(column, roster.footer.top() - column.top() + 0.05, kBadgeLineHeight - 0.1);
 
     const double bottom =
-        placeServers(roster, in, column.adjusted(0, titleHeight + headHeight, 0, 0), canvas.isNarrow());
+        placeServers(roster, in, column.adjusted(0, titleHeight + headHeight, 0, 0), canvas.isNarrow(), hasClients);
     roster.lanes = {roster.servers.front().lane.topLeft(), roster.servers.back().lane.bottomRight()};
-    const double end = roster.footer.top() - 0.15;
+    const double end = in.isPlain() ? roster.footer.bottom() : roster.footer.top() - 0.15;
     roster.below = {QPointF(view.left(), std::min(end, bottom + kClientsGap)), QPointF(view.right(), end)};
     if (hasClients)
         placeClients(roster, in, {column.left(), roster.below.top(), column.width(), roster.below.height()});

@@ -77,7 +77,7 @@ void drawSidesSummary(Canvas& canvas, LetteredSides sides, const QRectF& room) {
 void drawUpSummary(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const std::vector<ServerView>& servers = in.cluster.servers;
     // Nobody knows how many servers of a real ensemble are up.
-    if (in.cluster.isReal()) return;
+    if (in.cluster.isReal() || in.isPlain()) return;
     ServerIds all;
     for (const ServerView& server : servers) all.push_back(server.id);
     const auto isMemberUp = [](const ServerView& server) { return server.member && server.life == ServerLife::Up; };
@@ -96,7 +96,7 @@ void drawUpSummary(Canvas& canvas, const ViewInput& in, const QRectF& line) {
 
 void drawRosterSummary(Canvas& canvas, const ViewInput& in, const LetteredSides& sides, QRectF room) {
     // A challenge counts each move, so it has no button that makes several.
-    if (in.options.powerButtons && !in.options.attempt && !in.cluster.isReal()) {
+    if (in.hasButtons() && in.shows(Detail::Power) && !in.options.attempt && !in.cluster.isReal()) {
         const double radius = std::min(kButtonRadius, room.height() / 2);
         const bool isOn = std::ranges::any_of(in.cluster.servers, isRunning);
         drawPowerButton(canvas, {HitKind::AllPower}, {room.right() - radius - 0.35, room.center().y()}, radius, isOn,
@@ -166,12 +166,12 @@ void drawClientChips(Canvas& canvas, const ViewInput& in, const Roster& roster) 
 
 }  // namespace
 
-void vacateRowsOfDrawnClients(Canvas& canvas, Roster& roster) {
+void vacateRowsOfDrawnClients(Canvas& canvas, const ViewInput& in, Roster& roster) {
     const auto isDrawn = [&canvas](const ClientView* client) {
         return canvas.has({.kind = HitKind::Client, .client = client->id});
     };
     for (const ClientRow& row : roster.clients) {
-        if (!isDrawn(row.client)) continue;
+        if (!isDrawn(row.client) || in.isPlain()) continue;
         const QRectF line = row.card.adjusted(0.7, 0, -0.5, 0);
         canvas.begin(keyOf("vacant row", row.client->id.value), {}, row.card);
         canvas.box(row.card, {{}, canvas.color(Ink::Line), {}}, Edge::Thin);

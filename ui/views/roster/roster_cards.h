@@ -9,6 +9,6 @@ namespace zab {
 void drawRoster(Canvas& canvas, const ViewInput& in, const Roster& roster);
 /// Removes the clients whose cards the view has drawn elsewhere, and marks their rows so that they don't seem to be
 /// gone.
-void vacateRowsOfDrawnClients(Canvas& canvas, Roster& roster);
+void vacateRowsOfDrawnClients(Canvas& canvas, const ViewInput& in, Roster& roster);
 
 }  // namespace zab

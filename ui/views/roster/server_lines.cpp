@@ -21,7 +21,7 @@ struct CardLine {
     enum class Kind : std::uint8_t { Countdown, Wait, Words, Value };
     Kind kind = Kind::Words;
     ServerCondition words = {};
-    std::string path = {};
+    std::vector<std::string> paths = {};
 };
 
 double headHeightOf(const QRectF& card) {
@@ -35,8 +35,28 @@ std::size_t linesOn(const QRectF& card) {
 
 /// What the user follows, or else what the traffic keeps changing.
 std::vector<std::string> followedPathsOf(const ViewInput& in) {
-    if (!in.options.paths.empty() || !in.cluster.traffic.isOn) return in.options.paths;
-    return {std::string(TrafficJob::kConfig)};
+    if (in.options.paths.empty() && in.cluster.traffic.isOn) return {std::string(TrafficJob::kConfig)};
+    std::vector<std::string> paths = in.options.paths;
+    // A lesson's znode means nothing to a newcomer before somebody has written it.
+    const auto isUnwritten = [&in](const std::string& path) {
+        return std::ranges::none_of(in.cluster.servers, [&path](const ServerView& server) {
+            return server.tree.find(path) || std::ranges::count(server.log, path, &LogCell::path) > 0;
+        });
+    };
+    if (in.isPlain()) std::erase_if(paths, isUnwritten);
+    return paths;
+}
+
+/// A plain picture has no other place for values, so two short ones share a line.
+void addValueLines(std::vector<CardLine>& lines, const ViewInput& in) {
+    constexpr std::size_t kLongestShared = 3;
+    const std::vector<std::string> paths = followedPathsOf(in);
+    const bool areShort = std::ranges::all_of(paths, [](const auto& path) { return path.size() <= kLongestShared; });
+    const bool sharesLines = in.isPlain() && areShort && paths.size() > 2;
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        if (!sharesLines || i % 2 == 0) lines.push_back({CardLine::Kind::Value});
+        lines.back().paths.push_back(paths[i]);
+    }
 }
 
 /// Its links that are cut, if it has any.
@@ -69,7 +89,7 @@ ServerCondition progressOf(const ViewInput& in, const ServerView& server) {
     const Zxid newest =
         std::max(newestWriteOf(server), in.cluster.isReal() ? Zxid() : historyZxidOf(in.cluster, server));
     const QString zxid = zxidWord(newest), brief = ViewText::tr("zxid %1").arg(zxid);
-    if (!server.known.hasZxid) return {};
+    if (!server.known.hasZxid || in.isPlain()) return {};
     if (!isRunning(server)) return {ViewText::tr("zxid %1 on disk").arg(zxid), Ink::LineStrong, brief};
     if (!server.known.hasEpoch) return {brief, Ink::LineStrong};
     return {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxid), Ink::LineStrong, brief};
@@ -81,7 +101,8 @@ std::vector<CardLine> cardLinesOf(const ViewInput& in, const ServerView& server,
     std::vector<CardLine> lines, lesser;
     const bool waits = server.finalizing && server.finalizeWait.us > 0 && server.life == ServerLife::Up;
     if (shownCountdown(in, server.id)) lines.push_back({Kind::Countdown});
-    else if (waits && !server.observer && !isQuestionOpen(in)) lines.push_back({Kind::Wait});
+    else if (waits && !server.observer && !isQuestionOpen(in) && in.shows(Detail::Timeouts))
+        lines.push_back({Kind::Wait});
     std::optional<ServerCondition> cut = cutLinksOf(in, server);
     for (const ServerCondition& condition : conditionsOf(in, server, listsDiffer)) {
         const bool isUrgent = condition.icon != nullptr || server.life == ServerLife::Frozen || !server.member;
@@ -97,10 +118,9 @@ std::vector<CardLine> cardLinesOf(const ViewInput& in, const ServerView& server,
     const bool hasValues = isRunning(server) && server.known.hasTree && !in.cluster.isReal();
     const auto isOpen = [&server](const std::string& path) { return isUncommitted(server, path); };
     const bool isLooking = isRunning(server) && server.state == ServerState::Looking && server.known.hasVote;
-    if (isLooking && !(hasValues && std::ranges::any_of(in.options.paths, isOpen)))
+    if (isLooking && in.shows(Detail::Rounds) && !(hasValues && std::ranges::any_of(in.options.paths, isOpen)))
         lines.push_back({Kind::Words, {ViewText::tr("round %1").arg(server.round), Ink::LineStrong}});
-    if (hasValues)
-        for (const std::string& path : followedPathsOf(in)) lines.push_back({Kind::Value, {}, path});
+    if (hasValues) addValueLines(lines, in);
     lines.insert(lines.end(), lesser.begin(), lesser.end());
     lines.push_back({Kind::Words, progressOf(in, server)});
     return lines;
@@ -158,8 +178,14 @@ void drawServerWithLines(Canvas& canvas, const ViewInput& in, const ServerRow& r
     };
     drawServerCard(canvas, in, server, row.card, drawWords, head);
     drawCountdownOn(canvas, in, server.id, row.card, shown > 0 ? placeOf(0) : QRectF());
-    for (std::size_t i = 0; i < shown; ++i)
-        if (lines[i].kind == Kind::Value) drawHeldValue(canvas, in, server, lines[i].path, placeOf(i));
+    for (std::size_t i = 0; i < shown; ++i) {
+        QRectF part = placeOf(i);
+        part.setWidth(part.width() / static_cast<double>(std::max<std::size_t>(1, lines[i].paths.size())));
+        for (const std::string& path : lines[i].paths) {
+            drawHeldValue(canvas, in, server, path, part);
+            part.translate(part.width(), 0);
+        }
+    }
     const auto isTrouble = [](const CardLine& line) { return line.words.icon != nullptr; };
     const auto hidden = std::find_if(lines.begin() + static_cast<std::ptrdiff_t>(shown), lines.end(), isTrouble);
     if (hidden != lines.end()) drawTroubleSign(canvas, row, hidden->words);
@@ -169,7 +195,7 @@ std::vector<std::string> valuesLeftOff(const ViewInput& in, const ServerRow& row
     std::vector<std::string> paths;
     const std::vector<CardLine> lines = cardLinesOf(in, *row.server, false);
     for (std::size_t i = linesOn(row.card); i < lines.size(); ++i)
-        if (lines[i].kind == CardLine::Kind::Value) paths.push_back(lines[i].path);
+        paths.insert(paths.end(), lines[i].paths.begin(), lines[i].paths.end());
     return paths;
 }
 

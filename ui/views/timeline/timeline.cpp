@@ -3,6 +3,7 @@
 
 #include "engine/core/base/event_traits.h"
 #include "engine/real_ensemble/observed/observed_events.h"
+#include "engine/simulator/trace/aside.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/timeline/pointing.h"
@@ -139,6 +140,7 @@ void Timeline::takeStroke(const Event& e) {
 
 void Timeline::takeMark(const Event& e) {
     if (!hasTrait(e.kind, trait::OnLane) && !hasTrait(e.kind, trait::OnRuler)) return;
+    if (isAside(e)) return;
     m_marks.push_back({e, (m_marks.empty() ? 0 : m_marks.back().beat) + (isLessonText(e.kind) ? 1 : 0)});
 }
 

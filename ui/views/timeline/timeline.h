@@ -19,7 +19,7 @@ public:
     /// A fault, a repair, an epoch, a violation or a text of the lesson. They are never forgotten.
     struct Mark {
         Event event;
-        int beat = 0;  ///< The number of lesson texts up to and including this mark.
+        int beat = 0;  ///< The number of lesson texts up to and including this mark, without asides.
     };
 
     /// Updates the timeline from the trace. `played` is how far the run has been played. This is O(new events) if the

@@ -2,6 +2,7 @@
 #include "ui/views/tree/sessions.h"
 
 #include "ui/views/kit/owner_countdown.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/roster/request_lines.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/tree_facts.h"
@@ -51,6 +52,19 @@ QString connectionWord(const ClientView& client, const MyIds& ids, bool isBrief)
     return client.connected ? ViewText::tr("CONNECTED to %1").arg(serverWord(client.server, ids)) : state;
 }
 
+/// What it has last read or been told is what a lesson about watches asks for.
+void drawPlainSessionLines(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room) {
+    const LastCall last = lastCallOf(in, client);
+    const QString news = lastNewsOf(in, client.id);
+    const bool hasTwoLines = room.height() >= 2.5;
+    if (!last.call.isEmpty() && (hasTwoLines || news.isEmpty()))
+        canvas.text(lineOf(room, 0, 1.2), {ViewText::tr("%1: %2").arg(last.call, last.outcome), last.outcome, {}},
+                    {TextSize::Body, FontRole::Strong});
+    if (news.isEmpty()) return;
+    canvas.text(lineOf(room, hasTwoLines ? 1.5 : 0, 1.2), {ViewText::tr("last heard: %1").arg(news), news, {}},
+                {TextSize::Body, FontRole::Strong});
+}
+
 bool hasCallToShow(const ClientView& client) {
     return client.alive && (!client.pending.empty() || client.newest.op != OpCode::None);
 }
@@ -72,14 +86,14 @@ void drawSessionCall(Canvas& canvas, const ClientView& client, const QRectF& lin
 
 /// A healthy session is worth a line only while it keeps a znode alive.
 bool hasSessionToShow(const ViewInput& in, const ServerView* shown, const TreeLayout& tree, const ClientView& client) {
-    return shownCountdown(in, client.id) || !sessionWordsOf(in, shown, client).isRoutine ||
+    return in.isPlain() || shownCountdown(in, client.id) || !sessionWordsOf(in, shown, client).isRoutine ||
            std::ranges::any_of(tree.outline.items, [&client](const OutlineItem& item) {
                return item.znode && item.znode->isEphemeral() && item.znode->ephemeralOwner == client.lastSession;
            });
 }
 
 void drawThreadsButton(Canvas& canvas, const ViewInput& in, const ClientView& client, QPointF center) {
-    if (!in.options.powerButtons || client.state == ClientState::Dead) return;
+    if (!in.hasButtons() || !in.shows(Detail::Threads) || client.state == ClientState::Dead) return;
     const ClientId id = client.id;
     const bool folds = requestedClient(in) == &client;
     const QRectF button(center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius);
@@ -98,8 +112,8 @@ void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& car
     const auto fits = [&](const QString& text) {
         return canvas.widthOf(text, {TextSize::Small, FontRole::Strong}) <= forState;
     };
-    const QString state =
-        connectionWord(client, in.cluster.myIds, !fits(connectionWord(client, in.cluster.myIds, false)));
+    const bool isBrief = !in.shows(Detail::States) || !fits(connectionWord(client, in.cluster.myIds, false));
+    const QString state = connectionWord(client, in.cluster.myIds, isBrief);
     const bool countsDown = shownCountdown(in, client.id) != nullptr;
     QRectF forSession;
     drawClientCard(canvas, in, client, card.rect, state, [&](const QRectF& room) {
@@ -108,6 +122,8 @@ void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& car
                             clientStateSentence(client, in.cluster.myIds) + QLatin1Char('\n') + words.full);
         if (room.height() < 1) return;
         forSession = lineOf(room, 0, 1.2);
+        if (!in.shows(Detail::Calls) && !in.shows(Detail::Sessions) && !card.isOpen && !countsDown)
+            return drawPlainSessionLines(canvas, in, client, room);
         const bool hasTwoLines = room.height() >= 3;
         if (!card.isOpen && hasCallToShow(client) && (hasTwoLines || (words.isRoutine && !countsDown))) {
             drawSessionCall(canvas, client, forSession);
@@ -168,6 +184,7 @@ std::vector<const ClientView*> clientsAtTree(const ViewInput& in, const ServerVi
         for (const RecipePartView& part : recipe.parts) involved.insert(part.client);
     for (const auto& [path, watchers] : spent)
         for (const auto& [client, server] : watchers.first) involved.insert(client);
+    if (in.isPlain()) involved.insert(in.options.opened.begin(), in.options.opened.end());
     for (const ClientView* client : {requestedClient(in), notifiedClient(in)})
         if (client) involved.insert(client->id);
     std::vector<const ClientView*> clients;
@@ -221,7 +238,7 @@ void drawRosterSessions(Canvas& canvas, const ViewInput& in, Roster roster, doub
     if (right < roster.lanes.left()) return;
     for (ClientRow& row : roster.clients) {
         drawThreadsButton(canvas, in, *row.client, {row.lane.left() + 0.3, row.lane.center().y()});
-        if (in.options.powerButtons) row.lane.adjust(1.6, 0, 0, 0);
+        if (in.hasButtons() && in.shows(Detail::Threads)) row.lane.adjust(1.6, 0, 0, 0);
     }
     drawRequestLines(canvas, in, roster, right);
 }

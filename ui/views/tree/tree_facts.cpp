@@ -116,6 +116,7 @@ std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const Se
 // --- Sessions and clients --------------------------------------------------------------------------------------------
 
 const ClientView* requestedClient(const ViewInput& in) {
+    if (!in.shows(Detail::Threads)) return nullptr;
     for (auto id = in.options.opened.rbegin(); id != in.options.opened.rend(); ++id) {
         const ClientView* client = clientIn(in.cluster, *id);
         if (client && client->state != ClientState::Dead && isOnStage(*client)) return client;
@@ -124,6 +125,7 @@ const ClientView* requestedClient(const ViewInput& in) {
 }
 
 const ClientView* notifiedClient(const ViewInput& in) {
+    if (!in.shows(Detail::Threads)) return nullptr;
     if (in.cluster.playing && in.cluster.traffic.isOn) return nullptr;  // the cards would never be still
     if (in.focus && isNotifying(*in.focus)) return clientIn(in.cluster, in.focus->actor);
     const auto found = std::ranges::find_if(in.cluster.clients, hasNotificationInside);

@@ -5,6 +5,7 @@
 #include "engine/real_ensemble/observed/seen_tree.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/client_words.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/sessions.h"
 #include "ui/views/tree/tree_facts.h"
@@ -16,20 +17,21 @@ namespace {
 
 void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* shown, const Roster& roster) {
     const QRectF& room = roster.heading;
-    drawHeading(canvas, roster.title, ViewText::tr("Tree"));
+    drawHeading(canvas, roster.title, ViewText::tr("Tree"), {}, "tree");
     if (!shown) return;
     if (in.cluster.source == ViewSource::Live)
         return drawHeading(canvas, room, ViewText::tr("Znodes"),
                            real::hasOnlyReadOnlySources(in.cluster) ? ViewText::tr("read-only server: may be outdated")
                                                                     : ViewText::tr("as last read"));
     const Zxid zxid = in.cluster.isReal() ? shown->lastCommitted : shown->lastProcessed;
-    QString remark = ViewText::tr("at zxid %1").arg(zxidWord(zxid));
+    QString remark = in.shows(Detail::Zxids) ? ViewText::tr("at zxid %1").arg(zxidWord(zxid)) : QString();
     if (!in.cluster.isReal() && !shown->serving) remark = ViewText::tr("not serving");
     const ServerView* chosen = in.server(in.options.treeServer);
     if (chosen && chosen != shown && !isRunning(*chosen) && chosen->known.state != Certainty::Unknown)
         remark +=
             QStringLiteral(" · ") + ViewText::tr("%1 is down").arg(serverWord(in.options.treeServer, in.cluster.myIds));
-    drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id, in.cluster.myIds)), remark);
+    drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id, in.cluster.myIds)), remark,
+                "znode");
     const ServerRow* row = roster.rowOf(shown->id);
     if (!row) return;
     const QPointF tip(row->lane.left() - 0.15, row->card.center().y());
@@ -73,14 +75,16 @@ struct TreeNotification {
 };
 
 /// `rest` counts the notifications behind it. The pill is beside its znode if there is room, and else at the client.
-TreeNotification placeNotification(const Canvas& canvas, const TreeLayout& tree, const SessionCard& card,
-                                   const PacketView& packet, const QString& rest, bool isFirstOfZnode) {
+TreeNotification placeNotification(const Canvas& canvas, const ViewInput& in, const TreeLayout& tree,
+                                   const SessionCard& card, const PacketView& packet, const QString& rest,
+                                   bool isFirstOfZnode) {
     const auto widthOf = [&canvas](const QString& text) {
         return text.isEmpty() ? 1.7 : canvas.widthOf(text, {TextSize::Small, FontRole::Strong}) + 1.4;
     };
     const QPointF port = card.socketPort();
-    const QString event = QString::fromStdString(packet.watchEvent);
-    QString text = event + QLatin1Char(' ') + shortPathWord(packet.watchPath) + rest;
+    const QString event = shownEventWord(in, packet.watchEvent);
+    QString text = in.shows(Detail::Calls) ? event + QLatin1Char(' ') + shortPathWord(packet.watchPath) + rest
+                                           : shownPacketWords(in, packet) + rest;
     QPolygonF way = tree.wayOut(tree.outline.nearest(packet.watchPath));
     if (card.isBelow) {
         const QRectF pill(port.x() + kTreeChannel - 1.7, port.y() - 0.85, 1.7, 1.7);
@@ -111,7 +115,7 @@ std::vector<TreeNotification> notificationsFor(const Canvas& canvas, const ViewI
         const auto packet = std::ranges::find_if(in.cluster.packets, isForIt);
         if (packet == in.cluster.packets.end()) continue;
         const auto behind = std::ranges::count_if(in.cluster.packets, isForIt) - 1;
-        notifications.push_back(placeNotification(canvas, tree, card, *packet,
+        notifications.push_back(placeNotification(canvas, in, tree, card, *packet,
                                                   behind > 0 ? QStringLiteral(" +%1").arg(behind) : QString(),
                                                   znodes.insert(tree.outline.nearest(packet->watchPath)).second));
     }
@@ -151,14 +155,14 @@ void drawTreeHints(Canvas& canvas, const ViewInput& in, const TreeLayout& tree, 
         const QString how = in.options.powerButtons ? ViewText::tr("drag to pan, scroll to zoom") : QString();
         canvas.text(lineOf(area, area.height() - 1.2, 1.2), {joinedByDot(count, how), count, {}}, softType(canvas));
     }
-    if (tree.outline.items.size() > 1) return;
+    if (tree.outline.items.size() > 1 || in.isPlain()) return;
     const QRectF room(QPointF(tree.right + 0.6, area.center().y() - 0.7), area.bottomRight());
     if (room.height() < 4.1 && room.width() < 30) return;
     const UnreadZnode* root = real::unreadAt(in.cluster, "/");
     canvas.paragraph(room,
-                     root && root->isDenied    ? ViewText::tr("An ACL denies reading the root.")
-                     : in.options.powerButtons ? ViewText::tr("No znodes yet. Right-click the root to create one.")
-                                               : ViewText::tr("No znodes yet."),
+                     root && root->isDenied ? ViewText::tr("An ACL denies reading the root.")
+                     : in.hasButtons()      ? ViewText::tr("No znodes yet. Right-click the root to create one.")
+                                            : ViewText::tr("No znodes yet."),
                      softType(canvas, TextSize::Body));
 }
 
@@ -178,7 +182,7 @@ struct TreeSideWidths {
 /// Threads that unfold by themselves take the lane, so that the tree stays where it is.
 TreeSideWidths treeSideWidthsOf(const ViewInput& in, double width) {
     constexpr double kLeastLane = 3;
-    const double folded = std::clamp(width * 0.23, 12.5, 18.0),
+    const double folded = std::clamp(width * (in.isPlain() ? 0.3 : 0.23), 12.5, 18.0),
                  lane = std::clamp((width - 40) * 0.42, kLeastLane, 11.0);
     if (!requestedClient(in)) return {folded, folded + lane - kLeastLane, folded + lane};
     // Whoever opens a client wants its queue and the steps of its watches, which matter more than a wide tree.
@@ -190,7 +194,7 @@ TreeSideWidths treeSideWidthsOf(const ViewInput& in, double width) {
 std::set<WatchBand> bandsToExplain(const ViewInput& in, const SpentWatches& spent,
                                    const std::vector<std::string>& active, const QRectF& body) {
     std::set<WatchBand> bands;
-    if (body.height() < 24 || body.width() < 50) return bands;
+    if (body.height() < 24 || body.width() < 50 || in.isPlain()) return bands;
     for (const std::string& path : active)
         for (const auto& [band, watchers] : watchesOn(in.cluster, spent, path)) bands.insert(band);
     return bands;

@@ -164,7 +164,8 @@ QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids) {
 }
 
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
-                    const MyIds& ids) {
+                    const ViewInput& in) {
+    const MyIds& ids = in.cluster.myIds;
     const double pitch = box.height() / static_cast<double>(watches.size());
     double top = -0.1;
     for (const auto& [band, watchers] : watches) {
@@ -174,7 +175,10 @@ void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnod
         const HitTarget watch{.kind = HitKind::Watch, .server = server, .client = client, .path = path};
         canvas.begin(keyOf("watches", path, static_cast<int>(band)), client ? watch : HitTarget(), line);
         if (client && canvas.hasWords()) canvas.describe(watchBandName(band), watcherNames(watchers, true, ids));
-        drawWatchBand(canvas, band, line, watchBandWordings(band, watchers, ids));
+        QStringList wordings = watchBandWordings(band, watchers, ids);
+        if (!in.shows(Detail::Calls) && band == WatchBand::Data)
+            wordings = {ViewText::tr("watch: %1").arg(watcherNames(watchers, false, ids)), wordings.back()};
+        drawWatchBand(canvas, band, line, wordings);
         top += pitch;
     }
 }

@@ -35,7 +35,7 @@ QStringList watchLines(const WatchesOnZnode& watches, const MyIds& ids);
 
 /// The bands fill `box`.
 void drawWatchBands(Canvas& canvas, const std::string& path, const WatchesOnZnode& watches, const QRectF& box,
-                    const MyIds& ids);
+                    const ViewInput& in);
 void drawWatchLegend(Canvas& canvas, const std::set<WatchBand>& bands, const QRectF& room);
 
 }  // namespace zab

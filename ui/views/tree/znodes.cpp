@@ -48,7 +48,7 @@ QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
     const Znode& znode = *item.znode;
     if (znode.isEphemeral()) return joinedByDot(ViewText::tr("ephemeral"), znodeOwnerWord(in, znode));
     if (znode.numChildren > 0) return ViewText::tr("%n children", nullptr, znode.numChildren);
-    return ViewText::tr("version %1").arg(znode.version);
+    return in.shows(Detail::Versions) ? ViewText::tr("version %1").arg(znode.version) : QString();
 }
 
 /// The longest first.
@@ -112,6 +112,7 @@ void writeZnodeCard(Canvas& canvas, const ViewInput& in, const OutlineItem& item
     const double kept = isOwned ? canvas.widthOf(owner, small) + 1.2 : 0;
     const double used = hasValue ? canvas.userText(line.adjusted(0, 0, -kept, 0), value, strong) + 0.3 : 0;
     const QString dot = hasValue ? QStringLiteral("· ") : QString();
+    if (kind.isEmpty()) return;
     canvas.text(line.adjusted(used, 0.1, 0.2, 0), {dot + kind, isOwned ? dot + owner : QString(), {}}, small);
 }
 
@@ -190,7 +191,7 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box, c
 
 void drawZnodeFold(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box) {
     const bool isOpen = !item.children.empty();
-    if (item.toggle.empty() || (isOpen && !in.options.powerButtons && !in.cluster.isReal())) return;
+    if (item.toggle.empty() || (isOpen && !in.hasButtons() && !in.cluster.isReal())) return;
     const double radius = box.height() < 1.5 ? 0.5 : 0.6;
     const QPointF center(box.right(), box.center().y()), across(radius / 2, 0), down(0, radius / 2);
     canvas.begin(keyOf("fold", item.path), {.kind = HitKind::Toggle, .path = item.toggle},
@@ -238,8 +239,7 @@ void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const Znode
     } else {
         writeZnodeLine(canvas, in, facts, head, layout.style);
     }
-    if (hasBands)
-        drawWatchBands(canvas, item.path, facts.watches, {head.bottomLeft(), box.bottomRight()}, in.cluster.myIds);
+    if (hasBands) drawWatchBands(canvas, item.path, facts.watches, {head.bottomLeft(), box.bottomRight()}, in);
     if (index == 0) return;
     if (isCard) drawZnodeTags(canvas, facts, box, in.cluster.myIds);
     drawZnodeFold(canvas, in, item, head);
@@ -277,7 +277,8 @@ void drawZnodes(Canvas& canvas, const ViewInput& in, const ServerView& shown, co
             drawRestOfZnodes(canvas, in, item, layout.boxes[i]);
             continue;
         }
-        const auto write = std::ranges::find(writes, item.path, &PendingWrite::path);
+        const auto write =
+            in.shows(Detail::Calls) ? std::ranges::find(writes, item.path, &PendingWrite::path) : writes.end();
         const ZnodeFacts facts{
             item,
             layout.watches[i],

@@ -3,6 +3,8 @@
 
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/leadership.h"
+#include "ui/views/kit/plain_words.h"
+#include "ui/views/kit/session_time.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"
@@ -31,7 +33,7 @@ std::pair<QString, QString> ackCountWords(const AckCounter& counter) {
 void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
                      const QRectF& head) {
     const ProposalView& proposal = counter.proposal;
-    const QString zxid = zxidWord(proposal.zxid);
+    const QString zxid = shownWriteName(in, proposal.zxid);
     const auto [count, brief] = ackCountWords(counter);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
@@ -51,7 +53,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
         return;
     }
     QString write, op;
-    if (const LogCell* entry = findBy(leader.log, proposal.zxid, &LogCell::zxid)) {
+    if (const LogCell* entry = findBy(leader.log, proposal.zxid, &LogCell::zxid); entry && !in.isPlain()) {
         LogCell shortened = *entry;
         shortened.path = shortPathWord(entry->path).toStdString();
         write = writeWord(shortened).replace(QLatin1String("setData"), QLatin1String("set"));
@@ -93,6 +95,8 @@ void drawLeaderTitle(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const Type type{line.width() >= 14 ? TextSize::Large : TextSize::Body, FontRole::Strong};
     double used = canvas.text(line, {title.arg(id), id, {}}, type);
     if (used == 0) used = canvas.userText(line, id, type);
+    // A question may ask for that very number.
+    if (hidden == 0 && (in.isPlain() || isQuestionOpen(in))) return;
     const QString remark = hidden > 0 ? ViewText::tr("%n more writes", nullptr, hidden)
                                       : ViewText::tr("needs %n ACKs", nullptr, leader.needed);
     canvas.text(line.adjusted(used + 0.5, 0.1, 0, 0),
@@ -114,14 +118,19 @@ void drawLeaderPanel(Canvas& canvas, const ViewInput& in, const Roster& roster, 
             canvas.paragraph(note, ViewText::tr("Nothing can be written until a leader is elected."), softType(canvas));
         return;
     }
-    const double least = panel.width() >= 18 ? 6.6 : 4.6, inside = panel.width() - 0.5;
+    if (!in.shows(Detail::Acks)) {
+        drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
+        return drawLeaderTitle(canvas, in, *leader, 0, title);
+    }
+    const double least = panel.width() >= 18 || in.isPlain() ? 6.6 : 4.6, inside = panel.width() - 0.5;
     const auto columns = static_cast<std::size_t>(std::max(1.0, inside / least));
-    const std::vector<AckCounter> counters = ackCounters(in, *leader, columns);
+    std::vector<AckCounter> counters = ackCounters(in, *leader, columns);
+    std::erase_if(counters, [&in](const AckCounter& one) { return shownWriteName(in, one.proposal.zxid).isEmpty(); });
     const auto hidden = static_cast<int>(std::ssize(leader->outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
     drawPanelWithArm(canvas, roster, *leader, panel, armLeft);
     drawLeaderTitle(canvas, in, *leader, hidden > 0 ? hiddenWrites(*leader, hidden) : 0, title);
-    if (counters.empty() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
+    if (counters.empty() && !in.isPlain() && note.height() >= 5.6 && note.width() >= 8 && skipped.empty())
         canvas.paragraph(note,
                          in.cluster.clients.empty() && leader->canCommit
                              ? ViewText::tr("Click Write to watch the ACKs come in.")

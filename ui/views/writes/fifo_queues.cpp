@@ -50,7 +50,8 @@ std::pair<QString, QString> queueRemark(const ViewInput& in, const ServerView& l
         return {ViewText::tr("lost in the crash: %1").arg(lost), ViewText::tr("lost")};
     const auto held = std::ranges::count_if(out, &PacketView::held);
     const QString cut = ViewText::tr("link cut");
-    if (link.cutAB || link.cutBA) return {held > 0 ? ViewText::tr("link cut: %1 held").arg(held) : cut, cut};
+    if (link.cutAB || link.cutBA)
+        return {held > 0 && !in.isPlain() ? ViewText::tr("link cut: %1 held").arg(held) : cut, cut};
     const auto isMessage = [](const PacketView* packet) { return packet->type != MessageType::Disconnect; };
     if ((!isLeading(leader) && std::ranges::any_of(out, isMessage)) ||
         (!isRunning(learner) && std::ranges::any_of(returning, isMessage)))
@@ -97,11 +98,12 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
     const std::vector<const PacketView*> returning = messagesBetween(in, learner.id, leader.id);
     const bool isOpen = std::ranges::count(leader.synced, learner.id) > 0 || !out.empty() || !returning.empty() ||
                         (isRunning(learner) && learner.leader == leader.id && learner.state != ServerState::Looking);
-    if (isOpen) {
+    const bool hasPipe = in.shows(Detail::Queues);
+    if (isOpen && hasPipe) {
         canvas.begin(keyOf("queue", learner.id.value), {}, row.pipe);
         canvas.backdrop();
         canvas.box(row.pipe, {canvas.color(Ink::Raised), canvas.color(Ink::LineStrong), {}}, Edge::Thin, 0.4);
-    } else {
+    } else if (!isOpen) {
         drawNoConnection(canvas, in, row.pipe, learner, leader.id);
     }
     beginLink(canvas, *link, {{area.left(), y}, {row.pipe.right(), y}}, in.cluster.myIds);
@@ -110,18 +112,21 @@ void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, c
             const bool isCut = sender == link->a ? link->cutAB : link->cutBA;
             canvas.arrow(from, to, canvas.color(isCut ? Ink::Down : ink), isCut ? Edge::Dashed : Edge::Thin);
         };
-        drawWay({row.pipe.left(), y}, {area.left(), y}, leader.id, Ink::TextSoft);
+        drawWay({hasPipe ? row.pipe.left() : area.right(), y}, {area.left(), y}, leader.id, Ink::TextSoft);
         const QPointF backFrom(backY == y ? row.back.left() : area.left(), backY);
         drawWay(backFrom, {area.right() - 0.1, backY}, learner.id, Ink::LineStrong);
         const double inset = row.pipe.height() >= 3 ? 0.25 : 0.1;
-        const QueueLane queue{row.pipe.adjusted(inset, inset, -inset, -inset),
+        const double wire = std::min(1.8, row.pipe.height());
+        const QueueLane queue{hasPipe ? row.pipe.adjusted(inset, inset, -inset, -inset)
+                                      : lineOf(row.pipe, (row.pipe.height() - wire) / 2, wire),
                               false,
                               {area.right() - 2, y},
                               {area.left() - 2, y},
-                              !isLeading(leader)};
+                              !isLeading(leader) || !hasPipe};
         const QueueLane back{row.back, true, backFrom, {area.right() + 2, backY}, true};
-        const QueueRow free{drawQueueCells(canvas, in, out, queue, keyOf("more out", learner.id.value)),
-                            drawQueueCells(canvas, in, returning, back, keyOf("more back", learner.id.value))};
+        QueueRow free{drawQueueCells(canvas, in, out, queue, keyOf("more out", learner.id.value)),
+                      drawQueueCells(canvas, in, returning, back, keyOf("more back", learner.id.value))};
+        if (!hasPipe) free.pipe = lineOf(queue.rect, -1.1, 1.1);  // above the line and its messages
         canvas.begin(keyOf("queue labels", learner.id.value));
         drawQueueRemark(canvas, free, queueRemark(in, leader, learner, *link, out, returning));
     }

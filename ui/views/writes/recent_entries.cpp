@@ -3,9 +3,12 @@
 
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/leadership.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/roster/server_lines.h"
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"
+
+#include <set>
 
 namespace zab {
 namespace {
@@ -28,6 +31,7 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     const auto isShown = [&window](const LogCell& entry) { return isInLogWindow(entry, window); };
     canvas.begin(keyOf("hidden entries", server.id.value));
     if (std::ranges::none_of(server.log, isShown)) {
+        if (!in.shows(Detail::Zxids)) return;
         const Zxid end = server.log.empty() ? Zxid::make(1, 0) : server.log.back().zxid;
         if (server.diskSnapshot > end)
             canvas.text(
@@ -43,9 +47,9 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
                 softType(canvas));
         return;
     }
-    const bool isIndented = window.zxids.front() != Zxid::make(1, 1);
+    const bool isIndented = window.zxids.front() != Zxid::make(1, 1) && in.shows(Detail::Zxids);
     const QRectF cells = line.adjusted(isIndented ? kEarlierEntriesWidth : 0, 0, 0, 0);
-    if (server.log.front().zxid < window.zxids.front())
+    if (isIndented && server.log.front().zxid < window.zxids.front())
         canvas.text({line.topLeft(), cells.bottomLeft()}, {QStringLiteral("…"), {}}, softType(canvas));
     const auto later =
         std::ranges::count_if(server.log, [&](const LogCell& e) { return e.zxid > window.zxids.back(); });
@@ -68,17 +72,34 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
         // A COMMIT can overtake a slow disk. Here the disks count, and the tree shows what is applied.
         LogCell shown = entry;
         if (entry.zxid > server.lastSynced) shown.look = std::min(entry.look, LogLook::Appended);
-        drawLogEntry(canvas, server.id, shown,
-                     {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()},
-                     in.cluster.myIds);
+        drawLogEntry(canvas, in, server.id, shown,
+                     {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()});
         if (!isLeading(server) && entry.zxid == focusedZxid(in, server.id)) canvas.focus();
     }
+}
+
+/// Without zxids, an entry goes by its path. One that has none, such as a new session, is left out.
+LogWindow windowOfPaths(const Canvas& canvas, const ViewInput& in, double width) {
+    constexpr double kWidestPitch = 7;
+    std::set<Zxid> all;
+    LogWindow window{{}, 3.7};
+    for (const ServerView& server : in.cluster.servers)
+        for (const LogCell& entry : server.log) {
+            if (entry.path.empty() || entry.voided) continue;
+            all.insert(entry.zxid);
+            const double name = canvas.widthOf(shownWriteName(in, entry.zxid), {TextSize::Body, FontRole::MonoStrong});
+            window.pitch = std::clamp(name + 0.8, window.pitch, kWidestPitch);
+        }
+    const auto count = std::min(std::ssize(all), static_cast<std::ptrdiff_t>((width + 0.3) / window.pitch));
+    window.zxids.assign(std::prev(all.end(), count), all.end());
+    return window;
 }
 
 LogWindow logWindowOf(const Canvas& canvas, const ViewInput& in, const ServerView* leader, double width) {
     constexpr std::size_t kMostColumns = 12;
     LogWindow window{{}, width >= 12 ? 3.5 : 2.8};
     const auto candidates = std::clamp<std::size_t>(static_cast<std::size_t>(width / window.pitch), 6, kMostColumns);
+    if (!in.shows(Detail::Zxids)) return windowOfPaths(canvas, in, width);
     for (const Zxid zxid : logColumns(in.cluster, leader, candidates))
         window.pitch =
             std::max(window.pitch, canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.8);

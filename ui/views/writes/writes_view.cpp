@@ -9,6 +9,7 @@
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 namespace zab {
 namespace {
@@ -19,13 +20,18 @@ struct WritesLayout {
 };
 
 /// The panel of a second leader is to the left of the first, and the queues of the first pass over it.
-WritesLayout writesLayoutOf(const Roster& roster, bool hasLeader, bool hasSecond) {
+WritesLayout writesLayoutOf(const ViewInput& in, const Roster& roster, bool hasLeader, bool hasSecond) {
     const double width = roster.lanes.width(), spare = std::max(0.0, width - 66);
     WritesLayout layout{width >= 54 ? 16.4 + spare * 0.5 : std::max(5.6, width * 0.2)};
     double panel = width >= 54 ? 21 + spare * 0.25 : std::max(9.8, width * 0.27);
     double second = width >= 54 ? 9.4 : 5.2;
     if (hasSecond) panel = width >= 54 ? 11 : 5.8;
+    if (in.isPlain()) {
+        layout.logWidth = std::clamp(width * 0.3, 5.6, 15.0);
+        panel = std::min(panel, in.shows(Detail::Acks) ? 14.0 : 6.6);
+    }
     if (roster.isNarrow()) panel = second = hasLeader ? 3.8 : 6.6;
+    if (!in.shows(Detail::Logs) || (in.isPlain() && roster.isNarrow() && in.shows(Detail::Queues))) layout.logWidth = 0;
     layout.panel = {QPointF(roster.lanes.right() - panel, roster.heading.top()), roster.lanes.bottomRight()};
     if (hasSecond)
         layout.secondPanel = {layout.panel.left() - second - 0.6, layout.panel.top(), second, layout.panel.height()};
@@ -40,19 +46,33 @@ void drawWritesHeads(Canvas& canvas, const ViewInput& in, const Roster& roster, 
         if (leader) names << serverWord(leader->id, in.cluster.myIds);
     const double right = (layout.secondPanel.isNull() ? layout.panel : layout.secondPanel).left() - 0.4;
     canvas.begin({});
-    canvas.text({line.topLeft(), QSizeF(layout.logWidth, line.height())}, {ViewText::tr("Log")}, softType(canvas));
-    if (names.isEmpty()) return;
+    if (layout.logWidth > 0) {
+        canvas.text({line.topLeft(), QSizeF(layout.logWidth, line.height())}, {ViewText::tr("Log")}, softType(canvas));
+        canvas.explainAs("log");
+    }
+    if (names.isEmpty() || !in.shows(Detail::Queues)) return;
     const QString title = ViewText::tr("FIFO queue from %1").arg(listText(names));
-    canvas.text({QPointF(line.left() + layout.logWidth + 2, line.top()), QPointF(right, line.bottom())},
-                {ViewText::tr("%1, first out on the left").arg(title), title, QStringLiteral("FIFO"), {}},
-                softType(canvas));
+    const QRectF room(QPointF(line.left() + layout.logWidth + 2, line.top()), QPointF(right, line.bottom()));
+    if (canvas.text(room, {ViewText::tr("%1, first out on the left").arg(title), title, QStringLiteral("FIFO"), {}},
+                    softType(canvas)) > 0)
+        canvas.explainAs("fifo");
+}
+
+/// It has nobody to send a write to, and nobody's ACK to wait for.
+void drawStandaloneWrites(Canvas& canvas, const ViewInput& in, const Roster& roster, const ServerView& server) {
+    drawHeading(canvas, roster.title, ViewText::tr("Writes"));
+    drawWritesHeads(canvas, in, roster, {roster.lanes.width()}, {});
+    drawRecentEntries(canvas, in, roster, &server, roster.lanes.width());
+    drawRequestLines(canvas, in, roster, roster.below.right());
+    if (!in.isPlain() && !server.log.empty()) drawLogLegend(canvas, roster.footer);
 }
 
 }  // namespace
 
 void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
+    if (runsStandalone(in.cluster)) return drawStandaloneWrites(canvas, in, roster, in.cluster.servers.front());
     const ServerView *leader = leaderOfWrites(in), *second = secondLeaderOf(in, leader);
-    const WritesLayout layout = writesLayoutOf(roster, leader && isLeading(*leader), second != nullptr);
+    const WritesLayout layout = writesLayoutOf(in, roster, leader && isLeading(*leader), second != nullptr);
     const double left = roster.lanes.left() + layout.logWidth;
     const auto isWithSecond = [second](const ServerView& server) {
         return second && isRunning(server) && server.state != ServerState::Looking && server.leader == second->id;
@@ -73,9 +93,10 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const Roster& roster) {
         const double right = (own == second ? layout.secondPanel : layout.panel).left();
         drawQueues(canvas, in, *own, *row.server, pulses, {left, row.lane.top(), right - left, row.lane.height()});
     }
-    drawRecentEntries(canvas, in, roster, leader, layout.logWidth);
+    if (layout.logWidth > 0) drawRecentEntries(canvas, in, roster, leader, layout.logWidth);
     drawRequestLines(canvas, in, roster, roster.below.right());
-    if (std::ranges::all_of(in.cluster.servers, [](const ServerView& server) { return server.log.empty(); })) return;
+    const auto hasNoLog = [](const ServerView& server) { return server.log.empty(); };
+    if (in.isPlain() || std::ranges::all_of(in.cluster.servers, hasNoLog)) return;
     QRectF footer = roster.footer;
     canvas.begin({});
     if (footer.width() >= 40) footer.setLeft(drawAckLegend(canvas, footer.adjusted(footer.width() - 40, 0, 0, 0)) + 1);
