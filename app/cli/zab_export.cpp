@@ -167,6 +167,7 @@ private:
         m_look.theme = m_words.dark ? Theme::dark(m_words.projector) : Theme::light(m_words.projector);
         m_look.size = m_words.size.value_or(isSmall ? QSize(960, 540) : QSize(1280, 720));
         m_look.kind = m_words.view;
+        m_look.showsEverything = m_words.everything;
         m_look.screenHeight = m_words.screenHeight > 0 ? m_words.screenHeight : m_look.size.height();
         if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
         if (m_words.isPicture()) return picture();

@@ -23,7 +23,7 @@ struct ExportWords {
     std::optional<ViewKind> view;
     int screenHeight = 0;  ///< 0: that of the picture
     int scale = 1;
-    bool all = false, timeline = false, dark = false, projector = false, progress = false;
+    bool all = false, timeline = false, dark = false, projector = false, everything = false, progress = false;
 
     bool isPicture() const {
         return format == QLatin1String("svg") || format == QLatin1String("png") || format == QLatin1String("pdf");

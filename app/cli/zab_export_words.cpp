@@ -96,6 +96,8 @@ const Syntax<ExportWords>& exportSyntax() {
                 {"--theme", "light|dark", QT_TRANSLATE_NOOP("zab", "Color theme (default: light)"), takeExportTheme},
                 {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
                  [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--everything", "", QT_TRANSLATE_NOOP("zab", "Also show the details that a lesson leaves out"),
+                 [](auto& o, auto&) { o.everything = true; }},
                 {"--projector", "", QT_TRANSLATE_NOOP("zab", "Use large text (1/40 of the screen height)"),
                  [](auto& o, auto&) { o.projector = true; }},
                 {"--screen", "N",

@@ -3,6 +3,7 @@
 
 #include "engine/core/files/files.h"
 #include "engine/core/platform/console.h"
+#include "engine/script/language/caption_numbers.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/words/narration/narrator.h"
@@ -160,7 +161,8 @@ int playHeadless(MainWindow& window, const QString& folder, const PictureOptions
 
 int takePicture(MainWindow& window, const QString& file, const PictureOptions& options) {
     prepare(window, options);
-    for (int beat = 0; beat < options.beat; ++beat) window.client().nextBeat();
+    const int place = placeOfCaption(window.client().script(), std::to_string(options.beat)).value_or(options.beat);
+    for (int beat = 0; beat < place; ++beat) window.client().nextBeat();
     goTo(window, options);
     QTimer settle;
     settle.setSingleShot(true);

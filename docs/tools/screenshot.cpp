@@ -3,6 +3,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/features/course/corrections.h"
 #include "ui/widgets/incidents/incident_viewer.h"
+#include "ui/words/text/glossary.h"
 
 #include <QPainter>
 #include <QTemporaryDir>
@@ -160,6 +161,13 @@ private:
     QWidget* m_only = nullptr;
 };
 
+QString termsAsMarkdown(bool isChinese) {
+    QString table = isChinese ? QStringLiteral("| 术语 | 含义 |") : QStringLiteral("| Term | Meaning |");
+    table += QStringLiteral("\n|---|---|\n");
+    for (const Term& term : glossary()) table += QStringLiteral("| %1 | %2 |\n").arg(term.name(), term.meaning());
+    return table;
+}
+
 }  // namespace
 }  // namespace zab
 
@@ -172,10 +180,12 @@ int main(int argc, char** argv) {
     QApplication::setOrganizationName(QStringLiteral("ZabLab"));  // QSettings reports an error without one
     const QStringList words = QApplication::arguments();
     if (words.size() % 2 != 0)
-        zab::giveUp(QStringLiteral("Usage: screenshot OUT.png|--keys|--corrections [STEP VALUE]..."));
+        zab::giveUp(QStringLiteral("Usage: screenshot OUT.png|--keys|--terms|--corrections [STEP VALUE]..."));
     zab::Photographer photographer;
     for (qsizetype i = 2; i < words.size(); i += 2) photographer.take(words[i], words[i + 1]);
     if (words[1] == QLatin1String("--keys")) std::fputs(photographer.keysAsMarkdown().toUtf8().constData(), stdout);
+    else if (words[1] == QLatin1String("--terms"))
+        std::fputs(zab::termsAsMarkdown(words.contains(QStringLiteral("zh_CN"))).toUtf8().constData(), stdout);
     else if (words[1] == QLatin1String("--corrections"))
         std::fputs(zab::correctionsForManual().toUtf8().constData(), stdout);
     else if (!photographer.picture().convertToFormat(QImage::Format_RGB32).save(words[1], nullptr, 0))

@@ -84,7 +84,7 @@ function speak(language) {
 }
 
 function followAddress(address) {
-  const [, kind, number] = address.match(/^#(text|slide)(\d+)$/) ?? [];
+  const [, kind, number] = address.match(/^#(text|slide)(\d+(?:\.\d+)?)$/) ?? [];
   const index = slides.findIndex(slide => number && slide.dataset[kind === "text" ? "text" : "stop"] === number);
   if (index >= 0) show(index);
 }

@@ -209,7 +209,7 @@ private slots:
               "faults = 0; for (const kind of ['error', 'securitypolicyviolation']) addEventListener(kind, () => ++faults, true);"}});
         open(phone, lesson());
         for (const QRegularExpressionMatch& text :
-             QRegularExpression("^(?:say|ask|reveal) \"(.*)\"$", QRegularExpression::MultilineOption)
+             QRegularExpression("^(?:say|aside|ask|reveal) \"(.*)\"$", QRegularExpression::MultilineOption)
                  .globalMatch(QString(contentOf(lesson())))) {
             QCOMPARE(says(), text.captured(1).replace("\\\"", "\""));
             QCOMPARE(phone.valueOf("document.documentElement.scrollWidth"), 360);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/course/link.h"
 
+#include "engine/script/language/caption_numbers.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/curriculum.h"
@@ -50,10 +51,9 @@ public:
             return (isLesson ? tr("This link is damaged or out of date: there is no lesson “%1”.")
                              : tr("This link is damaged or out of date: there is no challenge “%1”."))
                 .arg(name);
-        const ScriptLink link{pathOf(*shipped), step.toInt(), item("view").toLower().toStdString()};
-        const auto steps = std::ranges::count_if(shipped->script->statements,
-                                                 [](const Statement& line) { return textOf(line) != nullptr; });
-        if (!step.isEmpty() && (link.step < 1 || link.step > steps))
+        const ScriptLink link{pathOf(*shipped), placeOfCaption(*shipped->script, step.toStdString()).value_or(0),
+                              item("view").toLower().toStdString()};
+        if (!step.isEmpty() && link.step == 0)
             return tr("This link is damaged or out of date: there is no step “%1”.").arg(step);
         if (!link.view.empty() && !viewNamed(link.view))
             return tr("This link is damaged or out of date: there is no view “%1”.").arg(item("view"));
@@ -70,11 +70,13 @@ private:
         return QStringLiteral(":/%1.lab").arg(QString::fromStdString(shipped.name));
     }
 
-    /// By its number in the app, or by the name of its file without the number. The tour is lesson 0.
+    /// By its number in the app, or by the name of its file without the number. The tour is lesson 0, and a
+    /// story has no number.
     static const ShippedScript* find(bool isLesson, const QString& name) {
         std::map<QString, int> numbers;  // by path
         if (isLesson) {
-            numbers[pathOf(shippedScripts().front())] = 0;
+            numbers[courseTour().path] = 0;
+            for (const CourseLesson& story : courseStories()) numbers[story.path] = -1;
             for (const CourseLesson& lesson : courseLessons()) numbers[lesson.path] = lesson.number;
         } else {
             for (const CourseChallenge& challenge : courseChallenges()) numbers[challenge.path] = challenge.number;
@@ -83,8 +85,8 @@ private:
             const auto found = numbers.find(pathOf(shipped));
             if (found == numbers.end()) continue;
             const QString file = QFileInfo(found->first).baseName();
-            if (name == QString::number(found->second) || name == file || name == file.section(u'-', 1))
-                return &shipped;
+            const bool hasNumber = found->second >= 0 && name == QString::number(found->second);
+            if (hasNumber || name == file || name == file.section(u'-', 1)) return &shipped;
         }
         return nullptr;
     }

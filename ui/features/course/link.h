@@ -12,7 +12,7 @@ namespace zab {
 
 struct ScriptLink {
     QString path;      ///< of a shipped script
-    int step = 0;      ///< the caption, from 1; 0: where the script opens
+    int step = 0;      ///< the caption's place, from 1; 0: where the script opens
     std::string view;  ///< empty: whichever the run needs
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/export/exported_run.h"
 
+#include "engine/script/language/caption_numbers.h"
 #include "engine/script/language/words.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/words/narration/narrator.h"
@@ -121,18 +122,21 @@ ExportRange ExportedRun::own() {
     return {std::min(range.from, branch.bookmarks.front().at), std::max(range.to, branch.bookmarks.back().at)};
 }
 
-std::optional<RunPlace> ExportedRun::placeOfText(int number) {
+std::optional<RunPlace> ExportedRun::placeOfText(const QString& number) {
     const RunPlace end = whole().to;
-    goTo({});
-    for (int i = 0; i < number; ++i) {
+    const Script& script = *goTo({}).progress.branch.script;
+    // A caption that the user has typed into the console is not in the script.
+    const int asides = now().progress.beats - numberedCaptions(script);
+    const int place = placeOfCaption(script, number.toStdString()).value_or(asides > 0 ? 0 : number.toInt());
+    for (int i = 0; i < place; ++i) {
         const RunPlace before = placeOf(now());
         if (!isAtText(ask(NextBeat{})) || placeOf(now()) <= before || placeOf(now()) > end) return std::nullopt;
     }
-    return number > 0 ? std::optional(placeOf(now())) : std::nullopt;
+    return place > 0 ? std::optional(placeOf(now())) : std::nullopt;
 }
 
 std::optional<RunPlace> ExportedRun::placeNamed(const QString& name, QString& problem) {
-    static const QRegularExpression counted(QStringLiteral("^(text|mark|step)[ :]?(\\d{1,12})$")),
+    static const QRegularExpression counted(QStringLiteral("^(text|mark|step)[ :]?(\\d{1,12})(\\.\\d{1,3})?$")),
         seconds(QStringLiteral("^(\\d{1,6}(?:\\.\\d+)?) ?(ms|s|min|m|h)$"));
     const QString word =
         name.normalized(QString::NormalizationForm_KC).trimmed().toLower();  // digits of a Chinese keyboard
@@ -149,10 +153,10 @@ std::optional<RunPlace> ExportedRun::placeNamed(const QString& name, QString& pr
         const SimTime at = usec(qRound64(time.captured(1).toDouble() * microseconds.value(time.captured(2))));
         if (at <= whole().to.time) place = placeOf(ask(SeekToTime{at}));
     } else if (count.captured(1) == QLatin1String("text")) {
-        place = placeOfText(static_cast<int>(std::min<qint64>(number, INT_MAX)));
-    } else if (count.captured(1) == QLatin1String("mark")) {
+        place = placeOfText(count.captured(2) + count.captured(3));
+    } else if (count.captured(1) == QLatin1String("mark") && count.capturedLength(3) == 0) {
         if (number >= 1 && number <= std::ssize(marks)) place = marks[static_cast<std::size_t>(number - 1)].at;
-    } else if (count.hasMatch()) {
+    } else if (count.hasMatch() && count.capturedLength(3) == 0) {
         if (number <= whole().to.step) place = placeOf(ask(SeekTo{number}));
     } else {
         problem =
@@ -164,10 +168,11 @@ std::optional<RunPlace> ExportedRun::placeNamed(const QString& name, QString& pr
     if (place) return place;
     const RunPlace end = whole().to;
     const int texts = goTo(end).progress.beat;
+    const std::string lastText = numberOfCaption(*now().progress.branch.script, texts);
     problem =
         filled(ExportText::tr("This run has no '%1'. Captions: %2. Bookmarks: %3. Steps: %4. The run ends at %5."),
-               {name, QString::number(texts), QString::number(marks.size()), QString::number(end.step),
-                timeText(end.time, kVirtualClock)});
+               {name, QString::fromStdString(lastText).section(u'.', 0, 0), QString::number(marks.size()),
+                QString::number(end.step), timeText(end.time, kVirtualClock)});
     return std::nullopt;
 }
 

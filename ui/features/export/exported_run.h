@@ -100,7 +100,7 @@ public:
 
 private:
     const Batch& ask(const EngineRequest& request);
-    std::optional<RunPlace> placeOfText(int number);
+    std::optional<RunPlace> placeOfText(const QString& number);
     /// The key is the experiment's number.
     std::map<int, ExperimentSpan> experimentsIn(ExportRange range);
     Batch stillOfResult(const ExperimentSpan& experiment, RunPlace limit);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture as one web page, and all that ships as a site.
+#include "engine/script/language/caption_numbers.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/features/course/guide.h"
@@ -228,9 +229,10 @@ private:
             for (const QString& sentence : m_lecture.closingWords())
                 words += webElement("p", sentence, webClass("note"));
         const char* kind = still.progress.asks ? "text question" : "text";
-        const QString number =
-            QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) +
-            (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(still.progress.beat) : QString());
+        const QString textNumber =
+            QString::fromStdString(numberOfCaption(*still.progress.branch.script, still.progress.beat));
+        const QString number = QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) +
+                               (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(textNumber) : QString());
         return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n")
             .arg(webClass(isRevealed ? "text answer" : kind), number, picture, words);
     }
@@ -253,7 +255,10 @@ QString webLink(const QString& text, const QString& target) {
 QString guideMarkup(const GuideEntry& entry) {
     const std::optional<Script> script = guideScript(entry);
     const GuidePlace place = script ? guidePlaceIn(*script, entry).value_or(GuidePlace()) : GuidePlace();
-    const QString page = pageOfShipped(entry.path()) + QLatin1String("#text%1");
+    const auto pageAt = [&](int caption) {
+        const std::string number = script ? numberOfCaption(*script, caption) : "0";
+        return pageOfShipped(entry.path()) + QLatin1String("#text") + QString::fromStdString(number);
+    };
     QString out = webElement("p", guideWords(entry.answer));
     if (const auto& grade = entry.grade) {
         const bool isRight = grade->truth == Truth::Right;
@@ -266,11 +271,11 @@ QString guideMarkup(const GuideEntry& entry) {
                    .arg(webElement("b", usualAnswerHeading(entry.verdict), webClass("wrong")),
                         asXmlText(guideWords(entry.usual)));
     const QString predict =
-        place.question > 0 ? QStringLiteral(" · ") + webLink(ExportText::tr("Test yourself"), page.arg(place.question))
+        place.question > 0 ? QStringLiteral(" · ") + webLink(ExportText::tr("Test yourself"), pageAt(place.question))
                            : QString();
     return webDetails(guideWords(entry.question),
                       out + QStringLiteral("<p>%1%2</p>")
-                                .arg(webLink(ExportText::tr("See it in a run"), page.arg(place.answer)), predict),
+                                .arg(webLink(ExportText::tr("See it in a run"), pageAt(place.answer)), predict),
                       "faq") +
            QLatin1Char('\n');
 }
@@ -283,6 +288,8 @@ WebBody indexBody() {
             ExportText::tr(
                 "Each lesson asks you to predict what a ZooKeeper ensemble will do, and then shows you step by step.")) +
         webElement("h2", ExportText::tr("Lessons"));
+    for (const CourseLesson& story : courseStories())
+        out += QStringLiteral("<p>%1</p>\n").arg(webLink(lessonText(story.title), pageOfShipped(story.path)));
     out += QStringLiteral("<p>%1</p>\n")
                .arg(webLink(lessonText(introduction.script->title),
                             pageOfShipped(QString::fromStdString(introduction.name))));

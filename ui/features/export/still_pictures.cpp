@@ -33,6 +33,7 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.badge = badgeOf(still.progress, still.progress.asks || (still.beside && still.beside->progress.asks));
     options.differences = still.differences;
     options.isFile = true;
+    if (!look.showsEverything && !(look.view && look.view->showsEverything)) options.details = still.progress.details;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
     if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed)
         options.evidence = asking->question->evidence.spots;

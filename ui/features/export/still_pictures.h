@@ -14,6 +14,7 @@ struct Look {
     int screenHeight = 720;           ///< Text in projector mode is sized for this screen height.
     std::optional<ViewState> view{};  ///< Without a value, the view is as it is when a lesson opens.
     std::optional<ViewKind> kind{};   ///< from --view
+    bool showsEverything = false;     ///< from --everything
 
     /// The view that was asked for, or the one that the user chose in the window, or the run's own.
     ViewKind kindAt(const Batch& still) const;
