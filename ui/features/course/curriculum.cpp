@@ -45,10 +45,10 @@ constexpr CourseIdea kCourseIdeas[] = {
     {6, 4, QT_TRANSLATE_NOOP("Course", "Servers with different configurations can elect two leaders.")},
 };
 
-CourseLesson readCourseLesson(int number, const CourseIdea& idea) {
+/// `pattern` matches the file's name, and the last match counts.
+CourseLesson readCourseLesson(int number, const QString& pattern, const CourseIdea& idea) {
     const QDir folder(QStringLiteral(":/lessons"));
-    const QString name = folder.entryList({QString::asprintf("%02d-*.lab", number)})
-                             .constLast();  // the introduction shares a number with the first
+    const QString name = folder.entryList({pattern}).constLast();
     CourseLesson lesson{number, idea.topic, idea.minutes, idea.words, folder.filePath(name), {}, {}};
     QFile file(lesson.path);
     const Script script = std::get<Script>(
@@ -67,17 +67,49 @@ CourseLesson readCourseLesson(int number, const CourseIdea& idea) {
 const std::vector<CourseLesson>& courseLessons() {
     static const std::vector<CourseLesson> all = [] {
         std::vector<CourseLesson> lessons;
-        for (const CourseIdea& idea : kCourseIdeas)
-            lessons.push_back(readCourseLesson(static_cast<int>(lessons.size()) + 1, idea));
+        for (const CourseIdea& idea : kCourseIdeas) {
+            const int number = static_cast<int>(lessons.size()) + 1;
+            // The tour's file has the number of the first lesson too, and is sorted before it.
+            lessons.push_back(readCourseLesson(number, QString::asprintf("%02d-*.lab", number), idea));
+        }
         return lessons;
     }();
     return all;
 }
 
+const CourseLesson& courseTour() {
+    static const CourseLesson tour = readCourseLesson(0, QStringLiteral("01-first-election.lab"), {0, 5, nullptr});
+    return tour;
+}
+
+const std::vector<CourseLesson>& courseStories() {
+    static const std::vector<CourseLesson> all{
+        readCourseLesson(
+            0, QStringLiteral("story-purpose.lab"),
+            {0, 4, QT_TRANSLATE_NOOP("Course", "ZooKeeper helps programs agree, with znodes, watches, and sessions.")}),
+        readCourseLesson(
+            0, QStringLiteral("story-copies.lab"),
+            {0, 5,
+             QT_TRANSLATE_NOOP("Course", "Every server keeps a copy, and the ensemble works while it has a quorum.")})};
+    return all;
+}
+
+bool isStory(const CourseLesson& lesson) {
+    return findBy(courseStories(), lesson.path, &CourseLesson::path) != nullptr;
+}
+
 const CourseLesson* courseLessonOf(const std::string& file) {
-    const auto found = std::ranges::find(courseLessons(), QStringLiteral(":/lessons/") + QString::fromStdString(file),
-                                         &CourseLesson::path);
-    return found == courseLessons().end() ? nullptr : &*found;
+    const QString path = QStringLiteral(":/lessons/") + QString::fromStdString(file);
+    if (path == courseTour().path) return &courseTour();
+    const CourseLesson* story = findBy(courseStories(), path, &CourseLesson::path);
+    return story ? story : findBy(courseLessons(), path, &CourseLesson::path);
+}
+
+std::vector<const CourseLesson*> Plan::stops() const {
+    std::vector<const CourseLesson*> lessons;
+    for (const Part& part : parts)
+        if (part.lesson && !part.words) lessons.push_back(part.lesson);
+    return lessons;
 }
 
 const std::vector<const char*>& courseTopics() {
@@ -94,33 +126,42 @@ const std::vector<const char*>& courseTopics() {
 }
 
 const std::vector<Plan>& coursePlans() {
-    static const Plan::Part opening{0, QT_TRANSLATE_NOOP("Course", "5-minute intro: what is ZooKeeper for?")};
+    const auto lesson = [](std::size_t number, const char* change = nullptr) {
+        return Plan::Part{&courseLessons().at(number - 1), change};
+    };
+    static const Plan::Part purpose{&courseStories().front()}, copies{&courseStories().back()};
     static const Plan::Part closing{
-        0, QT_TRANSLATE_NOOP("Course", "5-minute wrap-up: everyone writes down the answer that surprised them most")};
-    static const Plan::Part pause{0,
+        nullptr,
+        QT_TRANSLATE_NOOP("Course", "5-minute wrap-up: everyone writes down the answer that surprised them most")};
+    static const Plan::Part pause{nullptr,
                                   QT_TRANSLATE_NOOP("Course", "5-minute break before moving from servers to clients")};
     static const Plan::Part wish{
-        0, QT_TRANSLATE_NOOP("Course", "10 minutes for a question from the class: what if S2 had crashed instead?")};
+        nullptr,
+        QT_TRANSLATE_NOOP("Course", "10 minutes for a question from the class: what if S2 had crashed instead?")};
     // clang-format off
     static const std::vector<Plan> plans{
-        {QT_TRANSLATE_NOOP("Course", "45 minutes: five lessons"), 45, {opening, {2}, {5}, {8}, {11}, {16}, closing}},
-        {QT_TRANSLATE_NOOP("Course", "90 minutes: nine lessons"), 90, {opening, {1}, {2}, {5}, {8}, {10}, pause, {11}, {14}, {16}, {18}, wish, closing}},
+        {QT_TRANSLATE_NOOP("Course", "The first hour: from nothing to locks"), 50,
+         {purpose, copies, lesson(5), lesson(6), lesson(1), lesson(4), lesson(8), lesson(11), lesson(14), lesson(16)}},
+        {QT_TRANSLATE_NOOP("Course", "45 minutes: five lessons"), 45, {purpose, copies, lesson(2), lesson(5), lesson(8), lesson(11), lesson(16), closing}},
+        {QT_TRANSLATE_NOOP("Course", "90 minutes: nine lessons"), 90, {purpose, copies, lesson(1), lesson(2), lesson(5), lesson(8), lesson(10), pause, lesson(11), lesson(14), lesson(16), lesson(18), wish, closing}},
         {QT_TRANSLATE_NOOP("Course", "One week of self-study: all lessons"), 0,
-         {{0, QT_TRANSLATE_NOOP("Course", "Day 1")}, {1}, {2}, {3},
-          {2, QT_TRANSLATE_NOOP("Course", "Modify lesson 2: give S3 the same log as S1. Who becomes the leader now?")},
-          {0, QT_TRANSLATE_NOOP("Course", "Day 2")}, {4}, {5}, {6}, {7},
-          {5, QT_TRANSLATE_NOOP("Course", "Modify lesson 5: make S2's disk slow as well. When does C1 get its reply?")},
-          {0, QT_TRANSLATE_NOOP("Course", "Day 3")}, {8}, {9}, {10},
-          {8, QT_TRANSLATE_NOOP("Course", "Modify lesson 8: cut S1-S3 instead of S2-S3. Who becomes the leader now?")},
-          {0, QT_TRANSLATE_NOOP("Course", "Day 4")}, {11}, {12}, {13},
-          {13, QT_TRANSLATE_NOOP("Course", "Modify lesson 13: close C1 instead of crashing it. How long does /here last?")},
-          {0, QT_TRANSLATE_NOOP("Course", "Day 5")}, {14}, {15}, {16}, {17},
-          {14, QT_TRANSLATE_NOOP("Course", "Modify lesson 14: have C2 read with a watch before the delete. Is it notified?")},
-          {0, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own")}, {18}, {19}, {20}}},
+         {{nullptr, QT_TRANSLATE_NOOP("Course", "Day 1")}, purpose, copies, lesson(1), lesson(2), lesson(3),
+          lesson(2, QT_TRANSLATE_NOOP("Course", "Modify lesson 2: give S3 the same log as S1. Who becomes the leader now?")),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 2")}, lesson(4), lesson(5), lesson(6), lesson(7),
+          lesson(5, QT_TRANSLATE_NOOP("Course", "Modify lesson 5: make S2's disk slow as well. When does C1 get its reply?")),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 3")}, lesson(8), lesson(9), lesson(10),
+          lesson(8, QT_TRANSLATE_NOOP("Course", "Modify lesson 8: cut S1-S3 instead of S2-S3. Who becomes the leader now?")),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 4")}, lesson(11), lesson(12), lesson(13),
+          lesson(13, QT_TRANSLATE_NOOP("Course", "Modify lesson 13: close C1 instead of crashing it. How long does /here last?")),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Day 5")}, lesson(14), lesson(15), lesson(16), lesson(17),
+          lesson(14, QT_TRANSLATE_NOOP("Course", "Modify lesson 14: have C2 read with a watch before the delete. Is it notified?")),
+          {nullptr, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own")}, lesson(18), lesson(19), lesson(20)}},
     };
     // clang-format on
     return plans;
 }
+
+const Plan& firstHour() { return coursePlans().front(); }
 
 QString courseText(const char* text) { return QCoreApplication::translate("Course", text); }
 

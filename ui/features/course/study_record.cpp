@@ -94,6 +94,18 @@ private:
     bool m_isChanged = false;
 };
 
+QString placeKey() { return studyKey(QStringLiteral("first-hour"), "place"); }
+
+/// It is stored by the lesson's id, such as "lessons/zxid 3", so it outlasts a change of the order.
+std::optional<StudyRecord::Place> placeFromText(const QString& text) {
+    const std::vector<const CourseLesson*> stops = firstHour().stops();
+    if (text == u"end") return StudyRecord::Place{stops.size()};
+    for (std::size_t i = 0; i < stops.size(); ++i)
+        if (TextIds::idOfScript(stops[i]->path) == text.section(u' ', 0, 0))
+            return StudyRecord::Place{i, std::max(1, text.section(u' ', 1).toInt())};
+    return std::nullopt;
+}
+
 constexpr int kProgressFileFormat = 1;
 constexpr const char* kProgressFileMark = "zablabProgress";
 
@@ -104,6 +116,7 @@ bool isBetterThanStored(const QJsonObject& fields, const QString& id, const QSet
     if (fields.contains(u"moves"))
         return own("moves").toInt() <= 0 ||
                (theirs("moves").toInt() > 0 && theirs("moves").toInt() < own("moves").toInt());
+    if (fields.contains(u"place")) return placeFromText(theirs("place")) > placeFromText(own("place"));
     if (fields.contains(u"day")) return theirs("day") > own("day");
     return own("said").isEmpty();
 }
@@ -159,6 +172,18 @@ void StudyRecord::noteFinished(const CourseLesson& lesson) { StudySettings().sto
 
 bool StudyRecord::isFinished(const CourseLesson& lesson) {
     return StudySettings().value(finishedKeyOf(lesson)).toBool() || count(lesson, Result::NotAsked) == 0;
+}
+
+void StudyRecord::notePlace(Place place) {
+    const std::vector<const CourseLesson*> stops = firstHour().stops();
+    QString text = QStringLiteral("end");
+    if (place.stop < stops.size())
+        text = TextIds::idOfScript(stops[place.stop]->path) + u' ' + QString::number(place.caption);
+    StudySettings().store(placeKey(), text);
+}
+
+std::optional<StudyRecord::Place> StudyRecord::place() {
+    return placeFromText(StudySettings().value(placeKey()).toString());
 }
 
 void StudyRecord::noteWon(const CourseChallenge& challenge, int moves, const QString& shareCode) {
@@ -239,7 +264,7 @@ QString StudyRecord::addFile(const QByteArray& json) {
     for (const QString& id : entries.keys()) {
         const QJsonObject fields = entries[id].toObject();
         if (id.isEmpty() || !isBetterThanStored(fields, id, settings)) continue;
-        for (const char* field : {"right", "number", "day", "finished", "moves", "code", "said"})
+        for (const char* field : {"right", "number", "day", "finished", "moves", "code", "said", "place"})
             if (const QJsonValue value = fields[QLatin1String(field)]; value.isString())
                 settings.store(studyKey(id, field), value.toString());
         answers = std::max(answers, std::min(fields[u"number"].toString().toInt(), 1'000'000));

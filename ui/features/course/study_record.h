@@ -32,6 +32,12 @@ public:
         const CourseLesson* lesson = nullptr;
         const CourseLesson::Asked* question = nullptr;
     };
+    /// Where the student is in the first hour.
+    struct Place {
+        std::size_t stop = 0;  ///< from 0; the number of stops once all are done
+        int caption = 1;       ///< among the stop's captions, from 1
+        auto operator<=>(const Place&) const = default;
+    };
     /// A wrongly answered question is asked again after this many other answers, or on another day.
     static constexpr int kAnswersBetween = 3;
 
@@ -45,6 +51,9 @@ public:
     static void noteFinished(const CourseLesson& lesson);
     /// It was played to its end, or all of its questions were answered.
     static bool isFinished(const CourseLesson& lesson);
+    static void notePlace(Place place);
+    /// None if the student has not begun.
+    static std::optional<Place> place();
     /// The win with the fewest moves is kept.
     static void noteWon(const CourseChallenge& challenge, int moves, const QString& shareCode);
     /// Empty if it has not been won.
@@ -62,8 +71,8 @@ public:
 
     /// The record as a .zabprogress file.
     static QByteArray toFile();
-    /// Merges a file into the record, keeping the newer answer and the shorter win. Returns an empty string, or why
-    /// nothing was added.
+    /// Merges a file into the record, keeping the newer answer, the shorter win and the further place. Returns an empty
+    /// string, or why nothing was added.
     static QString addFile(const QByteArray& json);
 
     static bool isEmpty();

@@ -150,7 +150,8 @@ QString BranchActions::title() const {
     if (branch.leftAt != kNoEvent || branch.variation)
         return branch.tells ? branchName(branch) : tr("What if: %1").arg(branchName(branch));
     const CourseLesson* lesson = branch.script ? courseLessonOf(branch.script->file) : nullptr;
-    if (lesson) return tr("Lesson %1 · %2").arg(lesson->number).arg(m_shell.documents.title());
+    const bool isNumbered = lesson && lesson->number > 0 && !m_shell.mode.state().isOnPath;
+    if (isNumbered) return tr("Lesson %1 · %2").arg(lesson->number).arg(m_shell.documents.title());
     return branch.kept ? branchName(branch) : m_shell.documents.title();
 }
 

@@ -81,6 +81,7 @@ void PhoneRoom::start(const QHostAddress& address) {
     m_cover = new PhoneCover(m_window, m_server->url(), address.isLoopback());
     m_cover->setCovering(true);
     m_showCode->setEnabled(true);
+    emit listeningChanged(true);
 }
 
 void PhoneRoom::stop() {
@@ -89,6 +90,7 @@ void PhoneRoom::stop() {
     delete m_cover;
     m_server.reset();
     m_showCode->setEnabled(false);
+    emit listeningChanged(false);
     if (std::exchange(m_told, {}).phones > 0) emit phonesChanged();
 }
 

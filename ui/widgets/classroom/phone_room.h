@@ -50,6 +50,8 @@ signals:
     /// the question was closed.
     void voted(quint64 id, std::vector<int> counts);
     void phonesChanged();
+    /// Phones can now join, or no longer.
+    void listeningChanged(bool isListening);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

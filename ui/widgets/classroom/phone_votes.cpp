@@ -34,6 +34,8 @@ void addPhones(Shell& shell) {
     const auto showQuestion = [phones, &poll] { phones->setQuestion(phoneQuestionOf(poll)); };
     QObject::connect(&poll, &Poll::changed, phones, showQuestion);
     QObject::connect(&shell.bench.appearance, &Appearance::languageChanged, phones, showQuestion);
+    QObject::connect(phones, &PhoneRoom::listeningChanged, &shell,
+                     [&shell](bool isListening) { shell.mode.set(&WindowState::hasPhones, isListening); });
     QObject::connect(phones, &PhoneRoom::voted, &poll, &Poll::setPhones);
     QObject::connect(&shell.part<CaptionBar>(), &CaptionBar::captionChanged, phones, &PhoneRoom::setSentence);
     QObject::connect(&shell.actions.action("blank"), &QAction::toggled, phones, &PhoneRoom::setBlank);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/presenter_window.h"
 
+#include "engine/script/language/caption_numbers.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/features/course/lecture_cues.h"
 #include "ui/features/course/poll.h"
@@ -191,10 +192,12 @@ void PresenterWindow::refresh() {
     const LectureCues cues = lectureCuesAt(progress);
     setWindowTitle(tr("Presenter view"));
     setAccessibleName(windowTitle());
-    m_title->setText(
-        progress.branch.tells
-            ? tr("Step %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch))
-            : branchName(progress.branch));
+    m_title->setText(progress.branch.tells
+                         ? tr("Step %1 of %2 · %3")
+                               .arg(QString::fromStdString(numberOfCaption(*progress.branch.script, progress.beat)),
+                                    QString::fromStdString(numberOfCaption(*progress.branch.script, progress.beats)),
+                                    branchName(progress.branch))
+                         : branchName(progress.branch));
     QStringList notes = cues.notes;
     for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(progress.myIds.in(problem)));
     const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();

@@ -112,6 +112,7 @@ QToolTip { background: {raised}; color: {text}; border: 1px solid {border}; padd
 QFrame#card QLabel#soft, QLabel#soft { color: {soft}; }
 QLabel#problem, QLabel#caption[verdict="wrong"] { color: {downText}; }
 QLabel#caption[verdict="halfRight"] { color: {lookingText}; }
+QLabel#caption[verdict="past"] { color: {soft}; }
 QLabel#caption[verdict="right"] { color: {leadingText}; }
 )";
 

@@ -8,6 +8,7 @@
 #include "ui/views/kit/marks.h"
 #include "ui/views/timeline/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
+#include "ui/widgets/help/legend_terms.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -81,6 +82,7 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     addFutures();
     m_row = std::max(m_row, below);
     addTimelineMarks();
+    m_grid->addWidget(makeLegendTerms(), m_grid->rowCount(), 0, 1, -1);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     column->addWidget(buttons);

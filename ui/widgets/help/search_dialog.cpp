@@ -5,10 +5,13 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/guide/guide_page.h"
+#include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/term_message.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/glossary.h"
 
 #include <QFileInfo>
 #include <QHeaderView>
@@ -132,12 +135,13 @@ void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::
         QStringList more{QFileInfo(script.path).completeBaseName()};
         if (script.topic < Documents::topics()) more << Documents::topicTitle(script.topic);
         for (const QString& text : script.texts) more << translated(text);
-        const auto number =
-            &scripts == &m_documents.lessons() ? &script - scripts.data() : 0;  // the introduction has none
-        const QString title =
-            number > 0 ? tr("%1. %2").arg(number).arg(translated(script.title)) : translated(script.title);
-        const auto open = [this, number, isLesson = &scripts == &m_documents.lessons(), path = script.path] {
-            if (isLesson) m_shell.actions.action("lesson." + std::to_string(number)).trigger();
+        const CourseLesson* lesson = &scripts == &m_documents.lessons()
+                                         ? courseLessonOf(QFileInfo(script.path).fileName().toStdString())
+                                         : nullptr;
+        QString title = translated(script.title);
+        if (lesson && lesson->number > 0) title = tr("%1. %2").arg(lesson->number).arg(title);
+        const auto open = [this, lesson, path = script.path] {
+            if (lesson) m_shell.actions.action(LessonMenus::actionOf(*lesson)).trigger();
             else m_documents.open(path);
         };
         m_entries.push_back({kind, title, {}, more.join(QLatin1Char('\n')), open});
@@ -161,6 +165,7 @@ void SearchDialog::search() {
         return guideWords(entry.question).contains(typed, Qt::CaseInsensitive);
     };
     const bool isTopic = !words.empty() && !typed.contains(u' ') && std::ranges::any_of(guideEntries(), isAboutIt);
+    listTerm(typed);
     std::vector<const Entry*> byText;
     std::set<const Entry*> listed;
     for (const Entry& entry : m_entries) {
@@ -190,6 +195,17 @@ void SearchDialog::search() {
     else m_run.emplace(words, m_bench.feed.trace(), m_bench.feed.view(), m_bench.lens);
     m_slices.start();
     searchRun();
+}
+
+// Only a search for the term alone asks what it means.
+void SearchDialog::listTerm(const QString& typed) {
+    const std::vector<TermUse> uses = termsIn(typed);
+    for (const Term& term : glossary()) {
+        const TermUse* use = findBy(uses, &term, &TermUse::term);
+        if (!(use && use->length == typed.size()) && typed.compare(term.name(), Qt::CaseInsensitive) != 0) continue;
+        list({tr("Term"), term.definition(), {}, {}, [&shell = m_shell, &term] { showMeaning(shell.messages, &term); }},
+             false);
+    }
 }
 
 void SearchDialog::listQuestions() {

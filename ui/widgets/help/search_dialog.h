@@ -48,6 +48,7 @@ private:
     void addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts);
     void addCommands();
     void search();
+    void listTerm(const QString& typed);
     void listQuestions();
     std::vector<const Entry*> rankedLessons();
     void searchRun();

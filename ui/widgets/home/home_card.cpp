@@ -26,7 +26,7 @@ void HomeCard::setPicture(const QString& icon, Ink ink) {
 }
 
 QSize HomeCard::minimumSizeHint() const {
-    return fontInfo().pixelSize() * (m_icon.isEmpty() ? QSize(16, 5) : QSize(8, 10));
+    return fontInfo().pixelSize() * (m_icon.isEmpty() ? QSize(16, m_isPrimary ? 6 : 4) : QSize(8, 10));
 }
 
 void HomeCard::paintEvent(QPaintEvent*) {
@@ -35,7 +35,7 @@ void HomeCard::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(theme.color(underMouse() ? Ink::Text : Ink::Border));
-    painter.setBrush(theme.color(Ink::Surface));
+    painter.setBrush(theme.color(m_isPrimary ? Ink::Text : Ink::Surface));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 12, 12);
 
     QRect words = rect().adjusted(em * 8 / 5, 0, -em, 0);
@@ -56,14 +56,15 @@ void HomeCard::paintEvent(QPaintEvent*) {
         QFont font = theme.font(role);
         font.setPixelSize(pixels);
         painter.setFont(font);
-        painter.setPen(theme.color(ink));
+        painter.setPen(theme.color(m_isPrimary ? Ink::Surface : ink));
         painter.drawText(box, static_cast<int>(edge) | Qt::TextWordWrap, line);
     };
     const int split = m_icon.isEmpty() ? words.center().y() : words.bottom() - em * 7 / 3;
-    write(text(), FontRole::Title, m_icon.isEmpty() ? em * 7 / 5 : em * 11 / 10, Ink::Text,
+    const int ofPlainTitle = m_isPrimary ? em * 8 / 5 : em * 6 / 5;
+    write(text(), FontRole::Title, m_icon.isEmpty() ? ofPlainTitle : em * 11 / 10, Ink::Text,
           QRect(words.topLeft(), QPoint(words.right(), split)), Qt::AlignBottom);
     write(accessibleDescription(), FontRole::Body, em, Ink::TextSoft,
-          QRect(QPoint(words.left(), split + em * 2 / 5), words.bottomRight()), Qt::AlignTop);
+          QRect(QPoint(words.left(), split + em / 4), words.bottomRight()), Qt::AlignTop);
 }
 
 }  // namespace zab

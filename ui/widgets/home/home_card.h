@@ -18,6 +18,8 @@ public:
     void setTexts(const QString& title, const QString& line);
     /// `icon` is a name from resources/icons.
     void setPicture(const QString& icon, Ink ink);
+    /// Fills it, because it is the page's one recommended way.
+    void setPrimary(bool isPrimary) { m_isPrimary = isPrimary; }
     QSize sizeHint() const override { return minimumSizeHint(); }
     QSize minimumSizeHint() const override;
 
@@ -28,6 +30,7 @@ private:
     const Appearance& m_appearance;
     QString m_icon;
     Ink m_ink = Ink::Accent;
+    bool m_isPrimary = false;
 };
 
 }  // namespace zab

@@ -2,12 +2,12 @@
 #include "ui/widgets/home/home_page.h"
 
 #include "ui/features/course/study_record.h"
-#include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"
 #include "ui/widgets/home/live_picture.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/engine_text.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
@@ -34,7 +34,7 @@ HomePage::HomePage(Shell& shell)
     : m_shell(shell),
       m_lessons(shell.part<LessonMenus>()),
       m_picture(new LivePicture(shell.bench.appearance)),
-      m_motto(homeLabel("soft", new ElidedLabel)),
+      m_motto(homeLabel("soft")),
       m_sandboxTitle(homeLabel("homeHeading")),
       m_status(homeLabel("homeStatus")),
       m_lessonsTitle(homeLabel("homeHeading")),
@@ -80,7 +80,7 @@ HomePage::HomePage(Shell& shell)
 
 QLayout* HomePage::makeHead() {
     QLabel* name = homeLabel("homeName", new QLabel(QStringLiteral("ZabLab")));
-    m_motto->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_motto->setWordWrap(true);
     m_resume->setObjectName(QStringLiteral("resume"));
     m_search->withWidth(20)->setObjectName(QStringLiteral("homeSearch"));
     connect(m_resume, &QToolButton::clicked, this, [this] { m_shell.mode.set(&WindowState::isHome, false); });
@@ -102,7 +102,7 @@ QWidget* HomePage::makeSandbox() {
     m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    buttons->addWidget((new FrameButton(m_shell.actions.action("sandbox.open")))->asPrimary());
+    buttons->addWidget(new FrameButton(m_shell.actions.action("sandbox.open")));
     buttons->addWidget(new FrameButton(m_shell.actions.action("sandbox.setUp")));
     buttons->addStretch();
     auto* words = new QVBoxLayout;
@@ -127,7 +127,10 @@ HomeCard* HomePage::cardFor(const char* actionId) {
 
 QLayout* HomePage::makeWays() {
     auto* column = new QVBoxLayout;
-    column->setSpacing(12);
+    m_ways = column;
+    column->setSpacing(8);
+    column->addWidget(m_path = cardFor("path"));
+    m_path->setPrimary(true);
     column->addWidget(m_tour = cardFor("lesson.0"));
     column->addWidget(m_challenges = cardFor("challenge.continue"));
     column->addWidget(m_guide = cardFor("faq"));
@@ -141,7 +144,7 @@ QLayout* HomePage::makeWays() {
 QLayout* HomePage::makeLessonsHead() {
     m_continue->setObjectName(QStringLiteral("continue"));
     connect(m_continue, &QToolButton::clicked, this, [this] {
-        if (const CourseLesson* next = m_lessons.nextUnfinished()) m_lessons.open(next->number);
+        if (const CourseLesson* next = m_lessons.nextUnfinished()) m_lessons.open(*next);
     });
     m_done->setObjectName(QStringLiteral("done"));
     connect(m_done, &QToolButton::clicked, &m_shell.actions.action("study.progress"), &QAction::trigger);
@@ -207,15 +210,21 @@ void HomePage::stack(int em) {
     widget()->layout()->setContentsMargins(window.isPhone ? QMargins(10, 10, 10, 16) : QMargins(36, 22, 36, 26));
     m_picture->setMinimumHeight(window.isUpright ? 15 * em : 0);
     m_picture->parentWidget()->setMinimumHeight(window.isUpright && !window.isPhone ? 19 * em : 0);
-    m_motto->setVisible(!window.isPhone);
-    for (HomeCard* card : {m_tour, m_challenges, m_guide, m_open}) card->setMinimumHeight(window.isPhone ? 7 * em : 0);
+    // A newcomer must not have to scroll past the sandbox to find the start.
+    auto* holder = window.isUpright || window.isPhone ? static_cast<QBoxLayout*>(widget()->layout()) : m_ways;
+    if (holder->indexOf(m_path) < 0) {
+        (holder == m_ways ? widget()->layout() : m_ways)->removeWidget(m_path);
+        holder->insertWidget(holder == m_ways ? 0 : 1, m_path);
+    }
+    for (HomeCard* card : {m_path, m_tour, m_challenges, m_guide, m_open})
+        card->setMinimumHeight(window.isPhone ? 7 * em : 0);
     m_status->setMinimumHeight(window.isPhone ? 5 * em : 0);
 }
 
 void HomePage::refresh() {
     if (!m_shell.mode.layout().home) return;
     arrange();
-    m_motto->setText(QCoreApplication::translate("Shell", "See how ZooKeeper works, one message at a time."));
+    m_motto->setText(tr("ZooKeeper is a service that helps programs agree, even when computers crash."));
     m_search->setText(tr("Search lessons and questions"));
     const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, width() / 6);
     m_resume->setText(tr("Back to “%1”").arg(title).replace(QLatin1Char('&'), QLatin1String("&&")));
@@ -223,7 +232,8 @@ void HomePage::refresh() {
     m_sandboxTitle->setText(tr("Sandbox"));
     m_picture->showSandbox(sandbox() ? m_sandboxView : nullptr);
     m_status->setText(m_picture->status());
-    m_tour->setTexts(tr("Take the tour"), tr("An election, a write, and a crash in five minutes"));
+    showPath();
+    m_tour->setTexts(m_shell.actions.action("lesson.0").text(), tr("If you know ZooKeeper: ZabLab in five minutes"));
     const int won = StudyRecord::challengesWon();
     m_challenges->setTexts(tr("Challenges"), won == 0 ? tr("Here is an ensemble. Can you break it?")
                                                       : tr("%1 of %2 won").arg(won).arg(courseChallenges().size()));
@@ -232,6 +242,19 @@ void HomePage::refresh() {
     m_recent->setText(tr("Recent files"));
     m_recent->setVisible(!m_shell.documents.recentFiles().isEmpty());
     showLessons();
+}
+
+void HomePage::showPath() {
+    const std::vector<const CourseLesson*> stops = firstHour().stops();
+    const std::optional<StudyRecord::Place> place = StudyRecord::place();
+    if (!place)
+        m_path->setTexts(tr("Start here: the first hour"),
+                         tr("New to ZooKeeper? %1 stops, about %2 minutes").arg(stops.size()).arg(firstHour().minutes));
+    else if (place->stop < stops.size())
+        m_path->setTexts(
+            tr("Continue the first hour"),
+            tr("%1 of %2: %3").arg(place->stop + 1).arg(stops.size()).arg(lessonText(stops[place->stop]->title)));
+    else m_path->setTexts(tr("The first hour  ✓"), tr("See what you have learned"));
 }
 
 void HomePage::showLessons() {
@@ -249,9 +272,10 @@ void HomePage::showLessons() {
     m_done->setText(doneText([](const CourseLesson&) { return true; }));
     m_done->setToolTip(m_shell.actions.action("study.progress").toolTip());
     m_done->setVisible(hasBegun);
-    m_continue->setVisible(next != nullptr);
-    if (next)
-        m_continue->setText((hasBegun ? tr("Continue with lesson %1") : tr("Start with lesson %1")).arg(next->number));
+    // While the first hour is under way, it is the one way on.
+    const std::optional<StudyRecord::Place> place = StudyRecord::place();
+    m_continue->setVisible(next && hasBegun && (!place || place->stop >= firstHour().stops().size()));
+    if (next) m_continue->setText(tr("Continue with lesson %1").arg(next->number));
     const QAction& study = m_shell.actions.action("study");
     m_studies->setText(study.text());
     m_studies->setToolTip(study.toolTip());

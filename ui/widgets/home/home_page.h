@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What opens without a file: a running ensemble, the tour, the study guide, files, and the lessons by topic.
+// What opens without a file: a running ensemble, the first hour, the tour, the study guide, files, and the lessons by
+// topic.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -43,6 +44,7 @@ private:
     void makeTopics();
     HomeCard* cardFor(const char* actionId);
     void refresh();
+    void showPath();
     void showLessons();
     void arrange();
     void stack(int em);
@@ -53,10 +55,10 @@ private:
     QLabel *m_motto, *m_sandboxTitle, *m_status, *m_lessonsTitle;
     FrameButton *m_done, *m_resume, *m_search, *m_continue, *m_recent;
     QCheckBox* m_studies;
-    HomeCard *m_tour = nullptr, *m_challenges = nullptr, *m_guide = nullptr, *m_open = nullptr;
+    HomeCard *m_path = nullptr, *m_tour = nullptr, *m_challenges = nullptr, *m_guide = nullptr, *m_open = nullptr;
     std::vector<HomeCard*> m_topics;
     QGridLayout* m_topicGrid;
-    QBoxLayout* m_stackedUpright = nullptr;
+    QBoxLayout *m_stackedUpright = nullptr, *m_ways = nullptr;
     std::vector<QBoxLayout*> m_stackedOnPhones;
     int m_columns = 0;
     std::shared_ptr<const ClusterView> m_sandboxView;  ///< as it was last shown

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Home.
 #include "ui/widgets/home/home_page.h"
+#include "ui/widgets/home/path_end_page.h"
 #include "ui/widgets/shell/features.h"
 
 namespace zab {
@@ -8,6 +9,7 @@ namespace zab {
 void installHome(Shell& shell) {
     auto* page = new HomePage(shell);
     shell.frame.setHome(page);
+    shell.frame.setPathEnd(new PathEndPage(shell));
     shell.actions.add(
         {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
             shell.bench.client.post(Pause{});
@@ -15,6 +17,7 @@ void installHome(Shell& shell) {
             shell.messages.expire(UserMessage::Until::NextRequest);
             shell.mode.set(&WindowState::presents, false);
             shell.mode.set(&WindowState::isGuide, false);
+            shell.mode.set(&WindowState::isPathEnd, false);
             shell.mode.set(&WindowState::isHome, true);
         });
     shell.actions.add(

@@ -3,9 +3,11 @@
 
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/playback/caption_label.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/scrubber.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/term_message.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/step_caption.h"
 #include "ui/words/text/event_text.h"
@@ -50,7 +52,7 @@ int leastWidthOf(const Scrubber& slider, Shell& shell) {
 CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     : m_shell(shell),
       m_run(run),
-      m_caption(new QLabel),
+      m_caption(new CaptionLabel),
       m_clock(new QLabel),
       m_row(new QWidget),
       m_buttons(new QWidget),
@@ -58,15 +60,15 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     setObjectName(QStringLiteral("surface"));
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_caption->setObjectName(QStringLiteral("caption"));
-    m_caption->setTextFormat(Qt::PlainText);
-    m_caption->setWordWrap(true);
     m_caption->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_caption->installEventFilter(this);
+    connect(m_caption, &CaptionLabel::termChosen, this,
+            [&shell](const Term* term) { showMeaning(shell.messages, term); });
 
     // Next keeps its place at a question: a lecturer who keeps clicking must not vote by accident.
     QHBoxLayout* buttons = captionRow(m_buttons);
     buttons->addWidget((new FrameButton(shell.actions.action("run.back")))->withWidth(5));
-    buttons->addWidget((new FrameButton(shell.actions.action("run.play")))->withWidth(5));
+    buttons->addWidget(m_play = (new FrameButton(shell.actions.action("run.play")))->withWidth(5));
     buttons->addWidget((new FrameButton(shell.actions.action("run.next")))->asPrimary()->withWidth(7));
     QHBoxLayout* position = captionRow(m_position);
     position->addWidget(m_speed = (new FrameButton)->withWidth(4.5));
@@ -119,8 +121,9 @@ void CaptionBar::refresh() {
     if (isResized) arrange();
     if (m_options && !layout.options) m_options->hide();
     m_position->setVisible(!layout.options || m_presents || m_isUpright);
-    m_speed->setVisible(!layout.isPhone);
-    m_drawer->setVisible(!m_presents && !layout.isPhone);
+    m_play->setVisible(!layout.isQuiet);
+    m_speed->setVisible(!layout.isPhone && !layout.isQuiet);
+    m_drawer->setVisible(!m_presents && !layout.isPhone && !layout.isQuiet);
     if (m_options && layout.options) m_options->show();
     m_speed->setText(m_run.speedText());
     m_speed->setToolTip(tr("Speed and step size"));
@@ -138,9 +141,15 @@ void CaptionBar::refresh() {
     QString text = m_prompt.isEmpty() ? currentCaption() : m_prompt;
     const bool hasLead = !text.isEmpty() && text == m_lead.caption;
     if (hasLead) text = paragraphText({m_lead.verdict, text});
-    setStyleProperty(*m_caption, "verdict", QString::fromLatin1(hasLead ? m_lead.tone : ""));
+    // The picture moves on below a caption that stays, so that caption is pale. A question is still open then.
+    const Narration narration = narrationOf(m_shell.bench.feed.trace());
+    const bool isPast = m_shell.progress().keepsCaption && !narration.text && !narration.question;
+    const char* pastTone = isPast ? "past" : "";
+    setStyleProperty(*m_caption, "verdict", QString::fromLatin1(hasLead ? m_lead.tone : pastTone));
     const bool isNew = std::exchange(m_text, text) != text;
-    if (isNew || isResized) fitCaption();
+    const bool marksTerms = m_shell.mode.state().followsLesson && narration.text && !hasLead && m_prompt.isEmpty();
+    const bool changesMarks = std::exchange(m_marksTerms, marksTerms) != marksTerms;
+    if (isNew || isResized || changesMarks) fitCaption();
     if (isNew) emit captionChanged(text);
 }
 
@@ -172,7 +181,7 @@ void CaptionBar::showClock() {
     const ClusterView& view = *m_shell.bench.feed.view();
     const SimTime start = m_shell.progress().start.time;
     const SimTime since = view.now >= start ? std::max(start, view.lastAction) : view.lastAction;
-    m_clock->setVisible(!view.isReal() && !m_shell.mode.layout().isPhone);
+    m_clock->setVisible(!view.isReal() && !m_shell.mode.layout().isPhone && !m_shell.mode.layout().isQuiet);
     m_clock->setText(elapsedText(view.now - since));
     if (const QString tip = tr("Simulated time since the last action"); tip != m_clock->toolTip())
         m_clock->setToolTip(tip);
@@ -195,7 +204,7 @@ void CaptionBar::fitCaption() {
     while (shown.size() > 10 && overflows()) shown = shown.left(shown.size() * 19 / 20 - 1) + QChar(0x2026);
     m_captionPixels = font.pixelSize();
     m_caption->setFont(font);
-    m_caption->setText(shown);
+    m_caption->setCaption(shown, m_marksTerms);
 }
 
 bool CaptionBar::eventFilter(QObject*, QEvent* event) {

@@ -10,6 +10,7 @@ class QLabel;
 
 namespace zab {
 
+class CaptionLabel;
 class FrameButton;
 class RunActions;
 class Shell;
@@ -48,14 +49,15 @@ private:
     Shell& m_shell;
     const RunActions& m_run;
     QString m_text;
-    QLabel *m_caption, *m_clock;
+    CaptionLabel* m_caption;
+    QLabel* m_clock;
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
-    FrameButton *m_speed, *m_drawer;
+    FrameButton *m_play, *m_speed, *m_drawer;
     QString m_prompt;
     Lead m_lead;
     int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
-    bool m_presents = false, m_isUpright = false;
+    bool m_presents = false, m_isUpright = false, m_marksTerms = false;
 };
 
 }  // namespace zab

@@ -28,9 +28,10 @@ void RunActions::addSteps() {
                  .keys = "Space",
                  .menu = {"simulate", 1}},
                 [this, &client] {
-                    if (m_shell.progress().playing) client.pause();
-                    else if (mayContinue())
-                        client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
+                    if (m_shell.progress().playing) return client.pause();
+                    if (!mayContinue()) return;
+                    if (playsToCaptions()) goOn();
+                    else client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
                 });
     actions.add({.id = "run.next",
                  .label = QT_TRANSLATE_NOOP("Shell", "Next"),
@@ -39,8 +40,8 @@ void RunActions::addSteps() {
                  .menu = {"simulate", 2},
                  .button = {.label = [isAtQuestion] { return isAtQuestion() ? tr("Show me") : tr("Next"); }},
                  .repeats = true},
-                [this, &client] {
-                    if (mayContinue()) client.ask(GoOn{engineSize()});
+                [this] {
+                    if (mayContinue()) goOn();
                 });
     actions.add({.id = "run.back",
                  .label = QT_TRANSLATE_NOOP("Shell", "Back"),
@@ -162,9 +163,25 @@ bool RunActions::mayContinue() const {
     return std::ranges::all_of(m_gates, [](const auto& gate) { return gate(); });
 }
 
+bool RunActions::playsToCaptions() const {
+    const WindowState& state = m_shell.mode.state();
+    return m_shell.mode.layout().isQuiet && (state.studies() || state.isStory) && m_size == Step::Milestone;
+}
+
+void RunActions::goOn() {
+    if (m_sequel && m_sequel()) return;
+    if (playsToCaptions()) m_shell.bench.client.ask(PlayToCaption{});
+    else m_shell.bench.client.ask(GoOn{engineSize()});
+}
+
 void RunActions::step(bool forward) {
     if (forward && !mayContinue()) return;
     LabClient& client = m_shell.bench.client;
+    if (forward && m_shell.mode.layout().isQuiet && m_sequel && m_sequel()) return;
+    if (playsToCaptions() && forward) return goOn();
+    // Before its first caption, a lesson has no picture that a newcomer could read.
+    const bool isAtFirst = m_shell.progress().beat <= 1 && !m_shell.progress().playing && !m_shell.bench.feed.waits();
+    if (playsToCaptions()) return isAtFirst ? client.ask(SeekToCaption{1}) : client.ask(PreviousBeat{});
     if (const std::optional<StepSize> size = engineSize()) forward ? client.stepForward(*size) : client.stepBack(*size);
     else forward ? client.nextBeat(true) : client.ask(PreviousBeat{});
 }

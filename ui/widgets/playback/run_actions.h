@@ -58,8 +58,14 @@ public:
     QString speedText() const;
     /// The run goes forward only if every gate returns true.
     void addGate(std::function<bool()> gate) { m_gates.push_back(std::move(gate)); }
+    /// Next first calls `leave`, which returns true if the lesson is over and it has opened what follows.
+    void setSequel(std::function<bool()> leave) { m_sequel = std::move(leave); }
+    /// What Next does once the gates have let it through.
+    void goOn();
 
 private:
+    /// A newcomer's Next plays up to the next caption. In front of a class, only a story's does.
+    bool playsToCaptions() const;
     bool mayContinue() const;
     void addSteps();
     void addStepSizes();
@@ -72,6 +78,7 @@ private:
     Pacing m_pacing;
     bool m_readingPauses = true;
     std::vector<std::function<bool()>> m_gates;
+    std::function<bool()> m_sequel;
 };
 
 }  // namespace zab

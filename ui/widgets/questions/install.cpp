@@ -2,6 +2,7 @@
 // Lessons, their questions, and studying alone.
 #include "ui/features/course/poll.h"
 #include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/questions/first_hour_path.h"
 #include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/option_row.h"
 #include "ui/widgets/questions/plan_menus.h"
@@ -59,7 +60,9 @@ void installQuestions(Shell& shell) {
     auto* study = new StudyMode(shell, *poll);
     auto* actions = new QuestionActions(shell, *poll, *study);
     shell.part<CaptionBar>().setOptions(new OptionRow(shell, *poll, *actions, *study));
-    new PlanMenus(shell, *new LessonMenus(shell, *study), *study);
+    auto* lessons = new LessonMenus(shell, *study);
+    new PlanMenus(shell, *lessons, *study);
+    new FirstHourPath(shell, *lessons, *study);
 
     // Search lists the scenarios on its own, with their captions.
     shell.actions.addMenu({"scenarios",

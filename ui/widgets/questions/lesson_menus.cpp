@@ -21,14 +21,14 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
                        .label = QT_TRANSLATE_NOOP("Shell", "Next lesson"),
                        .keys = "Ctrl+PgDown",
                        .menu = {"lessons", 20},
-                       .isEnabled = [this] { return neighbor(1) >= 0; }},
-                      [this] { open(neighbor(1)); });
+                       .isEnabled = [this] { return neighbor(1) != nullptr; }},
+                      [this] { openInPlan(*neighbor(1)); });
     shell.actions.add({.id = "lesson.previous",
                        .label = QT_TRANSLATE_NOOP("Shell", "Previous lesson"),
                        .keys = "Ctrl+PgUp",
                        .menu = {"lessons", 21},
-                       .isEnabled = [this] { return neighbor(-1) >= 0; }},
-                      [this] { open(neighbor(-1)); });
+                       .isEnabled = [this] { return neighbor(-1) != nullptr; }},
+                      [this] { openInPlan(*neighbor(-1)); });
     shell.actions.add(
         {.id = "study.progress",
          .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
@@ -43,8 +43,7 @@ LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_sh
     addProgressFile(shell, study);
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
         m_seenTexts.clear();
-        if (const CourseLesson* lesson = courseLessonOf(name.toStdString())) m_last = lesson->number;
-        if (name == QFileInfo(m_shell.documents.lessons().front().path).fileName()) m_last = 0;
+        if (const CourseLesson* lesson = courseLessonOf(name.toStdString())) m_last = lesson;
     });
     connect(&study, &StudyMode::recordChanged, this, &LessonMenus::readRecord);
     connect(&shell, &Shell::refreshed, this, &LessonMenus::followRun);
@@ -56,11 +55,15 @@ std::string LessonMenus::menuOfTopic(int topic) { return "lessons.topic" + std::
 
 void LessonMenus::addLessons() {
     Actions& actions = m_shell.actions;
-    actions.add({.id = "lesson.0",
-                 .label = QT_TRANSLATE_NOOP("Shell", "Take the tour"),
-                 .keys = "Ctrl+0",
-                 .menu = {"lessons", 1}},
-                [this] { open(0); });
+    const auto tourLabel = [this] { return isFinished(courseTour()) ? tr("Take the tour  ✓") : tr("Take the tour"); };
+    actions.add({.id = actionOf(courseTour()), .label = tourLabel, .keys = "Ctrl+0", .menu = {"lessons", 2}},
+                [this] { open(courseTour()); });
+    for (const CourseLesson& story : courseStories())
+        actions.add({.id = actionOf(story),
+                     .label = [&story] { return lessonText(story.title); },
+                     .menu = {"lessons", 1},
+                     .isSearchable = false},
+                    [this, &story] { open(story); });
     for (int topic = 0; topic < std::ssize(courseTopics()); ++topic)
         actions.addMenu({menuOfTopic(topic),
                          [topic] { return courseText(courseTopics()[static_cast<std::size_t>(topic)]); },
@@ -71,35 +74,56 @@ void LessonMenus::addLessons() {
                 .arg(lesson.number)
                 .arg(lessonText(lesson.title));
         };
-        const std::string number = std::to_string(lesson.number);
-        actions.add({.id = "lesson." + number,
+        actions.add({.id = actionOf(lesson),
                      .label = label,
-                     .keys = lesson.number <= 9 ? "Ctrl+" + number : "",
+                     .keys = lesson.number <= 9 ? "Ctrl+" + std::to_string(lesson.number) : "",
                      .menu = {menuOfTopic(lesson.topic)},
                      .isSearchable = false},
-                    [this, &lesson] { open(lesson.number); });
+                    [this, &lesson] { open(lesson); });
     }
 }
 
-void LessonMenus::open(int number) {
-    const bool opens = number == 0
-                           ? m_shell.documents.openReadyLesson()
-                           : m_shell.documents.open(courseLessons().at(static_cast<std::size_t>(number - 1)).path);
-    if (opens) m_shell.bench.client.ask(SeekToCaption{1});
+std::string LessonMenus::actionOf(const CourseLesson& lesson) {
+    return "lesson." +
+           (isStory(lesson) ? QFileInfo(lesson.path).baseName().toStdString() : std::to_string(lesson.number));
 }
 
-int LessonMenus::neighbor(int places) const {
-    const auto last = std::ranges::find(m_order, m_last);
-    if (last == m_order.end())
-        return m_last + places <= std::ssize(courseLessons()) ? std::max(-1, m_last + places) : -1;
-    const auto at = last - m_order.begin() + places;
-    return at >= 0 && at < std::ssize(m_order) ? m_order[static_cast<std::size_t>(at)] : -1;
+void LessonMenus::open(const CourseLesson& lesson) {
+    if (m_plan == &firstHour()) setPlan(nullptr);
+    openInPlan(lesson);
+}
+
+void LessonMenus::openInPlan(const CourseLesson& lesson, int caption) {
+    if (m_shell.documents.open(lesson.path)) m_shell.bench.client.ask(SeekToCaption{caption});
+}
+
+void LessonMenus::setPlan(const Plan* plan) {
+    if (std::exchange(m_plan, plan) != plan) emit planChanged();
+}
+
+const CourseLesson* LessonMenus::neighbor(int places) const {
+    std::vector<const CourseLesson*> order = m_plan ? m_plan->stops() : std::vector<const CourseLesson*>();
+    if (std::ranges::count(order, m_last) == 0) {
+        // The stories lead to the first lesson, as the tour does.
+        order = {&courseTour()};
+        if (m_last && isStory(*m_last)) order = {&courseStories().front(), &courseStories().back()};
+        for (const CourseLesson& lesson : courseLessons()) order.push_back(&lesson);
+    }
+    const auto at = (m_last ? std::ranges::find(order, m_last) - order.begin() : -1) + places;
+    return at >= 0 && at < std::ssize(order) ? order[static_cast<std::size_t>(at)] : nullptr;
+}
+
+const CourseLesson* LessonMenus::following() const {
+    const bool skipsFinished = m_study.isAlone() && m_plan != &firstHour() && m_last && !isStory(*m_last);
+    return skipsFinished ? nextUnfinished(m_last->number) : neighbor(1);
 }
 
 void LessonMenus::readRecord() {
     m_finished.clear();
-    for (const CourseLesson& lesson : courseLessons())
-        if (StudyRecord::isFinished(lesson)) m_finished.insert(lesson.number);
+    if (StudyRecord::isFinished(courseTour())) m_finished.insert(&courseTour());
+    for (const auto* lessons : {&courseStories(), &courseLessons()})
+        for (const CourseLesson& lesson : *lessons)
+            if (StudyRecord::isFinished(lesson)) m_finished.insert(&lesson);
     emit finishedChanged();
 }
 
@@ -127,44 +151,39 @@ void LessonMenus::followRun() {
         readRecord();
     }
     UserMessage message{"lesson", {}};
-    if (hasEnded && !state.presents && !state.isHome) {
+    // For a newcomer, the last caption is the takeaway, and Next leads on.
+    const bool leadsOn = m_plan == &firstHour() || (lesson && isStory(*lesson));
+    if (hasEnded && !state.presents && !state.isHome && !(lesson && leadsOn)) {
         message = endOfLesson(lesson);
     } else if (m_study.hasRepeated() && !state.isHome) {
         message.text = tr("That was a question you missed earlier.");
         offerRepeat(message, false);
         if (const CourseLesson* next = nextUnfinished())
-            message.offers.push_back({tr("Go to lesson %1").arg(next->number), [this, next] { open(next->number); }});
+            message.offers.push_back({tr("Go to lesson %1").arg(next->number), [this, next] { open(*next); }});
     }
     m_shell.messages.post(std::move(message));
 }
 
-QString LessonMenus::labelOfNext(int number) const {
+QString LessonMenus::labelOfNext(const CourseLesson& next) const {
     constexpr int kWidestEms = 20;
-    if (m_shell.mode.layout().isPhone) return tr("Next: lesson %1").arg(number);
+    if (m_shell.mode.layout().isPhone) return tr("Next: lesson %1").arg(next.number);
     const QFontMetrics metrics = m_shell.window.fontMetrics();
-    const QString title = lessonText(courseLessons().at(static_cast<std::size_t>(number) - 1).title);
     return tr("Lesson %1: %2")
-        .arg(number)
-        .arg(metrics.elidedText(title, Qt::ElideRight, kWidestEms * metrics.height()));
+        .arg(next.number)
+        .arg(metrics.elidedText(lessonText(next.title), Qt::ElideRight, kWidestEms * metrics.height()));
 }
 
 UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
     UserMessage message{"lesson", tr("You have reached the end. Click a power button to try a fault of your own.")};
-    const bool isTour =
-        m_last == 0 && m_shell.documents.name() == QFileInfo(m_shell.documents.lessons().front().path).fileName();
-    if (!lesson && !isTour) return message;
-    int next = neighbor(1);
-    if (m_study.isAlone()) {
-        const CourseLesson* unfinished = nextUnfinished(m_last);
-        next = unfinished ? unfinished->number : -1;
-    }
-    if (next > 0) message.offers.push_back({labelOfNext(next), [this, next] { open(next); }});
-    if (!lesson || !m_study.isAlone()) return message;
+    if (!lesson) return message;
+    const CourseLesson* next = following();
+    if (next) message.offers.push_back({labelOfNext(*next), [this, next] { openInPlan(*next); }});
+    if (!lesson->idea || !m_study.isAlone()) return message;
     const int right = StudyRecord::count(*lesson, StudyRecord::Result::Right);
     const int answered = right + StudyRecord::count(*lesson, StudyRecord::Result::Wrong);
     message.text = courseText(lesson->idea);
     if (answered > 0) message.text = tr("%1 You got %2 of %3 right.").arg(message.text).arg(right).arg(answered);
-    offerRepeat(message, next > 0);
+    offerRepeat(message, next != nullptr);
     return message;
 }
 

@@ -21,34 +21,44 @@ public:
 
     /// The id of the menu with the lessons of this topic.
     static std::string menuOfTopic(int topic);
-    bool isFinished(const CourseLesson& lesson) const { return m_finished.contains(lesson.number); }
+    bool isFinished(const CourseLesson& lesson) const { return m_finished.contains(&lesson); }
     /// The first unfinished lesson after this number, else the first unfinished one; nullptr if all are finished.
     const CourseLesson* nextUnfinished(int after = 0) const;
-    /// At its first caption. 0 is the introduction.
-    void open(int number);
-    /// Next lesson and Previous lesson follow these numbers while one of them is open. None: all lessons.
-    void setOrder(std::vector<int> numbers) { m_order = std::move(numbers); }
+    /// The id of the action that opens it.
+    static std::string actionOf(const CourseLesson& lesson);
+    /// Opens it by itself, at its first caption. That leaves the first hour, but no other plan.
+    void open(const CourseLesson& lesson);
+    /// Next lesson and Previous lesson follow the plan while one of its lessons is open. nullptr: all lessons.
+    void setPlan(const Plan* plan);
+    const Plan* plan() const { return m_plan; }
+    /// Opens it without leaving the plan. `caption` counts from 1.
+    void openInPlan(const CourseLesson& lesson, int caption = 1);
+    /// The lesson whose own run is shown at its end; nullptr if there is none.
+    const CourseLesson* endedLesson() const { return m_ended; }
+    /// The lesson that follows the last opened one, for this user and plan; nullptr if there is none.
+    const CourseLesson* following() const;
 
 signals:
     void finishedChanged();
+    void planChanged();
 
 private:
     void addLessons();
-    /// The lesson this many places from the last opened one; -1 if there is none.
-    int neighbor(int places) const;
+    /// The lesson this many places from the last opened one; nullptr if there is none.
+    const CourseLesson* neighbor(int places) const;
     void readRecord();
     void followRun();
-    QString labelOfNext(int number) const;
+    QString labelOfNext(const CourseLesson& next) const;
     UserMessage endOfLesson(const CourseLesson* lesson);
     void offerRepeat(UserMessage& message, bool onlyDue);
 
     Shell& m_shell;
     StudyMode& m_study;
     std::set<int> m_seenTexts;  ///< of the lesson that is open
-    std::set<int> m_finished;
+    std::set<const CourseLesson*> m_finished;
     const CourseLesson* m_ended = nullptr;  ///< the lesson at whose end the run is
-    std::vector<int> m_order;
-    int m_last = -1;  ///< the number of the lesson that was open last: a scenario in between does not lose the place
+    const Plan* m_plan = nullptr;
+    const CourseLesson* m_last = nullptr;  ///< It was open last: a scenario in between does not lose the place.
 };
 
 }  // namespace zab

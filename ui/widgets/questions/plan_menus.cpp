@@ -25,45 +25,41 @@ PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study)
         if (std::exchange(m_opened, name) == name) return;  // one of its branches
         const CourseLesson* lesson = courseLessonOf(name.toStdString());
         m_lessonMinutes = lesson ? lesson->minutes : 0;
-        if (!m_plan) restartClock();
+        if (!m_lessons.plan()) restartClock();
     });
+    connect(&lessons, &LessonMenus::planChanged, this, &PlanMenus::restartClock);
     restartClock();
 }
+
+int PlanMenus::minutesPlanned() const { return m_lessons.plan() ? m_lessons.plan()->minutes : m_lessonMinutes; }
 
 // In a plan for studying alone, the parts between the lessons are days, and each day is a submenu.
 std::vector<MenuEntry> PlanMenus::entriesOf(const Plan& plan) {
     std::vector<MenuEntry> entries;
     for (const Plan::Part& part : plan.parts) {
-        if (part.lesson == 0) {
+        if (!part.lesson) {
             entries.push_back({courseText(part.words)});
             continue;
         }
-        const CourseLesson& lesson = courseLessons().at(static_cast<std::size_t>(part.lesson - 1));
+        const CourseLesson& lesson = *part.lesson;
+        const QString title = lessonText(lesson.title);
         std::vector<MenuEntry>& list = plan.minutes > 0 ? entries : entries.back().children;
         if (part.words)
             list.push_back({courseText(part.words),
                             [this, &lesson, task = courseText(part.words)] { copyForChanging(lesson, task); }});
         else
-            list.push_back({tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)),
+            list.push_back({isStory(lesson) ? title : tr("%1. %2").arg(lesson.number).arg(title),
                             [this, &plan, &lesson] { open(plan, lesson); }});
     }
-    if (&plan == m_plan) entries.push_back({tr("End this plan"), [this] { follow(nullptr); }});
+    if (&plan == m_lessons.plan()) entries.push_back({tr("End this plan"), [this] { m_lessons.setPlan(nullptr); }});
     return entries;
 }
 
 void PlanMenus::open(const Plan& plan, const CourseLesson& lesson) {
-    follow(plan.minutes > 0 ? &plan : nullptr);
-    m_study.setOn(m_plan == nullptr);
-    m_lessons.open(lesson.number);
-}
-
-void PlanMenus::follow(const Plan* plan) {
-    if (std::exchange(m_plan, plan) == plan) return;
-    std::vector<int> order;
-    for (std::size_t i = 0; plan && i < plan->parts.size(); ++i)
-        if (plan->parts[i].lesson > 0) order.push_back(plan->parts[i].lesson);
-    m_lessons.setOrder(std::move(order));
-    restartClock();
+    m_lessons.setPlan(plan.minutes > 0 ? &plan : nullptr);
+    if (&plan == &firstHour()) m_study.setOnUnlessChosen();
+    else m_study.setOn(plan.minutes == 0);
+    m_lessons.openInPlan(lesson);
 }
 
 void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task) {

@@ -21,19 +21,17 @@ public:
 
     int secondsUsed() const { return static_cast<int>(m_clock.elapsed() / 1000); }
     /// 0 if nothing is planned.
-    int minutesPlanned() const { return m_plan ? m_plan->minutes : m_lessonMinutes; }
+    int minutesPlanned() const;
     void restartClock() { m_clock.start(); }
 
 private:
     std::vector<MenuEntry> entriesOf(const Plan& plan);
     void open(const Plan& plan, const CourseLesson& lesson);
-    void follow(const Plan* plan);
     void copyForChanging(const CourseLesson& lesson, const QString& task);
 
     Shell& m_shell;
     LessonMenus& m_lessons;
     StudyMode& m_study;
-    const Plan* m_plan = nullptr;  ///< one for a single class
     int m_lessonMinutes = 0;
     QString m_opened;
     QElapsedTimer m_clock;

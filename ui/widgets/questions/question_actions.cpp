@@ -149,9 +149,8 @@ void QuestionActions::showMessage() {
     else m_shell.messages.withdraw("voting");
 }
 
-// Once, and gone with the first vote.
+// At the first question only. It stays after a vote, because that may be a student's attempt to answer.
 void QuestionActions::explainVoting() {
-    if (m_poll.total() > 0) return m_shell.messages.withdraw("voting");
     if (std::exchange(m_hasExplainedVoting, true)) return;
     // A phone has no Enter key, and a longer hint would take a third of its picture.
     const QString text = m_shell.mode.layout().isPhone
@@ -159,7 +158,7 @@ void QuestionActions::explainVoting() {
                              : tr("Click an option to add a vote, or press Enter to record a show of hands.");
     m_shell.messages.post({.owner = "voting",
                            .text = text,
-                           .until = UserMessage::Until::NextRequest,
+                           .until = UserMessage::Until::NextRun,
                            .offers = {{tr("I'm studying alone"), [this] { m_study.setOn(true); }}}});
 }
 

@@ -85,7 +85,7 @@ void StudyMode::choose(std::size_t option) {
     const bool hintsFirst = isFirst && !right && !question.hint.empty();
     m_attempt.hinted = m_attempt.hinted || hintsFirst;
     m_attempt.settled = !hintsFirst;
-    if (m_attempt.settled) m_shell.bench.client.ask(GoOn{});
+    if (m_attempt.settled) m_shell.part<RunActions>().goOn();
     m_shell.refresh();
 }
 

@@ -30,7 +30,8 @@ struct ButtonPlace {
     int rank = 0;
     Text label = {};  ///< default: the action's
     Predicate isShown = {};
-    bool leadsAway = false;  ///< to another run: it is beside the title, and also in the controls while presenting
+    bool leadsAway = false;    ///< to another run: it is beside the title, and also in the controls while presenting
+    bool isEssential = false;  ///< The quiet window keeps it, as it does those that lead away.
 };
 
 struct ActionSpec {

@@ -115,6 +115,9 @@ QWidget* Frame::makeTopBar() {
     m_topButtons->addWidget(new FrameButton(m_actions.action("home")));
     m_topButtons->addSpacing(kFrameGap / 2);
     m_topButtons->addWidget(m_title, 1);
+    m_topButtons->addWidget(m_place = new QLabel);
+    m_place->setObjectName(QStringLiteral("soft"));
+    m_place->hide();
     m_topButtons->addLayout(m_waysOut = frameRow(nullptr));
     m_topButtons->addWidget(m_viewSwitcher = new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
     return bar;
@@ -125,12 +128,15 @@ QWidget* Frame::makePresentingControls() {
     bar->setObjectName(QStringLiteral("presentingControls"));
     QHBoxLayout* row = frameRow(bar);
     row->setSpacing(kFrameGap / 2);
-    row->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
-    row->addWidget(new FrameButton(m_actions.action("view.auto")));
+    row->addWidget(m_viewControls = new QWidget);
+    QHBoxLayout* views = frameRow(m_viewControls);
+    views->setSpacing(row->spacing());
+    views->addWidget(new ViewSwitcher(makeTabs(PanelSpec::Area::View)));
+    views->addWidget(new FrameButton(m_actions.action("view.auto")));
     auto* split = new FrameButton(*m_actions.menu("view.split").menuAction());
     split->setObjectName(QStringLiteral("view.split"));
     split->setPopupMode(QToolButton::InstantPopup);
-    row->addWidget(split);
+    views->addWidget(split);
     row->addWidget(new FrameButton(m_actions.action("present")));
     return bar;
 }
@@ -189,6 +195,8 @@ void Frame::setHome(QWidget* home) { layout()->addWidget(m_home = home); }
 
 void Frame::setGuide(QWidget* guide) { layout()->addWidget(m_guide = guide); }
 
+void Frame::setPathEnd(QWidget* page) { layout()->addWidget(m_pathEnd = page); }
+
 void Frame::setCaptionBar(QWidget* bar) {
     bar->setProperty("keyboardPart", true);
     m_column->insertWidget(m_column->indexOf(m_presenterSlot), m_captionBar = bar);
@@ -203,6 +211,11 @@ void Frame::setPresenterStrip(QWidget* strip) { m_presenterSlot->layout()->addWi
 
 void Frame::setTitle(const QString& title) { m_title->setText(title); }
 
+void Frame::setPlace(const QString& place) {
+    m_place->setText(place);
+    m_place->setVisible(!place.isEmpty());
+}
+
 void Frame::addButtons() {
     for (const ActionSpec& spec : m_actions.specs())
         if (spec.button.bar != ButtonPlace::Bar::None) m_buttons.push_back({&spec, nullptr});
@@ -216,7 +229,8 @@ void Frame::addButtons() {
         else m_stripButtons->insertWidget(place.rank < ButtonPlace::kFarEnd ? beforeStretch++ : -1, button.widget);
     }
     for (const ActionSpec& spec : m_actions.specs()) {
-        if (!spec.button.leadsAway) continue;
+        // The presenting controls have their own button that ends the presentation.
+        if (!(spec.button.leadsAway || spec.button.isEssential) || spec.id == "present") continue;
         m_buttons.push_back({&spec, new FrameButton(m_actions.action(spec.id))});
         static_cast<QBoxLayout*>(m_presentingControls->layout())->insertWidget(0, m_buttons.back().widget);
     }
@@ -235,6 +249,7 @@ void Frame::focusView() {
     QWidget* shown = m_mode.layout().home ? m_home : m_views->currentWidget();
     if (!m_mode.layout().hasRun) shown = m_sidePanels->currentWidget();
     if (m_mode.layout().guide) shown = m_guide;
+    if (m_mode.layout().pathEnd) shown = m_pathEnd;
     if (shown) shown->setFocus();
 }
 
@@ -246,14 +261,16 @@ void Frame::refresh() {
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
         const bool hasRoom = (!layout.isPhone || spec->id != "present") && (layout.hasRun || place.leadsAway);
-        widget->setVisible(hasRoom && !m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
+        const bool isWanted = !layout.isQuiet || place.isEssential || place.leadsAway;
+        widget->setVisible(hasRoom && isWanted && !m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
     }
 }
 
 void Frame::apply(const WindowLayout& layout) {
     const std::optional<WindowLayout> before = std::exchange(m_applied, layout);
     const QWidget* focus = m_window.focusWidget();
-    if (m_home) m_home->setVisible(layout.home && !layout.guide);
+    if (m_home) m_home->setVisible(layout.home && !layout.guide && !layout.pathEnd);
+    if (m_pathEnd) m_pathEnd->setVisible(layout.pathEnd);
     if (m_guide) m_guide->setVisible(layout.guide);
     m_runPage->setVisible(!layout.home);
     m_window.menuBar()->setVisible(layout.menuBar);
@@ -262,8 +279,10 @@ void Frame::apply(const WindowLayout& layout) {
     m_title->setMinimumWidth(layout.isPhone ? 0 : kLeastTitleWidth);
     m_across->setOrientation(layout.isUpright ? Qt::Vertical : Qt::Horizontal);
     m_strip->setVisible(layout.actionStrip);
-    for (QWidget* part : {static_cast<QWidget*>(m_down), m_viewSwitcher, m_captionBar})
+    for (QWidget* part : {static_cast<QWidget*>(m_down), m_captionBar})
         if (part) part->setVisible(layout.hasRun);
+    m_viewSwitcher->setVisible(layout.hasRun && !layout.isQuiet);
+    m_viewControls->setVisible(!layout.isQuiet);
     m_presenterSlot->setVisible(layout.presenterStrip);
     setTextPixels(*m_topBar, layout.textPixels);
     setTextPixels(*m_strip, layout.stripTextPixels);
@@ -273,7 +292,7 @@ void Frame::apply(const WindowLayout& layout) {
     for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
         setTextPixels(*drawer, layout.fullScreen ? layout.textPixels : 0);
     applyPanels(before.value_or(WindowLayout()));
-    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout.textPixels);
+    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();
     // Last, because a new theme and a new window size change the state again.
     if (!before || before->fullScreen != layout.fullScreen) applyPresenting(layout.fullScreen);

@@ -33,11 +33,14 @@ public:
     const PanelSpec* panel(const std::string& id) const;
     void setHome(QWidget* home);
     void setGuide(QWidget* guide);
+    void setPathEnd(QWidget* page);
     void setCaptionBar(QWidget* bar);
     /// Above the view. It hides itself.
     void setGoalBar(QWidget* bar);
     void setPresenterStrip(QWidget* strip);
     void setTitle(const QString& title);
+    /// After the title: "3 of 10". Empty: nothing.
+    void setPlace(const QString& place);
     /// Adds the buttons that actions have declared. Call once, after all features are installed.
     void addButtons();
 
@@ -80,13 +83,14 @@ private:
     Qt::WindowStates m_statesBeforePresenting;
 
     QStackedWidget *m_views, *m_sidePanels, *m_bottomPanels;
-    QLabel* m_title = nullptr;
+    QLabel *m_title = nullptr, *m_place = nullptr;
     QBoxLayout *m_waysOut = nullptr, *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
     QBoxLayout* m_firstStripButtons = nullptr;  ///< It is empty except on a phone.
     QWidget *m_runPage, *m_strip, *m_presenterSlot;
     QWidget *m_viewSwitcher = nullptr, *m_captionBar = nullptr;
     QWidget *m_topBar = nullptr, *m_presentingControls = nullptr, *m_bottomDrawer = nullptr;
-    QWidget *m_home = nullptr, *m_guide = nullptr;
+    QWidget *m_home = nullptr, *m_guide = nullptr, *m_pathEnd = nullptr;
+    QWidget* m_viewControls = nullptr;  ///< the part of the presenting controls that the quiet window leaves out
     QSplitter *m_across, *m_down;
     MessageOverlay* m_overlay;
 };

@@ -91,12 +91,14 @@ MessageOverlay::MessageOverlay(Messages& messages, QWidget& parent)
     connect(&messages, &Messages::changed, this, &MessageOverlay::showMessages);
 }
 
-void MessageOverlay::setAnchor(QWidget& anchor, int textPixels) {
+void MessageOverlay::setAnchor(QWidget& anchor, const WindowLayout& layout) {
     if (m_anchor) m_anchor->removeEventFilter(this);
     if (m_anchor && m_anchor != &anchor) m_anchor->setContentsMargins({});
     m_anchor = &anchor;
     anchor.installEventFilter(this);
-    m_textPixels = textPixels;
+    m_textPixels = layout.textPixels;
+    const int rowHeight = layout.isPhone ? m_textPixels * 5 : m_textPixels * 2 + 20;
+    m_rowHeight = layout.hasMessageRow ? rowHeight : 0;
     showMessages();
 }
 
@@ -125,7 +127,7 @@ void MessageOverlay::showMessages() {
 
 // The corner is kept while any message is shown, so that its buttons do not move away from the pointer.
 void MessageOverlay::chooseCorner() {
-    if (!m_anchor || !m_coverage || m_messages.all().empty() || m_takesRoom) return;
+    if (!m_anchor || !m_coverage || m_messages.all().empty() || m_takesRoom || m_rowHeight > 0) return;
     QSize box(0, -kMessageMargins.top());
     for (const auto& [owner, one] : m_boxes)
         box = {std::max(box.width(), one->width()), box.height() + one->height() + kMessageMargins.top()};
@@ -149,9 +151,32 @@ void MessageOverlay::uncoverCards() {
     if (m_coverage && std::ranges::any_of(m_boxes, coversCard)) chooseCorner();
 }
 
+bool MessageOverlay::isHidden(const UserMessage& message) const {
+    return message.level == UserMessage::Level::Hint && !message.hidesHints &&
+           std::ranges::any_of(m_messages.all(), &UserMessage::hidesHints);
+}
+
+// Messages that need more than the row take it from the view, which they never cover.
+void MessageOverlay::placeBoxesInRow() {
+    constexpr int kGap = 4;
+    const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - QMargins(8, 0, 8, kGap);
+    QRect room = area - QMargins(0, area.height() / 3, 0, 0);
+    for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
+        Box& box = *m_boxes.at(message->owner);
+        const QSize size = box.sizeWithin(area.size());
+        const bool isShown = !isHidden(*message) && (size.height() <= room.height() || room.bottom() == area.bottom());
+        box.setGeometry(QStyle::alignedRect(Qt::LeftToRight, Qt::AlignBottom | Qt::AlignHCenter, size, room));
+        box.setVisible(isShown);
+        box.raise();
+        if (isShown) room -= QMargins(0, 0, 0, size.height() + kGap);
+    }
+    m_anchor->setContentsMargins(0, 0, 0, std::max(m_rowHeight, area.bottom() - room.bottom()));
+}
+
 // From the edge inward, the most severe first: whatever finds no room is the least important.
 void MessageOverlay::placeBoxes() {
     if (!m_anchor) return;
+    if (m_rowHeight > 0) return placeBoxesInRow();
     const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - kMessageMargins;
     const bool isRoomTaken = m_takesRoom || std::ranges::any_of(m_messages.all(), &UserMessage::takesRoom);
     const int inset = isRoomTaken ? 0 : std::min(m_inset, area.height() / 4);
@@ -159,6 +184,10 @@ void MessageOverlay::placeBoxes() {
     int taken = 0;
     for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
         Box& box = *m_boxes.at(message->owner);
+        if (isHidden(*message)) {
+            box.hide();
+            continue;
+        }
         const QSize size = box.sizeWithin(area.size());
         const bool takesRoom = m_takesRoom || message->takesRoom;
         const Qt::Alignment corner = takesRoom ? Qt::AlignTop | Qt::AlignHCenter : m_corner;

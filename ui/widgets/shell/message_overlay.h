@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows the messages over the edge of the view, or above the view if they would cover a card there.
+// Shows the messages in their row below a lesson's view. Elsewhere they lie over the edge of the view, or above the
+// view if they would cover a card there.
 #pragma once
 
 #include "ui/widgets/shell/messages.h"
+#include "ui/widgets/shell/window_state.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -16,7 +18,7 @@ public:
     MessageOverlay(Messages& messages, QWidget& parent);
 
     /// `anchor` is the widget whose edge they cover.
-    void setAnchor(QWidget& anchor, int textPixels);
+    void setAnchor(QWidget& anchor, const WindowLayout& layout);
     /// Says how much a box at that place, in global coordinates, would hide. A new message goes where that is least.
     using Coverage = std::function<double(const QRect&)>;
     /// A box that hides this much covers a card.
@@ -34,11 +36,14 @@ private:
     class Box;
     void showMessages();
     void placeBoxes();
+    void placeBoxesInRow();
+    bool isHidden(const UserMessage& message) const;
 
     Messages& m_messages;
     QWidget& m_parent;
     QPointer<QWidget> m_anchor;
     int m_textPixels = 0;
+    int m_rowHeight = 0;  ///< It is kept free also without a message, so that none makes the view jump.
     Coverage m_coverage;
     Qt::Alignment m_corner = Qt::AlignBottom | Qt::AlignHCenter;
     bool m_takesRoom = false;  ///< No corner is free of cards.

@@ -38,7 +38,8 @@ struct UserMessage {
     std::vector<Offer> offers = {};   ///< the recommended one first
     std::optional<int> percent = {};  ///< shows a progress bar; below 0 if the end is unknown
     bool takesFocus = false;
-    bool takesRoom = false;  ///< it is too long to lie over the view, so the view moves down
+    bool takesRoom = false;   ///< it is too long to lie over the view, so the view moves down
+    bool hidesHints = false;  ///< It answers a gesture, and takes the place of the other hints while it lasts.
 };
 
 class Messages : public QObject {

@@ -20,7 +20,8 @@ WindowLayout layoutFor(const WindowState& state) {
     WindowLayout layout;
     layout.textPixels = frameTextPixels(state);
     layout.guide = state.isHome && state.isGuide;
-    layout.home = layout.guide || (state.isHome && !state.presents);
+    layout.pathEnd = state.isHome && state.isPathEnd && !layout.guide;
+    layout.home = layout.guide || layout.pathEnd || (state.isHome && !state.presents);
     layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
     layout.isPhone = state.size.width() < 43 * layout.textPixels;
     layout.fullScreen = state.presents;
@@ -29,6 +30,8 @@ WindowLayout layoutFor(const WindowState& state) {
 
     layout.topBar = !state.presents;
     layout.controlTextPixels = state.presents ? std::max(13, state.size.height() / 72) : layout.textPixels;
+    layout.isQuiet = (state.isOnPath || state.isStory) && !state.showsEverything();
+    layout.hasMessageRow = state.followsLesson;
     layout.actionStrip = !state.followsLesson;
     layout.options = state.hasQuestion;
     layout.presenterStrip = state.presenter == WindowState::Presenter::Strip;

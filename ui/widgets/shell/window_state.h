@@ -17,13 +17,19 @@ struct WindowState {
         OwnScreen,  ///< a window of its own
     };
 
-    bool isHome = false;   ///< a page is shown instead of the run: Home, or the study guide
-    bool isGuide = false;  ///< that page is the study guide
+    bool isHome = false;     ///< a page is shown instead of the run: Home, or one of the next two
+    bool isGuide = false;    ///< that page is the study guide
+    bool isPathEnd = false;  ///< that page ends the first hour
     bool presents = false;
     Presenter presenter = Presenter::Off;
     bool wantsToStudy = false;  ///< the user's setting; see studies()
     bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
+    bool hasPhones = false;     ///< Students can vote on their phones.
     bool followsLesson = false;
+    bool isOnPath = false;           ///< The lesson is a stop of the first hour.
+    bool isStory = false;            ///< The lesson is one of the two stories, on the path or not.
+    bool hasDetailsLeftOut = false;  ///< by the lesson; see showsEverything()
+    bool wantsEverything = false;    ///< the user's setting
     bool hasQuestion = false;
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.
@@ -34,15 +40,20 @@ struct WindowState {
     int realServers = 0;  ///< of a real ensemble, if one is shown
 
     /// Studying alone is suspended in front of a class.
-    bool studies() const { return wantsToStudy && !presents && presenter == Presenter::Off; }
+    bool studies() const { return wantsToStudy && !presents && presenter == Presenter::Off && !hasPhones; }
+    /// The study guide's answers use all of ZooKeeper's terms, so its runs leave nothing out.
+    bool showsEverything() const { return !hasDetailsLeftOut || wantsEverything || isRunOfGuide; }
     bool operator==(const WindowState&) const = default;
 };
 
 struct WindowLayout {
-    bool home = false, guide = false, fullScreen = false;  ///< `guide` implies `home`
-    bool isUpright = false;                                ///< what is usually side by side is stacked
-    bool isPhone = false;                                  ///< controls that are not needed for a lesson are left out
-    bool hasRun = true;  ///< the views and the caption bar; without them, the side drawer fills the window
+    bool home = false, guide = false, pathEnd = false;  ///< The last two imply `home`.
+    bool fullScreen = false;
+    bool isQuiet = false;        ///< A newcomer sees only the controls that lead through the lesson.
+    bool hasMessageRow = false;  ///< Messages have a row of their own below the view.
+    bool isUpright = false;      ///< what is usually side by side is stacked
+    bool isPhone = false;        ///< controls that are not needed for a lesson are left out
+    bool hasRun = true;          ///< the views and the caption bar; without them, the side drawer fills the window
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;

@@ -3,6 +3,7 @@
 #include "ui/views/tree/tree_view.h"
 #include "ui/widgets/shell/features.h"
 #include "ui/widgets/shell/message_overlay.h"
+#include "ui/widgets/stage/lesson_details.h"
 #include "ui/widgets/stage/presenting.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -154,6 +155,7 @@ void installStage(Shell& shell) {
     QObject::connect(&shell, &Shell::refreshed, stages, uncover, Qt::QueuedConnection);
     connectStage(shell, *stages);
     keepStageState(shell, *stages);
+    followLessonDetails(shell, *stages);
     new Presenting(shell);
 }
 

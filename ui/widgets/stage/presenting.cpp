@@ -9,18 +9,20 @@ namespace zab {
 Presenting::Presenting(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto presents = [&shell] { return shell.mode.state().presents; };
     // A clicker sends either key.
-    shell.actions.add(
-        {.id = "present",
-         .label = [presents] { return presents() ? tr("Stop presenting") : tr("Present"); },
-         .tip = QT_TRANSLATE_NOOP("Shell", "Full screen, with large text for the back row"),
-         .keys = "F5; Shift+F5",
-         .menu = {"view", 30},
-         .button = {ButtonPlace::Bar::Top, 21, [presents] { return presents() ? tr("Exit") : tr("Present"); }},
-         .isOnViewMenu = true},
-        [&shell, presents] {
-            shell.mode.set(&WindowState::isHome, false);
-            shell.mode.set(&WindowState::presents, !presents());
-        });
+    shell.actions.add({.id = "present",
+                       .label = [presents] { return presents() ? tr("Stop presenting") : tr("Present"); },
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Full screen, with large text for the back row"),
+                       .keys = "F5; Shift+F5",
+                       .menu = {"view", 30},
+                       .button = {.bar = ButtonPlace::Bar::Top,
+                                  .rank = 21,
+                                  .label = [presents] { return presents() ? tr("Exit") : tr("Present"); },
+                                  .isEssential = true},
+                       .isOnViewMenu = true},
+                      [&shell, presents] {
+                          shell.mode.set(&WindowState::isHome, false);
+                          shell.mode.set(&WindowState::presents, !presents());
+                      });
     addBlankScreen();
 
     connect(&shell, &Shell::savingSettings, this, [&shell] { shell.mode.set(&WindowState::presents, false); });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/stage_controller.h"
 
+#include "engine/script/language/click.h"
 #include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
@@ -36,7 +37,10 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
     });
     connect(&stage, &StageView::commandRequested, this, [this](const Command& c) {
-        if (!m_isBeside) m_bench.client.execute(c);
+        const std::optional<Command>& next = m_bench.feed.progress().nextClick;
+        if (m_isBeside) return;
+        if (next && isSameClick(c, *next) && !m_bench.feed.waits()) emit nextWanted();
+        else m_bench.client.execute(c);
     });
     connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
         m_points = static_cast<bool>(t);
@@ -134,6 +138,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::Outage:
         case HitKind::Toggle:
         case HitKind::Button:
+        case HitKind::Term:
         case HitKind::Lookups:
         case HitKind::Stage: return {};
         case HitKind::Badge: return t.client ? Selection::ofClient(t.client) : Selection();

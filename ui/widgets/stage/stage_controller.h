@@ -39,6 +39,8 @@ signals:
     void inspectorWanted();
     /// What is selected now is to be shown as a part of its recipe.
     void recipeWanted();
+    /// The user has clicked what the lesson does next anyway.
+    void nextWanted();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

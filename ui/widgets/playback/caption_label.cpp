@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/playback/caption_label.h"
+
+#include <QMouseEvent>
+#include <QPainter>
+
+namespace zab {
+
+CaptionLabel::CaptionLabel() {
+    setTextFormat(Qt::PlainText);
+    setWordWrap(true);
+    setMouseTracking(true);
+}
+
+void CaptionLabel::setCaption(const QString& caption, bool marksTerms) {
+    std::vector<TermUse> terms = marksTerms ? termsToMarkIn(caption) : std::vector<TermUse>();
+    if (caption == text() && terms.size() == m_terms.size()) return;
+    choose(nullptr);
+    m_terms = std::move(terms);
+    setText(caption);
+    setFocusPolicy(m_terms.empty() ? Qt::NoFocus : Qt::TabFocus);
+    update();
+}
+
+QPointF CaptionLabel::layOut(QTextLayout& layout) const {
+    layout.setText(QString(text()).replace(u'\n', QChar::LineSeparator));
+    layout.setFont(font());
+    double height = 0;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(contentsRect().width());
+        line.setPosition({0, height});
+        height += line.height();
+    }
+    layout.endLayout();
+    return {static_cast<double>(contentsRect().left()), std::floor(contentsRect().center().y() - height / 2 + 1)};
+}
+
+QRectF CaptionLabel::placeOf(const TermUse& use) const {
+    QTextLayout layout;
+    const QPointF origin = layOut(layout);
+    const QTextLine line = layout.lineForTextPosition(static_cast<int>(use.start));
+    const double left = line.cursorToX(static_cast<int>(use.start));
+    const double right = line.cursorToX(static_cast<int>(use.start + use.length));
+    return QRectF(left, line.y(), right - left, line.height()).translated(origin);
+}
+
+const TermUse* CaptionLabel::termAt(QPointF point) const {
+    constexpr double kForFinger = 5;
+    for (const TermUse& use : m_terms)
+        if (placeOf(use).adjusted(-kForFinger, -kForFinger, kForFinger, kForFinger).contains(point)) return &use;
+    return nullptr;
+}
+
+void CaptionLabel::choose(const TermUse* use) {
+    m_isPinned = false;
+    if (std::exchange(m_chosen, use) == use) return;
+    update();
+    emit termChosen(use ? use->term : nullptr);
+}
+
+void CaptionLabel::paintEvent(QPaintEvent* event) {
+    if (m_terms.empty()) return QLabel::paintEvent(event);
+    QTextLayout layout;
+    const QPointF origin = layOut(layout);
+    QList<QTextLayout::FormatRange> marks;
+    for (const TermUse& use : m_terms) {
+        QTextCharFormat format;
+        format.setForeground(palette().link());
+        format.setUnderlineStyle(&use == m_chosen ? QTextCharFormat::SingleUnderline : QTextCharFormat::DotLine);
+        marks.append({static_cast<int>(use.start), static_cast<int>(use.length), format});
+    }
+    QPainter painter(this);
+    painter.setPen(palette().color(foregroundRole()));
+    layout.draw(&painter, origin, marks);
+}
+
+void CaptionLabel::mouseMoveEvent(QMouseEvent* event) {
+    const TermUse* use = termAt(event->position());
+    setCursor(use ? Qt::WhatsThisCursor : Qt::ArrowCursor);
+    if (use ? use != m_chosen : !m_isPinned) choose(use);
+}
+
+void CaptionLabel::mousePressEvent(QMouseEvent* event) {
+    choose(nullptr);  // so that a meaning which the user has closed comes again
+    choose(termAt(event->position()));
+    m_isPinned = m_chosen != nullptr;
+}
+
+void CaptionLabel::leaveEvent(QEvent*) {
+    if (!m_isPinned && !hasFocus()) choose(nullptr);
+}
+
+void CaptionLabel::focusInEvent(QFocusEvent* event) {
+    if (!m_terms.empty()) choose(event->reason() == Qt::BacktabFocusReason ? &m_terms.back() : &m_terms.front());
+}
+
+void CaptionLabel::focusOutEvent(QFocusEvent*) { choose(nullptr); }
+
+bool CaptionLabel::focusNextPrevChild(bool next) {
+    if (!m_chosen || m_chosen == (next ? &m_terms.back() : &m_terms.front())) return QLabel::focusNextPrevChild(next);
+    choose(next ? std::next(m_chosen) : std::prev(m_chosen));
+    return true;
+}
+
+}  // namespace zab

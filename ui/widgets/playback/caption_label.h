@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The caption's text. It is plain text, in which a term of the glossary can be underlined and asked about.
+#pragma once
+
+#include "ui/words/text/glossary.h"
+
+#include <QLabel>
+#include <QTextLayout>
+
+namespace zab {
+
+class CaptionLabel : public QLabel {
+    Q_OBJECT
+public:
+    CaptionLabel();
+
+    void setCaption(const QString& caption, bool marksTerms);
+    const std::vector<TermUse>& terms() const { return m_terms; }
+    /// Where its first letters are.
+    QRectF placeOf(const TermUse& use) const;
+
+signals:
+    /// The user points at a term, has tapped it, or has reached it with the keyboard. nullptr: no longer.
+    void termChosen(const zab::Term* term);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
+    void focusOutEvent(QFocusEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
+
+private:
+    /// Returns the point at which to draw it.
+    QPointF layOut(QTextLayout& layout) const;
+    const TermUse* termAt(QPointF point) const;
+    void choose(const TermUse* use);
+
+    std::vector<TermUse> m_terms;
+    const TermUse* m_chosen = nullptr;
+    bool m_isPinned = false;  ///< A click or a tap keeps the meaning when the pointer moves on.
+};
+
+}  // namespace zab

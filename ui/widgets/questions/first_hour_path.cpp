@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/questions/first_hour_path.h"
+
+#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/questions/lesson_menus.h"
+#include "ui/widgets/questions/study_mode.h"
+#include "ui/widgets/shell/shell.h"
+
+namespace zab {
+
+FirstHourPath::FirstHourPath(Shell& shell, LessonMenus& lessons, StudyMode& study)
+    : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
+    shell.actions.add({.id = "path",
+                       .label = QT_TRANSLATE_NOOP("Shell", "The first hour"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Starts or continues the path for newcomers to ZooKeeper"),
+                       .menu = {"lessons", 0}},
+                      [this] { resume(); });
+    shell.part<RunActions>().setSequel([this] { return leaveEndedLesson(); });
+    connect(&shell, &Shell::refreshed, this, &FirstHourPath::followRun);
+}
+
+void FirstHourPath::resume() {
+    const std::vector<const CourseLesson*> stops = firstHour().stops();
+    const StudyRecord::Place place = StudyRecord::place().value_or(StudyRecord::Place());
+    if (place.stop >= stops.size()) return showEnd();
+    m_lessons.setPlan(&firstHour());
+    m_study.setOnUnlessChosen();
+    m_noted.reset();
+    m_lessons.openInPlan(*stops[place.stop], place.caption);
+}
+
+std::optional<std::size_t> FirstHourPath::shownStop() const {
+    const BranchInfo& branch = m_shell.progress().branch;
+    if (m_lessons.plan() != &firstHour() || !branch.script || branch.id != BranchInfo::kLesson) return std::nullopt;
+    const std::vector<const CourseLesson*> stops = firstHour().stops();
+    const auto stop = std::ranges::find(stops, courseLessonOf(branch.script->file));
+    if (stop == stops.end() || m_shell.mode.state().isRunOfGuide) return std::nullopt;
+    return static_cast<std::size_t>(stop - stops.begin());
+}
+
+void FirstHourPath::followRun() {
+    if (!m_shell.mode.state().isHome) m_shell.mode.set(&WindowState::isPathEnd, false);
+    if (m_shell.isOpening()) return;
+    const Progress& progress = m_shell.progress();
+    const std::optional<std::size_t> stop = shownStop();
+    const CourseLesson* lesson = progress.branch.script ? courseLessonOf(progress.branch.script->file) : nullptr;
+    m_shell.mode.set(&WindowState::isOnPath, stop.has_value());
+    m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
+    m_shell.frame.setPlace(stop ? tr("%1 of %2").arg(*stop + 1).arg(firstHour().stops().size()) : QString());
+    if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
+    const StudyRecord::Place place{*stop, progress.beat};
+    if (std::exchange(m_noted, place) != place) StudyRecord::notePlace(place);
+}
+
+// A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.
+bool FirstHourPath::leaveEndedLesson() {
+    if (!m_lessons.endedLesson() || m_shell.bench.feed.waits()) return false;
+    if (m_shell.mode.state().presents && !m_lessons.plan()) return false;
+    if (m_shell.mode.state().isRunOfGuide) return false;
+    const CourseLesson* next = m_lessons.following();
+    if (next) {
+        m_lessons.openInPlan(*next);
+    } else if (shownStop()) {
+        StudyRecord::notePlace({firstHour().stops().size()});
+        showEnd();
+    }
+    return next || m_shell.mode.state().isPathEnd;
+}
+
+void FirstHourPath::showEnd() {
+    m_shell.mode.set(&WindowState::isGuide, false);
+    // Home first, because followRun() takes the page back while a run is shown.
+    m_shell.mode.set(&WindowState::isHome, true);
+    m_shell.mode.set(&WindowState::isPathEnd, true);
+}
+
+}  // namespace zab

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Leads a newcomer through the plan "The first hour", and remembers the place. At the end of any lesson, it lets Next
+// open what follows.
+#pragma once
+
+#include "ui/features/course/study_record.h"
+
+#include <QObject>
+
+namespace zab {
+
+class LessonMenus;
+class Shell;
+class StudyMode;
+
+class FirstHourPath : public QObject {
+    Q_OBJECT
+public:
+    FirstHourPath(Shell& shell, LessonMenus& lessons, StudyMode& study);
+
+    /// Opens the place at which the student left off.
+    void resume();
+
+private:
+    /// The stop whose own run is shown, from 0.
+    std::optional<std::size_t> shownStop() const;
+    void followRun();
+    bool leaveEndedLesson();
+    void showEnd();
+
+    Shell& m_shell;
+    LessonMenus& m_lessons;
+    StudyMode& m_study;
+    std::optional<StudyRecord::Place> m_noted;
+};
+
+}  // namespace zab

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/stage/lesson_details.h"
+
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/shell/term_message.h"
+#include "ui/widgets/stage/stage_controller.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/text/glossary.h"
+
+#include <QSettings>
+
+namespace zab {
+namespace {
+
+void addShowEverything(Shell& shell) {
+    const QString key = QStringLiteral("window/showsEverything");
+    const auto isOn = [&shell] { return shell.mode.state().wantsEverything; };
+    const auto matters = [&shell] { return shell.mode.state().hasDetailsLeftOut && !shell.mode.state().isRunOfGuide; };
+    const auto buttonLabel = [&shell] {
+        return shell.mode.layout().isPhone ? QCoreApplication::translate("Shell", "More")
+                                           : QCoreApplication::translate("Shell", "Show everything");
+    };
+    shell.actions.add(
+        {.id = "view.everything",
+         .label = QT_TRANSLATE_NOOP("Shell", "Show everything"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Also shows the details and controls that this lesson leaves out"),
+         .menu = {"view", 29},
+         .button =
+             {.bar = ButtonPlace::Bar::Top, .rank = 1, .label = buttonLabel, .isShown = matters, .isEssential = true},
+         .isChecked = isOn},
+        [&shell, isOn] { shell.mode.set(&WindowState::wantsEverything, !isOn()); });
+    QObject::connect(&shell, &Shell::restoringSettings, &shell, [&shell, key, isOn] {
+        shell.mode.set(&WindowState::wantsEverything, QSettings().value(key).toBool());
+        QObject::connect(&shell.mode, &WindowMode::changed, &shell, [key, isOn, saved = isOn()]() mutable {
+            if (std::exchange(saved, isOn()) != isOn()) QSettings().setValue(key, isOn());
+        });
+    });
+    // An export shows what the window shows. A document that is opened leaves the user's setting alone.
+    const auto save = [&shell](ViewState& view) {
+        view.showsEverything = shell.mode.state().hasDetailsLeftOut && shell.mode.state().showsEverything();
+    };
+    shell.addViewState(save, [](const ViewState&) {});
+}
+
+void showLessonDetails(const Shell& shell, StageView& stage) {
+    const Progress& progress = shell.progress();
+    stage.set(&StageOptions::details, shell.mode.state().showsEverything() ? ShownDetails() : progress.details);
+    stage.set(&StageOptions::isQuiet, shell.mode.layout().isQuiet);
+    const Command* invited = progress.invites && progress.nextClick ? &*progress.nextClick : nullptr;
+    const Command* shown = stage.options().invited.get();
+    if (invited && shown && *invited == *shown) return;
+    stage.set(&StageOptions::invited, invited ? std::make_shared<const Command>(*invited) : nullptr);
+}
+
+}  // namespace
+
+void followLessonDetails(Shell& shell, TwinStages& stages) {
+    addShowEverything(shell);
+    QObject::connect(&shell, &Shell::refreshed, &stages, [&shell, &stages] {
+        for (StageView* stage : stages.findChildren<StageView*>()) showLessonDetails(shell, *stage);
+    });
+    QObject::connect(&stages.controller(), &StageController::nextWanted, &shell.actions.action("run.next"),
+                     &QAction::trigger);
+    QObject::connect(&stages.stage(), &StageView::targetClicked, &shell, [&shell](const HitTarget& target) {
+        showMeaning(shell.messages, target.kind == HitKind::Term ? termNamed(target.path) : nullptr);
+    });
+}
+
+}  // namespace zab
