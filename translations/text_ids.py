@@ -22,7 +22,7 @@ HEAD = "# Written by translations/text_ids.py: the id of each text, and the dige
 REMOVED = "-"
 # Matches each string and each comment, as ui/words/text/text_ids.cpp does.
 TOKEN = re.compile(
-    r'(?:(?<!\S)(title|branch|say|ask|reveal|option|believes|try|hint|note|goal|remember|impossible)[ \t]+)?'
+    r'(?:(?<!\S)(title|branch|say|aside|ask|reveal|option|believes|try|hint|note|goal|remember|impossible)[ \t]+)?'
     r'"((?:[^"\\\n]|\\.)*)"|#.*'
 )
 

@@ -1325,10 +1325,6 @@
         <translation>锁与 CAP</translation>
     </message>
     <message>
-        <source>5-minute intro: what is ZooKeeper for?</source>
-        <translation>开场 5 分钟：ZooKeeper 是做什么的？</translation>
-    </message>
-    <message>
         <source>5-minute wrap-up: everyone writes down the answer that surprised them most</source>
         <translation>收尾 5 分钟：每人写下最出乎意料的那个答案</translation>
     </message>
@@ -1431,6 +1427,18 @@
     <message>
         <source>Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own</source>
         <translation>第 6、7 天：这几课、答错的题，再自己做一节课</translation>
+    </message>
+    <message>
+        <source>ZooKeeper helps programs agree, with znodes, watches, and sessions.</source>
+        <translation>ZooKeeper 用 znode、监听和会话帮程序达成一致。</translation>
+    </message>
+    <message>
+        <source>Every server keeps a copy, and the ensemble works while it has a quorum.</source>
+        <translation>每台服务器都保存一份数据，只要过半服务器还在，集群就能工作。</translation>
+    </message>
+    <message>
+        <source>The first hour: from nothing to locks</source>
+        <translation>第一个小时：从零到分布式锁</translation>
     </message>
 </context>
 <context>
@@ -4465,10 +4473,6 @@
         <translation>准备工作到 &apos;goal&apos; 行为止：请把这一行移到它前面，或在行首加上 &apos;solution&apos;</translation>
     </message>
     <message>
-        <source>a challenge cannot have captions, questions, or branches</source>
-        <translation>挑战中不能有讲解、问题或分支</translation>
-    </message>
-    <message>
         <source>a challenge needs a line that lists the allowed actions, such as &apos;allow crash start&apos;</source>
         <translation>挑战需要用一行列出允许的操作，例如 &apos;allow crash start&apos;</translation>
     </message>
@@ -4759,6 +4763,18 @@
     <message>
         <source>%1 has only the address of %2, so it will not move to another server.</source>
         <translation>%1 只有 %2 的地址，所以不会改连其他服务器。</translation>
+    </message>
+    <message>
+        <source>&apos;invite&apos; must come right before a line that a click can do: crash or start one server, crash a client, or cut or heal a link</source>
+        <translation>“invite”后面必须紧跟一行能用单击完成的操作：让一台服务器崩溃或启动，让客户端崩溃，或者切断、恢复一条链路</translation>
+    </message>
+    <message>
+        <source>The text says “%1”, but the picture leaves that out. Add the line &apos;details %2&apos; before it.</source>
+        <translation>文字提到了“%1”，但画面省略了这项细节。请在它前面加上一行“details %2”。</translation>
+    </message>
+    <message>
+        <source>a challenge cannot have captions, questions, details, or branches</source>
+        <translation>挑战中不能有讲解、问题、details 行或分支</translation>
     </message>
 </context>
 <context>
@@ -5605,6 +5621,225 @@
     <message>
         <source>Some symbols appear as boxes, because no installed font has them. Install the font DejaVu Sans, then start ZabLab again.</source>
         <translation>已安装的字体缺少部分符号，这些符号会显示为方框。请安装 DejaVu Sans 字体，然后重新启动 ZabLab。</translation>
+    </message>
+</context>
+<context>
+    <name>Glossary</name>
+    <message>
+        <source>Terms</source>
+        <translation>术语</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>A program that uses ZooKeeper. It talks to one server at a time.</source>
+        <translation>使用 ZooKeeper 的程序。它同一时间只连接一台服务器。</translation>
+    </message>
+    <message>
+        <source>znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>A small piece of data that ZooKeeper stores under a name, such as /job.</source>
+        <translation>ZooKeeper 以一个名字（例如 /job）保存的一小份数据。</translation>
+    </message>
+    <message>
+        <source>watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>A client&apos;s request to be told the next time a znode changes.</source>
+        <translation>客户端请服务器在某个 znode 下次变化时通知它。</translation>
+    </message>
+    <message>
+        <source>session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>A client&apos;s standing with ZooKeeper. It expires if the client stays silent for too long.</source>
+        <translation>客户端与 ZooKeeper 之间的关系。客户端太久没有消息，会话就会过期。</translation>
+    </message>
+    <message>
+        <source>ephemeral znode</source>
+        <translation>临时节点</translation>
+    </message>
+    <message>
+        <source>A znode that is deleted when the session that created it ends.</source>
+        <translation>创建它的会话一结束就被删除的 znode。</translation>
+    </message>
+    <message>
+        <source>ensemble</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>The servers that together provide one ZooKeeper service. Each has a copy of the znodes.</source>
+        <translation>共同提供一个 ZooKeeper 服务的一组服务器。每台都保存一份 znode。</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>leader</translation>
+    </message>
+    <message>
+        <source>The one server that puts all writes in order.</source>
+        <translation>给所有写入排序的那一台服务器。</translation>
+    </message>
+    <message>
+        <source>follower</source>
+        <translation>follower</translation>
+    </message>
+    <message>
+        <source>A server that copies the leader&apos;s writes, and can vote for a new leader.</source>
+        <translation>复制 leader 的写入、并能投票选出新 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>quorum</source>
+        <translation>过半</translation>
+    </message>
+    <message>
+        <source>More than half of the voting servers, such as 2 of 3, or 3 of 5.</source>
+        <translation>超过一半有投票权的服务器，例如 3 台中的 2 台，或 5 台中的 3 台。</translation>
+    </message>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>How servers that have no leader choose one. The winner needs a quorum.</source>
+        <translation>没有 leader 的服务器选出 leader 的过程。胜出者需要过半的选票。</translation>
+    </message>
+    <message>
+        <source>log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>The file on a server&apos;s disk in which it saves the writes, in order.</source>
+        <translation>服务器磁盘上按顺序保存写入的文件。</translation>
+    </message>
+    <message>
+        <source>proposal</source>
+        <translation>提议（PROPOSAL）</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s message that asks a follower to save a write.</source>
+        <translation>leader 请 follower 保存一次写入的消息。</translation>
+    </message>
+    <message>
+        <source>ACK</source>
+        <translation>ACK</translation>
+    </message>
+    <message>
+        <source>Short for acknowledgment: a server&apos;s word that it has a write on its disk.</source>
+        <translation>即确认：服务器表示这次写入已在自己的磁盘上。</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>提交（COMMIT）</translation>
+    </message>
+    <message>
+        <source>The leader makes a write final, once a quorum has it on disk.</source>
+        <translation>过半服务器把写入存到磁盘后，leader 让它正式生效。</translation>
+    </message>
+    <message>
+        <source>FIFO queue</source>
+        <translation>FIFO 队列</translation>
+    </message>
+    <message>
+        <source>First in, first out: messages leave the queue in the order in which they came.</source>
+        <translation>先进先出：消息按进入的顺序离开队列。</translation>
+    </message>
+    <message>
+        <source>tree</source>
+        <translation>树</translation>
+    </message>
+    <message>
+        <source>All the znodes that a server has, arranged like files in folders. Clients read from it.</source>
+        <translation>一台服务器上的全部 znode，像文件夹里的文件一样排列。客户端从这里读取。</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>A message that names the server that its sender wants as the leader.</source>
+        <translation>一条消息，说明发送者希望哪台服务器当 leader。</translation>
+    </message>
+    <message>
+        <source>server id</source>
+        <translation>myid</translation>
+    </message>
+    <message>
+        <source>A server&apos;s own number, also called myid. It breaks a tie in an election.</source>
+        <translation>服务器自己的编号。选举时用它打破平局。</translation>
+    </message>
+    <message>
+        <source>zxid</source>
+        <translation>zxid</translation>
+    </message>
+    <message>
+        <source>The number of a write, shown as epoch.counter. A later write has a higher zxid.</source>
+        <translation>写入的编号，显示为“epoch.计数器”。越晚的写入，zxid 越大。</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>epoch</translation>
+    </message>
+    <message>
+        <source>The number of a leader&apos;s term. Each new leader picks a higher one.</source>
+        <translation>leader 任期的编号。每个新 leader 都会选一个更大的。</translation>
+    </message>
+    <message>
+        <source>stale read</source>
+        <translation>过时的读取</translation>
+    </message>
+    <message>
+        <source>A read that returns an old value, because its server has not applied the newest write yet.</source>
+        <translation>服务器还没应用最新的写入，因而返回了旧值的读取。</translation>
+    </message>
+    <message>
+        <source>sync</source>
+        <translation>sync</translation>
+    </message>
+    <message>
+        <source>A request that makes a client&apos;s next read wait until its server has caught up with the leader.</source>
+        <translation>一种请求，让客户端的下一次读取等到它的服务器追上 leader。</translation>
+    </message>
+    <message>
+        <source>lock</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>A way for clients to take turns: the client with the lowest-numbered znode holds it.</source>
+        <translation>让客户端轮流行事的办法：znode 编号最小的客户端持有锁。</translation>
+    </message>
+    <message>
+        <source>sequential znode</source>
+        <translation>顺序节点</translation>
+    </message>
+    <message>
+        <source>A znode to whose name ZooKeeper adds a rising number.</source>
+        <translation>名字后面被 ZooKeeper 加上递增编号的 znode。</translation>
+    </message>
+    <message>
+        <source>herd effect</source>
+        <translation>羊群效应</translation>
+    </message>
+    <message>
+        <source>One change wakes many clients, although only one of them can go on.</source>
+        <translation>一次变化唤醒了许多客户端，但其中只有一个能继续。</translation>
+    </message>
+    <message>
+        <source>election round</source>
+        <translation>选举轮次</translation>
+    </message>
+    <message>
+        <source>The number that groups the votes of one election, so that older votes are ignored.</source>
+        <translation>把同一次选举的选票归为一组的编号，更早的选票会被忽略。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -11358,10 +11593,6 @@ Screenshots: %1, saved in %2</source>
         <translation>接下来 S3 启动，它的 myid 最大。至今还没有任何写入。一秒后谁是 leader？</translation>
     </message>
     <message>
-        <source>The id only breaks a tie, and only during an election.</source>
-        <translation>myid 只在选举中起作用，而且只在历史相同时才比较。</translation>
-    </message>
-    <message>
         <source>Newest log, longest log, or largest id: which one wins?</source>
         <translation>日志最新、日志最长、myid 最大：谁当选？</translation>
     </message>
@@ -11422,28 +11653,12 @@ Screenshots: %1, saved in %2</source>
         <translation>接下来 S2 崩溃，旧 leader S3 回来。S1 的日志到 2.1，S3 的到 1.5。谁会当选？</translation>
     </message>
     <message>
-        <source>S3 now has 2.1, too. Leaders come and go, but a single number orders all committed writes: the zxid.</source>
-        <translation>现在 S3 也有了 2.1。不管 leader 怎样更换，所有已提交的写入都按 zxid 排序。</translation>
-    </message>
-    <message>
-        <source>S3 is the leader, and C1 is connected to S2. Every write goes to the leader, which broadcasts a PROPOSAL and counts the ACKs.</source>
-        <translation>S3 是 leader，C1 连接着 S2。写请求都转给 leader，由它向各台发出 PROPOSAL 并统计 ACK。</translation>
-    </message>
-    <message>
         <source>S1&apos;s disk now takes 2 seconds per write. Next, C1 creates /a. How long will C1 wait?</source>
         <translation>现在 S1 的磁盘每写一次要 2 秒。接下来 C1 创建 /a，它要等多久？</translation>
     </message>
     <message>
-        <source>S1 now has the write on disk, too. Its late ACK made no difference.</source>
-        <translation>现在 S1 也已落盘。它迟到的 ACK 没有改变任何结果。</translation>
-    </message>
-    <message>
         <source>Now the leader&apos;s disk is slow, too. Next, C1 creates /b. Will the write commit as soon as S2&apos;s ACK arrives?</source>
         <translation>现在 leader 的磁盘也一样慢。接下来 C1 创建 /b。S2 的 ACK 一到，写入就提交了吗？</translation>
-    </message>
-    <message>
-        <source>After 2 seconds, the write reached a second disk, and C1 got its reply. A write is safe once a quorum has it on disk.</source>
-        <translation>2 秒后，第二台服务器也把这次写入存到了磁盘，C1 才收到应答。过半服务器都已落盘，写入才算安全。</translation>
     </message>
     <message>
         <source>Does committed mean applied everywhere?</source>
@@ -11452,10 +11667,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Next, C1 creates /a. At the moment the leader commits, how many of the three trees will contain /a?</source>
         <translation>接下来 C1 创建 /a。leader 提交的那一刻，三棵 znode 树中有几棵有 /a？</translation>
-    </message>
-    <message>
-        <source>The link has healed, and S1 has applied /b, /c, and /d, in that order. S1 lagged behind, but it never had /c without /b.</source>
-        <translation>链路已恢复，S1 依次应用了 /b、/c、/d。S1 虽然晚了，却从未出现有 /c 而没有 /b 的情况。</translation>
     </message>
     <message>
         <source>Is a fourth server worth the money?</source>
@@ -11480,22 +11691,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Does a committed write outlive its leader?</source>
         <translation>leader 崩溃了，已提交的写入还在吗？</translation>
-    </message>
-    <message>
-        <source>C1 has made a payment of 100 and received an OK. The write is on S1 and S3. S2 never got it, because its link to S3 is cut.</source>
-        <translation>C1 付了 100，并已得到应答。S1 和 S3 有这次写入。S2 毫不知情：它与 S3 的链路被切断了。</translation>
-    </message>
-    <message>
-        <source>The payment is kept. S1 has won the election with its newer zxid and has sent the write to S2.</source>
-        <translation>付款还在。S1 凭较大的 zxid 当选，并把这次写入同步给了 S2。</translation>
-    </message>
-    <message>
-        <source>That wasn&apos;t luck. A commit and an election each need two of the three servers, so at least one server takes part in both.</source>
-        <translation>这不是运气。提交需要三台中的两台，选举也一样：两者至少有一台重合。</translation>
-    </message>
-    <message>
-        <source>S3 is back and is following S1. The payment is on all three servers.</source>
-        <translation>S3 回来了，跟随 S1。三台服务器上都有这笔付款。</translation>
     </message>
     <message>
         <source>No reply: did the write go through?</source>
@@ -11550,24 +11745,8 @@ Screenshots: %1, saved in %2</source>
         <translation>读到的一定是最新的值吗？</translation>
     </message>
     <message>
-        <source>C1 has raised the price from 10 to 20 and received an OK. C2 and C3 are connected to S1, which is 400 ms from the leader.</source>
-        <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 与 leader 之间的延迟是 400 毫秒。</translation>
-    </message>
-    <message>
-        <source>C2 got 10. S1 replied from its own tree without asking anyone. That&apos;s why reads are fast, and why they can be stale.</source>
-        <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：因此读得快，但也可能读到旧值。</translation>
-    </message>
-    <message>
         <source>Next, C2 sends a sync and then reads. At the same time, C3 reads without a sync. Who will get 20?</source>
         <translation>接下来 C2 先发 sync 再读取；同一时刻，C3 直接读取。谁会读到 20？</translation>
-    </message>
-    <message>
-        <source>Only C2 got 20. Its read waited for the reply to the sync, which arrived after the COMMIT. C3&apos;s read didn&apos;t wait.</source>
-        <translation>只有 C2。它的读请求等着 sync，而 sync 排在 COMMIT 之后返回。C3 的读请求没有等。</translation>
-    </message>
-    <message>
-        <source>Writes go through the leader, but reads don&apos;t. A sync makes one client wait until its server has caught up with the leader.</source>
-        <translation>写请求经过 leader，读请求不经过。sync 只让这一个客户端等待，直到它的服务器跟上 leader。</translation>
     </message>
     <message>
         <source>Can a client travel back in time?</source>
@@ -11606,16 +11785,8 @@ Screenshots: %1, saved in %2</source>
         <translation>接下来 C1 把价格改成 20，C2 的监听被触发。那时 C2 知道的价格是多少？</translation>
     </message>
     <message>
-        <source>C2 still has 10. The notification contains a type, a path, and the connection state, but no data. C2 has to read again.</source>
-        <translation>仍是 10。通知里只有类型、路径和连接状态，没有数据。C2 必须重新读取。</translation>
-    </message>
-    <message>
         <source>C2 does nothing for now. Next, C1 deletes /price. Will C2 be notified?</source>
         <translation>C2 暂时什么也不做。接下来 C1 删除 /price，C2 会收到通知吗？</translation>
-    </message>
-    <message>
-        <source>C2 has read the latest price, 30, and set a new watch. It never saw 20, but it will be notified of the next change.</source>
-        <translation>C2 读到了 30，并再次注册监听。它从未见过 20，但知道最新的价格，下次变化也会收到通知。</translation>
     </message>
     <message>
         <source>What does a slow callback hold up?</source>
@@ -11640,10 +11811,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Next, C3 crashes. When its session expires, its znode will be deleted, and C4 will wake up. Will C4 get the lock?</source>
         <translation>接下来 C3 崩溃。它的会话过期后节点消失，C4 被唤醒。那时 C4 持有锁吗？</translation>
-    </message>
-    <message>
-        <source>Clients elect a leader among themselves the same way. C1 has the lowest number under /boss and wins. C2 watches C1&apos;s znode.</source>
-        <translation>客户端之间选举 leader 也用同样的办法。在 /boss 下，C1 编号最小而当选，C2 监听 C1 的节点。</translation>
     </message>
     <message>
         <source>Can two clients hold the same lock?</source>
@@ -12254,10 +12421,6 @@ Screenshots: %1, saved in %2</source>
         <translation>顺序一致性：所有服务器按同一顺序应用写入。客户端可能落后，但在同一个会话中不会倒退。</translation>
     </message>
     <message>
-        <source>Since ZooKeeper 3.6, addWatch can set a persistent watch, which keeps firing. Its notifications carry no data either.</source>
-        <translation>从 ZooKeeper 3.6 起，addWatch 可以注册持久监听，但它的通知同样不带数据。</translation>
-    </message>
-    <message>
         <source>Yes. C2&apos;s write, 2.1, was applied even though 2.0 from the same leader was not. This violates LocalPrimaryOrder. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader choose?</source>
         <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
     </message>
@@ -12482,10 +12645,6 @@ Screenshots: %1, saved in %2</source>
         <translation>很多人会选 S5，因为第一次它就是靠 myid 赢的。问问他们：换一次 leader，客户端要付出什么代价？</translation>
     </message>
     <message>
-        <source>Three servers have empty disks, and only S1 has started. S1 is LOOKING and votes for itself with its id, zxid, and epoch.</source>
-        <translation>三台服务器，磁盘都是空的。只有 S1 已启动：它处于 LOOKING，投给自己，选票上有 myid、zxid 和 epoch。</translation>
-    </message>
-    <message>
         <source>S1, the first to start</source>
         <translation>S1，先启动的</translation>
     </message>
@@ -12518,10 +12677,6 @@ Screenshots: %1, saved in %2</source>
         <translation>指出 S1 选票旁的计数：已有一票，需要两票。问问要等 S3 的人：S3 要是永远不来呢？</translation>
     </message>
     <message>
-        <source>S2 is the leader, and S1 is a follower. Two of three votes is a majority, or quorum, and the larger id breaks the tie.</source>
-        <translation>S2 当选，S1 成为 follower。三票中得两票就已过半；历史相同时，myid 大的胜出。</translation>
-    </message>
-    <message>
         <source>S3 takes over as leader</source>
         <translation>S3 接任 leader</translation>
     </message>
@@ -12538,20 +12693,8 @@ Screenshots: %1, saved in %2</source>
         <translation>每来一台新服务器，就要重新选举。</translation>
     </message>
     <message>
-        <source>S3 will ask the others for their votes. Are they still LOOKING?</source>
-        <translation>S3 会向另外两台要选票。它们还处于 LOOKING 吗？</translation>
-    </message>
-    <message>
         <source>The previous answer tempts the class to pick S3. Point to the states of S1 and S2: neither is LOOKING.</source>
         <translation>上一题的答案会诱使大家选 S3。指出 S1 和 S2 的状态：都不是 LOOKING。</translation>
-    </message>
-    <message>
-        <source>S2 is still the leader. Only LOOKING servers vote. The others just tell a newcomer who the leader is, so S3 is following S2.</source>
-        <translation>仍是 S2。不在 LOOKING 状态的服务器不再投票，只告诉新来的谁是 leader。于是 S3 跟随 S2。</translation>
-    </message>
-    <message>
-        <source>S2 crashed, so S1 and S3 went back to LOOKING and held a new election. This time S3 took part, and it won.</source>
-        <translation>S2 崩溃后，S1 和 S3 回到 LOOKING，像启动时一样投票。这一次 S3 参加了选举，并且胜出。</translation>
     </message>
     <message>
         <source>S3&apos;s log also ends at 2.2, so the id breaks the tie</source>
@@ -12682,10 +12825,6 @@ Screenshots: %1, saved in %2</source>
         <translation>指出 S1 和 S3 日志的末尾。S3 的 myid 更大，计数也更大，可都没有用。</translation>
     </message>
     <message>
-        <source>A follower writes the PROPOSAL to its disk first. Only then does it send its ACK.</source>
-        <translation>follower 先把 PROPOSAL 写入磁盘，然后才发出 ACK。</translation>
-    </message>
-    <message>
         <source>About two seconds</source>
         <translation>大约两秒</translation>
     </message>
@@ -12730,10 +12869,6 @@ Screenshots: %1, saved in %2</source>
         <translation>常见笔记只说“收到过半的 ACK”。准确地说是全体投票服务器的过半，leader 自己的磁盘也只是其中一块。</translation>
     </message>
     <message>
-        <source>S3 is the leader and keeps a first-in, first-out queue for each follower. S1 and S2 replicate its writes, so all trees match.</source>
-        <translation>S3 是 leader，S1 和 S2 复制它的写入，使各台数据一致。leader 为每个 follower 准备一个队列：先进先出。</translation>
-    </message>
-    <message>
         <source>All three trees</source>
         <translation>三棵都有</translation>
     </message>
@@ -12762,16 +12897,8 @@ Screenshots: %1, saved in %2</source>
         <translation>一棵有</translation>
     </message>
     <message>
-        <source>The log is not the tree. How does a follower learn that a quorum has the write?</source>
-        <translation>日志不等于 znode 树。follower 怎么知道一次写入已经过半？</translation>
-    </message>
-    <message>
         <source>Point to one server&apos;s log and then to its tree. Most students say two, because two servers make a quorum.</source>
         <translation>指出同一台服务器的日志和 znode 树。多数人会选两棵，因为两台就是过半。</translation>
-    </message>
-    <message>
-        <source>The COMMIT has arrived, and all three trees contain /a. The link between S3 and S1 has just been cut.</source>
-        <translation>COMMIT 已到达，三棵树都有了 /a。S3 与 S1 之间的链路刚刚被切断。</translation>
     </message>
     <message>
         <source>Next, C1 creates /b, /c, and /d. Will these writes commit even though S1 receives nothing?</source>
@@ -13132,10 +13259,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>C1&apos;s connection also closed when S3 crashed. Can a server tell the two cases apart?</source>
         <translation>S3 崩溃时，C1 的连接也断过。服务器分得清这两种情况吗？</translation>
-    </message>
-    <message>
-        <source>A watch works in three steps: a client sets it, the server triggers it, and the client calls its watcher.</source>
-        <translation>监听分三步：客户端注册，服务器触发，客户端回调 Watcher。</translation>
     </message>
     <message>
         <source>A notification carries the new value.</source>
@@ -13818,10 +13941,6 @@ Screenshots: %1, saved in %2</source>
         <translation>常见笔记把这两个数都叫 epoch。选票上两个都有：electionEpoch 是轮次；peerEpoch 先于 zxid 参与比较。</translation>
     </message>
     <message>
-        <source>Each write gets a zxid: a 32-bit epoch and a 32-bit counter. Creating C1&apos;s session was write 1.1, and the last write was 1.5.</source>
-        <translation>每次写入都有一个 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是写入 1.1，最后一次写入是 1.5。</translation>
-    </message>
-    <message>
         <source>Which is the later write, 2.1 or 1.5? What would be lost if the older log won?</source>
         <translation>2.1 和 1.5，哪次写入在后？如果较旧的日志胜出，会丢掉什么？</translation>
     </message>
@@ -13846,10 +13965,6 @@ Screenshots: %1, saved in %2</source>
         <translation>网络已恢复，S4 崩溃了，其余三台继续工作。四台和三台一样，只能坏一台；五台才能坏两台。</translation>
     </message>
     <message>
-        <source>A server that is in both quorums never votes for a history older than its own. So a new leader has every committed write.</source>
-        <translation>既参与了提交、又参与了选举的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
-    </message>
-    <message>
         <source>Write 1.4 set the price to 10. Each client remembers the highest zxid it has seen. S1 is 400 ms away from the leader.</source>
         <translation>价格是 10，由 1.4 写入。每个客户端都记着自己见过的最大 zxid。leader 的消息要 400 毫秒才到 S1。</translation>
     </message>
@@ -13862,20 +13977,12 @@ Screenshots: %1, saved in %2</source>
         <translation>刚才拒绝 C2 是为了防止什么？C3 会遇到同样的问题吗？</translation>
     </message>
     <message>
-        <source>C2 has read the price, 10, and set a watch. S2 records only which connection to notify. The watcher stays on the client.</source>
-        <translation>C2 读到价格 10，并注册了监听。S2 只记下该通知哪条连接；Watcher 对象留在 C2。</translation>
-    </message>
-    <message>
         <source>C1 is watching /a and /b, using one default watcher for the whole session. From now on, each callback takes 5 seconds.</source>
         <translation>C1 监听着 /a 和 /b，整个会话都用同一个默认 Watcher。从现在起，每个回调要 5 秒。</translation>
     </message>
     <message>
         <source>the link between C1 and S1 is cut, so the notification is stuck in the network</source>
         <translation>C1 与 S1 之间的链路被切断，通知卡在网络上</translation>
-    </message>
-    <message>
-        <source>Four clients have each created an ephemeral sequential znode to get a lock. The lowest number wins, so C1 holds the lock.</source>
-        <translation>四个客户端争一把锁，各自创建了一个临时顺序节点。C1 的编号最小，所以持有锁。</translation>
     </message>
     <message>
         <source>The printer has already seen a higher token, so it rejects the page. ZooKeeper can&apos;t stop C1, but a token check can.</source>
@@ -14022,14 +14129,6 @@ Screenshots: %1, saved in %2</source>
         <translation>S2 刚刚崩溃，失去 leader 才会引起重新选举</translation>
     </message>
     <message>
-        <source>The write isn&apos;t committed yet. The leader counts itself only once the write is on its own disk. ACKs: 1 so far, 2 needed.</source>
-        <translation>还没有提交。leader 要等自己落盘，才把自己算进去。ACK：已有 1 个，需要 2 个。</translation>
-    </message>
-    <message>
-        <source>All three writes were committed without S1, because S2 and S3 form a quorum. The packets for S1 are queued in order.</source>
-        <translation>没有 S1，三次写入也都已提交：S2 和 S3 已过半。发给 S1 的数据包按顺序排队等待。</translation>
-    </message>
-    <message>
         <source>Next, C1 creates /tea through S3, and C2 creates /milk through S1. Which writes will be committed?</source>
         <translation>接下来 C1 通过 S3 创建 /tea，C2 通过 S1 创建 /milk。哪些写入会被提交？</translation>
     </message>
@@ -14078,10 +14177,6 @@ Screenshots: %1, saved in %2</source>
         <translation>现在 S1 也应用了这次写入。C1 崩溃后，/here 一直留到超时；各台服务器删除它的时刻也有先后。</translation>
     </message>
     <message>
-        <source>C2 is not notified. The first event used up the watch, on both the server and the client.</source>
-        <translation>C2 收不到通知。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
-    </message>
-    <message>
         <source>/short is still there. The server grants at least 2 ticks, so C1&apos;s timeout is 4 seconds, not 1.</source>
         <translation>/short 还在。服务器至少给 2 个 tick，所以 C1 的超时是 4 秒，而不是 1 秒。</translation>
     </message>
@@ -14122,10 +14217,6 @@ Screenshots: %1, saved in %2</source>
         <translation>这是协议的保证。实际的版本恰恰在这种恢复过程中出过缺陷：可以按 Ctrl+F 搜索 ZOOKEEPER-4643。</translation>
     </message>
     <message>
-        <source>S1 is the leader, because epoch 2 is newer than epoch 1. S3 missed epoch 2, and being a former leader doesn&apos;t help.</source>
-        <translation>S1 当选：epoch 2 胜过 epoch 1。S3 错过了 epoch 2，以前当过 leader 也没有用。</translation>
-    </message>
-    <message>
         <source>The disks on S1 and S2 now take 1 second per write. The other two are fast. How long will a write take?</source>
         <translation>现在 S1 和 S2 每次写盘要 1 秒，另外两台很快。一次写入要多久？</translation>
     </message>
@@ -14144,10 +14235,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>S3 has no quorum and has finally stepped down. Its tree contains /tea, replayed from its log, but S3 isn&apos;t serving clients.</source>
         <translation>S3 失去了过半支持，终于退位。它重放了日志，所以树里有 /tea，但它不为任何客户端服务。</translation>
-    </message>
-    <message>
-        <source>C2 wants a newer value. Before it reads, it can send a sync: a request that goes to the leader and back.</source>
-        <translation>C2 想要较新的值。它可以在读取之前先发 sync：这个请求先到 leader，再返回。</translation>
     </message>
     <message>
         <source>C2 moved on to a server that has 1.5 and read the price again. It is still 20.</source>
@@ -14174,28 +14261,12 @@ Screenshots: %1, saved in %2</source>
         <translation>连接一断，Java 客户端的监听就没了。</translation>
     </message>
     <message>
-        <source>In this run, only the leader&apos;s tree has /a. The followers have logged the write and will apply it when the COMMIT arrives.</source>
-        <translation>这里只有 leader 的树里有。follower 的日志里有这次写入，等 COMMIT 到达才应用。</translation>
-    </message>
-    <message>
         <source>Yes, S2 accepts it</source>
         <translation>会，S2 接受连接</translation>
     </message>
     <message>
         <source>Only the leader ends a session. It does so when the client asks, or when the client has been silent for the full timeout.</source>
         <translation>只有 leader 能结束会话：要么客户端请求关闭，要么 leader 在整个超时时间内都没有它的消息。</translation>
-    </message>
-    <message>
-        <source>C2 called exists to set a new watch and was notified when /price was created. getData and getChildren can set watches, too.</source>
-        <translation>C2 用 exists 重新设置了监听，并得知 /price 已创建。getData 和 getChildren 也可以设置监听。</translation>
-    </message>
-    <message>
-        <source>Only C2 woke up, because only C2 was watching C1&apos;s znode. It read the list and is now first in line. There is no herd effect.</source>
-        <translation>只有一个。只有 C2 监听 C1 的节点：它被唤醒，读了列表，发现自己排第一。所以没有羊群效应。</translation>
-    </message>
-    <message>
-        <source>C4 is still waiting. It read the list again and is now watching C2&apos;s znode. Only the lowest sequence number gets the lock.</source>
-        <translation>C4 还要等。它重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
     </message>
     <message>
         <source>No, S2 refuses it too</source>
@@ -14354,10 +14425,6 @@ Screenshots: %1, saved in %2</source>
         <translation>如果崩溃的客户端想把节点留多久就留多久，其他客户端要付出什么代价？</translation>
     </message>
     <message>
-        <source>It gets 2.1. A new leader has a higher epoch, and the counter starts over, so no zxid is ever assigned twice.</source>
-        <translation>是 2.1：新 leader 的 epoch 更大，计数器重新开始。所以同一个 zxid 不会被分配两次。</translation>
-    </message>
-    <message>
         <source>It takes a full second. ACKs: 2 so far, 3 needed. If S1 had never been added, the two fast disks would be a quorum.</source>
         <translation>要整整 1 秒。ACK：已有 2 个，需要 3 个。假如当初没有加入 S1，三块磁盘中的两块快的就已过半。</translation>
     </message>
@@ -14399,11 +14466,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>It is lost</source>
-        <translation>丢失</translation>
+        <translation>会丢失</translation>
     </message>
     <message>
         <source>It is kept</source>
-        <translation>保留</translation>
+        <translation>会保留</translation>
     </message>
     <message>
         <source>Which servers acknowledged the new configuration, and what comes before it in their logs?</source>
@@ -15328,10 +15395,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>A write is committed once the leader has ACKs from any quorum. The leader&apos;s own ACK is just one of them.</source>
         <translation>leader 收到任意过半服务器的 ACK 后，写入就会提交。leader 自己的 ACK 只是其中之一。</translation>
-    </message>
-    <message>
-        <source>Just milliseconds. The leader has ACKs from two of the three servers, a quorum. So the write commits, and C1 has its reply.</source>
-        <translation>只要十几毫秒。leader 收到了三台服务器中两台的 ACK，已经过半，所以写入提交，C1 也收到了应答。</translation>
     </message>
     <message>
         <source>Is it safe to replay a write that a snapshot already has?</source>
@@ -16500,6 +16563,458 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>S1 replied until it noticed. Now only Eureka replies to C2, and its list still works. Next, shop3 crashes, and shop5 opens.</source>
         <translation>S1 在察觉分区之前还应答过。现在只有 Eureka 应答 C2，它的列表还能用。接下来 shop3 崩溃，shop5 开张。</translation>
+    </message>
+    <message>
+        <source>How is a leader chosen? A server that has none votes, first for itself. Only S1 is running.</source>
+        <translation>leader 是怎么选出来的？没有 leader 的服务器会投票，先投给自己。现在只有 S1 在运行。</translation>
+    </message>
+    <message>
+        <source>A leader needs a quorum of votes. If their data is the same, servers switch to the larger id.</source>
+        <translation>leader 需要过半的选票。如果数据一样新，服务器会改投 myid 更大的一方。</translation>
+    </message>
+    <message>
+        <source>S2 is the leader. S1 switched to the larger id, and two of three votes are a quorum.</source>
+        <translation>S2 成为 leader。S1 改投了 myid 更大的一方，三票中的两票已经过半。</translation>
+    </message>
+    <message>
+        <source>S2 is still the leader. Servers that have a leader don&apos;t vote. They just tell S3 whom to follow.</source>
+        <translation>S2 仍是 leader。已有 leader 的服务器不再投票，只是告诉 S3 该跟随谁。</translation>
+    </message>
+    <message>
+        <source>S2 has crashed, so S1 and S3 held a new election. This time, S3 took part and won.</source>
+        <translation>S2 崩溃了，于是 S1 和 S3 重新选举。这一次 S3 参加了选举，并且胜出。</translation>
+    </message>
+    <message>
+        <source>A quorum elects the leader. The id only breaks a tie, and only during an election.</source>
+        <translation>leader 由过半服务器选出。myid 只用来打破平局，而且只在选举时起作用。</translation>
+    </message>
+    <message>
+        <source>The leader numbers every write. That number is its zxid, and these logs run from 1.1 to 1.5.</source>
+        <translation>leader 给每次写入一个编号，叫做 zxid。这些日志里的 zxid 从 1.1 到 1.5。</translation>
+    </message>
+    <message>
+        <source>The first part is the epoch, which numbers the leader&apos;s term. The second counts the writes in it.</source>
+        <translation>前一部分是 epoch，即 leader 任期的编号。后一部分是计数器，数的是这个任期里的写入。</translation>
+    </message>
+    <message>
+        <source>A zxid has 64 bits: 32 for the epoch, and 32 for the counter. Write 1.1 created C1&apos;s session.</source>
+        <translation>zxid 有 64 位：epoch 占 32 位，计数器占 32 位。写入 1.1 创建了 C1 的会话。</translation>
+    </message>
+    <message>
+        <source>It gets 2.1. In a new epoch, the counter starts over, and still no zxid is used twice.</source>
+        <translation>它的 zxid 是 2.1。到了新的 epoch，计数器从头开始，但 zxid 仍然不会重复。</translation>
+    </message>
+    <message>
+        <source>Elections use these numbers, too. The newest history wins: first by epoch, then by zxid, and last by id.</source>
+        <translation>选举也会用到这些编号。历史最新的胜出：先比 epoch，再比 zxid，最后比 myid。</translation>
+    </message>
+    <message>
+        <source>S1 is the leader, because epoch 2 is newer than epoch 1. Having led before doesn&apos;t help S3.</source>
+        <translation>S1 成为 leader，因为 epoch 2 比 epoch 1 新。S3 当过 leader 也没有用。</translation>
+    </message>
+    <message>
+        <source>S3 now has 2.1, too. Leaders come and go, but the zxid orders all committed writes.</source>
+        <translation>S3 现在也有 2.1 了。leader 会更替，但 zxid 给所有已提交的写入排好了顺序。</translation>
+    </message>
+    <message>
+        <source>Let&apos;s take a closer look at a write. S3 is the leader, and C1 is connected to S2.</source>
+        <translation>来仔细看看一次写入。S3 是 leader，C1 连接着 S2。</translation>
+    </message>
+    <message>
+        <source>A server saves each write in its log, a file on its disk. The logs have no znode yet.</source>
+        <translation>服务器把每次写入保存到日志里，也就是磁盘上的一个文件。现在日志里还没有 znode。</translation>
+    </message>
+    <message>
+        <source>The leader sends the write to both followers. That message is a PROPOSAL.</source>
+        <translation>leader 把写入发给两个 follower。这条消息叫 PROPOSAL，也就是提议。</translation>
+    </message>
+    <message>
+        <source>S2 has saved the write, so it sends an ACK, an acknowledgment. The leader counts the ACKs.</source>
+        <translation>S2 保存好了写入，于是发出 ACK，也就是确认。leader 统计收到的 ACK。</translation>
+    </message>
+    <message>
+        <source>With ACKs from a quorum, the leader commits: the write is final. A COMMIT tells the followers.</source>
+        <translation>ACK 过半后，leader 就提交：写入正式生效。COMMIT 把这件事告诉 follower。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. S2 and S3 are a quorum, so C1 has its reply while S1 is still saving.</source>
+        <translation>只需几毫秒。S2 和 S3 已经过半，所以 S1 还在保存时，C1 就收到了应答。</translation>
+    </message>
+    <message>
+        <source>S1 has now saved the write, too. Its late ACK made no difference.</source>
+        <translation>S1 现在也保存了这次写入。它迟到的 ACK 没有任何影响。</translation>
+    </message>
+    <message>
+        <source>The write isn&apos;t committed yet. The leader counts itself only once its own disk has the write.</source>
+        <translation>这次写入还没有提交。leader 要等自己的磁盘上有了这次写入，才把自己算进去。</translation>
+    </message>
+    <message>
+        <source>A second disk has it now, so C1 got its reply. A write commits once a quorum has it on disk.</source>
+        <translation>现在第二块磁盘上也有了，所以 C1 收到了应答。过半服务器把写入存到磁盘后，写入才会提交。</translation>
+    </message>
+    <message>
+        <source>The leader keeps a queue of messages for each follower. It is FIFO: first in, first out.</source>
+        <translation>leader 为每个 follower 准备一个消息队列。队列是 FIFO 的：先进先出。</translation>
+    </message>
+    <message>
+        <source>Besides its log, each server has a tree: the znodes that clients read. It applies only committed writes there.</source>
+        <translation>除了日志，每台服务器还有一棵树，里面是客户端能读到的 znode。只有已提交的写入才会应用到树上。</translation>
+    </message>
+    <message>
+        <source>How does a follower learn that the write is committed?</source>
+        <translation>follower 怎么知道这次写入已经提交？</translation>
+    </message>
+    <message>
+        <source>In this run, only the leader&apos;s tree has /a. The followers will apply it when the COMMIT arrives.</source>
+        <translation>在这次运行中，此时只有 leader 的树里有 /a。follower 要等 COMMIT 到达后才应用它。</translation>
+    </message>
+    <message>
+        <source>Now all three trees contain /a. But the link between S3 and S1 has just been cut.</source>
+        <translation>现在三棵树里都有 /a 了。不过，S3 和 S1 之间的链路刚被切断。</translation>
+    </message>
+    <message>
+        <source>All three are committed, because S2 and S3 are a quorum. S1&apos;s messages wait in order.</source>
+        <translation>三次写入都已提交，因为 S2 和 S3 已经过半。发给 S1 的消息按顺序排队等候。</translation>
+    </message>
+    <message>
+        <source>The link is back, and S1 has caught up. A follower may lag, but it applies writes in order.</source>
+        <translation>链路恢复了，S1 已经追上。follower 可能落后，但总是按顺序应用写入。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s payment of 100 is committed, on S1 and S3. S2 missed it, because a link is cut.</source>
+        <translation>C1 的 100 元付款已经提交，保存在 S1 和 S3 上。S2 没收到，因为一条链路被切断了。</translation>
+    </message>
+    <message>
+        <source>The payment is kept. S1 won with its newer zxid, and sent the write to S2.</source>
+        <translation>付款保住了。S1 凭更新的 zxid 胜出，并把这次写入发给了 S2。</translation>
+    </message>
+    <message>
+        <source>That wasn&apos;t luck. A commit and an election each need a quorum, and any two quorums share a server.</source>
+        <translation>这不是运气。提交和选举都需要过半服务器，而任意两组过半服务器必有一台相同。</translation>
+    </message>
+    <message>
+        <source>That server never votes for a history older than its own. So the winner has every committed write.</source>
+        <translation>这台服务器绝不会投给历史比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
+    </message>
+    <message>
+        <source>S3 is back, and all three have the payment. A committed write outlives its leader.</source>
+        <translation>S3 回来了，三台服务器都有这笔付款。已提交的写入不会随 leader 一起消失。</translation>
+    </message>
+    <message>
+        <source>C1 has raised the price from 10 to 20. But S1 is far away, and hasn&apos;t heard yet.</source>
+        <translation>C1 已把价格从 10 涨到 20。但 S1 离得远，还没收到消息。</translation>
+    </message>
+    <message>
+        <source>C2 and C3 are connected to S1. A server answers a read by itself, from its own tree.</source>
+        <translation>C2 和 C3 连接着 S1。服务器用自己的树独自应答读取。</translation>
+    </message>
+    <message>
+        <source>C2 got 10. Reads are fast because no other server is asked, so they can be stale: out of date.</source>
+        <translation>C2 读到了 10。读取不问其他服务器，所以很快，但读到的值也可能已经过时。</translation>
+    </message>
+    <message>
+        <source>C2 can send a sync first. It goes to the leader and back, and C2&apos;s next read waits for it.</source>
+        <translation>C2 可以先发一个 sync。它到 leader 那里走一个来回，C2 的下一次读取会等它回来。</translation>
+    </message>
+    <message>
+        <source>Only C2 got 20. Its sync came back after the COMMIT. C3&apos;s read didn&apos;t wait.</source>
+        <translation>只有 C2 读到了 20。它的 sync 在 COMMIT 之后才回来，而 C3 的读取没有等待。</translation>
+    </message>
+    <message>
+        <source>Writes go through the leader, but reads don&apos;t. A sync makes one client wait for its server to catch up.</source>
+        <translation>写入要经过 leader，读取则不用。sync 让一个客户端等待它的服务器追上来。</translation>
+    </message>
+    <message>
+        <source>This is S2&apos;s tree. Like files in folders, all znodes hang from the root, /. C1 has created /price.</source>
+        <translation>这是 S2 的树。就像文件放在文件夹里一样，所有 znode 都挂在根节点 / 下面。C1 创建了 /price。</translation>
+    </message>
+    <message>
+        <source>A watch asks the server for one notification: a short message that the znode has changed.</source>
+        <translation>监听是向服务器要一次通知：一条简短的消息，只说 znode 变了。</translation>
+    </message>
+    <message>
+        <source>C2 has read the price, 10, and set a watch. S2 remembers whom to notify.</source>
+        <translation>C2 读到价格 10，并设置了监听。S2 记下了要通知谁。</translation>
+    </message>
+    <message>
+        <source>A watch works in three steps: the client sets it, the server triggers it, and the client calls its watcher. The calls getData, exists, and getChildren can set one. Show everything shows these steps.</source>
+        <translation>监听分三步：客户端设置，服务器触发，客户端调用 Watcher。getData、exists 和 getChildren 都能设置监听。“显示全部”会显示这些步骤。</translation>
+    </message>
+    <message>
+        <source>C2 still has 10. The notification says what changed, but not the value. C2 has to read again.</source>
+        <translation>C2 手里仍是 10。通知只说什么变了，不带新值。C2 必须再读一次。</translation>
+    </message>
+    <message>
+        <source>C2 is not notified. The first notification used up the watch.</source>
+        <translation>C2 没有收到通知。第一次通知已经用掉了这个监听。</translation>
+    </message>
+    <message>
+        <source>C2 set a new watch on the missing /price, and was notified when C1 created it again.</source>
+        <translation>C2 对不存在的 /price 设置了新的监听，C1 重新创建它时，C2 收到了通知。</translation>
+    </message>
+    <message>
+        <source>C2 has read the latest price, 30, and set a new watch. It never saw 20.</source>
+        <translation>C2 读到了最新的价格 30，并设置了新的监听。它从未见过 20。</translation>
+    </message>
+    <message>
+        <source>Since ZooKeeper 3.6, there are also persistent watches, which keep firing. They carry no value either.</source>
+        <translation>从 ZooKeeper 3.6 起还有持久监听，它会反复触发，但同样不带新值。</translation>
+    </message>
+    <message>
+        <source>An ordinary watch fires once, and carries no value. So read again, and set a new watch.</source>
+        <translation>普通的监听只触发一次，而且不带新值。所以要再读一次，并设置新的监听。</translation>
+    </message>
+    <message>
+        <source>A lock lets clients take turns, here at a printer. To ask for it, C1 created an ephemeral znode.</source>
+        <translation>锁让客户端轮流使用某样东西，这里是一台打印机。为了申请锁，C1 创建了一个临时节点。</translation>
+    </message>
+    <message>
+        <source>C2 did the same. These znodes are sequential: ZooKeeper adds a rising number to each name.</source>
+        <translation>C2 也这样做了。这些 znode 是顺序节点：ZooKeeper 给每个名字加上一个递增的编号。</translation>
+    </message>
+    <message>
+        <source>The lowest number wins, so C1 holds the lock. Each of the others watches the znode just ahead.</source>
+        <translation>编号最小的胜出，所以 C1 持有锁。其他客户端各自监听紧挨在自己前面的 znode。</translation>
+    </message>
+    <message>
+        <source>Only C2 woke up, because only C2 was watching C1&apos;s znode. Waking them all would be the herd effect.</source>
+        <translation>只有 C2 被唤醒，因为只有它在监听 C1 的 znode。如果全部唤醒，那就是羊群效应。</translation>
+    </message>
+    <message>
+        <source>C4 is still waiting. It checked the list again, found C2 ahead, and now watches C2&apos;s znode.</source>
+        <translation>C4 仍在等待。它重新查看了列表，发现 C2 排在前面，于是改为监听 C2 的 znode。</translation>
+    </message>
+    <message>
+        <source>Clients choose a boss among themselves the same way: C1 has the lowest number under /boss.</source>
+        <translation>客户端之间选主也是这样：在 /boss 下，C1 的编号最小。</translation>
+    </message>
+    <message>
+        <source>A lock is a line of znodes. Each client watches the one ahead, and checks again when woken.</source>
+        <translation>锁就是一队 znode。每个客户端监听前一个，被唤醒后再检查一次。</translation>
+    </message>
+    <message>
+        <source>Why several servers?</source>
+        <translation>为什么要有多台服务器？</translation>
+    </message>
+    <message>
+        <source>So ZooKeeper runs on several servers, and each keeps a copy of the znodes. Together, they are an ensemble.</source>
+        <translation>所以 ZooKeeper 运行在多台服务器上，每台都保存一份 znode。它们合起来叫集群。</translation>
+    </message>
+    <message>
+        <source>The copies must agree, so one server, the leader, puts all changes in order. The others are followers.</source>
+        <translation>各份数据必须一致，所以由一台服务器给所有修改排序，它叫 leader。其余的叫 follower。</translation>
+    </message>
+    <message>
+        <source>C1 claims /job. Such a change is called a write, and S1 passes it on to the leader.</source>
+        <translation>C1 认领 /job。这样的修改叫写入，S1 把它转交给 leader。</translation>
+    </message>
+    <message>
+        <source>The leader sends the write to both followers. All three servers will save it on their disks.</source>
+        <translation>leader 把写入发给两个 follower。三台服务器都会把它保存到磁盘上。</translation>
+    </message>
+    <message>
+        <source>A server that has saved the write tells the leader, and the leader counts. It counts itself, too.</source>
+        <translation>服务器保存好写入就告诉 leader。leader 负责计数，也把自己算在内。</translation>
+    </message>
+    <message>
+        <source>The write is final once more than half of the servers have saved it. That many is a quorum.</source>
+        <translation>超过一半的服务器保存好之后，写入就正式生效。这叫过半。</translation>
+    </message>
+    <message>
+        <source>The leader has told the others. Now every server has /job, and C1 has its reply.</source>
+        <translation>leader 通知了其他服务器。现在每台服务器都有 /job，C1 也收到了应答。</translation>
+    </message>
+    <message>
+        <source>Suppose that the leader crashes. What will happen to /job?</source>
+        <translation>假如 leader 崩溃了，/job 会怎样？</translation>
+    </message>
+    <message>
+        <source>Only the leader has the data.</source>
+        <translation>只有 leader 有数据。</translation>
+    </message>
+    <message>
+        <source>all the other copies are lost, too</source>
+        <translation>其他服务器上的数据也全丢了</translation>
+    </message>
+    <message>
+        <source>How many servers have /job on their disks?</source>
+        <translation>有几台服务器的磁盘上有 /job？</translation>
+    </message>
+    <message>
+        <source>Point to /job on each of the three servers.</source>
+        <translation>指出三台服务器上各自的 /job。</translation>
+    </message>
+    <message>
+        <source>Find out: click the leader&apos;s power button.</source>
+        <translation>试试看：单击 leader 的电源按钮。</translation>
+    </message>
+    <message>
+        <source>/job is kept. The other two servers are a quorum, so they chose a new leader. That is an election.</source>
+        <translation>/job 还在。另外两台服务器仍然过半，所以它们选出了新的 leader。这叫选举。</translation>
+    </message>
+    <message>
+        <source>Suppose that a second server crashes. Will the last one keep serving C1?</source>
+        <translation>假如又有一台服务器崩溃，最后一台还会继续为 C1 服务吗？</translation>
+    </message>
+    <message>
+        <source>Yes, it has all the data</source>
+        <translation>会，它有全部数据</translation>
+    </message>
+    <message>
+        <source>One working server is enough.</source>
+        <translation>有一台服务器能工作就够了。</translation>
+    </message>
+    <message>
+        <source>S3 has come back, so two servers are left</source>
+        <translation>S3 已经回来，所以还剩两台服务器</translation>
+    </message>
+    <message>
+        <source>No, it has no quorum</source>
+        <translation>不会，它未过半</translation>
+    </message>
+    <message>
+        <source>What if the other two were only cut off from S1, and kept accepting writes?</source>
+        <translation>如果另外两台只是连不上 S1，其实还在接受写入呢？</translation>
+    </message>
+    <message>
+        <source>Most students say yes, because S1 has /job. Ask how S1 could know that its copy is still the newest.</source>
+        <translation>多数学生会答“会”，因为 S1 有 /job。问问他们：S1 怎么知道自己的数据还是最新的？</translation>
+    </message>
+    <message>
+        <source>Find out: turn S2 off.</source>
+        <translation>试试看：把 S2 关掉。</translation>
+    </message>
+    <message>
+        <source>S1 stops serving. It can&apos;t tell whether the others have crashed, or are carrying on without it.</source>
+        <translation>S1 停止了服务。它分不清其他服务器是崩溃了，还是撇下它在继续工作。</translation>
+    </message>
+    <message>
+        <source>Now turn S2 back on.</source>
+        <translation>现在把 S2 重新打开。</translation>
+    </message>
+    <message>
+        <source>Two of three are a quorum again, and nothing was lost. An ensemble works while a quorum can work together.</source>
+        <translation>三台中有两台，又过半了，数据也没丢。只要过半服务器能一起工作，集群就能工作。</translation>
+    </message>
+    <message>
+        <source>What is ZooKeeper for?</source>
+        <translation>ZooKeeper 是做什么用的？</translation>
+    </message>
+    <message>
+        <source>Two programs are running, and only one of them should send the invoices. How can they agree?</source>
+        <translation>两个程序都在运行，但账单只该由其中一个来发。它们怎么商量好？</translation>
+    </message>
+    <message>
+        <source>They ask ZooKeeper, a server that stores small pieces of data. The two programs are its clients.</source>
+        <translation>它们去问 ZooKeeper，一台保存少量数据的服务器。这两个程序就是它的客户端。</translation>
+    </message>
+    <message>
+        <source>C1 claims the job: it stores its name in /job. Such a named value is a znode, and no two share a name.</source>
+        <translation>C1 认领任务：把自己的名字存进 /job。这种有名字的值叫 znode，znode 不能重名。</translation>
+    </message>
+    <message>
+        <source>Next, C2 tries to create /job, too. What will happen?</source>
+        <translation>接下来 C2 也想创建 /job。会发生什么？</translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses C2</source>
+        <translation>ZooKeeper 拒绝 C2</translation>
+    </message>
+    <message>
+        <source>C2 takes the job over</source>
+        <translation>C2 抢走任务</translation>
+    </message>
+    <message>
+        <source>The last write wins.</source>
+        <translation>后写入的说了算。</translation>
+    </message>
+    <message>
+        <source>C1 has given up the job, so the name is free</source>
+        <translation>C1 放弃了任务，这个名字空了出来</translation>
+    </message>
+    <message>
+        <source>Creating is not overwriting. Can there be two znodes named /job?</source>
+        <translation>创建不是覆盖。能有两个都叫 /job 的 znode 吗？</translation>
+    </message>
+    <message>
+        <source>Students who know key-value stores will expect C2 to overwrite the value.</source>
+        <translation>了解键值存储的学生会以为 C2 能覆盖原来的值。</translation>
+    </message>
+    <message>
+        <source>C2 is refused, because /job already exists. So C2 leaves the invoices to C1.</source>
+        <translation>C2 被拒绝了，因为 /job 已经存在。于是 C2 把账单留给 C1 去发。</translation>
+    </message>
+    <message>
+        <source>C2 asks to be told the next time /job changes. That request is a watch.</source>
+        <translation>C2 请服务器在 /job 下次变化时告诉它。这种请求叫监听。</translation>
+    </message>
+    <message>
+        <source>Each client keeps telling the server that it&apos;s still there. That keeps its session open.</source>
+        <translation>每个客户端都不断告诉服务器“我还在”。这样它的会话才不会结束。</translation>
+    </message>
+    <message>
+        <source>When C1 created /job, it made it ephemeral: the znode lasts only as long as C1&apos;s session.</source>
+        <translation>C1 把 /job 建成了临时节点：C1 的会话在，这个 znode 才在。</translation>
+    </message>
+    <message>
+        <source>Suppose that C1 crashes and stays down. What will happen to /job?</source>
+        <translation>假如 C1 崩溃了，而且不再启动，/job 会怎样？</translation>
+    </message>
+    <message>
+        <source>It stays there forever</source>
+        <translation>永远留在那里</translation>
+    </message>
+    <message>
+        <source>Only a client can delete a znode.</source>
+        <translation>只有客户端才能删除 znode。</translation>
+    </message>
+    <message>
+        <source>C1 only pauses for a moment, so its session stays open</source>
+        <translation>C1 只是停顿了片刻，所以它的会话还在</translation>
+    </message>
+    <message>
+        <source>ZooKeeper deletes it</source>
+        <translation>被 ZooKeeper 删除</translation>
+    </message>
+    <message>
+        <source>A crashed program sends nothing. What keeps a session open?</source>
+        <translation>崩溃的程序什么也不发。会话是靠什么维持的？</translation>
+    </message>
+    <message>
+        <source>Ask the class how the server could even know that C1 has crashed.</source>
+        <translation>问问全班：服务器怎么才能知道 C1 崩溃了？</translation>
+    </message>
+    <message>
+        <source>Find out: click C1&apos;s power button to crash it.</source>
+        <translation>试试看：单击 C1 的电源按钮，让它崩溃。</translation>
+    </message>
+    <message>
+        <source>C1 has gone silent. It might come back, so the server waits a few seconds.</source>
+        <translation>C1 没有声音了。它也许还会回来，所以服务器先等几秒。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s session has expired, so the server deleted /job. The watch told C2.</source>
+        <translation>C1 的会话过期了，所以服务器删除了 /job。监听把这件事告诉了 C2。</translation>
+    </message>
+    <message>
+        <source>C2 has taken over, and nobody had to step in. Helping programs agree is what ZooKeeper is for.</source>
+        <translation>C2 接手了任务，全程无需人工干预。帮程序达成一致，正是 ZooKeeper 的用途。</translation>
+    </message>
+    <message>
+        <source>A client that was only paused may still believe that it has the job. Lesson 17 shows that, and the remedy.</source>
+        <translation>只是暂停过的客户端可能仍以为任务归自己。第 17 课演示了这种情况和对策。</translation>
+    </message>
+    <message>
+        <source>Real systems rely on it. HBase picks its active master this way, and Dubbo tracks which services are up.</source>
+        <translation>真实的系统就靠它：HBase 用这种办法选出当前的 Master，Dubbo 用它记录哪些服务在线。</translation>
+    </message>
+    <message>
+        <source>But everything depends on one server. Turn S1 off.</source>
+        <translation>可是一切都靠这一台服务器。把 S1 关掉试试。</translation>
+    </message>
+    <message>
+        <source>Now nobody can find out who has the job. ZooKeeper helps programs agree, but one server is not enough.</source>
+        <translation>现在谁也查不到任务归谁了。ZooKeeper 帮程序达成一致，但一台服务器是不够的。</translation>
     </message>
 </context>
 <context>
@@ -22685,10 +23200,6 @@ Screenshots: %1, saved in %2</source>
         <translation>显示哪些问题答对了，哪些答错了</translation>
     </message>
     <message>
-        <source>Take the tour</source>
-        <translation>入门课</translation>
-    </message>
-    <message>
         <source>Enter at a question</source>
         <translation>遇到问题时按 Enter</translation>
     </message>
@@ -23396,6 +23907,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Copies the version, the system, and this run&apos;s share code</source>
         <translation>复制版本、系统和本次运行的分享码</translation>
+    </message>
+    <message>
+        <source>The first hour</source>
+        <translation>第一个小时</translation>
+    </message>
+    <message>
+        <source>Starts or continues the path for newcomers to ZooKeeper</source>
+        <translation>开始或继续为 ZooKeeper 新手准备的学习路线</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Show everything</source>
+        <translation>显示全部</translation>
+    </message>
+    <message>
+        <source>Also shows the details and controls that this lesson leaves out</source>
+        <translation>同时显示本课省略的细节和控件</translation>
     </message>
 </context>
 <context>
@@ -29469,10 +30000,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 已在第 %2 轮，所以忽略第 %3 轮的选票。</translation>
     </message>
     <message>
-        <source>Why %1 won against %2</source>
-        <translation>%1 为什么胜过 %2</translation>
-    </message>
-    <message>
         <source>%1 compared its vote for %2 with a vote for %3: %4 is better.</source>
         <translation>%1 比较了自己投给 %2 的票和一张投给 %3 的票：%4 更优。</translation>
     </message>
@@ -30285,6 +30812,141 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>in ZKWatchManager</source>
         <translation>存于 ZKWatchManager</translation>
+    </message>
+    <message>
+        <source>Why %1 won against %2: their numbers when they voted</source>
+        <translation>%1 为什么胜过 %2：表中是它们投票时的数字</translation>
+    </message>
+    <message>
+        <source>%1 is no write. It only marks the start of an epoch.</source>
+        <translation>%1 不是一次写入，它只标记一个 epoch 的开始。</translation>
+    </message>
+    <message>
+        <source>A standalone server holds no election.</source>
+        <translation>单机模式的服务器不举行选举。</translation>
+    </message>
+    <message>
+        <source>got %1</source>
+        <translation>得到 %1</translation>
+    </message>
+    <message>
+        <source>saving</source>
+        <translation>保存中</translation>
+    </message>
+    <message>
+        <source>watch %1</source>
+        <comment>a request</comment>
+        <translation>监听 %1</translation>
+    </message>
+    <message>
+        <source>still here</source>
+        <translation>我还在</translation>
+    </message>
+    <message>
+        <source>saved it</source>
+        <translation>已保存</translation>
+    </message>
+    <message>
+        <source>it&apos;s final</source>
+        <translation>已生效</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <comment>a server</comment>
+        <translation>已关机</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>leader</translation>
+    </message>
+    <message>
+        <source>follower</source>
+        <translation>follower</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有 leader</translation>
+    </message>
+    <message>
+        <source>create %1</source>
+        <translation>创建 %1</translation>
+    </message>
+    <message>
+        <source>set %1</source>
+        <translation>修改 %1</translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>读取 %1</translation>
+    </message>
+    <message>
+        <source>look for %1</source>
+        <translation>查找 %1</translation>
+    </message>
+    <message>
+        <source>list %1</source>
+        <translation>列出 %1</translation>
+    </message>
+    <message>
+        <source>it exists</source>
+        <translation>已存在</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>connection lost</source>
+        <translation>连接中断</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <translation>已改变</translation>
+    </message>
+    <message>
+        <source>heard: %1 %2</source>
+        <comment>a path, and what happened to it</comment>
+        <translation>得知：%1 %2</translation>
+    </message>
+    <message>
+        <source>a program</source>
+        <translation>一个程序</translation>
+    </message>
+    <message>
+        <source>owns %1</source>
+        <translation>拥有 %1</translation>
+    </message>
+    <message>
+        <source>watches %1</source>
+        <translation>监听 %1</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>saved, not final</source>
+        <translation>已保存，未生效</translation>
+    </message>
+    <message>
+        <source>have saved it</source>
+        <translation>已经保存</translation>
+    </message>
+    <message>
+        <source>watch: %1</source>
+        <translation>监听：%1</translation>
     </message>
 </context>
 <context>
@@ -32654,6 +33316,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>An exception in a callback fails no run, but kazoo logged one: %1</source>
         <translation>回调中的异常不会使运行失败，但 kazoo 记录了一个：%1</translation>
     </message>
+    <message>
+        <source>Also show the details that a lesson leaves out</source>
+        <translation>同时显示课程省略的细节</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -34332,6 +34998,13 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::FirstHourPath</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
     <name>zab::FrameButton</name>
     <message>
         <source>Close</source>
@@ -34601,14 +35274,6 @@ S%1 多一次写入</translation>
         <translation>沙盒</translation>
     </message>
     <message>
-        <source>Take the tour</source>
-        <translation>入门课</translation>
-    </message>
-    <message>
-        <source>An election, a write, and a crash in five minutes</source>
-        <translation>五分钟看完一次选举、一次写入和一次崩溃</translation>
-    </message>
-    <message>
         <source>Open a file</source>
         <translation>打开文件</translation>
     </message>
@@ -34637,10 +35302,6 @@ S%1 多一次写入</translation>
         <translation>继续第 %1 课</translation>
     </message>
     <message>
-        <source>Start with lesson %1</source>
-        <translation>从第 %1 课开始</translation>
-    </message>
-    <message>
         <source>A lecture, server logs, or a zoo.cfg</source>
         <translation>课堂、服务器日志或 zoo.cfg</translation>
     </message>
@@ -34663,6 +35324,38 @@ S%1 多一次写入</translation>
     <message>
         <source>Check your notes and interview answers against a simulation</source>
         <translation>用模拟检验你的笔记和面试题答案</translation>
+    </message>
+    <message>
+        <source>ZooKeeper is a service that helps programs agree, even when computers crash.</source>
+        <translation>ZooKeeper 是一种帮程序达成一致的服务，即使有计算机崩溃也不怕。</translation>
+    </message>
+    <message>
+        <source>If you know ZooKeeper: ZabLab in five minutes</source>
+        <translation>已经了解 ZooKeeper？五分钟上手 ZabLab</translation>
+    </message>
+    <message>
+        <source>Start here: the first hour</source>
+        <translation>从这里开始：第一个小时</translation>
+    </message>
+    <message>
+        <source>New to ZooKeeper? %1 stops, about %2 minutes</source>
+        <translation>初学 ZooKeeper？共 %1 站，约 %2 分钟</translation>
+    </message>
+    <message>
+        <source>Continue the first hour</source>
+        <translation>继续第一个小时</translation>
+    </message>
+    <message>
+        <source>%1 of %2: %3</source>
+        <translation>第 %1 站（共 %2 站）：%3</translation>
+    </message>
+    <message>
+        <source>The first hour  ✓</source>
+        <translation>第一个小时  ✓</translation>
+    </message>
+    <message>
+        <source>See what you have learned</source>
+        <translation>看看你学到了什么</translation>
     </message>
 </context>
 <context>
@@ -34995,6 +35688,18 @@ S%1 多一次写入</translation>
         <source>Remove option %1</source>
         <translation>删除选项 %1</translation>
     </message>
+    <message>
+        <source>Show only the details that the lesson names</source>
+        <translation>只显示课程指定的细节</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>The details that the picture shows from here on</source>
+        <translation>画面从这里开始显示的细节</translation>
+    </message>
 </context>
 <context>
     <name>zab::LessonMenus</name>
@@ -35045,6 +35750,14 @@ S%1 多一次写入</translation>
     <message>
         <source>Lesson %1: %2</source>
         <translation>第 %1 课：%2</translation>
+    </message>
+    <message>
+        <source>Take the tour  ✓</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the tour</source>
+        <translation type="unfinished">入门课</translation>
     </message>
 </context>
 <context>
@@ -35385,6 +36098,25 @@ S%1 多一次写入</translation>
     <message>
         <source>Panels</source>
         <translation>面板</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PathEndPage</name>
+    <message>
+        <source>That was the first hour. Here is what you know now.</source>
+        <translation>第一个小时结束了。这些是你学到的。</translation>
+    </message>
+    <message>
+        <source>Try a challenge</source>
+        <translation>试一个挑战</translation>
+    </message>
+    <message>
+        <source>More lessons</source>
+        <translation>更多课程</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>从头再来</translation>
     </message>
 </context>
 <context>
@@ -36440,6 +37172,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Claim</source>
         <translation>说法</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>术语</translation>
     </message>
 </context>
 <context>

@@ -22,7 +22,7 @@ QString compatSample(const char* name) { return QStringLiteral(ZAB_SOURCE_DIR "/
 
 const QRegularExpression& textPattern() {
     static const QRegularExpression pattern(
-        R"re((?<!\S)(title|branch|say|ask|reveal|option|believes|try|hint|note|goal|remember|impossible|than|as) "((?:[^"\\\n]|\\.)*)")re");
+        R"re((?<!\S)(title|branch|say|aside|ask|reveal|option|believes|try|hint|note|goal|remember|impossible|than|as) "((?:[^"\\\n]|\\.)*)")re");
     return pattern;
 }
 
