@@ -99,6 +99,14 @@ class Preparing(Testing):
         home = self.home("\ufeff" + "".join(f"{prompt}{line}\r\nCreated something\r\n" for line in lines))
         self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=home)
 
+    def test_a_setup_skips_server_commands(self):
+        prompt, lines = "[zk: localhost:2181(CONNECTED) 0] ", ("create /app\n", 'create /app/config "北京 1"\n')
+        session = "$ bin/zkServer.sh start\nStarting zookeeper ... STARTED\n$ bin/zkCli.sh\n"
+        for text in (session + "".join(prompt + line for line in lines), "# zkServer.sh start\n" + "".join(lines),
+                     "".join(lines) + 'create /note "JMX enabled"\n'):
+            with self.subTest(text):
+                self.zab("test", "--budget", "1", *SETUP, *tutorial("reads_setup"), code=0, home=self.home(text))
+
     def test_a_setup_may_have_any_encoding_and_line_end(self):
         home = self.home()
         for encoding, end in ("utf-16", "\r\n"), ("gbk", "\r"):

@@ -5,6 +5,7 @@
 #include "engine/core/base/split.h"
 #include "engine/script/zkcli/exchange.h"
 #include "engine/script/zkcli/input.h"
+#include "engine/script/zkcli/shell_line.h"
 #include "engine/zookeeper/tree/paths.h"
 #include "ui/features/files/lab_file.h"
 #include "ui/words/text/engine_text.h"
@@ -45,11 +46,13 @@ std::vector<SetupCommand> readSetupFile(const QString& path, QString& problem) {
         next = std::find(next, lines.end(), line) + 1;
         const QString place = path + u':' + QString::number(next - lines.begin());
         const std::optional<zkcli::Invocation> call = zkcli::parseInvocation(line);
+        const bool prepares = call && preparesSomething(*call);
+        if (!prepares && zkcli::parseShellLine(line)) continue;  // The test starts its own servers.
         if (const QString mistake = mistakeInSetupLine(line, call); !mistake.isEmpty()) {
             problem = place + QLatin1String(": ") + mistake;
             return {};
         }
-        if (call && preparesSomething(*call)) commands.push_back({place, *call});
+        if (call && prepares) commands.push_back({place, *call});
     }
     if (commands.empty() && problem.isEmpty())
         problem = SetupText::tr("'%1' has no zkCli command that changes a znode, such as 'create /servers'.").arg(path);

@@ -105,7 +105,8 @@ std::vector<std::string> commandLines(std::string_view text) {
     std::vector<std::string_view> lines = splitAt('\n', text);
     // A shell's prompt alone makes no transcript, because .lab lines may follow it. The script's own output does.
     const auto isEchoed = [](std::string_view line) {
-        return line.find("JMX enabled") != line.npos || line.starts_with("Using config:") ||
+        // After a path, a quote or a comment sign, the same words are somebody's data.
+        return line.find("JMX enabled") < line.find_first_of("/\"#") || line.starts_with("Using config:") ||
                line.starts_with("Zookeeper version:") || line.starts_with("Mode: ") || line.starts_with("imok");
     };
     const bool isTranscript = std::ranges::any_of(lines, hasPrompt) || std::ranges::any_of(lines, isEchoed);
