@@ -113,11 +113,18 @@ bool hasOnlyUsualHeadings(const CodeListRow& row) {
         row.cells, [](const CodeListCell& cell) { return cell.text.isEmpty() || isUsualHeading(cell.text); });
 }
 
+/// A form numbers its questions, as in "1. Name". In a numbered list of students, the rows below look the same.
+bool isNumberedQuestion(const CodeListRow& row, std::size_t column, std::span<const CodeListRow> below) {
+    static const QRegularExpression question(QStringLiteral(R"(\A\w?\d+[\p{P} ]+\p{L})"));
+    const auto isNumbered = [column](const CodeListRow& one) { return one.textAt(column).contains(question); };
+    return isNumbered(row) && std::ranges::none_of(below, isNumbered);
+}
+
 /// A header has text above the codes, and none of its other cells looks like a student's: a number, a time, an e-mail
 /// address, or a value that a student has in the same column.
 bool isCodeListHeader(const CodeListRow& row, std::span<const CodeListRow> below) {
     static const QRegularExpression value(QStringLiteral(R"(\A\w?\d[\d\W]*\z|\w@\w)")), digit(QStringLiteral(R"(\d)"));
-    if (row.textAt(0).contains(digit)) return false;
+    if (row.textAt(0).contains(digit) && !isNumberedQuestion(row, 0, below)) return false;
     bool labelsCodes = false;
     for (std::size_t column = 0; column < row.cells.size(); ++column) {
         const QString text = row.textAt(column);
@@ -127,9 +134,9 @@ bool isCodeListHeader(const CodeListRow& row, std::span<const CodeListRow> below
             return other.hasCodeAt(column) && (row.cells.size() > 1 || other.found.student.isEmpty());
         };
         const auto hasSame = [&](const CodeListRow& other) { return other.hasCodes() && other.textAt(column) == text; };
+        const bool isValue = text.contains(value) && !isNumberedQuestion(row, column, below);
         if (std::ranges::any_of(below, hasCode)) labelsCodes = true;
-        else if (text.contains(value) || isTimestampCell(row.cells[column]) || std::ranges::any_of(below, hasSame))
-            return false;
+        else if (isValue || isTimestampCell(row.cells[column]) || std::ranges::any_of(below, hasSame)) return false;
     }
     return labelsCodes;
 }
@@ -146,17 +153,36 @@ std::size_t codeListHeaderSize(std::span<const CodeListRow> rows) {
 }
 
 /// A form counts its answers from 1 in the first column. Deleted answers leave gaps, and then only a timestamp tells
-/// the count from sorted student numbers.
+/// the count from sorted student numbers. It may list the newest answer first.
 bool hasRunningNumbers(std::span<const CodeListRow> rows) {
     constexpr int kMostAnswers = 9999;
     int last = 0;
-    for (const CodeListRow& row : rows) {
+    const bool isNewestFirst = !rows.empty() && rows.front().textAt(0).toInt() > rows.back().textAt(0).toInt();
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const CodeListRow& row = rows[isNewestFirst ? rows.size() - 1 - i : i];
         const int number = row.textAt(0).toInt();
         if (number <= last || number > kMostAnswers || row.textAt(0) != QString::number(number)) return false;
         if (number != last + 1 && std::ranges::none_of(row.cells, isTimestampCell)) return false;
         last = number;
     }
     return true;
+}
+
+/// A form records these by itself, and they differ between two answers of one student.
+bool isHeadingOfFormData(const QString& text) {
+    static const QRegularExpression heading(
+        QStringLiteral(
+            R"(\A(duration.*|time taken|(来自)?IP ?(address|地址)?|所用时间|用时|答题时长|来源|来源详情)\z)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return text.contains(heading);
+}
+
+/// `header` is nullptr if the list has none.
+QString identityOf(const CodeListRow& row, const CodeListRow* header, bool isNumbered) {
+    CodeListRecord own;
+    for (std::size_t column = isNumbered ? 1 : 0; column < row.cells.size(); ++column)
+        if (!header || !isHeadingOfFormData(header->textAt(column))) own.push_back(row.cells[column]);
+    return codesOfRecord(own).student;
 }
 
 }  // namespace
@@ -171,8 +197,7 @@ CodeList readCodeList(const QString& text) {
         if (!hasOnlyUsualHeadings(row)) list.header.push_back(row.found);
     for (const CodeListRow& row : rows) {
         HandedInCodes& found = list.rows.emplace_back(row.found);
-        found.identity =
-            isNumbered ? codesOfRecord(CodeListRecord(row.cells.begin() + 1, row.cells.end())).student : found.student;
+        found.identity = identityOf(row, headerSize > 0 ? &all[headerSize - 1] : nullptr, isNumbered);
     }
     return list;
 }

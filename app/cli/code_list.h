@@ -11,7 +11,7 @@ namespace zab {
 struct HandedInCodes {
     int line = 0;  ///< where the record begins
     QString student;
-    QString identity;   ///< `student` without a form's running number, so that it is the same in all of their rows
+    QString identity;   ///< `student` without what a form adds to each answer, so that all of their rows agree
     QStringList codes;  ///< each with the rest of its cell, in which a wrapped code may go on
 };
 

@@ -151,6 +151,20 @@ class CodeLists(Files):
                             ("2026001,Ivo,*\n2026002,Ivo,*", 2), ("1,*\n2,*", 2)):
             self.assertIn(f"Won: {count} of {count}.", self.check(rows).stdout, rows)
 
+    def test_a_header_may_number_its_questions(self):
+        for rows in "序号,1、姓名,2、分享码\n1,陈晓,*", "1、姓名,2、分享码\n陈晓,*", "1. Name,2. Code\nIvo,*":
+            self.assertIn("Won: 1 of 1.", self.check(rows).stdout, rows)
+        for rows in "1、陈晓,请假\n2、李明,*", "陈晓,1班,请假\n李明,2班,*":
+            self.assertIn("Won: 1 of 2.", self.check(rows, code=1).stdout, rows)
+
+    def test_what_a_form_adds_to_an_answer_makes_no_second_student(self):
+        survey = ("序号,提交答卷时间,所用时间,来源,来源详情,来自IP,1、姓名,2、分享码\n"
+                  "1,2026/12/30 9:00:01,35秒,微信,N/A,192.0.2.1(北京-北京),陈晓,*\n"
+                  "2,2026/12/30 9:02:01,12秒,链接,N/A,192.0.2.2(北京-北京),陈晓,*\n")
+        for rows, count in ((survey, 1), (survey.replace("陈晓", "李明", 1), 2), ("Id,Name,Code\n2,Nia,*\n1,Nia,*", 1),
+                            ("2026002,Ivo,*\n2026001,Ivo,*", 2)):
+            self.assertIn(f"Won: {count} of {count}.", self.check(rows).stdout, rows)
+
     def test_a_name_in_gbk_that_is_also_utf8(self):
         self.assertIn("\t郑思\t", self.check("郑思,*".encode("gbk")).stdout)
 
