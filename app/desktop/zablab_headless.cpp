@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/desktop/zablab_headless.h"
 
+#include "app/desktop/zablab_stillness.h"
 #include "engine/core/files/files.h"
 #include "engine/core/platform/console.h"
 #include "engine/script/language/caption_numbers.h"
@@ -48,8 +49,8 @@ bool saveScreenshot(MainWindow& window, const QString& file) {
 void prepare(MainWindow& window, const PictureOptions& options) {
     qInstallMessageHandler(quietOffscreen);
     window.resize(options.size);
-    window.part<TwinStages>().stage().setAnimated(false);
     showWindow(window, options);
+    holdStill(window);
     if (options.projector) {
         window.showNormal();   // the size asked for, not the one of a screen that is not there
         window.resize(options.size);
@@ -89,6 +90,7 @@ private:
     }
 
     void beatShown() {
+        if (m_window.feed().waits()) return m_settle.start(kSettleMs);
         const QString file = m_folder.filePath(QStringLiteral("%1.png").arg(++m_pictures, 2, 10, QLatin1Char('0')));
         if (!saveScreenshot(m_window, file)) m_failed = true;
         const Trace& trace = m_window.feed().trace();
@@ -169,6 +171,7 @@ int takePicture(MainWindow& window, const QString& file, const PictureOptions& o
     bool saved = false;
     QObject::connect(&window.feed(), &TraceFeed::batchArrived, &settle, [&settle] { settle.start(2 * kSettleMs); });
     QObject::connect(&settle, &QTimer::timeout, &settle, [&] {
+        if (window.feed().waits()) return settle.start(2 * kSettleMs);   // On a busy machine, the engine may take longer than the pause.
         saved = saveScreenshot(window, file);
         QCoreApplication::exit(0);
     });

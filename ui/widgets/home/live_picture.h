@@ -28,6 +28,8 @@ public:
     Script takeEnsemble();
     /// One or two sentences about its state, and what to try.
     QString status() const;
+    /// It never moves again, so that a screenshot does not depend on when it is taken.
+    void holdStill() { m_frame.disconnect(this); }
     bool isMoving() const { return m_frame.isActive(); }
     QSize sizeHint() const override { return {400, 280}; }
 

@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`zablab --screenshot` takes the same picture, however fast the machine is."""
+import hashlib
+import os
+import pathlib
+import signal
+import subprocess
+import sys
+import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
+from serving import ZAB, Case, main  # noqa: E402
+
+
+class BusyMachine(Case):
+    def picture(self, words, stall):
+        """The app gets 30 ms at a time, and then stalls for that many seconds. These sleeps are the input."""
+        folder = self.folder()
+        own = {name: str(folder) for name in ("XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_RUNTIME_DIR")}
+        command = [pathlib.Path(ZAB).with_stem("zablab"), *words, "--screenshot", folder / "shot.png"]
+        with subprocess.Popen(command, env={**os.environ, **own, "QT_QPA_PLATFORM": "offscreen"}) as app:
+            while stall and app.poll() is None:
+                app.send_signal(signal.SIGSTOP)
+                time.sleep(stall)
+                app.send_signal(signal.SIGCONT)
+                time.sleep(0.03)
+        self.assertEqual(app.returncode, 0)
+        return hashlib.sha256((folder / "shot.png").read_bytes()).hexdigest()
+
+    def check(self, *words):
+        self.assertEqual(len({self.picture(words, stall) for stall in (0, 0.04, 0.09, 0.2)}), 1)
+
+    def test_the_text_cursor_does_not_blink(self):
+        self.check("#guide=split-brain")
+
+    def test_the_ensemble_on_home_does_not_move(self):
+        self.check()
+
+
+main()
