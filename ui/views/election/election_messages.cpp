@@ -61,6 +61,7 @@ public:
         const auto count = std::ranges::count_if(m_in.cluster.packets, isVote);
         std::map<std::pair<ActorId, ActorId>, int> ahead;
         std::ptrdiff_t drawn = 0;
+        const PacketView* example = areFaint || count > kMostLines ? nullptr : exampleOfFirstVotes();
         for (const PacketView& packet : m_in.cluster.packets) {
             const QLineF way = isVote(packet) ? wayOf(packet.from.server(), packet.to.server()) : QLineF();
             if (way.isNull() || !isRunning(*m_in.server(packet.to.server()))) continue;
@@ -70,13 +71,15 @@ public:
                 m_canvas.begin(keyOf("way of votes", packet.from.value, packet.to.value));
                 m_canvas.line({way.p1(), way.p2()}, m_canvas.color(Ink::Line), Edge::Thin);
             }
+            if (&packet == example) continue;
             const double share = std::max(0.08, 0.82 - 1.3 * place / way.length());
             const QPointF center = way.pointAt(share),
                           along = (way.p2() - way.p1()) / way.length() * (areFaint ? 0.7 : 1);
             const QPointF across(-along.y() * 0.4, along.x() * 0.4);
             const bool counts = !packet.stale && m_in.server(packet.from.server())->votes();
             if (m_in.isPlain()) {
-                drawNamedVote(packet, way, way.pointAt(std::max(0.1, 0.8 - 3.2 * place / way.length())));
+                drawNamedVote(packet, serverWord(packet.voteLeader, m_in.cluster.myIds), way,
+                              way.pointAt(std::max(0.1, 0.8 - 3.2 * place / way.length())));
                 continue;
             }
             beginMessage(m_canvas, m_in, packet, {center - QPointF(0.5, 0.5), QSizeF(1, 1)});
@@ -85,6 +88,7 @@ public:
                               center - across - along * 0.55},
                              (counts ? candidateTone(m_canvas, packet.voteLeader) : m_canvas.plain()).edge);
         }
+        if (example) drawVoteWithFields(*example);
     }
 
     /// The color tells that the other arrows carry the same vote, so only one of them gets a label.
@@ -149,9 +153,44 @@ public:
     }
 
 private:
+    /// Until a server has heard a vote, nothing else tells what the arrowheads carry. nullptr if none is to be labeled.
+    const PacketView* exampleOfFirstVotes() const {
+        const auto hasHeardOthers = [](const ServerView& server) {
+            return isRunning(server) && (server.state != ServerState::Looking ||
+                                         std::ranges::any_of(server.heard, [&server](const HeardVote& vote) {
+                                             return vote.from != server.id;
+                                         }));
+        };
+        if (m_in.isPlain() || std::ranges::any_of(m_in.cluster.servers, hasHeardOthers)) return nullptr;
+        for (const PacketView& packet : m_in.cluster.packets) {
+            if (packet.type != MessageType::Notification || packet.held || packet.stale) continue;
+            if (wayOf(packet.from.server(), packet.to.server()).isNull()) continue;
+            const ServerView& sender = *m_in.server(packet.from.server());
+            const bool isCurrent = isRunning(sender) && sender.votes() && packet.voteLeader == sender.id &&
+                                   sender.vote.leader == sender.id && packet.voteRound == sender.round;
+            if (isCurrent && isRunning(*m_in.server(packet.to.server())))
+                return widthOf(fieldsOfVote(sender.vote)) + 2 <= m_zone.width ? &packet : nullptr;
+        }
+        return nullptr;
+    }
+
+    QString fieldsOfVote(const VoteView& vote) const {
+        return ViewText::tr("epoch %1 · zxid %2 · myid %3")
+            .arg(vote.peerEpoch)
+            .arg(zxidWord(vote.zxid))
+            .arg(m_in.cluster.myIds.of(vote.leader));
+    }
+
+    void drawVoteWithFields(const PacketView& packet) {
+        const QLineF way = wayOf(packet.from.server(), packet.to.server());
+        const QString words = fieldsOfVote(m_in.server(packet.from.server())->vote);
+        m_canvas.begin(keyOf("way of example"));
+        m_canvas.arrow(way.p1(), way.p2(), candidateTone(m_canvas, packet.voteLeader).fill);
+        drawNamedVote(packet, words, way, way.pointAt((widthOf(words) / 2 + 0.5) / m_zone.width));
+    }
+
     /// A newcomer cannot tell a vote by its color.
-    void drawNamedVote(const PacketView& packet, const QLineF& way, QPointF center) {
-        const QString name = serverWord(packet.voteLeader, m_in.cluster.myIds);
+    void drawNamedVote(const PacketView& packet, const QString& name, const QLineF& way, QPointF center) {
         const QRectF pill = takePlace(name, center);
         if (pill.isNull()) return;
         beginMessage(m_canvas, m_in, packet, pill);
