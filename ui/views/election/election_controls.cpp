@@ -129,7 +129,7 @@ void drawElectionStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) 
 
 double drawStepBySwitch(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    const QString exchange = ViewText::tr("exchange"), vote = ViewText::tr("vote");
+    const QString exchange = ViewText::tr("exchange"), vote = ViewText::tr("vote", "after Step by");
     const double pad = line.width() > 20 ? 1.8 : 0.9;
     if (!in.hasButtons() || in.cluster.isReal() || canvas.widthOf(exchange + vote, type) + 2 * pad + 0.3 > line.width())
         return 0;

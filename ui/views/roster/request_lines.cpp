@@ -82,8 +82,13 @@ const PacketView* nextPacketOf(const ViewInput& in, const ClientView& client) {
 QString wordsWithServer(const ViewInput& in, const PacketView& packet) {
     const MyIds& ids = in.cluster.myIds;
     const QString name = shownPacketWords(in, packet);
-    return packet.to.isServer() ? ViewText::tr("%1 to %2").arg(name, serverWord(packet.to.server(), ids))
-                                : ViewText::tr("%1 from %2").arg(name, serverWord(packet.from.server(), ids));
+    const bool isToServer = packet.to.isServer();
+    const QString server = serverWord((isToServer ? packet.to : packet.from).server(), ids);
+    if (!isToServer && packet.type == MessageType::Disconnect) return ViewText::tr("close from %1").arg(server);
+    const QString form = isToServer ? ViewText::tr("%1 to %2") : ViewText::tr("%1 from %2");
+    // A Chinese name takes no space before it. Any other must not be capitalized like the start of a sentence.
+    const bool isChinese = !name.isEmpty() && name.front().script() == QChar::Script_Han;
+    return isChinese ? sentenceWith(form, {name, server}) : form.arg(name, server);
 }
 
 /// Returns the width of the words, with a gap after each part.

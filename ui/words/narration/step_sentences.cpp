@@ -159,8 +159,12 @@ QString StepText::ofElection() const {
         case StepTopic::Stall:
             return say(tr("%1 waited for more votes, but none came. %2 has no quorum so far."), m_who, m_candidate);
         case StepTopic::Quorum:
-            return say(tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives."),
-                       m_who, m_candidate);
+            return say(
+                isOfOne()
+                    ? tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.")
+                    : tr("%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.",
+                         "several servers"),
+                m_who, m_candidate);
         case StepTopic::Join:
             return say(tr("%1 heard from a quorum that %2 is already the leader, and stopped voting."), m_who,
                        m_candidate);
