@@ -17,12 +17,39 @@ QString statementOf(const GuideEntry& claim, const ClaimGrade& grade) {
     return QStringLiteral("- %1\n").arg(paragraphText(sentences));
 }
 
-QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const CorrectionsOptions& options) {
-    const QString link = guideLinkOf(claim);
-    return QStringLiteral("- **%1** ~~%2~~\n  - **%3** %4 [%5](%6)\n")
-        .arg(QCoreApplication::translate("Guide", "%1:").arg(truthWord(grade.truth)), guideWords(claim.question),
-             QCoreApplication::translate("Guide", "Write instead:"), guideWords(grade.correction), link,
-             options.targetOf ? options.targetOf(claim) : link);
+QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const QString& link) {
+    const QString form = QStringLiteral("- **%1** %2\n  - **%3** %4 %5\n");
+    if (grade.lacksCondition)
+        return form.arg(QCoreApplication::translate("Guide", "Right, on one condition:"), guideWords(claim.question),
+                        QCoreApplication::translate("Guide", "Add:"), guideWords(claim.answer), link);
+    return form.arg(QCoreApplication::translate("Guide", "%1:").arg(truthWord(grade.truth)), guideWords(grade.marked),
+                    QCoreApplication::translate("Guide", "Write instead:"), guideWords(grade.correction), link);
+}
+
+QString introductionOfCorrections(const CorrectionsOptions& options) {
+    return paragraphText(
+               {options.hasRightClaims
+                    ? QCoreApplication::translate(
+                          "Guide", "Only the faulty words are crossed out. The rest is right for ZooKeeper 3.8.")
+                    : QCoreApplication::translate(
+                          "Guide",
+                          "Only the faulty words are crossed out. All other statements of the note are right for ZooKeeper 3.8."),
+                options.listsLinks
+                    ? QCoreApplication::translate(
+                          "Guide",
+                          "To see the run behind a correction, paste its link from the table at the end into ZabLab.")
+                    : QString()})
+        .trimmed();
+}
+
+/// Two columns keep the corrections on one page, and are wide enough for any link.
+QString tableOfLinks(const QStringList& links) {
+    QString table =
+        QStringLiteral("\n| %1 | |\n|---|---|\n").arg(QCoreApplication::translate("Guide", "Links to the runs"));
+    const qsizetype rows = (links.size() + 1) / 2;
+    for (qsizetype row = 0; row < rows; ++row)
+        table += QStringLiteral("| %1 | %2 |\n").arg(links[row], links.value(rows + row));
+    return table;
 }
 
 }  // namespace
@@ -37,24 +64,27 @@ QString guideLinkOf(const GuideEntry& entry) {
 }
 
 QString correctionsMarkdown(const CorrectionsOptions& options) {
-    const QString scope =
-        options.hasRightClaims
-            ? QCoreApplication::translate("Guide",
-                                          "The statements that are not crossed out are right for ZooKeeper 3.8.")
-            : QCoreApplication::translate("Guide", "All other statements of the note are right for ZooKeeper 3.8.");
-    const QString links = QCoreApplication::translate(
-        "Guide", "To see the run behind a correction, paste its link into ZabLab, or click it there.");
-    QString text = QStringLiteral("%1\n\n%2\n").arg(gradingRule(), paragraphText({scope, links}));
+    QString text = introductionOfCorrections(options) + u'\n';
+    QStringList links;
     std::optional<GuideTopic> topic;
     for (const GuideEntry& claim : guideEntries()) {
         if (!claim.grade) continue;
-        const bool isRight = claim.grade->truth == Truth::Right;
-        if (isRight && !options.hasRightClaims) continue;
+        const bool needsNoChange = claim.grade->truth == Truth::Right && !claim.grade->lacksCondition;
+        if (needsNoChange && !options.hasRightClaims) continue;
         if (std::exchange(topic, claim.topic) != claim.topic)
             text += QStringLiteral("\n## %1\n\n").arg(guideTopicTitle(claim.topic));
-        text += isRight ? statementOf(claim, *claim.grade) : correctionOf(claim, *claim.grade, options);
+        if (needsNoChange) {
+            text += statementOf(claim, *claim.grade);
+            continue;
+        }
+        const QString target = options.targetOf ? options.targetOf(claim) : guideLinkOf(claim);
+        const QString number = QString::number(links.size() + 1);
+        links << QStringLiteral("%1. [%2](%3)").arg(number, guideLinkOf(claim), target);
+        const QString label = options.listsLinks ? QCoreApplication::translate("Guide", "Link %1").arg(number)
+                                                 : QCoreApplication::translate("Guide", "See the run");
+        text += correctionOf(claim, *claim.grade, QStringLiteral("[%1](%2)").arg(label, target));
     }
-    return text;
+    return options.listsLinks ? text + tableOfLinks(links) : text;
 }
 
 }  // namespace zab

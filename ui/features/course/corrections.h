@@ -13,6 +13,9 @@ struct CorrectionsOptions {
     bool hasRightClaims = false;
     /// Where the link of a claim leads. By default, it is the claim's own `#guide=` link.
     std::function<QString(const GuideEntry&)> targetOf = {};
+    /// Paper cannot be clicked, so the links are numbered, and written out at the end. Each has a cell of its own,
+    /// because a link that is wrapped cannot be pasted.
+    bool listsLinks = false;
 };
 
 QString correctionsTitle(bool hasRightClaims);

@@ -42,6 +42,9 @@ struct ClaimGrade {
     std::optional<Truth> alsoAccepted = {};  ///< A caveat makes this answer defensible too.
     int revision = 1;             ///< Raise it when the claim says something else, and students are asked again.
     const char* correction = "";  ///< The sentence to write instead of a claim that is not right.
+    /// The claim as one line of the note has it, with its faulty words between "~~" and "~~".
+    const char* marked = "";
+    bool lacksCondition = false;  ///< It is right only on the condition in its answer, which the note should get.
 
     bool accepts(Truth answer) const { return answer == truth || answer == alsoAccepted; }
 };
@@ -50,7 +53,7 @@ struct ClaimGrade {
 struct GuideEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the order in which a person reads the table
     const char* id = "";  ///< stays the same when the texts are reworded: "split-brain"
     GuideTopic topic = GuideTopic::Basics;
-    const char* run = "";       ///< A question names its script, such as "lessons/04-zxid". A claim has its own.
+    const char* run = "";       ///< A question names its script, such as "lessons/04-zxid". A claim need not.
     const char* caption = "";   ///< The text id of the caption with the evidence, such as "reveal2".
     const char* question = "";  ///< For a claim, this is the claim's text.
     const char* answer = "";
@@ -61,8 +64,8 @@ struct GuideEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the
 
     std::optional<ClaimGrade> grade = {};  ///< Only a claim has one.
 
-    /// The name of its script among the resources, such as "claims/read-local".
-    QString scriptName() const { return grade ? QStringLiteral("claims/") + QLatin1String(id) : QLatin1String(run); }
+    /// The name of its script among the resources. By default, a claim's is named after it: "claims/read-local".
+    QString scriptName() const { return *run ? QLatin1String(run) : QStringLiteral("claims/") + QLatin1String(id); }
     QString path() const { return QStringLiteral(":/%1.lab").arg(scriptName()); }
 };
 

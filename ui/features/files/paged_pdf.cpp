@@ -120,6 +120,11 @@ QByteArray pagedPdfOfMarkdown(const QString& markdown, const QString& title) {
         QTextCursor all(&document);
         all.select(QTextCursor::Document);
         all.mergeBlockFormat(compact);
+        document.setIndentWidth(18);
+        QTextBlockFormat heading;
+        heading.setTopMargin(10);
+        for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
+            if (block.blockFormat().headingLevel() > 1) QTextCursor(block).mergeBlockFormat(heading);
     };
     return pagedPdf(fill, title);
 }

@@ -65,8 +65,8 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
     resize((QSize(54, 42) * fontMetrics().height()).boundedTo(window.size() * 0.96));
 }
 
-QString CorrectionsDialog::markdown() const {
-    CorrectionsOptions options{.hasRightClaims = m_hasRightClaims->isChecked()};
+QString CorrectionsDialog::markdown(bool isForPaper) const {
+    CorrectionsOptions options{.hasRightClaims = m_hasRightClaims->isChecked(), .listsLinks = isForPaper};
     if constexpr (platform::kIsBrowser)  // only there does ZabLab have an address
         options.targetOf = [address = platform::page::call("address").toString()](const GuideEntry& claim) {
             return address + guideLinkOf(claim);
@@ -76,7 +76,7 @@ QString CorrectionsDialog::markdown() const {
 
 void CorrectionsDialog::savePdf(const QString& path) {
     const QString why =
-        writeWholeFile(path, pagedPdfOfMarkdown(markdown(), correctionsTitle(m_hasRightClaims->isChecked())));
+        writeWholeFile(path, pagedPdfOfMarkdown(markdown(true), correctionsTitle(m_hasRightClaims->isChecked())));
     m_status->setText(why.isEmpty() ? tr("Saved as %1.").arg(shownPath(path))
                                     : tr("Cannot write to %1: %2").arg(shownPath(path), why));
 }

@@ -27,7 +27,7 @@ signals:
     void runWanted(const zab::GuideEntry* claim);
 
 private:
-    QString markdown() const;
+    QString markdown(bool isForPaper = false) const;
 
     QCheckBox* m_hasRightClaims;
     QTextBrowser* m_page;

@@ -3,6 +3,7 @@
 // languages.
 #include "engine/teaching/questions/trial.h"
 #include "tests/ui/widgets/window_fixture.h"
+#include "ui/features/course/corrections.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/guide/corrections_dialog.h"
@@ -13,6 +14,8 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QDir>
+#include <QProcess>
+#include <QStandardPaths>
 #include <QTextBrowser>
 #include <QtTest>
 
@@ -47,6 +50,8 @@ private slots:
             QVERIFY2(holds, english(run.player.problem()).c_str());
         }
         QCOMPARE(unchecked.join(' '), QString());
+        played << ":/claims/no-majority.lab"
+               << ":/claims/reconnect-smaller.lab";  // Old share codes name these.
         for (const QFileInfo& file : QDir(":/questions").entryInfoList() + QDir(":/claims").entryInfoList())
             QVERIFY2(played.contains(file.filePath()), qPrintable(file.filePath()));
     }
@@ -221,10 +226,13 @@ private slots:
         const QString summary = copied();
         for (const GuideEntry& claim : guideClaims()) {
             const ClaimGrade grade = claim.grade.value_or(ClaimGrade());
-            QCOMPARE(faults.contains(claim.question), grade.truth != Truth::Right);
-            QCOMPARE(faults.contains(QStringLiteral("(#guide=%1&run)").arg(claim.id)), grade.truth != Truth::Right);
-            QVERIFY2(summary.contains(claim.question) && summary.contains(grade.correction), claim.id);
+            const bool isListed = grade.truth != Truth::Right || grade.lacksCondition;
+            const char* line = grade.truth == Truth::Right ? claim.question : grade.marked;
+            QCOMPARE(faults.contains(line), isListed);
+            QCOMPARE(faults.contains(QStringLiteral("[See the run](#guide=%1&run)").arg(claim.id)), isListed);
+            QVERIFY2(summary.contains(line) && summary.contains(grade.correction), claim.id);
         }
+        QVERIFY(faults.contains("watches only the znode just before its own") && !summary.contains("both count"));
         const QTemporaryDir folder;
         dialog->savePdf(folder.filePath("note.pdf"));
         QFile pdf(folder.filePath("note.pdf"));
@@ -244,6 +252,70 @@ private slots:
         field()->paste();
         rest();
         QCOMPARE(m_page->chosen()->id, "cap-letters");
+    }
+
+    void theCorrectionsStrikeOutOnlyTheFaultyWords() {
+        begin();
+        for (const char* language : {"zh_CN", "en"}) {
+            m_look.setLanguage(language);
+            QTextDocument page;
+            page.setMarkdown(correctionsMarkdown({}));
+            QVERIFY(!page.toPlainText().contains('~') && !page.toPlainText().contains("#guide"));
+            for (const GuideEntry& claim : guideClaims()) {
+                const ClaimGrade grade = claim.grade.value_or(ClaimGrade());
+                if (grade.truth == Truth::Right) continue;
+                const QStringList parts = guideWords(grade.marked).split("~~");
+                QVERIFY2(parts.size() >= 3 && parts.size() % 2 == 1 && parts[1].size() < parts.join("").size() * 0.7,
+                         claim.id);
+                // That claim joins two lines of the note, of which the second is right.
+                QCOMPARE(parts.join("") == guideWords(claim.question), QString(claim.id) != "epoch-is-clock");
+            }
+        }
+    }
+
+    void everyLinkOfThePdfIsWholeAndOpensItsRun() {
+        if (QStandardPaths::findExecutable("pdftotext").isEmpty()) QSKIP("the package poppler-utils is not installed");
+        begin();
+        const QTemporaryDir folder;
+        for (const char* language : {"zh_CN", "en"}) {
+            m_look.setLanguage(language);
+            trigger("guide.corrections");
+            auto* dialog = m_window->findChildren<CorrectionsDialog*>().back();
+            dialog->savePdf(folder.filePath("note.pdf"));
+            dialog->reject();
+            QProcess reader;
+            reader.start("pdftotext", {"-layout", folder.filePath("note.pdf"), "-"});
+            QVERIFY(reader.waitForFinished());
+            const QString text = QString::fromUtf8(reader.readAllStandardOutput());
+            QCOMPARE(text.count('\f'), 1);
+            const QStringList links = text.simplified().split(' ').filter("#guide");
+            QCOMPARE(links.size(), 12);
+            for (const QString& link : links) {
+                QVERIFY2(link.endsWith("&run") && part<ShareCodes>().open(link), qPrintable(link));
+                rest();
+                QVERIFY2(m_page->isHidden() && progress().beat == 1, qPrintable(link));
+            }
+        }
+    }
+
+    void theChineseOfTheRunsIsNotAssembledWordByWord() {
+        begin();
+        m_look.setLanguage("zh_CN");
+        QString seen;
+        for (const char* id :
+             {"vote-majority", "starts-looking", "others-follow", "read-newest", "write-forwarded", "watch-stages"}) {
+            m_page->open(guideEntryNamed(id));
+            pageButton("guess0")->click();
+            rest();
+            for (int steps = 0; steps < 6; ++steps) {
+                trigger("run.next");
+                seen += labelsInView() + u'\n' + caption() + u'\n';
+            }
+        }
+        for (const char* words : {"一批选票", "一张选票", "的应答", "的请求", "都发现"})
+            QVERIFY2(seen.contains(words), words);
+        for (const char* words : {"步长", "的 应答", "请求 至", "的 断开", "的票数已够，于是"})
+            QVERIFY2(!seen.contains(words), words);
     }
 
     void predictingStopsAtTheQuestion() {
