@@ -54,6 +54,18 @@ class Graders(AssignmentCase):
             with self.subTest(fault):
                 self.expect(assignment(folder, "grade", "--only", fault), 1, "^Fails the basic test: .*ValueError")
 
+    def test_a_fault_at_the_solutions_own_request_is_reported_first(self):
+        """A crash of the leader at the grader's create reaches the solution only by a race. This one always loses."""
+        folder = self.started("lock")
+        wrong = next(one for one in WRONG if one.name == "does not retry")
+        for error in "ConnectionLoss", "ConnectionClosedError":  # the same cause as the later faults, and another
+            with self.subTest(error):
+                (folder / "lock.py").write_text(
+                    wrong.text() + "import os, kazoo\nif os.environ['ZAB_FAULT'].startswith('on create /lock crash'):\n"
+                    f"    def lose(_):\n        raise kazoo.exceptions.{error}()\n    Lock.wait_for_turn = lose\n")
+                self.expect(assignment(folder, "grade", "--budget", 5), 1,
+                            r"(?s)^Fails when its first create of /lock/\*-lock- is lost: .*Runs that failed: 2 of 6")
+
 
 class Students(AssignmentCase):
     def test_the_starter_code_fails_in_both_languages(self):

@@ -18,12 +18,10 @@ namespace {
 using namespace std::chrono_literals;
 
 /// A grader's own session prepares a znode before the solution starts. Unlike the solution's clients, it never has an
-/// ephemeral znode or a watch. A fault at that create reaches no other client, unless it crashes the leader.
-bool hitsOnlyPreparation(const RunLog& log, const RunLog& baseline) {
-    const std::optional<RequestFault>& fault = log.fault();
+/// ephemeral znode or a watch.
+bool hitsPreparation(const RunLog& log, const RunLog& baseline) {
     const std::optional<FaultHit>& hit = log.hit();
-    if (!fault || !hit || hit->call != 0 || log.calls().empty() || baseline.calls().empty()) return false;
-    if (fault->kind == FaultKind::CrashBeforeCommit || fault->kind == FaultKind::CrashAfterCommit) return false;
+    if (!hit || hit->call != 0 || log.calls().empty() || baseline.calls().empty()) return false;
     const ProgramCall& first = baseline.calls().front();
     std::set<SessionId> participants;
     for (const CreatedEphemeral& znode : baseline.ephemerals()) participants.insert(znode.session);
@@ -31,6 +29,13 @@ bool hitsOnlyPreparation(const RunLog& log, const RunLog& baseline) {
         if (call.asksWatch) participants.insert(call.session);
     return first.op == OpCode::Create && first.path == log.calls().front().path && !participants.empty() &&
            !participants.contains(first.session);
+}
+
+/// A fault at the preparation reaches no other client, unless it crashes the leader.
+bool hitsOnlyPreparation(const RunLog& log, const RunLog& baseline) {
+    const std::optional<RequestFault>& fault = log.fault();
+    return fault && fault->kind != FaultKind::CrashBeforeCommit && fault->kind != FaultKind::CrashAfterCommit &&
+           hitsPreparation(log, baseline);
 }
 
 class Sweeper : public QObject {
@@ -61,7 +66,7 @@ public:
 private:
     /// None for the run without faults, which sorts first.
     using Place = std::optional<FaultPlan::Site>;
-    /// The earliest run that has failed, or has a warning, for one cause.
+    /// Of the runs that have failed, or have a warning, for one cause, the first by rankOf().
     struct Group {
         Place place;
         TrialResult trial;
@@ -225,12 +230,18 @@ private:
         if (place) QFile::remove(trial.record);
     }
 
+    /// Earlier places come first, except for the preparation. A crash of the leader there reaches the solution only if
+    /// that starts before its client has reconnected, so the failure may not come again when it is repeated.
+    std::pair<bool, Place> rankOf(const Place& place, const TrialResult& trial) const {
+        return {!m_options.ownFaultsFailure.isEmpty() && hitsPreparation(trial.log, m_baseline.log), place};
+    }
+
     /// Returns the record that is no longer needed, if any.
     QString join(Groups& groups, const Place& place, TrialResult trial, Diagnosis diagnosis) {
         Group& group = groups[diagnosis.cause];
         group.members.push_back(place);
         m_cases[place].sentence = diagnosis.sentence;
-        if (group.members.size() == 1 || place < group.place) {
+        if (group.members.size() == 1 || rankOf(place, trial) < rankOf(group.place, group.trial)) {
             std::swap(group.trial, trial);
             group.place = place;
             group.diagnosis = std::move(diagnosis);
@@ -247,8 +258,9 @@ private:
     std::vector<SweepFailure> saveAll(const Groups& byCause, const QString& name, int SweepCase::*index) {
         std::vector<const Group*> groups;
         for (const auto& [cause, group] : byCause) groups.push_back(&group);
-        std::ranges::stable_sort(groups, {},
-                                 [](const Group* g) { return std::pair(g->trial.log.hit().has_value(), g->place); });
+        std::ranges::stable_sort(groups, {}, [this](const Group* g) {
+            return std::pair(g->trial.log.hit().has_value(), rankOf(g->place, g->trial));
+        });
         std::vector<SweepFailure> saved;
         for (const Group* group : groups) {
             for (const Place& member : group->members) m_cases[member].*index = static_cast<int>(saved.size());
