@@ -4,7 +4,7 @@
 #include "app/desktop/zablab_stillness.h"
 #include "engine/core/files/files.h"
 #include "engine/core/platform/console.h"
-#include "engine/script/language/caption_numbers.h"
+#include "engine/script/player/caption_numbers.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/words/narration/narrator.h"

@@ -3,7 +3,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/features/course/corrections.h"
 #include "ui/widgets/incidents/incident_viewer.h"
-#include "ui/words/text/glossary.h"
+#include "ui/words/glossary/glossary.h"
 
 #include <QPainter>
 #include <QTemporaryDir>

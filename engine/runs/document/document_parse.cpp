@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From the bytes of a file to a document, or to as much of one as there is.
 #include "engine/core/base/phrases.h"
+#include "engine/core/base/spelling.h"
 #include "engine/runs/document/document.h"
 #include "engine/runs/document/torn_line.h"
 #include "engine/script/language/line_reader.h"
-#include "engine/script/language/spelling.h"
 #include "engine/script/language/words.h"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "engine/core/platform/process.h"
 #include "engine/runtime/host/branch_gateway.h"
 #include "engine/runtime/host/loopback_network.h"
-#include "engine/script/language/click.h"
+#include "engine/simulator/world/click.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lines that speak: say, aside, ask and reveal, and the cues that go with them.
 #include "engine/script/language/branch_lines.h"
-#include "engine/script/language/click.h"
-#include "engine/script/language/detail.h"
 #include "engine/script/language/line_reader.h"
+#include "engine/simulator/lab/detail.h"
+#include "engine/simulator/world/click.h"
 
 #include <algorithm>
 

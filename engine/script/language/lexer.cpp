@@ -4,7 +4,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
-#include "engine/script/language/spelling.h"
+#include "engine/core/base/spelling.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
 #include "engine/script/language/branch_lines.h"
-#include "engine/script/language/spelling.h"
+#include "engine/core/base/spelling.h"
 #include "engine/script/language/words.h"
 
 #include <algorithm>

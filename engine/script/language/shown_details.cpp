@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/language/shown_details.h"
 
-#include "engine/script/language/detail.h"
 #include "engine/script/language/script.h"
+#include "engine/simulator/lab/detail.h"
 
 namespace zab {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which lines of a file are those of a zoo.cfg.
+#include "engine/core/base/spelling.h"
 #include "engine/core/base/utf8.h"
 #include "engine/script/language/branch_lines.h"
-#include "engine/script/language/spelling.h"
 #include "engine/script/language/words.h"
 #include "engine/script/language/zoo_cfg.h"
 

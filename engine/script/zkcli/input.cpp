@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/zkcli/input.h"
 
+#include "engine/core/base/spelling.h"
 #include "engine/core/base/split.h"
 #include "engine/core/base/utf8.h"
-#include "engine/script/language/spelling.h"
 #include "engine/script/zkcli/invocation.h"
 #include "engine/script/zkcli/shell_line.h"
 #include "engine/zookeeper/tree/paths.h"

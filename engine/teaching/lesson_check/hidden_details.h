@@ -2,8 +2,8 @@
 // Finds the words of a lesson that speak of a detail which its picture leaves out.
 #pragma once
 
-#include "engine/script/language/detail.h"
 #include "engine/script/language/shown_details.h"
+#include "engine/simulator/lab/detail.h"
 
 #include <optional>
 #include <string>

@@ -2,8 +2,8 @@
 #include "engine/teaching/lesson_check/lesson_check.h"
 
 #include "engine/core/base/phrases.h"
+#include "engine/core/base/spelling.h"
 #include "engine/script/language/lexer.h"
-#include "engine/script/language/spelling.h"
 #include "engine/script/player/played_branches.h"
 #include "engine/teaching/lesson_check/challenge_check.h"
 #include "engine/teaching/lesson_check/claim_judge.h"

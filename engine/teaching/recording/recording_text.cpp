@@ -2,11 +2,11 @@
 // From actions and entries to the text of a lesson, and what its run says of them.
 #include "engine/core/base/check.h"
 #include "engine/core/base/phrases.h"
-#include "engine/script/language/click.h"
 #include "engine/script/language/lexer.h"
 #include "engine/script/language/shown_details.h"
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/world/click.h"
 #include "engine/teaching/lesson_check/claim_judge.h"
 #include "engine/teaching/questions/question.h"
 #include "engine/teaching/recording/recording_outcomes.h"

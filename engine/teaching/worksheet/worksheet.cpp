@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/worksheet/worksheet.h"
 
-#include "engine/script/language/detail.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/lab/detail.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/teaching/lesson_check/claims.h"
 #include "engine/teaching/questions/options.h"

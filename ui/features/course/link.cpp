@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/course/link.h"
 
-#include "engine/script/language/caption_numbers.h"
+#include "engine/script/player/caption_numbers.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/challenges.h"
 #include "ui/features/course/curriculum.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/export/exported_run.h"
 
-#include "engine/script/language/caption_numbers.h"
 #include "engine/script/language/words.h"
+#include "engine/script/player/caption_numbers.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/step_caption.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture as one web page, and all that ships as a site.
-#include "engine/script/language/caption_numbers.h"
+#include "engine/script/player/caption_numbers.h"
 #include "ui/bridge/share_code.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/features/course/guide.h"

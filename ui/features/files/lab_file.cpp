@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/files/lab_file.h"
 
+#include "engine/core/base/spelling.h"
 #include "engine/core/platform/error_text.h"
 #include "engine/real_ensemble/logs/legacy_text.h"
 #include "engine/runs/document/document.h"
-#include "engine/script/language/spelling.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -4,7 +4,7 @@
 #include "engine/simulator/world/command.h"
 #include "ui/drawing/scene/text_fit.h"
 #include "ui/drawing/theme/server_colors.h"
-#include "ui/words/text/glossary.h"
+#include "ui/words/glossary/glossary.h"
 
 #include <QLineF>
 

@@ -2,7 +2,7 @@
 #include "ui/views/kit/marks.h"
 
 #include "engine/runs/compare/difference.h"
-#include "engine/script/language/click.h"
+#include "engine/simulator/world/click.h"
 #include "ui/drawing/scene/shape_builder.h"
 #include "ui/drawing/theme/server_colors.h"
 #include "ui/views/kit/leftovers.h"

@@ -2,8 +2,8 @@
 // All that a view may look at. A view is a pure function from this to shapes.
 #pragma once
 
-#include "engine/script/language/detail.h"
 #include "engine/simulator/lab/cluster_view.h"
+#include "engine/simulator/lab/detail.h"
 #include "engine/simulator/trace/trace.h"
 #include "ui/drawing/scene/stage_options.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/authoring/lesson_recorder_editor.h"
 
-#include "engine/script/language/detail.h"
+#include "engine/simulator/lab/detail.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/presenter_window.h"
 
-#include "engine/script/language/caption_numbers.h"
+#include "engine/script/player/caption_numbers.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/features/course/lecture_cues.h"
 #include "ui/features/course/poll.h"

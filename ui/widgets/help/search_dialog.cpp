@@ -10,8 +10,8 @@
 #include "ui/widgets/shell/term_message.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/words/glossary/glossary.h"
 #include "ui/words/text/event_text.h"
-#include "ui/words/text/glossary.h"
 
 #include <QFileInfo>
 #include <QHeaderView>

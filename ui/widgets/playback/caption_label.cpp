@@ -33,7 +33,7 @@ QPointF CaptionLabel::layOut(QTextLayout& layout) const {
         height += line.height();
     }
     layout.endLayout();
-    return {static_cast<double>(contentsRect().left()), std::floor(contentsRect().center().y() - height / 2 + 1)};
+    return {static_cast<double>(contentsRect().left()), std::round(QRectF(contentsRect()).center().y() - height / 2)};
 }
 
 QRectF CaptionLabel::placeOf(const TermUse& use) const {

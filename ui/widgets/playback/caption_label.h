@@ -2,7 +2,7 @@
 // The caption's text. It is plain text, in which a term of the glossary can be underlined and asked about.
 #pragma once
 
-#include "ui/words/text/glossary.h"
+#include "ui/words/glossary/glossary.h"
 
 #include <QLabel>
 #include <QTextLayout>

@@ -2,7 +2,7 @@
 #include "ui/widgets/shell/term_message.h"
 
 #include "ui/widgets/shell/messages.h"
-#include "ui/words/text/glossary.h"
+#include "ui/words/glossary/glossary.h"
 
 namespace zab {
 

@@ -6,7 +6,7 @@
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
-#include "ui/words/text/glossary.h"
+#include "ui/words/glossary/glossary.h"
 
 #include <QSettings>
 
@@ -25,7 +25,7 @@ void addShowEverything(Shell& shell) {
         {.id = "view.everything",
          .label = QT_TRANSLATE_NOOP("Shell", "Show everything"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Also shows the details and controls that this lesson leaves out"),
-         .menu = {"view", 29},
+         .menu = {"view.options", 0},
          .button =
              {.bar = ButtonPlace::Bar::Top, .rank = 1, .label = buttonLabel, .isShown = matters, .isEssential = true},
          .isChecked = isOn},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/stage_controller.h"
 
-#include "engine/script/language/click.h"
+#include "engine/simulator/world/click.h"
 #include "engine/script/language/script.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"

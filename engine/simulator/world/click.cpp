@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/language/click.h"
+#include "engine/simulator/world/click.h"
 
 #include "engine/simulator/world/command.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/language/caption_numbers.h"
+#include "engine/script/player/caption_numbers.h"
 
 #include "engine/script/language/script.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/words/text/glossary.h"
+#include "ui/words/glossary/glossary.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -51,7 +51,7 @@ constexpr Term kTerms[] = {
      QT_TRANSLATE_NOOP("Glossary", "Short for acknowledgment: a server's word that it has a write on its disk."),
      "\\bACKs?\\b"},
     {"commit", QT_TRANSLATE_NOOP("Glossary", "commit"),
-     QT_TRANSLATE_NOOP("Glossary", "The leader makes a write final, once a quorum has it on disk."),
+     QT_TRANSLATE_NOOP("Glossary", "The leader makes a write final, once a quorum has confirmed that it is on disk."),
      "\\bcommit(s|ted)?\\b|提交"},
     {"fifo", QT_TRANSLATE_NOOP("Glossary", "FIFO queue"),
      QT_TRANSLATE_NOOP("Glossary", "First in, first out: messages leave the queue in the order in which they came."),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/language/spelling.h"
+#include "engine/core/base/spelling.h"
 
 #include "engine/core/base/utf8.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/script/language/detail.h"
+#include "engine/simulator/lab/detail.h"
 
 #include "engine/core/base/kind_table.h"
 
