@@ -2,11 +2,11 @@
 // How the trace tells an aside from the captions that have a number.
 #pragma once
 
-#include "engine/core/base/event.h"
+#include "engine/simulator/trace/event_fields.h"
 
 namespace zab {
 
-inline void markAsAside(Event& caption) { caption.args[0] = 1; }
-inline bool isAside(const Event& e) { return e.kind == EventKind::Say && e.args[0] == 1; }
+inline void markAsAside(Event& caption) { caption.args = {1}; }
+inline bool isAside(const Event& e) { return e.kind == EventKind::Say && fields::read<EventKind::Say>(e, 0) == 1; }
 
 }  // namespace zab
