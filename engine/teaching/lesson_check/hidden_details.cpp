@@ -4,6 +4,17 @@
 #include "engine/teaching/lesson_check/claims.h"
 
 namespace zab {
+namespace {
+
+/// SNAPSHOT does not have the name SNAP.
+bool hasName(std::string_view text, std::string_view name) {
+    const auto isCapital = [text](std::size_t at) { return at < text.size() && text[at] >= 'A' && text[at] <= 'Z'; };
+    for (std::size_t at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1))
+        if ((at == 0 || !isCapital(at - 1)) && !isCapital(at + name.size())) return true;
+    return false;
+}
+
+}  // namespace
 
 std::optional<HiddenDetail> hiddenDetailIn(std::string_view text, const ShownDetails& shown) {
     for (const Claim& claim : claimsIn(std::string(text), {})) {
@@ -17,7 +28,7 @@ std::optional<HiddenDetail> hiddenDetailIn(std::string_view text, const ShownDet
         {"TRUNC", Detail::Sync},       {"SNAP", Detail::Sync},        {"NEWLEADER", Detail::Sync},
     };
     for (const auto& [name, detail] : kNames)
-        if (!shown.has(detail) && text.find(name) != std::string_view::npos) return {{std::string(name), detail}};
+        if (!shown.has(detail) && hasName(text, name)) return {{std::string(name), detail}};
     return std::nullopt;
 }
 
