@@ -138,6 +138,16 @@ private slots:
         QCOMPARE(lesson.verdicts[1].right, std::optional<std::size_t>(1));
     }
 
+    void detailsAsidesAndInvitationsAreKept() {
+        const Demonstration played(
+            "servers 3\ndetails none\nstart all\nrun until quiet\nsay \"One\"\n"
+            "details zxids\naside \"Two\"\ninvite\ncrash S1\nsay \"Three\"\n");
+        const auto run = std::get<RecordedRun>(recordedRunOf(played.run.player.document()));
+        const QString text = QString::fromStdString(finishSlices(lessonOf(run, "T", run.texts, english)).text);
+        QVERIFY2(text.contains("details none\nsay \"One\"\n"), qPrintable(text));
+        QVERIFY2(text.contains("details zxids\naside \"Two\"\ninvite\n"), qPrintable(text));
+    }
+
     void everyTextComesAtTheStateAtWhichItWasWritten() {
         std::string all;
         for (const std::uint64_t seed : tests::seedsToTry(60, 500)) {
