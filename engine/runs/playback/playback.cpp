@@ -320,15 +320,17 @@ bool Playback::isUnderTraffic() const { return can().hasScript && m_branches.sho
 
 // Nothing but routine traffic happens while a timeout runs out, so play would pass it in an instant.
 SimTime Playback::limitOfCountdowns(std::int64_t passedUs) const {
-    constexpr double kSecondsWatched = 5, kSpeedOfLastWait = 0.15;
-    if (!can().hasScript || (asking() && !std::get<Playing>(m_state).isOneMotion)) return kNever;
+    constexpr double kSpeedOfLastWait = 0.15;
+    const bool isOneMotion = std::get<Playing>(m_state).isOneMotion;
+    if (!can().hasScript || (asking() && !isOneMotion)) return kNever;
+    const double secondsWatched = isOneMotion ? 3 : 5;
     const Lab& lab = m_branches.shown().lab;
     double speed = kSpeedOfLastWait;
     if (lab.subject().topic != StepTopic::Quorum || lab.subject().isOver) {
         const std::vector<Countdown> running = countdownsOf(lab.world());
         if (running.empty()) return kNever;
         speed = std::max(
-            1.0, static_cast<double>((running.front().deadline - running.front().start).us) / 1e6 / kSecondsWatched);
+            1.0, static_cast<double>((running.front().deadline - running.front().start).us) / 1e6 / secondsWatched);
     }
     return lab.world().now() + scaledSlice(passedUs, speed, m_pacer.pacing());
 }

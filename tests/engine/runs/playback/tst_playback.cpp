@@ -62,6 +62,29 @@ class TestPlayback : public QObject {
     Q_OBJECT
 
 private slots:
+    void onePressPlaysTheMotionUpToTheNextCaption() {
+        Deck deck(kTwoCaptions);
+        deck.playback.nextCaption(false);
+        deck.playback.playToCaption();
+        deck.pass(1000);
+        QVERIFY(deck.playback.isPlaying() && deck.captions() == 1 && deck.step() > 1);
+        deck.pass(8000);
+        QVERIFY(!deck.playback.isPlaying());
+        QCOMPARE(deck.captions(), 2);
+        QCOMPARE(deck.lab().world().now().us, 1'000'000);
+    }
+
+    void aSecondPressSkipsTheRestOfTheMotion() {
+        Deck deck(kTwoCaptions);
+        deck.playback.nextCaption(false);
+        deck.playback.playToCaption();
+        deck.pass(500);
+        deck.playback.playToCaption();
+        deck.pass(10);
+        QVERIFY(!deck.playback.isPlaying());
+        QCOMPARE(deck.captions(), 2);
+    }
+
     void showMePlaysPastCaptionsToTheAnswer() {
         std::string script = kWhoLeads;
         Deck deck(script.insert(script.find("run 1s"), "run 5ms\nsay \"On the way\"\n"));
