@@ -10,6 +10,7 @@
 #include "ui/widgets/shell/term_message.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/step_caption.h"
+#include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
@@ -94,7 +95,21 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
 
 void CaptionBar::setOptions(QWidget* options) { m_row->layout()->addWidget(m_options = options); }
 
+// A newcomer needs the words while the picture moves. Only a question and its answer wait for the picture.
+QString CaptionBar::comingCaption() const {
+    const Progress& progress = m_shell.progress();
+    if (!progress.keepsCaption || !m_run.playsToCaptions() || !progress.branch.script) return {};
+    int place = 0;
+    for (const Statement& statement : progress.branch.script->statements) {
+        const Say* text = textOf(statement);
+        if (text && place++ == progress.beat)
+            return text->kind == Say::Kind::Sentence ? lessonText(text->text) : QString();
+    }
+    return {};
+}
+
 QString CaptionBar::currentCaption() const {
+    if (QString coming = comingCaption(); !coming.isEmpty()) return coming;
     const TraceFeed& feed = m_shell.bench.feed;
     if (!feed.progress().comparison)
         return stepCaptionOf(feed.trace(), *feed.view(), feed.progress(),
@@ -143,11 +158,13 @@ void CaptionBar::refresh() {
     if (hasLead) text = paragraphText({m_lead.verdict, text});
     // The picture moves on below a caption that stays, so that caption is pale. A question is still open then.
     const Narration narration = narrationOf(m_shell.bench.feed.trace());
-    const bool isPast = m_shell.progress().keepsCaption && !narration.text && !narration.question;
+    const bool isComing = !comingCaption().isEmpty();
+    const bool isPast = m_shell.progress().keepsCaption && !narration.text && !narration.question && !isComing;
     const char* pastTone = isPast ? "past" : "";
     setStyleProperty(*m_caption, "verdict", QString::fromLatin1(hasLead ? m_lead.tone : pastTone));
     const bool isNew = std::exchange(m_text, text) != text;
-    const bool marksTerms = m_shell.mode.state().followsLesson && narration.text && !hasLead && m_prompt.isEmpty();
+    const bool isOfLesson = m_shell.mode.state().followsLesson && (narration.text || isComing);
+    const bool marksTerms = isOfLesson && !hasLead && m_prompt.isEmpty();
     const bool changesMarks = std::exchange(m_marksTerms, marksTerms) != marksTerms;
     if (isNew || isResized || changesMarks) fitCaption();
     if (isNew) emit captionChanged(text);

@@ -40,6 +40,8 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    /// The caption that the run is playing toward, if it may be shown already.
+    QString comingCaption() const;
     QString currentCaption() const;
     void refresh();
     void arrange();

@@ -62,10 +62,10 @@ public:
     void setSequel(std::function<bool()> leave) { m_sequel = std::move(leave); }
     /// What Next does once the gates have let it through.
     void goOn();
-
-private:
     /// A newcomer's Next plays up to the next caption. In front of a class, only a story's does.
     bool playsToCaptions() const;
+
+private:
     bool mayContinue() const;
     void addSteps();
     void addStepSizes();
