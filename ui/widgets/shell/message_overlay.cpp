@@ -97,8 +97,8 @@ void MessageOverlay::setAnchor(QWidget& anchor, const WindowLayout& layout) {
     m_anchor = &anchor;
     anchor.installEventFilter(this);
     m_textPixels = layout.textPixels;
-    const int rowHeight = layout.isPhone ? m_textPixels * 5 : m_textPixels * 2 + 20;
-    m_rowHeight = layout.hasMessageRow ? rowHeight : 0;
+    m_hasRow = layout.hasMessageRow;
+    m_rowHeight = layout.messageRowPixels;
     showMessages();
 }
 
@@ -127,7 +127,7 @@ void MessageOverlay::showMessages() {
 
 // The corner is kept while any message is shown, so that its buttons do not move away from the pointer.
 void MessageOverlay::chooseCorner() {
-    if (!m_anchor || !m_coverage || m_messages.all().empty() || m_takesRoom || m_rowHeight > 0) return;
+    if (!m_anchor || !m_coverage || m_messages.all().empty() || m_takesRoom || m_hasRow) return;
     QSize box(0, -kMessageMargins.top());
     for (const auto& [owner, one] : m_boxes)
         box = {std::max(box.width(), one->width()), box.height() + one->height() + kMessageMargins.top()};
@@ -176,7 +176,7 @@ void MessageOverlay::placeBoxesInRow() {
 // From the edge inward, the most severe first: whatever finds no room is the least important.
 void MessageOverlay::placeBoxes() {
     if (!m_anchor) return;
-    if (m_rowHeight > 0) return placeBoxesInRow();
+    if (m_hasRow) return placeBoxesInRow();
     const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - kMessageMargins;
     const bool isRoomTaken = m_takesRoom || std::ranges::any_of(m_messages.all(), &UserMessage::takesRoom);
     const int inset = isRoomTaken ? 0 : std::min(m_inset, area.height() / 4);

@@ -43,6 +43,7 @@ private:
     QWidget& m_parent;
     QPointer<QWidget> m_anchor;
     int m_textPixels = 0;
+    bool m_hasRow = false;
     int m_rowHeight = 0;  ///< It is kept free also without a message, so that none makes the view jump.
     Coverage m_coverage;
     Qt::Alignment m_corner = Qt::AlignBottom | Qt::AlignHCenter;

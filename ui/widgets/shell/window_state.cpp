@@ -32,6 +32,9 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.controlTextPixels = state.presents ? std::max(13, state.size.height() / 72) : layout.textPixels;
     layout.isQuiet = (state.isOnPath || state.isStory) && !state.showsEverything();
     layout.hasMessageRow = state.followsLesson;
+    const bool hasRoomToSpare = state.bottomDrawer.empty() && state.size.height() >= 36 * layout.textPixels;
+    if (layout.hasMessageRow && hasRoomToSpare)
+        layout.messageRowPixels = layout.isPhone ? layout.textPixels * 5 : layout.textPixels * 2 + 24;
     layout.actionStrip = !state.followsLesson;
     layout.options = state.hasQuestion;
     layout.presenterStrip = state.presenter == WindowState::Presenter::Strip;

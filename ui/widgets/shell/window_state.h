@@ -51,6 +51,7 @@ struct WindowLayout {
     bool fullScreen = false;
     bool isQuiet = false;        ///< A newcomer sees only the controls that lead through the lesson.
     bool hasMessageRow = false;  ///< Messages have a row of their own below the view.
+    int messageRowPixels = 0;    ///< That row keeps this height even while it is empty.
     bool isUpright = false;      ///< what is usually side by side is stacked
     bool isPhone = false;        ///< controls that are not needed for a lesson are left out
     bool hasRun = true;          ///< the views and the caption bar; without them, the side drawer fills the window
