@@ -13,7 +13,7 @@ FirstHourPath::FirstHourPath(Shell& shell, LessonMenus& lessons, StudyMode& stud
     shell.actions.add({.id = "path",
                        .label = QT_TRANSLATE_NOOP("Shell", "The first hour"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Starts or continues the path for newcomers to ZooKeeper"),
-                       .menu = {"lessons", 0}},
+                       .menu = {"lessons.start", 0}},
                       [this] { resume(); });
     shell.part<RunActions>().setSequel([this] { return leaveEndedLesson(); });
     connect(&shell, &Shell::refreshed, this, &FirstHourPath::followRun);
@@ -47,9 +47,29 @@ void FirstHourPath::followRun() {
     m_shell.mode.set(&WindowState::isOnPath, stop.has_value());
     m_shell.mode.set(&WindowState::isStory, lesson && isStory(*lesson));
     m_shell.frame.setPlace(stop ? tr("%1 of %2").arg(*stop + 1).arg(firstHour().stops().size()) : QString());
+    offerWayBack();
     if (!stop || progress.beat == 0 || m_shell.bench.feed.waits() || m_shell.mode.state().isHome) return;
     const StudyRecord::Place place{*stop, progress.beat};
-    if (std::exchange(m_noted, place) != place) StudyRecord::notePlace(place);
+    if (std::exchange(m_noted, place) == place) return;
+    StudyRecord::notePlace(place);
+    // The drawer has explained one answer. At the next caption, it would only fill with terms that are still to come.
+    const bool explainsAnswer = progress.asking && progress.asking->stage == Asking::Stage::Revealed;
+    if (m_shell.mode.layout().isQuiet && m_shell.mode.state().sideDrawer == "details" && !explainsAnswer)
+        m_shell.mode.set(&WindowState::sideDrawer, std::string());
+}
+
+// The whole window comes as a shock to a newcomer who has clicked one power button.
+void FirstHourPath::offerWayBack() {
+    const WindowState& state = m_shell.mode.state();
+    const bool hasStrayed = m_lessons.plan() == &firstHour() && m_shell.progress().branch.parent == BranchInfo::kLesson;
+    if (!hasStrayed || !state.studies() || state.isHome || state.wantsEverything)
+        return m_shell.messages.withdraw("path");
+    m_shell.messages.post(
+        {.owner = "path",
+         .text =
+             tr("This is your own experiment, so ZabLab shows everything. The lesson is waiting where you left it."),
+         .offers = {{tr("Back to lesson"), [this] { m_shell.actions.action("branch.back").trigger(); }}},
+         .takesRoom = true});
 }
 
 // A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.

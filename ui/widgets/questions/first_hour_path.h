@@ -25,6 +25,7 @@ private:
     /// The stop whose own run is shown, from 0.
     std::optional<std::size_t> shownStop() const;
     void followRun();
+    void offerWayBack();
     bool leaveEndedLesson();
     void showEnd();
 

@@ -55,13 +55,14 @@ std::string LessonMenus::menuOfTopic(int topic) { return "lessons.topic" + std::
 
 void LessonMenus::addLessons() {
     Actions& actions = m_shell.actions;
+    actions.addMenu({"lessons.start", QT_TRANSLATE_NOOP("Shell", "Getting started"), {"lessons", 0}});
     const auto tourLabel = [this] { return isFinished(courseTour()) ? tr("Take the tour  ✓") : tr("Take the tour"); };
-    actions.add({.id = actionOf(courseTour()), .label = tourLabel, .keys = "Ctrl+0", .menu = {"lessons", 2}},
+    actions.add({.id = actionOf(courseTour()), .label = tourLabel, .keys = "Ctrl+0", .menu = {"lessons.start", 20}},
                 [this] { open(courseTour()); });
     for (const CourseLesson& story : courseStories())
         actions.add({.id = actionOf(story),
                      .label = [&story] { return lessonText(story.title); },
-                     .menu = {"lessons", 1},
+                     .menu = {"lessons.start", 10},
                      .isSearchable = false},
                     [this, &story] { open(story); });
     for (int topic = 0; topic < std::ssize(courseTopics()); ++topic)

@@ -145,7 +145,8 @@ void QuestionActions::showMessage() {
             message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
     }
     m_shell.messages.post(std::move(message));
-    if (m_poll.takesVotes() && !m_study.isAlone() && !m_shell.mode.state().presents) explainVoting();
+    const WindowState& state = m_shell.mode.state();
+    if (m_poll.takesVotes() && !m_study.isAlone() && !state.presents && !state.isHome) explainVoting();
     else m_shell.messages.withdraw("voting");
 }
 

@@ -130,7 +130,7 @@ private slots:
         m_window->client().playScript();
         rest();
         click("home");
-        QCOMPARE(button("continue")->text(), "Start with lesson 1");
+        QVERIFY(!button("continue"));
         for (const char* lesson : {"lesson.1", "lesson.16"}) {
             trigger(lesson);
             while (progress().beat < progress().beats) {

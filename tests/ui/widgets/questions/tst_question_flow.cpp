@@ -238,8 +238,8 @@ private slots:
         const PlanMenus& plans = part<PlanMenus>();
         QMenu& menu = shell().actions.menu("plans");
         emit menu.aboutToShow();
-        menu.actions().at(0)->menu()->actions().at(1)->trigger();
-        for (const char* number : {"02", "05", "08", "11", "16", "16"}) {
+        menu.actions().at(1)->menu()->actions().at(0)->trigger();
+        for (const char* number : {"story-purpose", "story-copies", "02", "05", "08", "11", "16", "16"}) {
             rest();
             QVERIFY2(m_window->documents().name().startsWith(number) && plans.minutesPlanned() == 45, number);
             press(Qt::Key_PageDown, Qt::ControlModifier);

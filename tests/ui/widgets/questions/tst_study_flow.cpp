@@ -33,14 +33,6 @@ private slots:
     }
     void cleanup() { dropWindow(); }
 
-    void aStrangerComesIntoLessonOneByOneClick() {
-        m_window->restoreSettings();
-        trigger("home");
-        click("continue");
-        QCOMPARE(m_window->documents().name(), "01-largest-id.lab");
-        QVERIFY(progress().beat == 1 && !shell().mode.layout().home);
-    }
-
     void progressComesBackFromItsFile() {
         const CourseChallenge& challenge = courseChallenges().front();
         const std::string& question = courseLessons().front().questions.front().text;
@@ -166,7 +158,7 @@ private slots:
         QCOMPARE(button("continue")->text(), "Continue with lesson 2");
         trigger("study.progress");
         click("erase");
-        QCOMPARE(button("continue")->text(), "Start with lesson 1");
+        QVERIFY(!button("continue"));
         QVERIFY(!isMarked(1));
     }
 
