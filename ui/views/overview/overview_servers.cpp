@@ -223,7 +223,7 @@ void drawLeadersCount(Canvas& canvas, const ViewInput& in, const Floor& floor, c
         const QRectF place = centeredAt(card.center() + offset, size);
         if (!room.isFree(place) || ways.cross(place, {}, true)) continue;
         const QString count = ViewText::tr("%1 of %2").arg(proposal.acks.size()).arg(leader->voters);
-        const QString words = isCommitted ? ViewText::tr("a quorum") : ViewText::tr("have saved it");
+        const QString words = isCommitted ? ViewText::tr("a quorum") : ViewText::tr("counted so far");
         canvas.begin(keyOf("count", leader->id.value), {}, place);
         canvas.describe(count, words);
         canvas.text(lineOf(place, 0, 1.9), {count, {}},

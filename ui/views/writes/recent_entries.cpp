@@ -129,6 +129,13 @@ void drawRecentEntries(Canvas& canvas, const ViewInput& in, const Roster& roster
                 if (line.width() >= 5) line.adjust(drawHeldValue(canvas, in, *row.server, path, line) + 0.8, 0, 0, 0);
         }
         const double height = std::min(row.lane.height() > 4.5 ? 3.0 : 2.3, room.height() - 0.05);
+        // A plain log may have nothing to show, and the arrows must still end at something.
+        if (in.isPlain()) {
+            const QRectF tray = lineOf(room, (room.height() - height) / 2, height) + QMarginsF(0.25, 0.25, 0, 0.25);
+            canvas.begin(keyOf("log tray", row.server->id.value));
+            canvas.backdrop();
+            canvas.box(tray, {{}, canvas.color(Ink::Line), {}}, Edge::Thin, 0.45);
+        }
         drawWritesLog(canvas, in, *row.server, window, lineOf(room, (room.height() - height) / 2, height));
     }
 }
