@@ -1265,10 +1265,6 @@
         <translation>zxid 由 leader 的 epoch 和一个计数器组成。</translation>
     </message>
     <message>
-        <source>A write commits once a quorum has it on disk, and the leader&apos;s disk counts too.</source>
-        <translation>写入在过半服务器落盘后才提交，leader 自己的磁盘也算一块。</translation>
-    </message>
-    <message>
         <source>The leader keeps one queue per follower, so they all apply writes in order.</source>
         <translation>leader 为每个 follower 维护一个队列，所以各台服务器按同一顺序应用写入。</translation>
     </message>
@@ -1439,6 +1435,10 @@
     <message>
         <source>The first hour: from nothing to locks</source>
         <translation>第一个小时：从零到分布式锁</translation>
+    </message>
+    <message>
+        <source>A write commits once a quorum confirms it is on disk. The leader&apos;s disk counts too.</source>
+        <translation>过半服务器确认写入已存到磁盘后，写入才会提交。leader 的磁盘也算在内。</translation>
     </message>
 </context>
 <context>
@@ -5738,10 +5738,6 @@
         <translation>提交（COMMIT）</translation>
     </message>
     <message>
-        <source>The leader makes a write final, once a quorum has it on disk.</source>
-        <translation>过半服务器把写入存到磁盘后，leader 让它正式生效。</translation>
-    </message>
-    <message>
         <source>FIFO queue</source>
         <translation>FIFO 队列</translation>
     </message>
@@ -5840,6 +5836,10 @@
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The leader makes a write final, once a quorum has confirmed that it is on disk.</source>
+        <translation>过半服务器确认写入已存到磁盘后，leader 让它正式生效。</translation>
     </message>
 </context>
 <context>
@@ -6813,14 +6813,6 @@
         <translation>学习笔记勘误</translation>
     </message>
     <message>
-        <source>The statements that are not crossed out are right for ZooKeeper 3.8.</source>
-        <translation>没有划掉的说法，对 ZooKeeper 3.8 都是正确的。</translation>
-    </message>
-    <message>
-        <source>All other statements of the note are right for ZooKeeper 3.8.</source>
-        <translation>笔记中的其余说法，对 ZooKeeper 3.8 都是正确的。</translation>
-    </message>
-    <message>
         <source>Each client that wants the lock creates its own ephemeral znode under one given parent.</source>
         <translation>每个要加锁的客户端都在指定的父节点下创建自己的临时节点。</translation>
     </message>
@@ -7073,10 +7065,6 @@
         <translation>要容忍 n 台故障，需要 2n+1 台服务器。四台和三台一样只能容忍一台故障，每次写入却要多等一块磁盘。第四台是浪费，但不会危及数据。</translation>
     </message>
     <message>
-        <source>To see the run behind a correction, paste its link into ZabLab, or click it there.</source>
-        <translation>想看某条勘误的依据，请把它的链接粘贴到 ZabLab 中，或直接在 ZabLab 里单击。</translation>
-    </message>
-    <message>
         <source>A claim is right if it is true as written, even if it leaves something out. It is half right if only a part of it is true, or if it depends on the case. It is wrong if it names the wrong mechanism, or says “guarantees”, “certain” or “only” and a run shows an exception. Where a caveat makes two answers defensible, both count.</source>
         <translation>照字面成立的说法算“正确”，有所省略也没关系。只有一部分成立，或要看情况的，算“只对一半”。说错了机制，或说了“保证”“肯定”“只有”却有反例的，算“错误”。两种答案都说得通时，都算对。</translation>
     </message>
@@ -7095,6 +7083,82 @@
     <message>
         <source>A vote has two numbers called epoch. The logical clock (electionEpoch) only says which round it belongs to. Candidates are ranked by their currentEpoch, the last term that they took part in (peerEpoch).</source>
         <translation>选票中有两个 epoch：逻辑时钟（electionEpoch）只表示选票属于哪一轮；给候选者排名用的是它的 currentEpoch，即它最近经历的任期（peerEpoch）。</translation>
+    </message>
+    <message>
+        <source>Right, on one condition:</source>
+        <translation>正确，但有前提：</translation>
+    </message>
+    <message>
+        <source>Add:</source>
+        <translation>应补充：</translation>
+    </message>
+    <message>
+        <source>Only the faulty words are crossed out. The rest is right for ZooKeeper 3.8.</source>
+        <translation>只划掉了有误的字词。其余内容对 ZooKeeper 3.8 都是正确的。</translation>
+    </message>
+    <message>
+        <source>Only the faulty words are crossed out. All other statements of the note are right for ZooKeeper 3.8.</source>
+        <translation>只划掉了有误的字词。笔记中的其他说法对 ZooKeeper 3.8 都是正确的。</translation>
+    </message>
+    <message>
+        <source>Link %1</source>
+        <translation>链接 %1</translation>
+    </message>
+    <message>
+        <source>See the run</source>
+        <translation>查看依据</translation>
+    </message>
+    <message>
+        <source>Links to the runs</source>
+        <translation>各条勘误的链接</translation>
+    </message>
+    <message>
+        <source>The election guarantees that the leader has ~~the largest zxid~~.</source>
+        <translation>选举算法保证 leader 的 ~~zxid 最大~~。</translation>
+    </message>
+    <message>
+        <source>An old leader that restarts ~~is not elected~~, because its zxid is ~~certain to be~~ smaller than the current leader&apos;s.</source>
+        <translation>旧 leader 重启后~~不会当选~~，因为它的 zxid ~~肯定~~小于现任 leader 的。</translation>
+    </message>
+    <message>
+        <source>A new leader removes the writes ~~that were not committed~~.</source>
+        <translation>新 leader 会清除~~尚未提交的~~写入。</translation>
+    </message>
+    <message>
+        <source>For sequential consistency, it is enough for each read to ~~take the largest zxid~~.</source>
+        <translation>要保证顺序一致，每次读取时~~取最大的 zxid~~ 即可。</translation>
+    </message>
+    <message>
+        <source>A client fails to reconnect if its zxid is ~~smaller~~ than the server&apos;s.</source>
+        <translation>重连时，如果客户端的 zxid 比服务器的~~小~~，连接就会失败。</translation>
+    </message>
+    <message>
+        <source>A vote is valid ~~only~~ if it comes from a server that is LOOKING.</source>
+        <translation>~~只有~~来自 LOOKING 状态服务器的选票~~才~~有效。</translation>
+    </message>
+    <message>
+        <source>The logical clock counts ~~votes~~: it is the same throughout a round, and goes up ~~each time a server has voted~~.</source>
+        <translation>逻辑时钟就是~~投票的次数~~：同一轮投票中它的值相同，~~每投完一次票~~就会增加。</translation>
+    </message>
+    <message>
+        <source>The epoch ~~is the logical clock~~.</source>
+        <translation>Epoch ~~就是逻辑时钟~~。</translation>
+    </message>
+    <message>
+        <source>CAP stands for consistency, availability, and ~~fault~~ tolerance.</source>
+        <translation>CAP 指一致性、可用性和~~服务~~容错性。</translation>
+    </message>
+    <message>
+        <source>ZAB keeps the data consistent, and several servers tolerate failures. If ~~more than half~~ are down, ~~the network~~ becomes unavailable, and with it the service.</source>
+        <translation>ZooKeeper 靠 ZAB 保证一致性，靠多台服务器容错；~~过半~~服务器停机会导致~~网络不可用~~，从而无法保证可用性。</translation>
+    </message>
+    <message>
+        <source>For service discovery, availability matters more than consistency, ~~so AP is better than CP~~.</source>
+        <translation>对服务发现来说，可用性比一致性更重要，~~所以 AP 胜过 CP~~。</translation>
+    </message>
+    <message>
+        <source>To see the run behind a correction, paste its link from the table at the end into ZabLab.</source>
+        <translation>想看某条勘误的依据，请把文末对应的链接粘贴到 ZabLab 中。</translation>
     </message>
 </context>
 <context>
@@ -12637,10 +12701,6 @@ Screenshots: %1, saved in %2</source>
         <translation>S5 完成同步后 S4 崩溃，于是重新选举</translation>
     </message>
     <message>
-        <source>When does a server vote: at any time, or only while it has no leader?</source>
-        <translation>服务器什么时候投票：随时都投，还是只在没有 leader 时才投？</translation>
-    </message>
-    <message>
         <source>Many students pick S5 because its id won the first election. Ask what a leader change would cost the clients.</source>
         <translation>很多人会选 S5，因为第一次它就是靠 myid 赢的。问问他们：换一次 leader，客户端要付出什么代价？</translation>
     </message>
@@ -16565,32 +16625,8 @@ Screenshots: %1, saved in %2</source>
         <translation>S1 在察觉分区之前还应答过。现在只有 Eureka 应答 C2，它的列表还能用。接下来 shop3 崩溃，shop5 开张。</translation>
     </message>
     <message>
-        <source>How is a leader chosen? A server that has none votes, first for itself. Only S1 is running.</source>
-        <translation>leader 是怎么选出来的？没有 leader 的服务器会投票，先投给自己。现在只有 S1 在运行。</translation>
-    </message>
-    <message>
-        <source>A leader needs a quorum of votes. If their data is the same, servers switch to the larger id.</source>
-        <translation>leader 需要过半的选票。如果数据一样新，服务器会改投 myid 更大的一方。</translation>
-    </message>
-    <message>
-        <source>S2 is the leader. S1 switched to the larger id, and two of three votes are a quorum.</source>
-        <translation>S2 成为 leader。S1 改投了 myid 更大的一方，三票中的两票已经过半。</translation>
-    </message>
-    <message>
-        <source>S2 is still the leader. Servers that have a leader don&apos;t vote. They just tell S3 whom to follow.</source>
-        <translation>S2 仍是 leader。已有 leader 的服务器不再投票，只是告诉 S3 该跟随谁。</translation>
-    </message>
-    <message>
-        <source>S2 has crashed, so S1 and S3 held a new election. This time, S3 took part and won.</source>
-        <translation>S2 崩溃了，于是 S1 和 S3 重新选举。这一次 S3 参加了选举，并且胜出。</translation>
-    </message>
-    <message>
         <source>A quorum elects the leader. The id only breaks a tie, and only during an election.</source>
         <translation>leader 由过半服务器选出。myid 只用来打破平局，而且只在选举时起作用。</translation>
-    </message>
-    <message>
-        <source>The leader numbers every write. That number is its zxid, and these logs run from 1.1 to 1.5.</source>
-        <translation>leader 给每次写入一个编号，叫做 zxid。这些日志里的 zxid 从 1.1 到 1.5。</translation>
     </message>
     <message>
         <source>The first part is the epoch, which numbers the leader&apos;s term. The second counts the writes in it.</source>
@@ -16601,14 +16637,6 @@ Screenshots: %1, saved in %2</source>
         <translation>zxid 有 64 位：epoch 占 32 位，计数器占 32 位。写入 1.1 创建了 C1 的会话。</translation>
     </message>
     <message>
-        <source>It gets 2.1. In a new epoch, the counter starts over, and still no zxid is used twice.</source>
-        <translation>它的 zxid 是 2.1。到了新的 epoch，计数器从头开始，但 zxid 仍然不会重复。</translation>
-    </message>
-    <message>
-        <source>Elections use these numbers, too. The newest history wins: first by epoch, then by zxid, and last by id.</source>
-        <translation>选举也会用到这些编号。历史最新的胜出：先比 epoch，再比 zxid，最后比 myid。</translation>
-    </message>
-    <message>
         <source>S1 is the leader, because epoch 2 is newer than epoch 1. Having led before doesn&apos;t help S3.</source>
         <translation>S1 成为 leader，因为 epoch 2 比 epoch 1 新。S3 当过 leader 也没有用。</translation>
     </message>
@@ -16617,28 +16645,12 @@ Screenshots: %1, saved in %2</source>
         <translation>S3 现在也有 2.1 了。leader 会更替，但 zxid 给所有已提交的写入排好了顺序。</translation>
     </message>
     <message>
-        <source>Let&apos;s take a closer look at a write. S3 is the leader, and C1 is connected to S2.</source>
-        <translation>来仔细看看一次写入。S3 是 leader，C1 连接着 S2。</translation>
-    </message>
-    <message>
-        <source>A server saves each write in its log, a file on its disk. The logs have no znode yet.</source>
-        <translation>服务器把每次写入保存到日志里，也就是磁盘上的一个文件。现在日志里还没有 znode。</translation>
-    </message>
-    <message>
         <source>The leader sends the write to both followers. That message is a PROPOSAL.</source>
         <translation>leader 把写入发给两个 follower。这条消息叫 PROPOSAL，也就是提议。</translation>
     </message>
     <message>
-        <source>S2 has saved the write, so it sends an ACK, an acknowledgment. The leader counts the ACKs.</source>
-        <translation>S2 保存好了写入，于是发出 ACK，也就是确认。leader 统计收到的 ACK。</translation>
-    </message>
-    <message>
         <source>With ACKs from a quorum, the leader commits: the write is final. A COMMIT tells the followers.</source>
         <translation>ACK 过半后，leader 就提交：写入正式生效。COMMIT 把这件事告诉 follower。</translation>
-    </message>
-    <message>
-        <source>Just milliseconds. S2 and S3 are a quorum, so C1 has its reply while S1 is still saving.</source>
-        <translation>只需几毫秒。S2 和 S3 已经过半，所以 S1 还在保存时，C1 就收到了应答。</translation>
     </message>
     <message>
         <source>S1 has now saved the write, too. Its late ACK made no difference.</source>
@@ -16649,18 +16661,6 @@ Screenshots: %1, saved in %2</source>
         <translation>这次写入还没有提交。leader 要等自己的磁盘上有了这次写入，才把自己算进去。</translation>
     </message>
     <message>
-        <source>A second disk has it now, so C1 got its reply. A write commits once a quorum has it on disk.</source>
-        <translation>现在第二块磁盘上也有了，所以 C1 收到了应答。过半服务器把写入存到磁盘后，写入才会提交。</translation>
-    </message>
-    <message>
-        <source>The leader keeps a queue of messages for each follower. It is FIFO: first in, first out.</source>
-        <translation>leader 为每个 follower 准备一个消息队列。队列是 FIFO 的：先进先出。</translation>
-    </message>
-    <message>
-        <source>Besides its log, each server has a tree: the znodes that clients read. It applies only committed writes there.</source>
-        <translation>除了日志，每台服务器还有一棵树，里面是客户端能读到的 znode。只有已提交的写入才会应用到树上。</translation>
-    </message>
-    <message>
         <source>How does a follower learn that the write is committed?</source>
         <translation>follower 怎么知道这次写入已经提交？</translation>
     </message>
@@ -16669,20 +16669,8 @@ Screenshots: %1, saved in %2</source>
         <translation>在这次运行中，此时只有 leader 的树里有 /a。follower 要等 COMMIT 到达后才应用它。</translation>
     </message>
     <message>
-        <source>Now all three trees contain /a. But the link between S3 and S1 has just been cut.</source>
-        <translation>现在三棵树里都有 /a 了。不过，S3 和 S1 之间的链路刚被切断。</translation>
-    </message>
-    <message>
-        <source>All three are committed, because S2 and S3 are a quorum. S1&apos;s messages wait in order.</source>
-        <translation>三次写入都已提交，因为 S2 和 S3 已经过半。发给 S1 的消息按顺序排队等候。</translation>
-    </message>
-    <message>
         <source>The link is back, and S1 has caught up. A follower may lag, but it applies writes in order.</source>
         <translation>链路恢复了，S1 已经追上。follower 可能落后，但总是按顺序应用写入。</translation>
-    </message>
-    <message>
-        <source>C1&apos;s payment of 100 is committed, on S1 and S3. S2 missed it, because a link is cut.</source>
-        <translation>C1 的 100 元付款已经提交，保存在 S1 和 S3 上。S2 没收到，因为一条链路被切断了。</translation>
     </message>
     <message>
         <source>The payment is kept. S1 won with its newer zxid, and sent the write to S2.</source>
@@ -16699,14 +16687,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>S3 is back, and all three have the payment. A committed write outlives its leader.</source>
         <translation>S3 回来了，三台服务器都有这笔付款。已提交的写入不会随 leader 一起消失。</translation>
-    </message>
-    <message>
-        <source>C1 has raised the price from 10 to 20. But S1 is far away, and hasn&apos;t heard yet.</source>
-        <translation>C1 已把价格从 10 涨到 20。但 S1 离得远，还没收到消息。</translation>
-    </message>
-    <message>
-        <source>C2 and C3 are connected to S1. A server answers a read by itself, from its own tree.</source>
-        <translation>C2 和 C3 连接着 S1。服务器用自己的树独自应答读取。</translation>
     </message>
     <message>
         <source>C2 got 10. Reads are fast because no other server is asked, so they can be stale: out of date.</source>
@@ -16741,10 +16721,6 @@ Screenshots: %1, saved in %2</source>
         <translation>监听分三步：客户端设置，服务器触发，客户端调用 Watcher。getData、exists 和 getChildren 都能设置监听。“显示全部”会显示这些步骤。</translation>
     </message>
     <message>
-        <source>C2 still has 10. The notification says what changed, but not the value. C2 has to read again.</source>
-        <translation>C2 手里仍是 10。通知只说什么变了，不带新值。C2 必须再读一次。</translation>
-    </message>
-    <message>
         <source>C2 is not notified. The first notification used up the watch.</source>
         <translation>C2 没有收到通知。第一次通知已经用掉了这个监听。</translation>
     </message>
@@ -16761,10 +16737,6 @@ Screenshots: %1, saved in %2</source>
         <translation>从 ZooKeeper 3.6 起还有持久监听，它会反复触发，但同样不带新值。</translation>
     </message>
     <message>
-        <source>An ordinary watch fires once, and carries no value. So read again, and set a new watch.</source>
-        <translation>普通的监听只触发一次，而且不带新值。所以要再读一次，并设置新的监听。</translation>
-    </message>
-    <message>
         <source>A lock lets clients take turns, here at a printer. To ask for it, C1 created an ephemeral znode.</source>
         <translation>锁让客户端轮流使用某样东西，这里是一台打印机。为了申请锁，C1 创建了一个临时节点。</translation>
     </message>
@@ -16773,16 +16745,8 @@ Screenshots: %1, saved in %2</source>
         <translation>C2 也这样做了。这些 znode 是顺序节点：ZooKeeper 给每个名字加上一个递增的编号。</translation>
     </message>
     <message>
-        <source>The lowest number wins, so C1 holds the lock. Each of the others watches the znode just ahead.</source>
-        <translation>编号最小的胜出，所以 C1 持有锁。其他客户端各自监听紧挨在自己前面的 znode。</translation>
-    </message>
-    <message>
         <source>Only C2 woke up, because only C2 was watching C1&apos;s znode. Waking them all would be the herd effect.</source>
         <translation>只有 C2 被唤醒，因为只有它在监听 C1 的 znode。如果全部唤醒，那就是羊群效应。</translation>
-    </message>
-    <message>
-        <source>C4 is still waiting. It checked the list again, found C2 ahead, and now watches C2&apos;s znode.</source>
-        <translation>C4 仍在等待。它重新查看了列表，发现 C2 排在前面，于是改为监听 C2 的 znode。</translation>
     </message>
     <message>
         <source>Clients choose a boss among themselves the same way: C1 has the lowest number under /boss.</source>
@@ -16797,28 +16761,8 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么要有多台服务器？</translation>
     </message>
     <message>
-        <source>So ZooKeeper runs on several servers, and each keeps a copy of the znodes. Together, they are an ensemble.</source>
-        <translation>所以 ZooKeeper 运行在多台服务器上，每台都保存一份 znode。它们合起来叫集群。</translation>
-    </message>
-    <message>
         <source>The copies must agree, so one server, the leader, puts all changes in order. The others are followers.</source>
         <translation>各份数据必须一致，所以由一台服务器给所有修改排序，它叫 leader。其余的叫 follower。</translation>
-    </message>
-    <message>
-        <source>C1 claims /job. Such a change is called a write, and S1 passes it on to the leader.</source>
-        <translation>C1 认领 /job。这样的修改叫写入，S1 把它转交给 leader。</translation>
-    </message>
-    <message>
-        <source>The leader sends the write to both followers. All three servers will save it on their disks.</source>
-        <translation>leader 把写入发给两个 follower。三台服务器都会把它保存到磁盘上。</translation>
-    </message>
-    <message>
-        <source>A server that has saved the write tells the leader, and the leader counts. It counts itself, too.</source>
-        <translation>服务器保存好写入就告诉 leader。leader 负责计数，也把自己算在内。</translation>
-    </message>
-    <message>
-        <source>The write is final once more than half of the servers have saved it. That many is a quorum.</source>
-        <translation>超过一半的服务器保存好之后，写入就正式生效。这叫过半。</translation>
     </message>
     <message>
         <source>The leader has told the others. Now every server has /job, and C1 has its reply.</source>
@@ -16849,28 +16793,12 @@ Screenshots: %1, saved in %2</source>
         <translation>试试看：单击 leader 的电源按钮。</translation>
     </message>
     <message>
-        <source>/job is kept. The other two servers are a quorum, so they chose a new leader. That is an election.</source>
-        <translation>/job 还在。另外两台服务器仍然过半，所以它们选出了新的 leader。这叫选举。</translation>
-    </message>
-    <message>
-        <source>Suppose that a second server crashes. Will the last one keep serving C1?</source>
-        <translation>假如又有一台服务器崩溃，最后一台还会继续为 C1 服务吗？</translation>
-    </message>
-    <message>
-        <source>Yes, it has all the data</source>
-        <translation>会，它有全部数据</translation>
-    </message>
-    <message>
         <source>One working server is enough.</source>
         <translation>有一台服务器能工作就够了。</translation>
     </message>
     <message>
         <source>S3 has come back, so two servers are left</source>
         <translation>S3 已经回来，所以还剩两台服务器</translation>
-    </message>
-    <message>
-        <source>No, it has no quorum</source>
-        <translation>不会，它未过半</translation>
     </message>
     <message>
         <source>What if the other two were only cut off from S1, and kept accepting writes?</source>
@@ -16885,32 +16813,12 @@ Screenshots: %1, saved in %2</source>
         <translation>试试看：把 S2 关掉。</translation>
     </message>
     <message>
-        <source>S1 stops serving. It can&apos;t tell whether the others have crashed, or are carrying on without it.</source>
-        <translation>S1 停止了服务。它分不清其他服务器是崩溃了，还是撇下它在继续工作。</translation>
-    </message>
-    <message>
         <source>Now turn S2 back on.</source>
         <translation>现在把 S2 重新打开。</translation>
     </message>
     <message>
-        <source>Two of three are a quorum again, and nothing was lost. An ensemble works while a quorum can work together.</source>
-        <translation>三台中有两台，又过半了，数据也没丢。只要过半服务器能一起工作，集群就能工作。</translation>
-    </message>
-    <message>
         <source>What is ZooKeeper for?</source>
         <translation>ZooKeeper 是做什么用的？</translation>
-    </message>
-    <message>
-        <source>Two programs are running, and only one of them should send the invoices. How can they agree?</source>
-        <translation>两个程序都在运行，但账单只该由其中一个来发。它们怎么商量好？</translation>
-    </message>
-    <message>
-        <source>They ask ZooKeeper, a server that stores small pieces of data. The two programs are its clients.</source>
-        <translation>它们去问 ZooKeeper，一台保存少量数据的服务器。这两个程序就是它的客户端。</translation>
-    </message>
-    <message>
-        <source>C1 claims the job: it stores its name in /job. Such a named value is a znode, and no two share a name.</source>
-        <translation>C1 认领任务：把自己的名字存进 /job。这种有名字的值叫 znode，znode 不能重名。</translation>
     </message>
     <message>
         <source>Next, C2 tries to create /job, too. What will happen?</source>
@@ -16953,10 +16861,6 @@ Screenshots: %1, saved in %2</source>
         <translation>每个客户端都不断告诉服务器“我还在”。这样它的会话才不会结束。</translation>
     </message>
     <message>
-        <source>When C1 created /job, it made it ephemeral: the znode lasts only as long as C1&apos;s session.</source>
-        <translation>C1 把 /job 建成了临时节点：C1 的会话在，这个 znode 才在。</translation>
-    </message>
-    <message>
         <source>Suppose that C1 crashes and stays down. What will happen to /job?</source>
         <translation>假如 C1 崩溃了，而且不再启动，/job 会怎样？</translation>
     </message>
@@ -16989,24 +16893,12 @@ Screenshots: %1, saved in %2</source>
         <translation>试试看：单击 C1 的电源按钮，让它崩溃。</translation>
     </message>
     <message>
-        <source>C1 has gone silent. It might come back, so the server waits a few seconds.</source>
-        <translation>C1 没有声音了。它也许还会回来，所以服务器先等几秒。</translation>
-    </message>
-    <message>
         <source>C1&apos;s session has expired, so the server deleted /job. The watch told C2.</source>
         <translation>C1 的会话过期了，所以服务器删除了 /job。监听把这件事告诉了 C2。</translation>
     </message>
     <message>
-        <source>C2 has taken over, and nobody had to step in. Helping programs agree is what ZooKeeper is for.</source>
-        <translation>C2 接手了任务，全程无需人工干预。帮程序达成一致，正是 ZooKeeper 的用途。</translation>
-    </message>
-    <message>
         <source>A client that was only paused may still believe that it has the job. Lesson 17 shows that, and the remedy.</source>
         <translation>只是暂停过的客户端可能仍以为任务归自己。第 17 课演示了这种情况和对策。</translation>
-    </message>
-    <message>
-        <source>Real systems rely on it. HBase picks its active master this way, and Dubbo tracks which services are up.</source>
-        <translation>真实的系统就靠它：HBase 用这种办法选出当前的 Master，Dubbo 用它记录哪些服务在线。</translation>
     </message>
     <message>
         <source>But everything depends on one server. Turn S1 off.</source>
@@ -17015,6 +16907,210 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Now nobody can find out who has the job. ZooKeeper helps programs agree, but one server is not enough.</source>
         <translation>现在谁也查不到任务归谁了。ZooKeeper 帮程序达成一致，但一台服务器是不够的。</translation>
+    </message>
+    <message>
+        <source>What if half of the servers are down?</source>
+        <translation>半数服务器停机会怎样？</translation>
+    </message>
+    <message>
+        <source>One of four servers is down, and C1&apos;s write still succeeded. Next, a second one crashes.</source>
+        <translation>四台服务器中有一台停机，C1 的写入仍然成功。接下来第二台崩溃。</translation>
+    </message>
+    <message>
+        <source>Only half are down, and S3 and S4 still reach each other. But a quorum needs three, so they serve nobody.</source>
+        <translation>只停了一半，S3 和 S4 之间的网络也正常。但过半需要三台，所以它们不再提供服务。</translation>
+    </message>
+    <message>
+        <source>C1 has seen zxid 1.3, and will reconnect to S2, which is at 1.4. C2 has seen 1.4, and will try S1, which is at 1.3.</source>
+        <translation>C1 见过 zxid 1.3，将改连已到 1.4 的 S2。C2 见过 1.4，将改连还在 1.3 的 S1。</translation>
+    </message>
+    <message>
+        <source>S2 has accepted C1, whose zxid is smaller than its own. S1 has refused C2, whose zxid is larger.</source>
+        <translation>C1 的 zxid 比 S2 的小，S2 接受了它。C2 的 zxid 比 S1 的大，S1 拒绝了它。</translation>
+    </message>
+    <message>
+        <source>Which client does a server refuse?</source>
+        <translation>服务器会拒绝哪个客户端？</translation>
+    </message>
+    <message>
+        <source>Only S1 is running. Having no leader, it votes for its own id (the number in its name).</source>
+        <translation>现在只有 S1 在运行。它没有 leader，于是投票给自己的 myid（名字里的数字）。</translation>
+    </message>
+    <message>
+        <source>A leader needs a quorum of votes. If their data is the same, servers switch to the larger id.</source>
+        <translation>leader 需要过半的选票。如果数据一样新，服务器会改投 myid 更大的一方。</translation>
+    </message>
+    <message>
+        <source>S2 is the leader. S1 switched to the larger id, and two votes are a quorum.</source>
+        <translation>S2 成为 leader。S1 改投了 myid 更大的一方，两票已经过半。</translation>
+    </message>
+    <message>
+        <source>S2 crashes, so S1 and S3 hold a new election. This time, S3 wins.</source>
+        <translation>S2 崩溃了，于是 S1 和 S3 重新选举。这一次 S3 胜出。</translation>
+    </message>
+    <message>
+        <source>The leader numbers every write, even a new session. That number is its zxid, such as 1.5.</source>
+        <translation>leader 给每次写入一个编号，新建会话也不例外。这个编号叫 zxid，例如 1.5。</translation>
+    </message>
+    <message>
+        <source>It gets 2.1. A new epoch restarts the counter, yet no zxid is used twice.</source>
+        <translation>它的 zxid 是 2.1。到了新的 epoch，计数器从头开始，但 zxid 仍然不会重复。</translation>
+    </message>
+    <message>
+        <source>Now each server has a row. The messages of the leader, S3, start on the right.</source>
+        <translation>现在每台服务器占一行。leader 是 S3，它的消息从右边发出。</translation>
+    </message>
+    <message>
+        <source>A server saves each write in its log, a file on its disk.</source>
+        <translation>服务器把每次写入保存到日志里，也就是磁盘上的一个文件。</translation>
+    </message>
+    <message>
+        <source>S2 saves the write, and then sends an ACK, an acknowledgment. The leader counts the ACKs.</source>
+        <translation>S2 保存好了写入，于是发出 ACK，也就是确认。leader 统计收到的 ACK。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. S2 and S3 are a quorum, so C1 doesn&apos;t wait for S1.</source>
+        <translation>只需十几毫秒。S2 和 S3 已经过半，所以 C1 不用等 S1。</translation>
+    </message>
+    <message>
+        <source>The leader keeps a message queue for each follower. It is FIFO: first in, first out.</source>
+        <translation>leader 为每个 follower 准备一个消息队列。队列是 FIFO 的：先进先出。</translation>
+    </message>
+    <message>
+        <source>Each server&apos;s card shows its tree: the znodes that clients read. Only committed writes are applied there.</source>
+        <translation>每台服务器的卡片上是它的树：客户端能读到的 znode。只有已提交的写入才会应用到树上。</translation>
+    </message>
+    <message>
+        <source>Now all three trees contain /a. But the link between S3 and S1 is cut.</source>
+        <translation>现在三棵树里都有 /a 了。不过，S3 和 S1 之间的链路刚被切断。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s payment of 100 is committed, on S1 and S3. A cut link kept it from S2.</source>
+        <translation>C1 的 100 元付款已经提交，保存在 S1 和 S3 上。S2 没收到，因为一条链路被切断了。</translation>
+    </message>
+    <message>
+        <source>C1 has raised the price from 10 to 20. Faraway S1 hasn&apos;t heard yet.</source>
+        <translation>C1 已把价格从 10 涨到 20。但 S1 离得远，还没收到消息。</translation>
+    </message>
+    <message>
+        <source>C2 and C3 use S1. A server answers reads by itself, from its own tree.</source>
+        <translation>C2 和 C3 连接着 S1。服务器用自己的树独自应答读取。</translation>
+    </message>
+    <message>
+        <source>C2 still has 10. A notification says what changed, but not the new value.</source>
+        <translation>C2 手里仍是 10。通知只说什么变了，不带新值。</translation>
+    </message>
+    <message>
+        <source>An ordinary watch fires once, and carries no value. So read again, with a new watch.</source>
+        <translation>普通的监听只触发一次，而且不带新值。所以要再读一次，并设置新的监听。</translation>
+    </message>
+    <message>
+        <source>The lowest number wins, so C1 holds the lock. The others each watch the znode ahead.</source>
+        <translation>编号最小的胜出，所以 C1 持有锁。其他客户端各自监听紧挨在自己前面的 znode。</translation>
+    </message>
+    <message>
+        <source>C4 is still waiting. It checked the list again, and now watches C2&apos;s znode.</source>
+        <translation>C4 仍在等待。它重新查看了列表，于是改为监听 C2 的 znode。</translation>
+    </message>
+    <message>
+        <source>So ZooKeeper runs on several servers, an ensemble. Each keeps a copy of the znodes.</source>
+        <translation>所以 ZooKeeper 运行在多台服务器上，合称集群。每台都保存一份 znode。</translation>
+    </message>
+    <message>
+        <source>C1 claims /job. Any change is called a write, and S1 passes it to the leader.</source>
+        <translation>C1 认领 /job。这样的修改叫写入，S1 把它转交给 leader。</translation>
+    </message>
+    <message>
+        <source>The leader sends the write to both followers. All three servers will save it on disk.</source>
+        <translation>leader 把写入发给两个 follower。三台服务器都会把它保存到磁盘上。</translation>
+    </message>
+    <message>
+        <source>Each server tells the leader when it has saved the write. The leader counts itself, too.</source>
+        <translation>服务器保存好写入就告诉 leader。leader 负责计数，也把自己算在内。</translation>
+    </message>
+    <message>
+        <source>The write is final once the leader has counted more than half of the servers. That many is a quorum.</source>
+        <translation>leader 数到超过一半的服务器时，写入就正式生效。这个数目叫 quorum，也就是“过半”。</translation>
+    </message>
+    <message>
+        <source>With no leader, S1 and S2 stop serving. They vote for a new one: an election.</source>
+        <translation>没有了 leader，S1 和 S2 暂停服务。它们投票选一个新的，这就是选举。</translation>
+    </message>
+    <message>
+        <source>/job is kept. S1 and S2 both have it, and together they are a quorum.</source>
+        <translation>/job 还在。S1 和 S2 上都有它，而且这两台已经过半。</translation>
+    </message>
+    <message>
+        <source>Suppose that a second server crashes. What will the last one do?</source>
+        <translation>假如又有一台服务器崩溃，最后一台会怎么做？</translation>
+    </message>
+    <message>
+        <source>Keep serving C1</source>
+        <translation>继续为 C1 服务</translation>
+    </message>
+    <message>
+        <source>Stop serving C1</source>
+        <translation>停止为 C1 服务</translation>
+    </message>
+    <message>
+        <source>S1 stops serving. For all it knows, the others are carrying on without it.</source>
+        <translation>S1 停止了服务。它分不清其他服务器是崩溃了，还是撇下它在继续工作。</translation>
+    </message>
+    <message>
+        <source>If the network splits, at most one side has a quorum. Only that side can make writes final.</source>
+        <translation>如果网络断成几块，最多只有一边过半。只有那一边能让写入生效。</translation>
+    </message>
+    <message>
+        <source>Two of three are a quorum again, and nothing was lost. An ensemble needs only a quorum.</source>
+        <translation>三台中有两台，又过半了，数据也没丢。集群只需要过半的服务器。</translation>
+    </message>
+    <message>
+        <source>Two programs can send the invoices, but only one of them should. How can they agree?</source>
+        <translation>两个程序都能发账单，但只该由其中一个来发。它们怎么商量好？</translation>
+    </message>
+    <message>
+        <source>They ask ZooKeeper, a server that stores small pieces of data. The programs are its clients.</source>
+        <translation>它们去问 ZooKeeper，一台保存少量数据的服务器。这两个程序就是它的客户端。</translation>
+    </message>
+    <message>
+        <source>C1 claims the job: it stores its name in /job. Such a named value is a znode.</source>
+        <translation>C1 认领任务：把自己的名字存进 /job。这种有名字的值叫 znode。</translation>
+    </message>
+    <message>
+        <source>C1 made /job ephemeral: the znode lasts only as long as C1&apos;s session.</source>
+        <translation>C1 把 /job 建成了临时节点：C1 的会话在，这个 znode 才在。</translation>
+    </message>
+    <message>
+        <source>C2 takes over, and nobody has to step in. ZooKeeper is for helping programs agree.</source>
+        <translation>C2 接手任务，全程无需人工干预。帮程序达成一致，正是 ZooKeeper 的用途。</translation>
+    </message>
+    <message>
+        <source>The HBase database picks its master this way, and the Dubbo framework tracks running services.</source>
+        <translation>真实的系统就靠它：HBase 数据库用这种办法选出 Master，Dubbo 框架用它记录哪些服务在线。</translation>
+    </message>
+    <message>
+        <source>When can a server change its vote: at any time, or only while it has no leader?</source>
+        <translation>服务器什么时候能改票：随时都能，还是只在没有 leader 的时候？</translation>
+    </message>
+    <message>
+        <source>S2 is still the leader. S1 and S2 keep their votes, so S3 just follows S2.</source>
+        <translation>S2 仍是 leader。S1 和 S2 不会改票，于是 S3 直接跟随 S2。</translation>
+    </message>
+    <message>
+        <source>In an election, the newest history wins: by the last epoch joined, then by zxid, then by id.</source>
+        <translation>选举时，历史最新的胜出：先比最近加入的 epoch，再比 zxid，最后比 myid。</translation>
+    </message>
+    <message>
+        <source>C1 has its reply. The leader commits once it hears that a quorum has saved a write.</source>
+        <translation>C1 收到了应答。leader 得知过半服务器已把写入存到磁盘后，才会提交。</translation>
+    </message>
+    <message>
+        <source>All three are committed, because S2 and S3 are a quorum. During a short cut, S1&apos;s messages wait in order.</source>
+        <translation>三次写入都已提交，因为 S2 和 S3 已经过半。链路短暂中断时，发给 S1 的消息按顺序排队等候。</translation>
+    </message>
+    <message>
+        <source>C1 has gone silent. It might only be slow, so the server waits a few seconds.</source>
+        <translation>C1 失联了。它也许只是慢了，所以服务器先等几秒。</translation>
     </message>
 </context>
 <context>
@@ -21176,7 +21272,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A counted a quorum of votes for %1, and began a short wait in case a better vote arrives.</source>
-        <translation>%A 统计到 %1 的票数已够，于是稍作等待，看是否还有更好的选票。</translation>
+        <translation>%A 发现 %1 已得票过半，于是稍作等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>%A got a better vote, for %1, during its final wait, so the election continued.</source>
@@ -23928,6 +24024,10 @@ Screenshots: %1, saved in %2</source>
         <source>Also shows the details and controls that this lesson leaves out</source>
         <translation>同时显示本课省略的细节和控件</translation>
     </message>
+    <message>
+        <source>Getting started</source>
+        <translation>入门</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -24455,7 +24555,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.</source>
-        <translation>%1 统计到 %2 的票数已够，于是稍作等待，看是否还有更好的选票。</translation>
+        <translation>%1 发现 %2 已得票过半，于是稍作等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>%1 heard from a quorum that %2 is already the leader, and stopped voting.</source>
@@ -24596,6 +24696,11 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 waited for more votes, but none came. %2 has no quorum so far.</source>
         <translation>%1 等待更多选票，但没有等到。%2 目前还未过半。</translation>
+    </message>
+    <message>
+        <source>%1 counted a quorum of votes for %2, and began a short wait in case a better vote arrives.</source>
+        <comment>several servers</comment>
+        <translation>%1 都发现 %2 已得票过半，于是稍作等待，看是否还有更好的选票。</translation>
     </message>
 </context>
 <context>
@@ -25514,7 +25619,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 has counted a quorum of votes for %2, and is waiting briefly in case a better vote arrives.</source>
-        <translation>%1 统计到 %2 的票数已够，正在短暂等待，看是否还有更好的选票。</translation>
+        <translation>%1 发现 %2 已得票过半，正在短暂等待，看是否还有更好的选票。</translation>
     </message>
     <message>
         <source>%1 won the election, but must first learn the epochs of a quorum: %2 so far, %3 needed.</source>
@@ -28616,7 +28721,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>refused</source>
-        <translation>已拒绝</translation>
+        <translation>被拒绝</translation>
     </message>
     <message>
         <source>highest token seen: %1</source>
@@ -28838,7 +28943,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 from %2</source>
-        <translation>来自 %2 的 %1</translation>
+        <translation>%2 的 %1</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -29785,7 +29890,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>exchange</source>
-        <translation>交换</translation>
+        <translation>一批选票</translation>
     </message>
     <message>
         <source>vote</source>
@@ -29797,7 +29902,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Step by exchange</source>
-        <translation>每步一次选票交换</translation>
+        <translation>每步一批选票</translation>
     </message>
     <message>
         <source>selected</source>
@@ -29805,7 +29910,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Step by</source>
-        <translation>步长</translation>
+        <translation>每步</translation>
     </message>
     <message>
         <source>in sync</source>
@@ -30109,7 +30214,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation>%1 至 %2</translation>
+        <translation>发往 %2 的 %1</translation>
     </message>
     <message>
         <source>%1 of %2 up</source>
@@ -30916,11 +31021,6 @@ Screenshots: %1, saved in %2</source>
         <translation>已改变</translation>
     </message>
     <message>
-        <source>heard: %1 %2</source>
-        <comment>a path, and what happened to it</comment>
-        <translation>得知：%1 %2</translation>
-    </message>
-    <message>
         <source>a program</source>
         <translation>一个程序</translation>
     </message>
@@ -30941,12 +31041,33 @@ Screenshots: %1, saved in %2</source>
         <translation>已保存，未生效</translation>
     </message>
     <message>
-        <source>have saved it</source>
-        <translation>已经保存</translation>
-    </message>
-    <message>
         <source>watch: %1</source>
         <translation>监听：%1</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <comment>after Step by</comment>
+        <translation>一张选票</translation>
+    </message>
+    <message>
+        <source>epoch %1 · zxid %2 · myid %3</source>
+        <translation>epoch %1 · zxid %2 · myid %3</translation>
+    </message>
+    <message>
+        <source>heard: %1</source>
+        <translation>得知：%1</translation>
+    </message>
+    <message>
+        <source>close from %1</source>
+        <translation>%1 断开连接</translation>
+    </message>
+    <message>
+        <source>last heard: %1</source>
+        <translation>最近得知：%1</translation>
+    </message>
+    <message>
+        <source>counted so far</source>
+        <translation>目前的计数</translation>
     </message>
 </context>
 <context>
@@ -35003,6 +35124,14 @@ S%1 多一次写入</translation>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
+    <message>
+        <source>This is your own experiment, so ZabLab shows everything. The lesson is waiting where you left it.</source>
+        <translation>这是你自己的实验，所以 ZabLab 显示了全部内容。课程还停在你离开的地方。</translation>
+    </message>
+    <message>
+        <source>Back to lesson</source>
+        <translation>回到课程</translation>
+    </message>
 </context>
 <context>
     <name>zab::FrameButton</name>
@@ -35694,7 +35823,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Details</source>
-        <translation>详情</translation>
+        <translation>细节</translation>
     </message>
     <message>
         <source>The details that the picture shows from here on</source>
@@ -35753,11 +35882,11 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Take the tour  ✓</source>
-        <translation type="unfinished"></translation>
+        <translation>快速导览  ✓</translation>
     </message>
     <message>
         <source>Take the tour</source>
-        <translation type="unfinished">入门课</translation>
+        <translation>快速导览</translation>
     </message>
 </context>
 <context>

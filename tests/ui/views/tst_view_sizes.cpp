@@ -101,7 +101,7 @@ private slots:
     }
 
     void noHighlightCutsThroughAText() {
-        tests::Moment moment = captionsOf("06-one-queue-each").at(5);
+        tests::Moment moment = captionsOf("06-one-queue-each").at(6);
         moment.options.evidence = {{.actor = ServerId{2}, .path = "/d"}};
         const StageScene scene = sceneOf(ViewKind::Writes, moment);
         const ShapeGroup* ring = thingWithKey(scene, "evidence " + keyOf("value", "/d", 2));

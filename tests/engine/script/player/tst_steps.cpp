@@ -93,6 +93,7 @@ private slots:
             if (text)
                 QVERIFY2(text->text.size() <= (text->asks() ? 115U : 125U),
                          text->text.c_str());  // more is not read from the last row
+            if (cueOf<Invitation>(statement) && shape.endsWith("?.")) shape.chop(1);  // It asks for the first click.
             if (!isRemark(statement)) shape += !text ? '-' : text->asks() ? '?' : '.';
         }
         QVERIFY2(shape.contains('?') && shape.endsWith('.'), qPrintable(shape));
