@@ -28129,6 +28129,10 @@ Screenshots: %1, saved in %2</source>
         <source>Lists with exactly the instances that could be reached: %1.</source>
         <translation>恰好列出所有连得上的实例：%1 次。</translation>
     </message>
+    <message>
+        <source>Write %1 was committed once %2 had it on disk.</source>
+        <translation>%2 把写入 %1 存到磁盘后，就提交了它。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

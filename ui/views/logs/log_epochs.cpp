@@ -5,6 +5,7 @@
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/logs/log_cells.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/standalone.h"
 
 namespace zab {
 namespace {
@@ -21,7 +22,8 @@ ServerId leaderOfEpoch(const Trace& trace, Epoch epoch) {
 void drawEpochBand(Canvas& canvas, const ViewInput& in, Epoch epoch, const QRectF& band) {
     const QString name = ViewText::tr("epoch %1").arg(epoch);
     QString whole = name, brief = name;
-    if (const ServerView* leader = in.server(leaderOfEpoch(in.trace, epoch))) {
+    const ServerView* leader = in.server(leaderOfEpoch(in.trace, epoch));
+    if (leader && !runsStandalone(in.cluster)) {
         const bool leads = leader->id == in.cluster.leader && epoch == in.cluster.epoch;
         const QString id = serverWord(leader->id, in.cluster.myIds);
         whole += QStringLiteral(" · ") + (leads ? ViewText::tr("%1 leads") : ViewText::tr("led by %1")).arg(id);

@@ -67,10 +67,13 @@ void addBandsToKey(Canvas& canvas, SequenceKey& key, const std::vector<LaneBand>
         if (found == bands.end()) return;
         key.add(words, [&](const QLineF& on) { drawSequenceBand(canvas, *found, on.x1(), on.x2(), on.y1()); });
     };
+    for (const bool isStandalone : {false, true})
+        add(QLatin1String(leadingWord(isStandalone)), [isStandalone](const LaneBand& band) {
+            return band.state == Leading && band.isStandalone == isStandalone && !band.frozen;
+        });
     const std::array states{
-        std::pair(Leading, QStringLiteral("LEADING")), std::pair(Following, QStringLiteral("FOLLOWING")),
-        std::pair(Observing, QStringLiteral("OBSERVING")), std::pair(Looking, QStringLiteral("LOOKING")),
-        std::pair(Connected, ViewText::tr("connected"))};
+        std::pair(Following, QStringLiteral("FOLLOWING")), std::pair(Observing, QStringLiteral("OBSERVING")),
+        std::pair(Looking, QStringLiteral("LOOKING")), std::pair(Connected, ViewText::tr("connected"))};
     for (const auto& state : states)
         add(state.second, [&state](const LaneBand& band) { return band.state == state.first && !band.frozen; });
     add(ViewText::tr("down or not connected"), isDashedBand);

@@ -16,13 +16,15 @@ LaneBand::State laneStateOf(ServerState state) {
     return LaneBand::State::Unknown;
 }
 
+const char* leadingWord(bool isStandalone) { return isStandalone ? "STANDALONE" : "LEADING"; }
+
 Ink bandInk(const LaneBand& band) {
     using S = LaneBand::State;
     if (band.frozen) return Ink::Track;
     switch (band.state) {
         case S::Looking: return Ink::Looking;
         case S::Following: return Ink::Following;
-        case S::Leading: return Ink::Leading;
+        case S::Leading: return band.isStandalone ? Ink::Following : Ink::Leading;
         case S::Observing: return Ink::Observing;
         case S::Connected: return Ink::Client;
         case S::Down:
@@ -44,9 +46,10 @@ void LaneBands::takeState(const Event& e, const Trace& trace) {
     using K = EventKind;
     using S = LaneBand::State;
     const auto become = [&](S state) {
-        setBand(e.actor,
-                {{}, state, state == S::Connected ? e.peer.server() : ServerId(), false, lastBand(e.actor).cutOff},
-                RunSpot::after(e));
+        LaneBand band{{}, state, state == S::Connected ? e.peer.server() : ServerId(), false, lastBand(e.actor).cutOff};
+        band.isStandalone =
+            state == S::Leading && trace.has(e.id - 1) && trace.at(e.id - 1).rule == RuleId::StandaloneServes;
+        setBand(e.actor, band, RunSpot::after(e));
     };
     const auto turn = [&](bool LaneBand::*flag, bool on) {
         LaneBand band = lastBand(e.actor);

@@ -44,6 +44,7 @@ struct LaneBand {
     bool waitsForDisk = false;  ///< a real server, during a slow fsync
     bool isPreparing = false;   ///< a real server that has a role and does not serve yet
     Certainty certainty = Certainty::Logged;
+    bool isStandalone = false;  ///< The state is Leading, but nobody has elected the server.
     bool operator==(const LaneBand&) const = default;
 
     /// Whether this is the band of a running server whose ServerState is known.
@@ -54,6 +55,8 @@ struct LaneBand {
 };
 
 LaneBand::State laneStateOf(ServerState state);
+/// The name of a Leading band.
+const char* leadingWord(bool isStandalone);
 /// The color of a band.
 Ink bandInk(const LaneBand& band);
 

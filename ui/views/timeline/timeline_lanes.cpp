@@ -37,7 +37,7 @@ BandLook bandLook(const LaneBand& band, const MyIds& ids) {
     switch (band.state) {
         case S::Looking: return {Ink::Text, QStringLiteral("LOOKING")};
         case S::Following: return {Ink::Text, QStringLiteral("FOLLOWING")};
-        case S::Leading: return {Ink::Text, QStringLiteral("LEADING")};
+        case S::Leading: return {Ink::Text, QLatin1String(leadingWord(band.isStandalone))};
         case S::Observing: return {Ink::Text, QStringLiteral("OBSERVING")};
         case S::Down: return {Ink::DownText, TimelinePen::tr("DOWN")};
         case S::Connected: return {Ink::OnClient, TimelinePen::tr("connected to %1").arg(actorText(band.server, ids))};

@@ -87,6 +87,9 @@ QString filledClause(const Clause& clause, const MyIds& ids, const QString& quot
     for (std::size_t i = 0; i < clause.values.size(); ++i)
         names << valueText(clause.values[i], valueTypesOf(clause.id)[i], ids, mostNamed);
     const char* form = forms.ofOne && isClauseOfOne(clause) ? forms.ofOne : forms.usual;
+    // Only a standalone server writes in epoch 0.
+    if (clause.id == ClauseId::CommittedBy && std::get<Zxid>(clause.values.front()).epoch() == 0)
+        form = QT_TRANSLATE_NOOP("Verdict", "Write %1 was committed once %2 had it on disk.");
     QString sentence = sentenceWith(QCoreApplication::translate("Verdict", form), names << quoted);
     // A tail quotes the sentence without its period, which is one character in every language.
     return clause.tail.empty() ? sentence : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed);

@@ -178,7 +178,12 @@ private slots:
         m_look.setLanguage(language);
         beginPath(size);
         playAtFullSpeed();
-        if (presents) trigger("present");
+        if (presents) {
+            trigger("present");
+            m_window->showNormal();  // The test's screen is smaller than a projector's.
+            m_window->resize(size);
+            rest();
+        }
         const QPoint corner = stage().mapTo(m_window.get(), QPoint());
         QStringList faults;
         walk([&] {
