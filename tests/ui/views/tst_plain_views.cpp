@@ -44,6 +44,18 @@ private slots:
         QCOMPARE(textOf(sceneOf(ViewKind::Overview, captions.at(6))).count("/job = C1"), 3);
     }
 
+    void aCardHoldsTheWholeTree() {
+        for (const std::size_t lesson : {4U, 5U}) {
+            for (const tests::Moment& moment : captionsOf(courseLessons().at(lesson))) {
+                const StageScene scene = sceneOf(ViewKind::Writes, moment, {1340, 490});
+                for (const ShapeGroup* value : thingsOf(scene, HitKind::Value)) {
+                    const ShapeGroup* card = scene.find({HitKind::Server, value->target.server});
+                    QVERIFY2(card && card->bounds.contains(value->bounds.center()), qPrintable(moment.name));
+                }
+            }
+        }
+    }
+
     void aStandaloneServerIsNoLeaderInAnyView() {
         const tests::Moment alone =
             tests::momentAfter("servers 1\nstart S1\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\n");

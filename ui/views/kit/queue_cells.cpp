@@ -35,7 +35,7 @@ QString chipWords(const ViewInput& in, const PacketView& packet) {
 }
 
 struct QueuePlan {
-    std::vector<QueueCellWords> cells;  ///< of the first messages
+    std::vector<QueueCellWords> cells{};  ///< of the first messages
     int rows = 1;
     double rowHeight = 0;
 };

@@ -52,7 +52,7 @@ void addValueLines(std::vector<CardLine>& lines, const ViewInput& in) {
     constexpr std::size_t kLongestShared = 3;
     const std::vector<std::string> paths = followedPathsOf(in);
     const bool areShort = std::ranges::all_of(paths, [](const auto& path) { return path.size() <= kLongestShared; });
-    const bool sharesLines = in.isPlain() && areShort && paths.size() > 2;
+    const bool sharesLines = in.isPlain() && areShort && paths.size() > 1;
     for (std::size_t i = 0; i < paths.size(); ++i) {
         if (!sharesLines || i % 2 == 0) lines.push_back({CardLine::Kind::Value});
         lines.back().paths.push_back(paths[i]);
@@ -113,7 +113,9 @@ std::vector<CardLine> cardLinesOf(const ViewInput& in, const ServerView& server,
         cut->ink = Ink::LineStrong;
         lesser.insert(lesser.begin(), {Kind::Words, *cut});
     } else if (cut) {
-        lines.push_back({Kind::Words, *cut});
+        // A newcomer takes the card for the whole tree, so a cut, which has a sign of its own, yields to the values.
+        const bool yields = in.isPlain() && followedPathsOf(in).size() > 2;
+        (yields ? lesser : lines).push_back({Kind::Words, *cut});
     }
     const bool hasValues = isRunning(server) && server.known.hasTree && !in.cluster.isReal();
     const auto isOpen = [&server](const std::string& path) { return isUncommitted(server, path); };
