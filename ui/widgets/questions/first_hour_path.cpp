@@ -29,8 +29,9 @@ void FirstHourPath::resume() {
     m_lessons.openInPlan(*stops[place.stop], place.caption);
 }
 
-std::optional<std::size_t> FirstHourPath::shownStop() const {
-    const BranchInfo& branch = m_shell.progress().branch;
+std::optional<std::size_t> FirstHourPath::shownStop() const { return stopOf(m_shell.progress().branch); }
+
+std::optional<std::size_t> FirstHourPath::stopOf(const BranchInfo& branch) const {
     if (m_lessons.plan() != &firstHour() || !branch.script || branch.id != BranchInfo::kLesson) return std::nullopt;
     const std::vector<const CourseLesson*> stops = firstHour().stops();
     const auto stop = std::ranges::find(stops, courseLessonOf(branch.script->file));
@@ -61,7 +62,8 @@ void FirstHourPath::followRun() {
 // The whole window comes as a shock to a newcomer who has clicked one power button.
 void FirstHourPath::offerWayBack() {
     const WindowState& state = m_shell.mode.state();
-    const bool hasStrayed = m_lessons.plan() == &firstHour() && m_shell.progress().branch.parent == BranchInfo::kLesson;
+    const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
+    const bool hasStrayed = m_shell.progress().branch.parent == BranchInfo::kLesson && opened && stopOf(*opened);
     if (!hasStrayed || !state.studies() || state.isHome || state.wantsEverything)
         return m_shell.messages.withdraw("path");
     m_shell.messages.post(

@@ -12,6 +12,7 @@ namespace zab {
 class LessonMenus;
 class Shell;
 class StudyMode;
+struct BranchInfo;
 
 class FirstHourPath : public QObject {
     Q_OBJECT
@@ -24,6 +25,7 @@ public:
 private:
     /// The stop whose own run is shown, from 0.
     std::optional<std::size_t> shownStop() const;
+    std::optional<std::size_t> stopOf(const BranchInfo& branch) const;
     void followRun();
     void offerWayBack();
     bool leaveEndedLesson();

@@ -54,7 +54,8 @@ void OptionRow::refresh() {
     arrange();
     for (std::size_t i = 0; i < m_tiles.size(); ++i) showTile(i);
     m_help->setText(m_poll.isRevealed() ? tr("Why?") : tr("Hint"));
-    m_help->setVisible(m_poll.isRevealed() || m_shell.actions.action("study.hint").isEnabled());
+    const bool offersReason = m_poll.isRevealed() && !m_shell.mode.state().isPlainStory();
+    m_help->setVisible(offersReason || m_shell.actions.action("study.hint").isEnabled());
     QString status;
     if (m_poll.takesVotes() && phoneVotes() > 0) status = tr("Phone votes: %1").arg(phoneVotes());
     if (m_count->isCounting()) status = tr("Type the number of hands, then press Enter.");

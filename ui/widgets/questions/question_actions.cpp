@@ -141,11 +141,12 @@ void QuestionActions::showMessage() {
             choice.belief.empty()
                 ? tr("Option %1 is wrong.").arg(*option + 1)
                 : tr("Option %1 reflects a misconception: “%2”").arg(*option + 1).arg(lessonText(choice.belief));
-        if (m_poll.canBeTried(*option))
+        if (m_poll.canBeTried(*option) && !m_shell.mode.state().isPlainStory())
             message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
     }
-    m_shell.messages.post(std::move(message));
     const WindowState& state = m_shell.mode.state();
+    if (state.isHome) m_shell.messages.withdraw("question");
+    else m_shell.messages.post(std::move(message));
     if (m_poll.takesVotes() && !m_study.isAlone() && !state.presents && !state.isHome) explainVoting();
     else m_shell.messages.withdraw("voting");
 }

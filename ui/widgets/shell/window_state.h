@@ -43,6 +43,8 @@ struct WindowState {
     bool studies() const { return wantsToStudy && !presents && presenter == Presenter::Off && !hasPhones; }
     /// The study guide's answers use all of ZooKeeper's terms, so its runs leave nothing out.
     bool showsEverything() const { return !hasDetailsLeftOut || wantsEverything || isRunOfGuide; }
+    /// Such a story offers neither Why? nor Try it, because both answer in words that a newcomer has not met yet.
+    bool isPlainStory() const { return isStory && !showsEverything(); }
     bool operator==(const WindowState&) const = default;
 };
 

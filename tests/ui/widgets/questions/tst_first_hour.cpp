@@ -218,6 +218,14 @@ private slots:
         QVERIFY(caption().startsWith("Now each server has a row"));
     }
 
+    void aMoveInAChallengeHasNotLeftThePath() {
+        beginPath();
+        trigger("challenge.continue");
+        clickPower(3);
+        QCOMPARE(progress().branch.parent, BranchInfo::kLesson);
+        QCOMPARE(message("path"), QString());
+    }
+
     void aCaptionComesWithItsMotionButAnAnswerAfterIt() {
         beginPath();
         const auto captionWhilePlaying = [this](Qt::Key key) {
