@@ -11705,10 +11705,6 @@ Screenshots: %1, saved in %2</source>
         <translation>下一次写入的编号是多少？</translation>
     </message>
     <message>
-        <source>The leader has crashed, and S2 has taken over. Nothing has been written since.</source>
-        <translation>leader 崩溃了，S2 已经接任。此后还没有任何写入。</translation>
-    </message>
-    <message>
         <source>The last write was 1.5. Next, C1 writes again. Which zxid will this write get?</source>
         <translation>上一次写入是 1.5。接下来 C1 再写一次，这次写入的 zxid 是多少？</translation>
     </message>
@@ -16637,24 +16633,12 @@ Screenshots: %1, saved in %2</source>
         <translation>zxid 有 64 位：epoch 占 32 位，计数器占 32 位。写入 1.1 创建了 C1 的会话。</translation>
     </message>
     <message>
-        <source>S1 is the leader, because epoch 2 is newer than epoch 1. Having led before doesn&apos;t help S3.</source>
-        <translation>S1 成为 leader，因为 epoch 2 比 epoch 1 新。S3 当过 leader 也没有用。</translation>
-    </message>
-    <message>
-        <source>S3 now has 2.1, too. Leaders come and go, but the zxid orders all committed writes.</source>
-        <translation>S3 现在也有 2.1 了。leader 会更替，但 zxid 给所有已提交的写入排好了顺序。</translation>
-    </message>
-    <message>
         <source>The leader sends the write to both followers. That message is a PROPOSAL.</source>
         <translation>leader 把写入发给两个 follower。这条消息叫 PROPOSAL，也就是提议。</translation>
     </message>
     <message>
         <source>With ACKs from a quorum, the leader commits: the write is final. A COMMIT tells the followers.</source>
         <translation>ACK 过半后，leader 就提交：写入正式生效。COMMIT 把这件事告诉 follower。</translation>
-    </message>
-    <message>
-        <source>S1 has now saved the write, too. Its late ACK made no difference.</source>
-        <translation>S1 现在也保存了这次写入。它迟到的 ACK 没有任何影响。</translation>
     </message>
     <message>
         <source>The write isn&apos;t committed yet. The leader counts itself only once its own disk has the write.</source>
@@ -16669,10 +16653,6 @@ Screenshots: %1, saved in %2</source>
         <translation>在这次运行中，此时只有 leader 的树里有 /a。follower 要等 COMMIT 到达后才应用它。</translation>
     </message>
     <message>
-        <source>The link is back, and S1 has caught up. A follower may lag, but it applies writes in order.</source>
-        <translation>链路恢复了，S1 已经追上。follower 可能落后，但总是按顺序应用写入。</translation>
-    </message>
-    <message>
         <source>The payment is kept. S1 won with its newer zxid, and sent the write to S2.</source>
         <translation>付款保住了。S1 凭更新的 zxid 胜出，并把这次写入发给了 S2。</translation>
     </message>
@@ -16683,10 +16663,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>That server never votes for a history older than its own. So the winner has every committed write.</source>
         <translation>这台服务器绝不会投给历史比自己旧的候选者。所以胜出者拥有所有已提交的写入。</translation>
-    </message>
-    <message>
-        <source>S3 is back, and all three have the payment. A committed write outlives its leader.</source>
-        <translation>S3 回来了，三台服务器都有这笔付款。已提交的写入不会随 leader 一起消失。</translation>
     </message>
     <message>
         <source>C2 got 10. Reads are fast because no other server is asked, so they can be stale: out of date.</source>
@@ -16713,10 +16689,6 @@ Screenshots: %1, saved in %2</source>
         <translation>监听是向服务器要一次通知：一条简短的消息，只说 znode 变了。</translation>
     </message>
     <message>
-        <source>C2 has read the price, 10, and set a watch. S2 remembers whom to notify.</source>
-        <translation>C2 读到价格 10，并设置了监听。S2 记下了要通知谁。</translation>
-    </message>
-    <message>
         <source>A watch works in three steps: the client sets it, the server triggers it, and the client calls its watcher. The calls getData, exists, and getChildren can set one. Show everything shows these steps.</source>
         <translation>监听分三步：客户端设置，服务器触发，客户端调用 Watcher。getData、exists 和 getChildren 都能设置监听。“显示全部”会显示这些步骤。</translation>
     </message>
@@ -16725,24 +16697,12 @@ Screenshots: %1, saved in %2</source>
         <translation>C2 没有收到通知。第一次通知已经用掉了这个监听。</translation>
     </message>
     <message>
-        <source>C2 set a new watch on the missing /price, and was notified when C1 created it again.</source>
-        <translation>C2 对不存在的 /price 设置了新的监听，C1 重新创建它时，C2 收到了通知。</translation>
-    </message>
-    <message>
-        <source>C2 has read the latest price, 30, and set a new watch. It never saw 20.</source>
-        <translation>C2 读到了最新的价格 30，并设置了新的监听。它从未见过 20。</translation>
-    </message>
-    <message>
         <source>Since ZooKeeper 3.6, there are also persistent watches, which keep firing. They carry no value either.</source>
         <translation>从 ZooKeeper 3.6 起还有持久监听，它会反复触发，但同样不带新值。</translation>
     </message>
     <message>
         <source>A lock lets clients take turns, here at a printer. To ask for it, C1 created an ephemeral znode.</source>
         <translation>锁让客户端轮流使用某样东西，这里是一台打印机。为了申请锁，C1 创建了一个临时节点。</translation>
-    </message>
-    <message>
-        <source>C2 did the same. These znodes are sequential: ZooKeeper adds a rising number to each name.</source>
-        <translation>C2 也这样做了。这些 znode 是顺序节点：ZooKeeper 给每个名字加上一个递增的编号。</translation>
     </message>
     <message>
         <source>Only C2 woke up, because only C2 was watching C1&apos;s znode. Waking them all would be the herd effect.</source>
@@ -16763,10 +16723,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The copies must agree, so one server, the leader, puts all changes in order. The others are followers.</source>
         <translation>各份数据必须一致，所以由一台服务器给所有修改排序，它叫 leader。其余的叫 follower。</translation>
-    </message>
-    <message>
-        <source>The leader has told the others. Now every server has /job, and C1 has its reply.</source>
-        <translation>leader 通知了其他服务器。现在每台服务器都有 /job，C1 也收到了应答。</translation>
     </message>
     <message>
         <source>Suppose that the leader crashes. What will happen to /job?</source>
@@ -17057,10 +17013,6 @@ Screenshots: %1, saved in %2</source>
         <translation>S1 停止了服务。它分不清其他服务器是崩溃了，还是撇下它在继续工作。</translation>
     </message>
     <message>
-        <source>If the network splits, at most one side has a quorum. Only that side can make writes final.</source>
-        <translation>如果网络断成几块，最多只有一边过半。只有那一边能让写入生效。</translation>
-    </message>
-    <message>
         <source>Two of three are a quorum again, and nothing was lost. An ensemble needs only a quorum.</source>
         <translation>三台中有两台，又过半了，数据也没丢。集群只需要过半的服务器。</translation>
     </message>
@@ -17085,10 +17037,6 @@ Screenshots: %1, saved in %2</source>
         <translation>C2 接手任务，全程无需人工干预。帮程序达成一致，正是 ZooKeeper 的用途。</translation>
     </message>
     <message>
-        <source>The HBase database picks its master this way, and the Dubbo framework tracks running services.</source>
-        <translation>真实的系统就靠它：HBase 数据库用这种办法选出 Master，Dubbo 框架用它记录哪些服务在线。</translation>
-    </message>
-    <message>
         <source>When can a server change its vote: at any time, or only while it has no leader?</source>
         <translation>服务器什么时候能改票：随时都能，还是只在没有 leader 的时候？</translation>
     </message>
@@ -17101,16 +17049,72 @@ Screenshots: %1, saved in %2</source>
         <translation>选举时，历史最新的胜出：先比最近加入的 epoch，再比 zxid，最后比 myid。</translation>
     </message>
     <message>
-        <source>C1 has its reply. The leader commits once it hears that a quorum has saved a write.</source>
-        <translation>C1 收到了应答。leader 得知过半服务器已把写入存到磁盘后，才会提交。</translation>
-    </message>
-    <message>
         <source>All three are committed, because S2 and S3 are a quorum. During a short cut, S1&apos;s messages wait in order.</source>
         <translation>三次写入都已提交，因为 S2 和 S3 已经过半。链路短暂中断时，发给 S1 的消息按顺序排队等候。</translation>
     </message>
     <message>
         <source>C1 has gone silent. It might only be slow, so the server waits a few seconds.</source>
         <translation>C1 失联了。它也许只是慢了，所以服务器先等几秒。</translation>
+    </message>
+    <message>
+        <source>The election is over. S1 and S2 keep this result as long as all goes well.</source>
+        <translation>选举结束了。只要一切正常，S1 和 S2 就一直保持这个结果。</translation>
+    </message>
+    <message>
+        <source>The leader crashes, and S2 takes over. Nothing new is written.</source>
+        <translation>leader 崩溃了，S2 接任。这期间没有新的写入。</translation>
+    </message>
+    <message>
+        <source>S1 won: it had joined epoch 2, and S3 only epoch 1. S3 has just copied 2.1.</source>
+        <translation>S1 胜出：它加入过 epoch 2，S3 只到 epoch 1。S3 刚刚复制了 2.1。</translation>
+    </message>
+    <message>
+        <source>S3 has caught up. Leaders come and go, but the zxid orders all committed writes.</source>
+        <translation>S3 已经追上。leader 换来换去，但所有已提交的写入都由 zxid 排好了顺序。</translation>
+    </message>
+    <message>
+        <source>S1 finally saves the write, too. Its late ACK makes no difference.</source>
+        <translation>S1 现在也保存了这次写入。它迟到的 ACK 没有任何影响。</translation>
+    </message>
+    <message>
+        <source>C1 gets its reply. The leader commits once it hears that a quorum has saved a write.</source>
+        <translation>C1 收到了应答。leader 得知过半服务器已把写入存到磁盘后，才会提交。</translation>
+    </message>
+    <message>
+        <source>The link heals, and S1 catches up. A follower may lag, but it applies writes in order.</source>
+        <translation>链路恢复了，S1 已经追上。follower 可能落后，但总是按顺序应用写入。</translation>
+    </message>
+    <message>
+        <source>S3 comes back, and all three have the payment. A committed write outlives its leader.</source>
+        <translation>S3 回来了，三台服务器都有这笔付款。已提交的写入不会随 leader 一起消失。</translation>
+    </message>
+    <message>
+        <source>C2 reads the price, 10, and sets a watch. S2 remembers whom to notify.</source>
+        <translation>C2 读到价格 10，并设置了监听。S2 记下了要通知谁。</translation>
+    </message>
+    <message>
+        <source>C2 sets a new watch on the missing /price, and is notified when C1 creates it again.</source>
+        <translation>C2 对不存在的 /price 设置了新的监听，C1 重新创建它时，C2 收到了通知。</translation>
+    </message>
+    <message>
+        <source>C2 reads the latest price, 30, and sets a new watch. It never saw 20.</source>
+        <translation>C2 读到了最新的价格 30，并设置了新的监听。它从未见过 20。</translation>
+    </message>
+    <message>
+        <source>C2 does the same. These znodes are sequential: ZooKeeper adds a rising number to each name.</source>
+        <translation>C2 也这样做了。这些 znode 是顺序节点：ZooKeeper 给每个名字加上一个递增的编号。</translation>
+    </message>
+    <message>
+        <source>The leader tells the others. Every server gets /job, and C1 gets its reply.</source>
+        <translation>leader 通知了其他服务器。现在每台服务器都有 /job，C1 也收到了应答。</translation>
+    </message>
+    <message>
+        <source>A broken network is no different. At most one side has a quorum, and can make writes final.</source>
+        <translation>网络断开也是一样：最多只有一边过半，也只有那一边能让写入生效。</translation>
+    </message>
+    <message>
+        <source>Real systems do this: the HBase database picks its lead server, and Dubbo tracks running services.</source>
+        <translation>真实的系统就这么做：HBase 数据库用它选出主服务器，Dubbo 用它记录哪些服务在线。</translation>
     </message>
 </context>
 <context>
