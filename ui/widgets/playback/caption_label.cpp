@@ -29,6 +29,10 @@ QPointF CaptionLabel::layOut(QTextLayout& layout) const {
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
         line.setLineWidth(contentsRect().width());
+        // Unicode allows a break after a slash, but /job should stay in one piece.
+        const int end = line.textStart() + line.textLength();
+        if (line.textLength() > 1 && end < text().size() && text().at(end - 1) == u'/')
+            line.setNumColumns(line.textLength() - 1, contentsRect().width());
         line.setPosition({0, height});
         height += line.height();
     }
@@ -60,7 +64,7 @@ void CaptionLabel::choose(const TermUse* use) {
 }
 
 void CaptionLabel::paintEvent(QPaintEvent* event) {
-    if (m_terms.empty()) return QLabel::paintEvent(event);
+    if (m_terms.empty() && !text().contains(u'/')) return QLabel::paintEvent(event);
     QTextLayout layout;
     const QPointF origin = layOut(layout);
     QList<QTextLayout::FormatRange> marks;
