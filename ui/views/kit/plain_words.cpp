@@ -146,7 +146,7 @@ bool isShownPacket(const ViewInput& in, const PacketView& packet) {
 }
 
 QString shownPacketWords(const ViewInput& in, const PacketView& packet) {
-    const QString name = packetWord(packet, in.cluster.myIds);
+    QString name = packetWord(packet, in.cluster.myIds);
     if (!packet.from.isServer() || !packet.to.isServer())
         return in.shows(Detail::Calls) ? name : clientPacketWords(in, packet);
     if (packet.type == MessageType::Notification)
