@@ -65,7 +65,8 @@ inBrowsers((test) => {
             };
             const tap = async (name) => tab.page.touchscreen.tap(...await placeOnScreen(name));
             await tab.hurry();
-            await tap("Take the tour");
+            await placeOnScreen("path");
+            await tab.app("trigger", "lesson.0"); // On a phone, the tour's card is further down.
             await tab.shows("Which one will become the leader?");
             for (const option of ["option1", "option2", "option3"]) await placeOnScreen(option);
             await tap("option2");
@@ -87,7 +88,7 @@ inBrowsers((test) => {
             return tab.rest();
         };
         await tab.app("trigger", "speed.16×");
-        let state = await tap("continue");
+        let state = await tap("path");
         const titles = new Set();
         for (let taps = 0, option = 0; !state.isHome; ++taps) {
             assert.ok(taps < 400, state.caption);

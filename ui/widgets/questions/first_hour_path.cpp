@@ -29,6 +29,14 @@ void FirstHourPath::resume() {
     m_lessons.openInPlan(*stops[place.stop], place.caption);
 }
 
+void FirstHourPath::rejoin() {
+    const std::vector<const CourseLesson*> stops = firstHour().stops();
+    const std::optional<StudyRecord::Place> place = StudyRecord::place();
+    const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
+    if (!place || place->stop >= stops.size() || !opened || !opened->script) return;
+    if (courseLessonOf(opened->script->file) == stops[place->stop]) m_lessons.setPlan(&firstHour());
+}
+
 std::optional<std::size_t> FirstHourPath::shownStop() const { return stopOf(m_shell.progress().branch); }
 
 std::optional<std::size_t> FirstHourPath::stopOf(const BranchInfo& branch) const {
@@ -43,6 +51,7 @@ void FirstHourPath::followRun() {
     if (!m_shell.mode.state().isHome) m_shell.mode.set(&WindowState::isPathEnd, false);
     if (m_shell.isOpening()) return;
     const Progress& progress = m_shell.progress();
+    if (!m_shell.bench.feed.waits() && std::exchange(m_mayRejoin, false)) rejoin();
     const std::optional<std::size_t> stop = shownStop();
     const CourseLesson* lesson = progress.branch.script ? courseLessonOf(progress.branch.script->file) : nullptr;
     m_shell.mode.set(&WindowState::isOnPath, stop.has_value());

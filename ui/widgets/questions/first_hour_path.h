@@ -21,11 +21,15 @@ public:
 
     /// Opens the place at which the student left off.
     void resume();
+    /// A journal keeps a lesson, but not the plan around it. If the run that is opening is the student's stop, it is
+    /// on the path again.
+    void rejoinIfAtStop() { m_mayRejoin = true; }
 
 private:
     /// The stop whose own run is shown, from 0.
     std::optional<std::size_t> shownStop() const;
     std::optional<std::size_t> stopOf(const BranchInfo& branch) const;
+    void rejoin();
     void followRun();
     void offerWayBack();
     bool leaveEndedLesson();
@@ -35,6 +39,7 @@ private:
     LessonMenus& m_lessons;
     StudyMode& m_study;
     std::optional<StudyRecord::Place> m_noted;
+    bool m_mayRejoin = false;
 };
 
 }  // namespace zab

@@ -5,6 +5,7 @@
 #include "tests/ui/widgets/questions/term_order.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/playback/caption_label.h"
+#include "ui/widgets/questions/first_hour_path.h"
 
 #include <QAbstractSlider>
 #include <QComboBox>
@@ -233,7 +234,7 @@ private slots:
             QTest::keyClick(m_window->windowHandle(), key);
             const bool plays = QTest::qWaitFor([this] { return progress().playing; }, tests::kHangMs);
             tests::finishDeferredWork(*m_window);
-            const QString during = plays ? caption() : QString();
+            QString during = plays ? caption() : QString();
             run().setPacing({.unlimited = true});
             rest();
             return during;
@@ -272,6 +273,18 @@ private slots:
             click("path");
             QCOMPARE(caption(), sentence);
             QVERIFY(state().isOnPath);
+        }
+    }
+
+    void aLessonThatComesBackAfterAReloadIsStillOnThePath() {
+        for (const int number : {6, 5}) {
+            dropWindow();
+            StudyRecord::notePlace({2, 1});
+            makeWindow();
+            QVERIFY(m_window->documents().open(courseLessons().at(number - 1).path));
+            part<FirstHourPath>().rejoinIfAtStop();
+            rest();
+            QCOMPARE(state().isOnPath, number == 5);
         }
     }
 
