@@ -17114,7 +17114,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Real systems do this: the HBase database picks its lead server, and Dubbo tracks running services.</source>
-        <translation>真实的系统就这么做：HBase 数据库用它选出主服务器，Dubbo 用它记录哪些服务在线。</translation>
+        <translation>真实的系统就这么做：HBase 数据库用它选出 Master，Dubbo 用它记录哪些服务在线。</translation>
     </message>
 </context>
 <context>
