@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/caption_bar.h"
 
+#include "ui/features/course/lecture_cues.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/playback/caption_label.h"
@@ -10,7 +11,6 @@
 #include "ui/widgets/shell/term_message.h"
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/step_caption.h"
-#include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
@@ -98,14 +98,9 @@ void CaptionBar::setOptions(QWidget* options) { m_row->layout()->addWidget(m_opt
 // A newcomer needs the words while the picture moves. Only a question and its answer wait for the picture.
 QString CaptionBar::comingCaption() const {
     const Progress& progress = m_shell.progress();
-    if (!progress.keepsCaption || !m_run.playsToCaptions() || !progress.branch.script) return {};
-    int place = 0;
-    for (const Statement& statement : progress.branch.script->statements) {
-        const Say* text = textOf(statement);
-        if (text && place++ == progress.beat)
-            return text->kind == Say::Kind::Sentence ? lessonText(text->text) : QString();
-    }
-    return {};
+    if (!progress.keepsCaption || !m_run.playsToCaptions()) return {};
+    const LectureCues cues = lectureCuesAt(progress);
+    return cues.isNextPlain ? cues.next : QString();
 }
 
 QString CaptionBar::currentCaption() const {
