@@ -4,6 +4,7 @@
 
 #include "engine/simulator/verdicts/clauses.h"
 
+#include <QRegularExpression>
 #include <QString>
 
 namespace zab::tests {
@@ -35,10 +36,15 @@ inline QString englishOf(const Clause& clause) {
 }
 
 /// The same, continued by its tail.
-inline QString wholeEnglishOf(const Clause& clause) {
-    if (clause.tail.empty()) return englishOf(clause);
-    const Clause& tail = clause.tail.front();
-    return englishOf(tail).replace('%' + QString::number(tail.values.size() + 1), englishOf(clause).chopped(1));
+inline QString wholeEnglishOf(const Clause& clause, const QString& quoted = {}) {
+    const QString own = englishOf(clause).replace('%' + QString::number(clause.values.size() + 1), quoted);
+    return clause.tail.empty() ? own : wholeEnglishOf(clause.tail.front(), own.left(own.size() - 1));
+}
+
+inline bool isInPresentTense(const Clause& clause) {
+    static const QRegularExpression present(
+        R"(\b(now|still (holds|has|thinks)|is|are|holds|keeps|remains|cannot|has not|have not)\b)");
+    return englishOf(clause).contains(present);
 }
 
 }  // namespace zab::tests

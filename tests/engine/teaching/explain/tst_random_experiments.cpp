@@ -173,13 +173,11 @@ private slots:
     }
 
     void theLinesInThePresentTenseAreTrueAtAnyTime() {
-        const QRegularExpression present(
-            R"(\b(now|still (holds|has|thinks)|is|are|holds|keeps|remains|cannot|has not|have not)\b)");
         giveLectures([&](const RandomLecture& run, const Verdict* verdict) {
             if (verdict) return;  // tst_verdicts checks those steps, and tst_explanations the reasons
             for (const ChangeLine& line : whatChanged(run.own))
-                if (line.rank != Rank::Hidden && line.rank != Rank::Reason &&
-                    englishOf(line.clause).contains(present) && !ClauseCheck::isTrueInExperiment(run.own, line.clause))
+                if (line.rank != Rank::Hidden && line.rank != Rank::Reason && isInPresentTense(line.clause) &&
+                    !ClauseCheck::isTrueInExperiment(run.own, line.clause))
                     m_faults << run.place() + ": " + wholeEnglishOf(line.clause);
         });
     }
