@@ -21663,16 +21663,16 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的会话已经转到别的服务器，所以 %A 关闭了旧连接。</translation>
     </message>
     <message>
-        <source>The znode was a container, and %A deleted it because its last child was gone.</source>
-        <translation>这是一个容器节点，最后一个子节点没有了，所以 %A 删除了它。</translation>
+        <source>The container&apos;s last child was gone, so %A decided to delete it.</source>
+        <translation>容器节点的最后一个子节点已不在，所以 %A 决定删除它。</translation>
     </message>
     <message>
         <source>%A kept a container, because it has never had a child.</source>
         <translation>%A 保留了一个容器节点，因为它从来没有过子节点。</translation>
     </message>
     <message>
-        <source>%A deleted the znode, because it had no children and was unchanged for its TTL of %1.</source>
-        <translation>这个 znode 没有子节点，并且在 %1 的 TTL 内没有变化，所以 %A 删除了它。</translation>
+        <source>The znode had no children and was unchanged for its TTL of %1, so %A decided to delete it.</source>
+        <translation>该 znode 没有子节点，且在 TTL（%1）内没有变化，所以 %A 决定删除它。</translation>
     </message>
     <message>
         <source>The sequence counter reached %1, the largest Java int, and cannot grow.</source>
@@ -21687,8 +21687,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 没有及时收到 %1 的消息，于是决定让会话过期。</translation>
     </message>
     <message>
-        <source>An injected fault made %A expire %1&apos;s session early.</source>
-        <translation>注入的故障让 %A 提前使 %1 的会话过期。</translation>
+        <source>An injected fault made %A decide to expire %1&apos;s session early.</source>
+        <translation>注入的故障使 %A 决定提前让 %1 的会话过期。</translation>
     </message>
     <message>
         <source>%A, the new leader, gave every session a full timeout again.</source>
@@ -21879,8 +21879,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 为 %T 创建了缺少的父节点。</translation>
     </message>
     <message>
-        <source>%A found two znodes of its own under %T, and deleted the second.</source>
-        <translation>%A 发现 %T 下有两个自己的 znode，于是删除了第二个。</translation>
+        <source>%A found two znodes of its own under %T, and asked to delete the second.</source>
+        <translation>%A 在 %T 下发现两个自己的 znode，于是请求删除第二个。</translation>
     </message>
     <message>
         <source>%A had nothing to release at %T.</source>
@@ -21903,8 +21903,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 在 %T 下没找到自己的 znode，于是重发了请求。</translation>
     </message>
     <message>
-        <source>%A deleted its znode under %T, which belonged to its old session.</source>
-        <translation>%A 删除了自己在 %T 下的 znode，因为它属于旧会话。</translation>
+        <source>%A asked to delete its old session&apos;s znode under %T.</source>
+        <translation>%A 请求删除旧会话留在 %T 下的 znode。</translation>
     </message>
     <message>
         <source>%A kept its znode under %T, although that will vanish with its old session.</source>
@@ -22623,8 +22623,8 @@ Screenshots: %1, saved in %2</source>
         <translation>资源拒绝了 %A 的写入，因为令牌 %1 比 %2 旧。</translation>
     </message>
     <message>
-        <source>%A released %T by deleting its znode.</source>
-        <translation>%A 删除了自己的 znode，释放了 %T。</translation>
+        <source>%A gave up %T and asked to delete its znode.</source>
+        <translation>%A 放弃了 %T，并请求删除自己的 znode。</translation>
     </message>
     <message>
         <source>%A was no voter in the new configuration, so it named %1 as its successor.</source>
@@ -27510,8 +27510,8 @@ Screenshots: %1, saved in %2</source>
         <translation>leader %2 在会话超时 %3 内没有得到 %1 的任何消息，于是让会话过期。</translation>
     </message>
     <message>
-        <source>That decision has not been committed, so %1&apos;s session and any ephemeral znodes remain.</source>
-        <translation>这个决定还没有提交，所以 %1 的会话和它的临时节点都还在。</translation>
+        <source>So far, %1&apos;s session and any ephemeral znodes remain.</source>
+        <translation>到目前为止，%1 的会话及其临时节点（如果有）都还在。</translation>
     </message>
     <message>
         <source>The new configuration must keep enough voters. ZabLab also rejects unknown servers and port changes.</source>
@@ -27798,16 +27798,16 @@ Screenshots: %1, saved in %2</source>
         <translation>%1，从 Eureka 得不到列表。</translation>
     </message>
     <message>
-        <source>%2, but have been restarted since.</source>
-        <translation>%2，但之后已重启。</translation>
+        <source>%2 (they have been restarted since).</source>
+        <translation>%2（之后已重启）。</translation>
     </message>
     <message>
-        <source>%2, but has been restarted since.</source>
-        <translation>%2，但之后已重启。</translation>
+        <source>%2 (it has been restarted since).</source>
+        <translation>%2（之后已重启）。</translation>
     </message>
     <message>
-        <source>%1, but that has been undone since.</source>
-        <translation>%1，但之后已恢复。</translation>
+        <source>%1 (that has been undone since).</source>
+        <translation>%1（之后已恢复）。</translation>
     </message>
     <message>
         <source>%1 and %2 both think they hold the lock, but only %2 does.</source>
@@ -28136,6 +28136,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Write %1 was committed once %2 had it on disk.</source>
         <translation>%2 把写入 %1 存到磁盘后，就提交了它。</translation>
+    </message>
+    <message>
+        <source>%1, but that has not been committed.</source>
+        <translation>%1，但这一操作尚未提交。</translation>
+    </message>
+    <message>
+        <source>%1, but that was never committed.</source>
+        <translation>%1，但这一操作最终没有提交。</translation>
+    </message>
+    <message>
+        <source>There was an election, because %1.</source>
+        <translation>%1，所以举行了选举。</translation>
+    </message>
+    <message>
+        <source>Before the election, %1.</source>
+        <translation>选举之前，%1。</translation>
+    </message>
+    <message>
+        <source>%1 had to look for a leader, because %2.</source>
+        <translation>%2，所以 %1 不得不寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%2 heard nothing from %1 for the session timeout of %3, so it decided to expire the session.</source>
+        <translation>%2 在会话超时 %3 内没有得到 %1 的任何消息，于是决定让会话过期。</translation>
+    </message>
+    <message>
+        <source>Why was %1 told that its session had expired?</source>
+        <translation>为什么 %1 被告知会话已过期？</translation>
+    </message>
+    <message>
+        <source>Why did %1 connect to %2?</source>
+        <translation>%1 当初为什么连接到 %2？</translation>
     </message>
 </context>
 <context>

@@ -47,17 +47,25 @@ std::span<const ValueType> valueTypesOf(ClauseId id) {
     return std::span(row.types).first(row.count);
 }
 
+ClauseId usualWordingOf(ClauseId id) {
+    using enum ClauseId;
+    for (const auto& [usual, ofOld] : kOldSessionWordings)
+        if (id == ofOld) return usual;
+    switch (id) {
+        case WhyNewSessionLives: return WhySessionLives;
+        case StaysOff: return WontServe;
+        case DecidedToExpire: return NotHeard;
+        default: return id;
+    }
+}
+
 std::string_view publicNameOf(ClauseId id) {
     static constexpr const char* kNames[] = {
 #define ZAB_CLAUSE(id, ...) #id,
 #include "engine/simulator/verdicts/clauses_list.h"
 #undef ZAB_CLAUSE
     };
-    if (id == ClauseId::WhyNewSessionLives) id = ClauseId::WhySessionLives;
-    if (id == ClauseId::StaysOff) id = ClauseId::WontServe;
-    for (const auto& [usual, ofOld] : kOldSessionWordings)
-        if (id == ofOld) id = usual;
-    return kNames[static_cast<std::size_t>(id)];
+    return kNames[static_cast<std::size_t>(usualWordingOf(id))];
 }
 
 bool isWellFormed(const Clause& clause) {

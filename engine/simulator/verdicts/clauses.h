@@ -43,6 +43,8 @@ enum class ValueType : std::uint8_t {
 };
 
 std::span<const ValueType> valueTypesOf(ClauseId id);
+/// Some facts have several wordings. This is the id of the usual one, by which they are ranked.
+ClauseId usualWordingOf(ClauseId id);
 /// The id that `zab explain --json` prints. Programs know all wordings of one fact by the same id.
 std::string_view publicNameOf(ClauseId id);
 /// Whether the clause has exactly the values that its row lists.
@@ -56,10 +58,12 @@ Clause clauseOf(ClauseId id, const Values&... values) {
     return clause;
 }
 
-/// The same sentence, continued by a clause from the list of tails.
+/// The same sentence, continued after its last tail by a clause from the list of tails.
 template <class... Values>
 Clause continued(Clause clause, ClauseId tail, const Values&... values) {
-    clause.tail = {clauseOf(tail, values...)};
+    Clause* last = &clause;
+    while (!last->tail.empty()) last = &last->tail.front();
+    last->tail = {clauseOf(tail, values...)};
     return clause;
 }
 

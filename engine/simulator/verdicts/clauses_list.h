@@ -236,9 +236,14 @@ ZAB_CLAUSE(AndList, (), QT_TRANSLATE_NOOP("Verdict", "%1, and a correct list fro
 ZAB_CLAUSE(AndUnsureList, (), QT_TRANSLATE_NOOP("Verdict", "%1, and a possibly old list from Eureka."))
 ZAB_CLAUSE(AndOldList, (), QT_TRANSLATE_NOOP("Verdict", "%1, and an old list from Eureka."))
 ZAB_CLAUSE(AndNoList, (), QT_TRANSLATE_NOOP("Verdict", "%1, and no list from Eureka."))
-ZAB_CLAUSE(SinceRestarted, (Servers), QT_TRANSLATE_NOOP("Verdict", "%2, but have been restarted since."),
-           QT_TRANSLATE_NOOP("Verdict", "%2, but has been restarted since."))
-ZAB_CLAUSE(SinceUndone, (), QT_TRANSLATE_NOOP("Verdict", "%1, but that has been undone since."))
+ZAB_CLAUSE(SinceRestarted, (Servers), QT_TRANSLATE_NOOP("Verdict", "%2 (they have been restarted since)."),
+           QT_TRANSLATE_NOOP("Verdict", "%2 (it has been restarted since)."))
+ZAB_CLAUSE(SinceUndone, (), QT_TRANSLATE_NOOP("Verdict", "%1 (that has been undone since)."))
+ZAB_CLAUSE(NotCommittedYet, (), QT_TRANSLATE_NOOP("Verdict", "%1, but that has not been committed."))
+ZAB_CLAUSE(NotCommittedEver, (), QT_TRANSLATE_NOOP("Verdict", "%1, but that was never committed."))
+ZAB_CLAUSE(CausedElection, (), QT_TRANSLATE_NOOP("Verdict", "There was an election, because %1."))
+ZAB_CLAUSE(BeforeElection, (), QT_TRANSLATE_NOOP("Verdict", "Before the election, %1."))
+ZAB_CLAUSE(CausedLooking, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 had to look for a leader, because %2."))
 
 #include "engine/simulator/verdicts/badges_list.h"
 #include "engine/simulator/verdicts/reasons_list.h"

@@ -7,6 +7,7 @@
 #include "engine/teaching/explain/replays.h"
 
 #include <algorithm>
+#include "engine/teaching/explain/hindsight.h"
 
 namespace zab::why {
 namespace {
@@ -127,13 +128,12 @@ std::vector<Fact> withCrashesMerged(const std::vector<Fact>& faults, const Trace
 }
 
 /// They go among the faults with which the reason begins, in the order in which they happened.
-void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, const Trace& trace) {
+void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, const Explainer& q) {
     constexpr std::ptrdiff_t kMostFaultsTold = 4;
-    // What is over was not caused by a later fault.
-    const bool isOver =
-        answer.goal.kind == Goal::Kind::None && std::ranges::count(answer.facts, kNoEvent, &Fact::event) == 0;
-    for (std::size_t i = 0; i < faults.size() && isOver; ++i)
-        if (faults[i].event > std::ranges::max(answer.facts, {}, &Fact::event).event) missed.reset(i);
+    const Trace& trace = q.trace;
+    const TimeInQuestion time = timeInQuestion(q, answer);
+    for (std::size_t i = 0; i < faults.size(); ++i)
+        if (!time.has(faults[i].event)) missed.reset(i);
     if (missed.none()) return;
     if (answer.isGeneric()) answer.facts.clear();
     const auto rest =
@@ -158,13 +158,14 @@ void addMissedFaults(Answer& answer, FaultSet missed, const Faults& faults, cons
 Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int64_t lastStep, Replays::Outcome outcome,
                                       std::vector<Answer> answers) {
     if (lab.step() != lastStep) lab.seek(lastStep);
+    const Explainer q(lab);
     Replays replays(lab, firstStep, std::move(outcome));
     const FaultSet named = faultsNamedIn(answers, replays.faults(), lab.trace());
     const Slices<Findings> trial = tryFaults(replays, named);
     const Findings found = co_await trial;
     for (Answer& answer : answers) dropIdleFaults(answer, found.idle, replays.faults(), lab.trace());
-    if (!answers.empty()) addMissedFaults(answers.front(), found.deciding & ~named, replays.faults(), lab.trace());
-    for (Answer& answer : answers) Explainer(lab).bringUpToDate(answer);
+    if (!answers.empty()) addMissedFaults(answers.front(), found.deciding & ~named, replays.faults(), q);
+    for (Answer& answer : answers) bringUpToDate(q, answer);
     co_return answers;
 }
 
@@ -211,9 +212,10 @@ bool isSameQuestion(Clause a, const Clause& b) {
 
 /// These are asked about the faults that are in force, or about something that any run has.
 bool needsNoTrial(const Answer& answer) {
-    constexpr std::array kQuestions{WhatIsUnusual, WhyNoSlowWrites, WhyStillServing, WhyDown,   WhyFrozen,  WhyLink,
-                                    WhyCut,        WhyConnected,    WhyValue,        WhyZxid,   WhyTimeout, WhyNumbered,
-                                    WhyRead,       WhySucceeded,    WhyHappened,     WhyLookups};
+    constexpr std::array kQuestions{WhatIsUnusual, WhyNoSlowWrites, WhyStillServing, WhyDown,      WhyFrozen,
+                                    WhyLink,       WhyCut,          WhyConnected,    WhyValue,     WhyZxid,
+                                    WhyTimeout,    WhyNumbered,     WhyRead,         WhySucceeded, WhyHappened,
+                                    WhyLookups,    WhyDidConnect};
     return std::ranges::count(kQuestions, answer.question.id) > 0 || answer.facts.front().clause.id == NoWatch;
 }
 

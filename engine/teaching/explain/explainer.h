@@ -125,9 +125,6 @@ struct Explainer : Reach {
     /// affected servers.
     Facts faultsBefore(const Event& at, ActorId from, ServerSet servers, const Event* since,
                        ServerSet* hit = nullptr) const;
-    /// Updates the answer's sentences to say whether each fault has been repaired since, and whether a client has a
-    /// newer session.
-    void bringUpToDate(Answer& answer) const;
     /// Returns the newest command that ended the client's process.
     const Event* crashOf(ClientId c, const Event* before = nullptr) const;
 

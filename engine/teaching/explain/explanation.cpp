@@ -7,6 +7,7 @@
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
+#include "engine/teaching/explain/hindsight.h"
 
 namespace zab::why {
 namespace {
@@ -70,6 +71,7 @@ enum class Urgency : std::uint8_t {
 Urgency urgencyOf(const Answer& answer) {
     switch (answer.question.id) {
         case WhyLookup: return Urgency::Recipe;
+        case WhyToldOfExpiry:
         case WhySessionEnded: return Urgency::SessionTrouble;
         case WhyNotCalled:
         case WhyWaiting: return Urgency::Waiting;
@@ -257,7 +259,7 @@ std::vector<Answer> explain(const Lab& lab, const Subject& subject) {
     std::vector<Answer> answers;
     const why::Explainer q(lab);
     for (Answer& one : why::answersAbout(q, subject)) {
-        q.bringUpToDate(one);
+        why::bringUpToDate(q, one);
         // A further question is offered only if it has a real answer of its own.
         const bool isNews = !one.isGeneric() && std::ranges::none_of(answers, [&one](const Answer& known) {
             return known.facts == one.facts &&

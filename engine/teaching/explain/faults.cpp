@@ -79,34 +79,6 @@ EventId actionOf(const Fact& fact, const Trace& trace) {
     return e && e->kind == K::Command ? e->id : kNoEvent;
 }
 
-void Explainer::bringUpToDate(Answer& answer) const {
-    constexpr std::array kOfFaults{Acted, WereFrozen, ClientWasFrozen, WerePartitioned, WereCut};
-    for (Fact& one : answer.facts) {
-        if (const Event* expired = one.clause.id == NotHeard ? trace.find(one.event) : nullptr) {
-            const ClientId c = std::get<ActorId>(one.clause.values.front()).client();
-            if (client(c).lastSession() != fields::Session{*expired}.session()) one.clause.id = OldNotHeard;
-        }
-        if (const Event* proposed =
-                one.clause.id == Lost ? Write(*this, std::get<Zxid>(one.clause.values.front())).proposed : nullptr;
-            proposed && one.event != kNoEvent && proposed->id > one.event)
-            one.clause = continued(one.clause, BeforeProposal, proposed->actor);
-        if (one.clause.id == Crashed) {
-            const ServerSet crashed = std::get<ServerSet>(one.clause.values.front());
-            one.clause = clauseOf(Crashed, crashed);
-            if (!any(crashed - up - frozen)) one.clause = continued(one.clause, SinceRestarted, crashed);
-        }
-        const Event* action =
-            std::ranges::count(kOfFaults, one.clause.id) > 0 ? trace.find(actionOf(one, trace)) : nullptr;
-        if (!action || !trace.command(*action)) continue;
-        const CommandTraits fault = traitsOf(*trace.command(*action), lab.scenario());
-        const bool isReversible = fault.part != CommandTraits::Part::Nothing &&
-                                  fault.kind != CommandTraits::Kind::Files &&
-                                  !isOneOf<CrashClient>(*trace.command(*action));
-        if (fault.role == CommandRole::Fault && isReversible && !isInForce(fault, world))
-            one.clause = continued(one.clause, SinceUndone);
-    }
-}
-
 Facts Explainer::stopped(ServerSet servers) const {
     Facts facts;
     (servers - up).forEach([&](ServerId s) {
@@ -199,7 +171,11 @@ Facts Explainer::faultsBefore(const Event& at, ActorId from, ServerSet servers, 
         if (!period.began || !period.ended) return period.began != nullptr;
         return period.ended->id > first && at.time - period.ended->time <= world.config().initTimeout();
     };
-    const FaultPeriod own = lastStop(*this, from, at);
+    FaultPeriod own = lastStop(*this, from, at);
+    // A client's crash does nothing to the process that has replaced it.
+    if (own.began && own.began->kind == K::Command &&
+        trace.newest({{K::ClientConnecting}, from, since ? first + 1 : at.id, own.began->id}))
+        own = {};
     std::vector<std::pair<const Event*, ServerId>> causes;
     (servers - only(from.server())).forEach([&](ServerId s) {
         const Event* drop = trace.newest({{K::PacketLost}, {}, at.id, first}, [&](const Event& e) {

@@ -40,6 +40,10 @@ Answers aboutSessionTimeout(const Explainer& q, ClientId c);
 Answers aboutQueuedEvent(const Explainer& q, ClientId c);
 
 // servers.cpp
+/// What made the server look for the leader that it has now. An ensemble's first start needs no telling.
+Facts triggerOf(const Explainer& q, ServerId s);
+/// What ended the term before that of this leader.
+Facts triggerOfElection(const Explainer& q, ServerId leader);
 Facts whyNoLeader(const Explainer& q);
 /// The main question only.
 Answers aboutRole(const Explainer& q, ServerId s);

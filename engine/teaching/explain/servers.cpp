@@ -8,16 +8,6 @@ namespace {
 
 using enum Goal::Kind;
 
-/// What set off the election that gave the server its role. An ensemble's first start needs no telling.
-Facts triggerOf(const Explainer& q, ServerId s) {
-    const Event *looking = lastLooking(q, s), *role = q.last(K::StateChanged, s);
-    if (role != looking && q.last(K::StateChanged, s, role) != looking) return {};  // It got the role without one.
-    const Facts facts = whyRoleEnded(q, looking).first();
-    const bool isFirstStart =
-        !facts.empty() && facts.all().front().clause.id == Started && !q.last(K::LeaderEstablished, {}, looking);
-    return isFirstStart ? Facts() : facts;
-}
-
 bool isEstablished(const Explainer& q, ServerId s) { return q.leading(s) && q.leading(s)->established; }
 
 /// Those that the first fact is about.
@@ -91,8 +81,7 @@ Facts whyElectionWasOpen(const Explainer& q, ServerId s) {
     const Event *term = q.last(K::LeaderEstablished, s), *elected = q.last(K::LeaderElected, s);
     const Event* previous = term ? q.last(K::LeaderEstablished, {}, term) : nullptr;
     if (previous && (!elected || elected->id < previous->id)) return {};  // A reconfiguration has named this leader.
-    Facts facts = whyTermEnded(q, previous, term).first();
-    if (facts.empty()) facts = triggerOf(q, s);
+    Facts facts = triggerOfElection(q, s);
     const ServerSet rivals = serversWith(
         q.votersFor(s), [&](ServerId other) { return other > s && (!previous || previous->actor != other); });
     if (elected) facts.group(q.faultsBefore(*elected, s, rivals, elected).first());
@@ -202,6 +191,21 @@ ServerId frontRunner(const Explainer& q) {
 }
 
 }  // namespace
+
+Facts triggerOf(const Explainer& q, ServerId s) {
+    const Event *looking = lastLooking(q, s), *role = q.last(K::StateChanged, s);
+    if (role != looking && q.last(K::StateChanged, s, role) != looking) return {};  // It got the role without one.
+    const Facts facts = whyRoleEnded(q, looking).first();
+    const bool isFirstStart =
+        !facts.empty() && facts.all().front().clause.id == Started && !q.last(K::LeaderEstablished, {}, looking);
+    return isFirstStart ? Facts() : facts;
+}
+
+Facts triggerOfElection(const Explainer& q, ServerId leader) {
+    const Event* term = q.last(K::LeaderEstablished, leader);
+    const Facts ended = whyTermEnded(q, term ? q.last(K::LeaderEstablished, {}, term) : nullptr, term).first();
+    return ended.empty() ? triggerOf(q, leader) : ended;
+}
 
 Facts whyNoLeader(const Explainer& q) {
     if (const std::optional<Clause> obstacle = obstacleToElection(q)) {

@@ -40,7 +40,8 @@ Facts whyNoServerServes(const Explainer& q, ClientId c) {
 Answers aboutWorkingConnection(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     const ServerId s = client.server();
-    const Clause question = clauseOf(WhyConnected, c, s);
+    const bool isOver = client.apiState() != ClientState::ReadOnly && !isSessionAlive(q, client.session());
+    const Clause question = clauseOf(isOver ? WhyDidConnect : WhyConnected, c, s);
     const Event* attempt = q.last(K::ClientConnecting, c);
     if (!attempt || client.isReal()) return q.answer(question, fact(AnyServerWillDo));
     const Event* command =
@@ -191,13 +192,15 @@ bool isSessionDoomed(const Explainer& q, ClientId c) {
 
 bool isSessionAlive(const Explainer& q, SessionId session) {
     const ServerId s = q.reference();
-    if (!session || !s || q.server(s).tree().sessionTimeout(session)) return static_cast<bool>(session);
-    if (q.workingLeader) return false;
-    // A server without a leader also has the uncommitted end of its log in its tree.
+    if (!session) return false;
+    const bool isInTree = !s || q.server(s).tree().sessionTimeout(session);
+    if (q.workingLeader) return isInTree;
+    // A server without a leader may lag, or have the uncommitted end of its log in its tree.
     const Event* last = q.last(K::ProposalMade, {}, nullptr,
                                [session](const Event& e) { return fields::Proposal{{e}}.session() == session; });
     const Write close(q, last ? fields::Write{*last}.zxid() : Zxid());
-    return close.txn && bodyOf(*close.txn).op() == OpCode::CloseSession && !close.isCommitted && !close.successor;
+    if (!close.txn || bodyOf(*close.txn).op() != OpCode::CloseSession) return isInTree;
+    return !close.isCommitted && (isInTree || !close.successor);
 }
 
 Facts whySessionLasts(const Explainer& q, ClientId c) {
@@ -258,10 +261,12 @@ Answers aboutSession(const Explainer& q, ClientId c) {
     Facts facts = whySessionEnded(q, c, session);
     if (facts.empty() && (isReadOnly || client.isAlive()))
         return {};  // a local session, or one that is only in the new leader's log
-    if (!facts.empty() && q.reference() && isSessionAlive(q, session)) facts += fact(ExpiryIsOpen, c);
+    const bool isOpen = !facts.empty() && isSessionAlive(q, session);
+    if (isOpen && q.reference()) facts += fact(ExpiryIsOpen, c);
     if (client.isAlive() && !client.isReal() && client.session() == session && !client.isClosing())
         return q.answer(clauseOf(WhySessionEnded, c), facts + whyUnaware(q, c), {Goal::Kind::Learn, c});
-    return q.answer(clauseOf(WhySessionEnded, c), facts, client.isReal() ? Goal() : Goal{Goal::Kind::Connected, c});
+    return q.answer(clauseOf(isOpen ? WhyToldOfExpiry : WhySessionEnded, c), facts,
+                    client.isReal() ? Goal() : Goal{Goal::Kind::Connected, c});
 }
 
 Answers aboutNewSession(const Explainer& q, ClientId c) {

@@ -8,6 +8,7 @@
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
+#include "engine/teaching/explain/hindsight.h"
 
 namespace zab::why {
 namespace {
@@ -69,7 +70,10 @@ public:
         const SimTime start = outline.exists()
                                   ? q.trace.actions()[q.trace.actionsBefore(std::max(first, outline.firstFault))].time
                                   : SimTime();
-        for (StoryLine& line : m_lines) line.after = line.after - start;
+        for (StoryLine& line : m_lines) {
+            line.after = line.after - start;
+            addMissingEffect(q, line.fact);
+        }
         return std::move(m_lines);
     }
 
@@ -155,6 +159,15 @@ private:
         return isPassedOn ? clauseOf(HeardOfCandidate, e.actor, candidate, heard->peer) : clauseOf(Happened);
     }
 
+    /// A leader may decide the same thing twice, and commit it only the second time.
+    bool hasSameFate(const Event& a, const Event& b) const {
+        if (a.actor.isClient()) return true;
+        Fact one{clauseOf(Happened), a.id}, other{clauseOf(Happened), b.id};
+        addMissingEffect(q, one);
+        addMissingEffect(q, other);
+        return one.clause == other.clause;
+    }
+
     void addDecision(const Event& e) {
         if (e.kind == K::VoteChanged && !m_lines.empty() && eventOf(m_lines.back()).kind == e.kind) m_lines.pop_back();
         const auto outcomeOf = [](const Event& one) {
@@ -165,7 +178,7 @@ private:
             const Event& told = eventOf(*line);
             if (std::tie(told.kind, told.rule, told.actor, told.peer, told.text) !=
                     std::tie(e.kind, e.rule, e.actor, e.peer, e.text) ||
-                outcomeOf(told) != outcomeOf(e))
+                outcomeOf(told) != outcomeOf(e) || !hasSameFate(told, e))
                 continue;
             ++line->repeats;
             return;

@@ -89,6 +89,7 @@ int lessonBehind(const Answer& answer) {
         case WhyOldValue: return 11;
         case WhySessionLives:
         case WhyNewSessionLives:
+        case WhyToldOfExpiry:
         case WhySessionEnded:
         case WhyStillThere: return 13;
         case WhyNotified:

@@ -80,7 +80,15 @@ bool isClauseOfOne(const Clause& clause) {
     return false;
 }
 
-QString filledClause(const Clause& clause, const MyIds& ids, const QString& quoted, std::size_t mostNamed) {
+/// "The link" loses its capital, and a name such as "S1" or "ZooKeeper" keeps it.
+QString inMidSentence(QString sentence) {
+    static const QRegularExpression plainWord(QStringLiteral("^(?!Eureka)[A-Z][a-z]* "));
+    if (sentence.contains(plainWord)) sentence[0] = sentence[0].toLower();
+    return sentence;
+}
+
+QString filledClause(const Clause& clause, const MyIds& ids, const QString& quoted, std::size_t mostNamed,
+                     bool isTail = false) {
     ZAB_CHECK(isWellFormed(clause));
     const ClauseSentence& forms = kClauseSentences[static_cast<std::size_t>(clause.id)];
     QStringList names;
@@ -90,9 +98,12 @@ QString filledClause(const Clause& clause, const MyIds& ids, const QString& quot
     // Only a standalone server writes in epoch 0.
     if (clause.id == ClauseId::CommittedBy && std::get<Zxid>(clause.values.front()).epoch() == 0)
         form = QT_TRANSLATE_NOOP("Verdict", "Write %1 was committed once %2 had it on disk.");
-    QString sentence = sentenceWith(QCoreApplication::translate("Verdict", form), names << quoted);
+    const QString pattern = QCoreApplication::translate("Verdict", form);
+    const bool quotesInMiddle = isTail && !pattern.startsWith(u'%' + QString::number(names.size() + 1));
+    QString sentence = sentenceWith(pattern, names << (quotesInMiddle ? inMidSentence(quoted) : quoted));
     // A tail quotes the sentence without its period, which is one character in every language.
-    return clause.tail.empty() ? sentence : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed);
+    return clause.tail.empty() ? sentence
+                               : filledClause(clause.tail.front(), ids, sentence.chopped(1), mostNamed, true);
 }
 
 }  // namespace
