@@ -55,6 +55,29 @@ FaultSet faultsNamedIn(const std::vector<Answer>& answers, const Faults& faults,
     return named;
 }
 
+/// The trace leads from these faults to an event of the answers, so they were causes even if others would have done.
+FaultSet directCausesIn(const std::vector<Answer>& answers, const Faults& faults, const Explainer& q) {
+    FaultSet direct;
+    for (const Answer& answer : answers) {
+        for (const Fact& one : answer.facts) {
+            const Event* e = actionOf(one, q.trace) == kNoEvent ? q.trace.find(one.event) : nullptr;
+            const Event* root = e ? q.among(*e, ofKind(K::Command)) : nullptr;
+            for (std::size_t i = 0; root && i < faults.size(); ++i)
+                if (faults[i].event == root->id) direct.set(i);
+        }
+    }
+    return direct;
+}
+
+/// A cut link no longer matters once the server at one of its ends is down.
+FaultSet cutsToStoppedServers(const Faults& faults, const Reach& reach) {
+    const auto isDown = [&reach](ActorId end) { return end.isServer() && !reach.runs(end.server()); };
+    FaultSet cuts;
+    for (std::size_t i = 0; i < faults.size(); ++i)
+        if (const auto* cut = std::get_if<CutLink>(&faults[i].command)) cuts[i] = isDown(cut->a) || isDown(cut->b);
+    return cuts;
+}
+
 // --- Trying ----------------------------------------------------------------------------------------------------------
 
 struct Findings {
@@ -64,7 +87,7 @@ struct Findings {
 
 /// Faults that are left out stay out. So if four of five servers are down, three crashes remain, although no single
 /// one decides.
-Slices<Findings> tryFaults(Replays& replays, FaultSet named) {
+Slices<Findings> tryFaults(Replays& replays, FaultSet named, FaultSet overtaken) {
     const Slices<bool> preparation = replays.prepare();
     if (!co_await preparation) co_return Findings();
     const std::size_t count = replays.faults().size();
@@ -72,10 +95,11 @@ Slices<Findings> tryFaults(Replays& replays, FaultSet named) {
     if (co_await needsNoFault) co_return Findings();
     FaultSet omitted;
     Findings found;
-    // Where either of two faults would do, the one that the reason names is kept.
-    for (const bool isNamed : {false, true}) {
+    // Where either of two faults would do, the one that the reason names is kept, or else the one that still matters.
+    const std::array turns{overtaken & ~named, ~overtaken & ~named, named};
+    for (const FaultSet turn : turns) {
         for (std::size_t i = count; i-- > 0;) {
-            if (named[i] != isNamed) continue;
+            if (!turn[i]) continue;
             const Slices<bool> persists = replays.persistsWithout(FaultSet(omitted).set(i));
             if (co_await persists) omitted.set(i);
             else found.deciding.set(i);
@@ -161,9 +185,10 @@ Slices<std::vector<Answer>> corrected(Lab lab, std::int64_t firstStep, std::int6
     const Explainer q(lab);
     Replays replays(lab, firstStep, std::move(outcome));
     const FaultSet named = faultsNamedIn(answers, replays.faults(), lab.trace());
-    const Slices<Findings> trial = tryFaults(replays, named);
+    const Slices<Findings> trial = tryFaults(replays, named, cutsToStoppedServers(replays.faults(), q));
     const Findings found = co_await trial;
-    for (Answer& answer : answers) dropIdleFaults(answer, found.idle, replays.faults(), lab.trace());
+    const FaultSet idle = found.idle & ~directCausesIn(answers, replays.faults(), q);
+    for (Answer& answer : answers) dropIdleFaults(answer, idle, replays.faults(), lab.trace());
     if (!answers.empty()) addMissedFaults(answers.front(), found.deciding & ~named, replays.faults(), q);
     for (Answer& answer : answers) bringUpToDate(q, answer);
     co_return answers;
@@ -210,13 +235,26 @@ bool isSameQuestion(Clause a, const Clause& b) {
            });
 }
 
+/// The clicked subject may stop offering a related question although the thing in question has still happened. So a
+/// replay asks about the write, the server or the client that the question names.
+Subject subjectOfQuestion(const Lab& lab, const Subject& clicked, const Clause& question) {
+    const Subject named = subjectOfClause(question);
+    const bool isClicked = named == Subject() || (named.actor != ActorId() && named.actor == clicked.actor) ||
+                           clicked.kind == Subject::Kind::Event;
+    if (named.kind == Subject::Kind::Write && !callBehind(Explainer(lab), named)) return clicked;
+    return !isClicked && std::ranges::count(explain(lab, named), question, &Answer::question) > 0 ? named : clicked;
+}
+
 /// These are asked about the faults that are in force, or about something that any run has.
 bool needsNoTrial(const Answer& answer) {
     constexpr std::array kQuestions{WhatIsUnusual, WhyNoSlowWrites, WhyStillServing, WhyDown,      WhyFrozen,
                                     WhyLink,       WhyCut,          WhyConnected,    WhyValue,     WhyZxid,
                                     WhyTimeout,    WhyNumbered,     WhyRead,         WhySucceeded, WhyHappened,
                                     WhyLookups,    WhyDidConnect};
-    return std::ranges::count(kQuestions, answer.question.id) > 0 || answer.facts.front().clause.id == NoWatch;
+    // No fault makes a write get its ACKs.
+    const bool hadItsAcks = answer.question.id == WhyCommitted && !Facts(Answers{answer}).has(Survived);
+    return hadItsAcks || std::ranges::count(kQuestions, answer.question.id) > 0 ||
+           answer.facts.front().clause.id == NoWatch;
 }
 
 }  // namespace
@@ -224,8 +262,9 @@ bool needsNoTrial(const Answer& answer) {
 
 namespace zab {
 
-Slices<Answer> withDecidingActions(const Lab& lab, const Subject& subject, const Answer& answer) {
+Slices<Answer> withDecidingActions(const Lab& lab, const Subject& clicked, const Answer& answer) {
     using namespace why;
+    const Subject subject = subjectOfQuestion(lab, clicked, answer.question);
     const bool isOfCall = subject.kind == Subject::Kind::Write || subject.kind == Subject::Kind::Event;
     const std::optional<CallName> call = isOfCall ? callBehind(Explainer(lab), subject) : std::nullopt;
     if ((isOfCall && !call) || needsNoTrial(answer)) return [answer] { return answer; };

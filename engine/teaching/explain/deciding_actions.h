@@ -9,8 +9,8 @@
 
 namespace zab {
 
-/// A replay has the same outcome if the subject raises the same question. The slices have their own copy of the run.
-Slices<Answer> withDecidingActions(const Lab& lab, const Subject& subject, const Answer& answer);
+/// A replay has the same outcome if it raises the same question. The slices have their own copy of the run.
+Slices<Answer> withDecidingActions(const Lab& lab, const Subject& clicked, const Answer& answer);
 
 /// The outcome is that the lab's goal is reached, as it was at `winStep`. Only moves from `startStep` on are tried.
 Slices<std::vector<Answer>> withDecidingMoves(const Lab& lab, std::int64_t startStep, std::int64_t winStep,

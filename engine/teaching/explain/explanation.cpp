@@ -231,6 +231,16 @@ Answers answersAbout(const Explainer& q, const Subject& subject) {
 
 namespace zab {
 
+Subject subjectOfClause(const Clause& clause) {
+    using Kind = Subject::Kind;
+    if (clause.values.empty()) return {};
+    const Clause::Value& first = clause.values.front();
+    if (const auto* zxid = std::get_if<Zxid>(&first)) return {.kind = Kind::Write, .zxid = *zxid};
+    if (const auto* servers = std::get_if<ServerSet>(&first)) return {Kind::Server, firstOf(*servers)};
+    const auto* actor = std::get_if<ActorId>(&first);
+    return actor ? Subject{actor->isServer() ? Kind::Server : Kind::Client, *actor} : Subject();
+}
+
 bool Answer::isGeneric() const {
     return std::ranges::all_of(facts, [](const Fact& one) {
         return one.clause.id == ClauseId::Unexplained || one.clause.id == ClauseId::Forgotten ||

@@ -40,6 +40,9 @@ struct Subject {
     bool operator==(const Subject&) const = default;
 };
 
+/// The write, or else the server or client, that the clause names first.
+Subject subjectOfClause(const Clause& clause);
+
 struct Fact {
     Clause clause;
     EventId event = kNoEvent;  ///< the step that decided it, if one did

@@ -10,17 +10,6 @@
 namespace zab {
 namespace {
 
-/// The write, or else the server or client, that the clause names first.
-Subject subjectOfClause(const Clause& clause) {
-    using Kind = Subject::Kind;
-    if (clause.values.empty()) return {};
-    const Clause::Value& first = clause.values.front();
-    if (const auto* zxid = std::get_if<Zxid>(&first)) return {.kind = Kind::Write, .zxid = *zxid};
-    if (const auto* servers = std::get_if<ServerSet>(&first)) return {Kind::Server, firstOf(*servers)};
-    const auto* actor = std::get_if<ActorId>(&first);
-    return actor ? Subject{actor->isServer() ? Kind::Server : Kind::Client, *actor} : Subject();
-}
-
 Subject subjectOfChange(const ResultLine& change) {
     Subject named = subjectOfClause(change.clause);
     const bool isReply = change.isOfRequest && change.topic == Verdict::Topic::Write && named.actor.isClient();
