@@ -21219,11 +21219,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 开始第 %1 轮选举，把票投给了 %2。</translation>
     </message>
     <message>
-        <source>%A preferred %1 to %2, because epoch %3 is higher than %4.</source>
+        <source>%A preferred %1 to %2, because epoch %3 was higher than %4.</source>
         <translation>%A 选 %1 而不选 %2，因为 epoch %3 高于 %4。</translation>
     </message>
     <message>
-        <source>%A preferred %1 to %2, because zxid %4 is newer than %5.</source>
+        <source>%A preferred %1 to %2, because zxid %4 was newer than %5.</source>
         <translation>%A 选 %1 而不选 %2，因为 zxid %4 比 %5 新。</translation>
     </message>
     <message>
@@ -21247,11 +21247,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 已经在第 %2 轮，所以忽略了一张第 %1 轮的选票。</translation>
     </message>
     <message>
-        <source>%A ignored a vote from a server whose data is missing.</source>
+        <source>%A ignored a vote from a server whose data was missing.</source>
         <translation>%A 忽略了一张选票，因为发送方的数据丢失了。</translation>
     </message>
     <message>
-        <source>%A did not count %1&apos;s vote for %2, because one of the two is not a voter.</source>
+        <source>%A did not count %1&apos;s vote for %2, because one of the two was not a voter.</source>
         <translation>%A 没有计入 %1 投给 %2 的选票，因为两者中有一个没有投票权。</translation>
     </message>
     <message>
@@ -21315,7 +21315,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 是 observer，它先随机等待一会儿，再询问谁是 leader。</translation>
     </message>
     <message>
-        <source>%A did not count the vote of %1, which is an observer.</source>
+        <source>%A did not count the vote of %1, which was an observer.</source>
         <translation>%1 是 observer，所以 %A 没有计入它的选票。</translation>
     </message>
     <message>
@@ -21371,11 +21371,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 和它的 learner 的 zxid 都是 %1，所以没有需要发送的内容。</translation>
     </message>
     <message>
-        <source>%A sent a full snapshot, because forceSnapshotSync is set.</source>
+        <source>%A sent a full snapshot, because forceSnapshotSync was set.</source>
         <translation>因为设置了 forceSnapshotSync，%A 发送了完整快照。</translation>
     </message>
     <message>
-        <source>%A did not have its learner&apos;s write %1, so it told the learner to go back to %2.</source>
+        <source>%A lacked its learner&apos;s write %1, so it told the learner to go back to %2.</source>
         <translation>%A 没有 learner 的写入 %1，所以让 learner 退回到 %2。</translation>
     </message>
     <message>
@@ -21407,7 +21407,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 统计了 NEWLEADER 的 ACK：已有 %1 个，需要 %2 个。</translation>
     </message>
     <message>
-        <source>A quorum has %A&apos;s history, so %A can serve clients in epoch %3.</source>
+        <source>A quorum had %A&apos;s history, so %A could serve clients in epoch %3.</source>
         <translation>过半服务器已有 %A 的历史，所以 %A 可以在 epoch %3 中为客户端提供服务了。</translation>
     </message>
     <message>
@@ -21463,7 +21463,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 把写入 %1 记入日志，并发出 ACK。</translation>
     </message>
     <message>
-        <source>%1 is the only server, so it runs standalone and needs no election.</source>
+        <source>%1 was the only server, so it ran standalone and needed no election.</source>
         <translation>%1 是唯一的服务器，所以以单机模式运行，不需要选举。</translation>
     </message>
     <message>
@@ -21495,11 +21495,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 并没有在等 %1 的 ACK，所以忽略了它。</translation>
     </message>
     <message>
-        <source>%A did not count %1&apos;s ACK for %2, because %1 is not a voter.</source>
+        <source>%A did not count %1&apos;s ACK for %2, because %1 was not a voter.</source>
         <translation>%1 没有投票权，所以 %A 没有计入它对 %2 的 ACK。</translation>
     </message>
     <message>
-        <source>%A learned that write %1 is committed.</source>
+        <source>%A learned that write %1 was committed.</source>
         <translation>%A 得知写入 %1 已经提交。</translation>
     </message>
     <message>
@@ -21567,7 +21567,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的磁盘上有日志，却没有有效的快照。</translation>
     </message>
     <message>
-        <source>%A found that its log entry %1 is corrupt.</source>
+        <source>%A found that its log entry %1 was corrupt.</source>
         <translation>%A 发现日志记录 %1 已损坏。</translation>
     </message>
     <message>
@@ -21575,11 +21575,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的最后一条日志记录 %1 只写了一半，所以被跳过了。</translation>
     </message>
     <message>
-        <source>%A found epoch %1 on its disk, which is older than its last write, %2.</source>
+        <source>%A found epoch %1 on its disk, which was older than its last write, %2.</source>
         <translation>%A 磁盘上的 epoch 是 %1，比它最后的写入 %2 还旧。</translation>
     </message>
     <message>
-        <source>%A&apos;s files disagree: it has accepted epoch %1, but is in epoch %2.</source>
+        <source>%A&apos;s files disagreed: it had accepted epoch %1, but was in epoch %2.</source>
         <translation>%A 的文件互相矛盾：接受过的是 epoch %1，所处的却是 epoch %2。</translation>
     </message>
     <message>
@@ -21591,15 +21591,15 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 没有 epoch 文件，所以根据最后的写入得出 epoch %1。</translation>
     </message>
     <message>
-        <source>%1 has no data, and db.autocreate is off, so its votes do not count until it has synchronized.</source>
+        <source>%1 had no data, and db.autocreate was off, so its votes could not count until it had synchronized.</source>
         <translation>%1 没有数据，而且 db.autocreate 已关闭，所以同步之前它的选票不算数。</translation>
     </message>
     <message>
-        <source>%1 is missing from its own zoo.cfg.</source>
+        <source>%1 was missing from its own zoo.cfg.</source>
         <translation>%1 不在它自己的 zoo.cfg 里。</translation>
     </message>
     <message>
-        <source>%A&apos;s zoo.cfg has observers, but fewer than the two voters that they need.</source>
+        <source>%A&apos;s zoo.cfg had observers, but fewer than the two voters that they need.</source>
         <translation>%A 的 zoo.cfg 里有 observer，这就至少需要两个投票者，但投票者不够。</translation>
     </message>
     <message>
@@ -21619,7 +21619,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的磁盘满了，无法保存快照，于是退出了。</translation>
     </message>
     <message>
-        <source>%A accepted %P, which has seen nothing that %A lacks.</source>
+        <source>%A accepted %P, which had seen nothing that %A lacked.</source>
         <translation>%A 接受了 %P，因为 %P 见过的数据 %A 都有。</translation>
     </message>
     <message>
@@ -21643,7 +21643,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的会话正在结束，所以 %A 丢弃了它的请求。</translation>
     </message>
     <message>
-        <source>%A stopped reading from a client, because it had %1 requests in progress and its limit is %2.</source>
+        <source>%A stopped reading from a client, because it had %1 requests in progress and its limit was %2.</source>
         <translation>%A 正在处理 %1 个请求，而上限是 %2，所以暂停读取一个客户端的请求。</translation>
     </message>
     <message>
@@ -21667,7 +21667,7 @@ Screenshots: %1, saved in %2</source>
         <translation>容器节点的最后一个子节点已不在，所以 %A 决定删除它。</translation>
     </message>
     <message>
-        <source>%A kept a container, because it has never had a child.</source>
+        <source>%A kept a container, because it had never had a child.</source>
         <translation>%A 保留了一个容器节点，因为它从来没有过子节点。</translation>
     </message>
     <message>
@@ -21675,7 +21675,7 @@ Screenshots: %1, saved in %2</source>
         <translation>该 znode 没有子节点，且在 TTL（%1）内没有变化，所以 %A 决定删除它。</translation>
     </message>
     <message>
-        <source>The sequence counter reached %1, the largest Java int, and cannot grow.</source>
+        <source>The sequence counter reached %1, the largest Java int, and could not grow.</source>
         <translation>顺序节点的计数器到了 Java int 的最大值 %1，不能再增长。</translation>
     </message>
     <message>
@@ -21711,7 +21711,7 @@ Screenshots: %1, saved in %2</source>
         <translation>一个客户端连接已有 %2 没有消息，所以 %A 关闭了它。</translation>
     </message>
     <message>
-        <source>%A keeps %1&apos;s credentials for this connection. Only an ACL will check them.</source>
+        <source>%A stored %1&apos;s credentials for this connection, to check them against ACLs later.</source>
         <translation>%A 为这条连接记下了 %1 的凭据，只有 ACL 才会检查它。</translation>
     </message>
     <message>
@@ -21739,7 +21739,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的 %1 请求成功了，于是它注册了 Watcher。</translation>
     </message>
     <message>
-        <source>%A registered its watcher, to be called when the znode is created.</source>
+        <source>%A registered its watcher, to be called on the znode&apos;s creation.</source>
         <translation>%A 注册了 Watcher，znode 被创建时会调用它。</translation>
     </message>
     <message>
@@ -21779,7 +21779,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 上没有 %1 的这种监听可以移除。</translation>
     </message>
     <message>
-        <source>%A confirmed that %1 has the watch, and kept it.</source>
+        <source>%A confirmed that %1 had the watch, and kept it.</source>
         <translation>%A 确认 %1 有这个监听，并保留了它。</translation>
     </message>
     <message>
@@ -21795,7 +21795,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 没有这种 Watcher 可以移除。</translation>
     </message>
     <message>
-        <source>%A queued %2 for its watchers, which are now used up.</source>
+        <source>%A queued %2 for its watchers, which used them up.</source>
         <translation>%A 把 %2 放入队列，等待交给 Watcher；这些 Watcher 只触发这一次。</translation>
     </message>
     <message>
@@ -21835,11 +21835,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 在新连接上重新发送了凭据。</translation>
     </message>
     <message>
-        <source>%A got AUTHFAILED. All further requests will fail.</source>
+        <source>%A got AUTHFAILED, which left it unable to make any more requests.</source>
         <translation>%A 得到了 AUTHFAILED，之后的请求都会失败。</translation>
     </message>
     <message>
-        <source>%A&apos;s library did not send the %1 request, because its path is invalid.</source>
+        <source>%A&apos;s library did not send the %1 request, because its path was invalid.</source>
         <translation>%1 请求的路径不合法，所以 %A 的客户端库没有发送它。</translation>
     </message>
     <message>
@@ -21891,7 +21891,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的 create 请求失败了（%2），于是它放弃了 %T。</translation>
     </message>
     <message>
-        <source>%A lost its connection, and does not know whether its %2 request for %T went through.</source>
+        <source>%A lost its connection, and did not know whether its %2 request for %T went through.</source>
         <translation>%A 的连接断了，不知道它对 %T 的 %2 请求是否已经生效。</translation>
     </message>
     <message>
@@ -21907,15 +21907,15 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 请求删除旧会话留在 %T 下的 znode。</translation>
     </message>
     <message>
-        <source>%A kept its znode under %T, although that will vanish with its old session.</source>
+        <source>%A kept its znode under %T, although that would vanish with its old session.</source>
         <translation>%A 保留了自己在 %T 下的 znode，尽管它会随旧会话一起消失。</translation>
     </message>
     <message>
-        <source>%A created another znode under %T, so its first one may now block the line.</source>
+        <source>%A created another znode under %T, so its first one could block the line.</source>
         <translation>%A 在 %T 下又创建了一个 znode，之前那个可能会堵住队伍。</translation>
     </message>
     <message>
-        <source>%A crashed. Its znode under %T stays until its session expires.</source>
+        <source>%A crashed, which left its znode under %T in place for the rest of its session.</source>
         <translation>%A 崩溃了。它在 %T 下的 znode 会一直保留到会话过期。</translation>
     </message>
     <message>
@@ -21923,7 +21923,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 获得了 %T 上的锁。</translation>
     </message>
     <message>
-        <source>%A is waiting for %T, and watches the holder&apos;s znode, like all other waiters.</source>
+        <source>%A had to wait for %T, and watched the holder&apos;s znode, like all other waiters.</source>
         <translation>%A 在等待 %T，和其他等待者一样监听持有者的 znode。</translation>
     </message>
     <message>
@@ -21931,8 +21931,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 想监听的 znode 已经没有了，于是它重新查看 %T 的队伍。</translation>
     </message>
     <message>
-        <source>A notification is only a hint, so %A looked at the line for %T again.</source>
-        <translation>通知只是一个提示，所以 %A 重新查看 %T 的队伍。</translation>
+        <source>%A looked at the line for %T again, to see whether its turn had come.</source>
+        <translation>%A 重新查看了 %T 的队列，看是否已轮到自己。</translation>
     </message>
     <message>
         <source>%A&apos;s znode under %T was gone, so %A went to the back of the line.</source>
@@ -21943,7 +21943,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 重发了删除请求，因为留在 %T 下的 znode 会挡住所有人。</translation>
     </message>
     <message>
-        <source>%A lost its connection, so it can no longer be sure of its place at %T.</source>
+        <source>%A lost its connection, so it could no longer be sure of its place at %T.</source>
         <translation>%A 的连接断了，所以它无法再确定自己在 %T 的位置。</translation>
     </message>
     <message>
@@ -21951,7 +21951,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 用同一个会话重新连上，保住了在 %T 的位置。</translation>
     </message>
     <message>
-        <source>%A took %T with a znode of its old session, and will not notice when that is deleted.</source>
+        <source>%A took %T with a znode of its old session, with no way to notice its deletion.</source>
         <translation>%A 凭旧会话的 znode 取得了 %T，这个 znode 被删除时它不会察觉。</translation>
     </message>
     <message>
@@ -21959,7 +21959,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 前面没有写者，所以它获得了 %T 上的读锁。</translation>
     </message>
     <message>
-        <source>%A is waiting for a writer that is ahead of it at %T.</source>
+        <source>%A had to wait for a writer that was ahead of it at %T.</source>
         <translation>%A 在 %T 等待排在它前面的写者。</translation>
     </message>
     <message>
@@ -21975,15 +21975,15 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 收到了 %1，于是重新读取 %T 并设置新的监听。</translation>
     </message>
     <message>
-        <source>%A has given up on its session, so what it knew about %T may be out of date.</source>
+        <source>%A gave up on its session, so what it knew about %T could be out of date.</source>
         <translation>%A 放弃了自己的会话，它所知道的 %T 可能已经过时。</translation>
     </message>
     <message>
-        <source>%A has a new session, so it started over with %T.</source>
+        <source>%A had a new session, so it started over with %T.</source>
         <translation>%A 有了新会话，于是在 %T 从头开始。</translation>
     </message>
     <message>
-        <source>%T does not exist yet, so %A set a watch for its creation.</source>
+        <source>%T did not exist yet, so %A set a watch for its creation.</source>
         <translation>%T 还不存在，所以 %A 设置了监听，等它被创建。</translation>
     </message>
     <message>
@@ -21991,19 +21991,19 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 用一个临时节点加入了 %T，会话在，它就一直是成员。</translation>
     </message>
     <message>
-        <source>%A&apos;s name in %T still belongs to another session, so %A will take it over when that ends.</source>
+        <source>%A&apos;s name in %T still belonged to another session, so %A had to wait for that to end.</source>
         <translation>%A 在 %T 中的名字还属于另一个会话，等那个会话结束后由 %A 接手。</translation>
     </message>
     <message>
-        <source>%A lost its connection. The others still see it in %T until its session expires.</source>
-        <translation>%A 的连接断了。在它的会话过期之前，其他成员仍能在 %T 中看到它。</translation>
+        <source>%A lost its connection, which by itself did not remove it from %T.</source>
+        <translation>%A 失去了连接，但这本身并不会把它从 %T 中移除。</translation>
     </message>
     <message>
         <source>%A registered under %T, with an ephemeral znode that holds its address.</source>
         <translation>%A 在 %T 下注册了一个临时节点，里面是它的地址。</translation>
     </message>
     <message>
-        <source>%A was disconnected. It is using its last known copy of %T, which may be stale.</source>
+        <source>%A was disconnected, and kept its last known copy of %T, which could go stale.</source>
         <translation>%A 的连接断了。它还在使用最后一次读到的 %T，内容可能已经过时。</translation>
     </message>
     <message>
@@ -22015,16 +22015,16 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 收到了 %1，把那个 znode 从缓存中移除。</translation>
     </message>
     <message>
-        <source>%A is waiting for the barrier %T to be deleted.</source>
-        <translation>%A 在等待屏障 %T 被删除。</translation>
+        <source>%A began to wait for the barrier %T to be deleted.</source>
+        <translation>%A 开始等待屏障 %T 被删除。</translation>
     </message>
     <message>
-        <source>%A passed the barrier %T, because its znode does not exist.</source>
+        <source>%A passed the barrier %T, because that znode did not exist.</source>
         <translation>屏障 %T 的 znode 不存在，所以 %A 通过了。</translation>
     </message>
     <message>
-        <source>%A is waiting for participants at %T: %2 so far, %3 needed.</source>
-        <translation>%A 在 %T 等待参与者：已有 %2 个，需要 %3 个。</translation>
+        <source>%A began to wait at %T, where it counted %2 of %3 participants at that time.</source>
+        <translation>%A 开始在 %T 等待，当时数到 %2 个参与者，需要 %3 个。</translation>
     </message>
     <message>
         <source>%A was the last participant needed at %T, so it gave the signal to begin.</source>
@@ -22035,15 +22035,15 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 和其他参与者一起进入了屏障 %T。</translation>
     </message>
     <message>
-        <source>%A is done at %T, and is waiting for the others to leave.</source>
-        <translation>%A 在 %T 的工作已完成，正在等其他参与者离开。</translation>
+        <source>%A was done at %T, and began to wait for the others to leave.</source>
+        <translation>%A 完成了在 %T 的工作，开始等其他参与者离开。</translation>
     </message>
     <message>
         <source>%A was the last to leave %T, which lets everyone go.</source>
         <translation>%A 最后一个离开 %T，于是所有参与者都可以离开了。</translation>
     </message>
     <message>
-        <source>%A lost its connection while waiting at %T, and cannot tell how far the others got.</source>
+        <source>%A lost its connection while waiting at %T, and could not tell how far the others got.</source>
         <translation>%A 在 %T 等待时连接断了，不知道其他参与者进行到了哪一步。</translation>
     </message>
     <message>
@@ -22059,12 +22059,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 没收到应答，于是再次向 %T 加入元素，这可能造成重复。</translation>
     </message>
     <message>
-        <source>%A got %2, and cannot tell whether its element was added to %T.</source>
+        <source>%A got %2, and could not tell whether its element was added to %T.</source>
         <translation>%A 得到了 %2，不知道元素是否已加入 %T。</translation>
     </message>
     <message>
-        <source>%A found the queue %T empty, and is waiting for an element.</source>
-        <translation>%A 发现队列 %T 是空的，正在等待新元素。</translation>
+        <source>%A found the queue %T empty, and began to wait for an element.</source>
+        <translation>%A 发现队列 %T 是空的，开始等待新元素。</translation>
     </message>
     <message>
         <source>%A took element %1 from the queue %T.</source>
@@ -22079,11 +22079,11 @@ Screenshots: %1, saved in %2</source>
         <translation>元素 %1 被别的客户端先取走了，于是 %A 尝试下一个。</translation>
     </message>
     <message>
-        <source>Element %1 is gone, but %A got no reply, so it assumed that another client took it.</source>
+        <source>Element %1 was gone, but %A got no reply, so it assumed that another client took it.</source>
         <translation>元素 %1 已经没有了，但 %A 没收到应答，于是认为是别的客户端取走的。</translation>
     </message>
     <message>
-        <source>%A thinks that it holds %T, so it wrote to the resource with token %1.</source>
+        <source>%A thought that it held %T, so it wrote to the resource with token %1.</source>
         <translation>%A 认为自己持有 %T，于是带着令牌 %1 写入资源。</translation>
     </message>
     <message>
@@ -22091,7 +22091,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 不理会连接状态，带着令牌 %1 写入了资源。</translation>
     </message>
     <message>
-        <source>%A wrote nothing, because it does not think that it holds %T.</source>
+        <source>%A wrote nothing, because it did not think that it held %T.</source>
         <translation>%A 不认为自己持有 %T，所以什么也没写。</translation>
     </message>
     <message>
@@ -22103,7 +22103,7 @@ Screenshots: %1, saved in %2</source>
         <translation>资源没有检查令牌就接受了 %A 的写入。</translation>
     </message>
     <message>
-        <source>The packet is waiting at a link that is cut.</source>
+        <source>The packet had to wait at a link that was cut.</source>
         <translation>数据包停在一条被切断的链路前。</translation>
     </message>
     <message>
@@ -22123,16 +22123,16 @@ Screenshots: %1, saved in %2</source>
         <translation>TCP 丢弃了一个已经送达过的重复数据包。</translation>
     </message>
     <message>
-        <source>A vote was lost. It will be sent again when the two servers next connect.</source>
+        <source>A vote was lost, to be sent again when the two servers next connected.</source>
         <translation>一张选票丢失了。两台服务器下次连接时会重发它。</translation>
     </message>
     <message>
-        <source>The packet is waiting, because TCP gets no confirmations through the cut in the other direction.</source>
+        <source>The packet had to wait, because TCP got no confirmations through the cut in the other direction.</source>
         <translation>反方向的链路被切断，TCP 收不到确认，所以数据包在等待。</translation>
     </message>
     <message>
-        <source>TCP will resend the packet in %2, and doubles its wait after each failure.</source>
-        <translation>TCP 将在 %2 后重发数据包，每失败一次，等待时间就加倍。</translation>
+        <source>TCP put off resending the packet by %2, doubling its wait after each failure.</source>
+        <translation>TCP 把数据包的重发推迟了 %2，每失败一次，等待时间就加倍。</translation>
     </message>
     <message>
         <source>Eureka on %A registered an instance, with a lease of %1.</source>
@@ -22179,8 +22179,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 上的 Eureka 把积压的变更发给了 %1。</translation>
     </message>
     <message>
-        <source>Eureka on %A got no reply from %1, and will try again in %3.</source>
-        <translation>%A 上的 Eureka 没收到 %1 的应答，将在 %3 后重试。</translation>
+        <source>Eureka on %A got no reply from %1, and planned to try again %3 later.</source>
+        <translation>%A 上的 Eureka 没收到 %1 的应答，于是安排在 %3 后重试。</translation>
     </message>
     <message>
         <source>Eureka on %A dropped a change for %1 that had waited too long.</source>
@@ -22199,7 +22199,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 上的 Eureka 剔除了一个租约已过期 %1 的实例。</translation>
     </message>
     <message>
-        <source>Eureka on %A evicts only part of its expired leases at a time (expired: %1, limit: %2).</source>
+        <source>Eureka on %A evicted only part of its expired leases at a time (expired: %1, limit: %2).</source>
         <translation>%A 上的 Eureka 每次只剔除一部分过期租约（已过期：%1，上限：%2）。</translation>
     </message>
     <message>
@@ -22211,7 +22211,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 上的 Eureka 收到的续约太少，于是进入自我保护，不再剔除实例。</translation>
     </message>
     <message>
-        <source>Eureka on %A got enough renewals again, so leases can expire.</source>
+        <source>Eureka on %A got enough renewals again, so leases could expire.</source>
         <translation>%A 上的 Eureka 又收到了足够的续约，租约可以过期了。</translation>
     </message>
     <message>
@@ -22223,8 +22223,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 上的 Eureka 的实例少得可疑，所以它保持阈值不变。</translation>
     </message>
     <message>
-        <source>Eureka on %A started counting renewals, so leases can now expire.</source>
-        <translation>%A 上的 Eureka 开始统计续约，从现在起租约可以过期。</translation>
+        <source>Eureka on %A started counting renewals, so leases could expire from then on.</source>
+        <translation>%A 上的 Eureka 开始统计续约，此后租约可以过期。</translation>
     </message>
     <message>
         <source>Eureka on %A started, and copied its list from %1.</source>
@@ -22251,7 +22251,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 从 Eureka 取回的列表已经是 %2 前的了。</translation>
     </message>
     <message>
-        <source>%A reached no Eureka server, so it kept its list, which is %1 old.</source>
+        <source>%A reached no Eureka server, so it kept its list, which was %1 old.</source>
         <translation>%A 连不上任何 Eureka 服务器，于是继续使用 %1 前的列表。</translation>
     </message>
     <message>
@@ -22267,8 +22267,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 暂时放弃了 Eureka，等到下一次定时请求再试。</translation>
     </message>
     <message>
-        <source>%A got no reply from Eureka for %1, and will ask again in %2.</source>
-        <translation>%A 已有 %1 没收到 Eureka 的应答，将在 %2 后再次请求。</translation>
+        <source>%A got no reply from Eureka for %1, and planned to ask again %2 later.</source>
+        <translation>%A 已有 %1 没收到 Eureka 的应答，于是安排在 %2 后再次请求。</translation>
     </message>
     <message>
         <source>Eureka did not know %A&apos;s instance, so %A registered it again.</source>
@@ -22327,7 +22327,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 还需要另一份配置也过半：已有 %1 台，需要 %2 台。</translation>
     </message>
     <message>
-        <source>%A proposed to go from %3 to %2 voters. Until that is committed, both configurations need a quorum.</source>
+        <source>%A proposed to go from %3 to %2 voters, which needed a quorum in both configurations.</source>
         <translation>%A 提议把投票者从 %3 个改为 %2 个。提交之前，两份配置都要过半。</translation>
     </message>
     <message>
@@ -22359,7 +22359,7 @@ Screenshots: %1, saved in %2</source>
         <translation>写入 %1 在两份配置中都已过半，所以 %A 提交了它。</translation>
     </message>
     <message>
-        <source>The new configuration would have no quorum (voters connected and up to date: %1, needed: %2).</source>
+        <source>The new configuration lacked a quorum (voters connected and up to date: %1, needed: %2).</source>
         <translation>新配置将无法过半（已连接且已同步的投票者：%1 个，需要 %2 个）。</translation>
     </message>
     <message>
@@ -22419,7 +22419,7 @@ Screenshots: %1, saved in %2</source>
         <translation>规则已关闭，写入 %1 还没提交，%A 就应用了它。</translation>
     </message>
     <message>
-        <source>%A sent only a DIFF, so its learner kept write %1, which the leader does not have (ZOOKEEPER-1154).</source>
+        <source>%A sent only a DIFF, so its learner kept write %1, which the leader lacked (ZOOKEEPER-1154).</source>
         <translation>%A 只发送了 DIFF，所以 learner 保留了 leader 没有的写入 %1（ZOOKEEPER-1154）。</translation>
     </message>
     <message>
@@ -22431,11 +22431,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 把日志截断到 %2，但快照 %1 又把删掉的写入带了回来（ZOOKEEPER-1549）。</translation>
     </message>
     <message>
-        <source>%A&apos;s log still ends at %1, and the writes up to %2 are only in its snapshot (ZOOKEEPER-2846).</source>
+        <source>%A&apos;s log still ended at %1, and the writes up to %2 were only in its snapshot (ZOOKEEPER-2846).</source>
         <translation>%A 的日志仍然止于 %1，此后截至 %2 的写入只存在于快照中（ZOOKEEPER-2846）。</translation>
     </message>
     <message>
-        <source>%A will vote with zxid %1, although its log ends at %2 (ZOOKEEPER-5094).</source>
+        <source>%A kept zxid %1 for its next vote, although its log ended at %2 (ZOOKEEPER-5094).</source>
         <translation>%A 的日志止于 %2，它却会用 zxid %1 投票（ZOOKEEPER-5094）。</translation>
     </message>
     <message>
@@ -22443,11 +22443,11 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 丢掉了 %3 之后的写入，%A 却仍然计入它对这些写入的 ACK。</translation>
     </message>
     <message>
-        <source>%A will vote with zxid %2, although its log goes on to %1 (ZOOKEEPER-2845).</source>
+        <source>%A kept zxid %2 for its next vote, although its log went on to %1 (ZOOKEEPER-2845).</source>
         <translation>%A 的日志已经到了 %1，它却会用 zxid %2 投票（ZOOKEEPER-2845）。</translation>
     </message>
     <message>
-        <source>%A lost its role before it served, so it will vote with zxid %2, although its log goes on to %1.</source>
+        <source>%A lost its role before it served, so it kept zxid %2 for its next vote, although its log went on to %1.</source>
         <translation>%A 还没提供服务就失去了角色，所以日志虽已到 %1，它却会用 zxid %2 投票。</translation>
     </message>
     <message>
@@ -22467,7 +22467,7 @@ Screenshots: %1, saved in %2</source>
         <translation>leader 的写入还没落盘，%A 就先保存了 epoch %2（ZOOKEEPER-4643）。</translation>
     </message>
     <message>
-        <source>%A acknowledged write %1 before NEWLEADER, so the leader will mix up the two ACKs (ZOOKEEPER-4685).</source>
+        <source>%A acknowledged write %1 before NEWLEADER, so the leader would mix up the two ACKs (ZOOKEEPER-4685).</source>
         <translation>%A 还没确认 NEWLEADER 就先确认了写入 %1，leader 会把这两个 ACK 弄混（ZOOKEEPER-4685）。</translation>
     </message>
     <message>
@@ -22475,7 +22475,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的数据树只到 %2，还没应用完已提交的写入就开始提供服务（ZOOKEEPER-3023）。</translation>
     </message>
     <message>
-        <source>%A mistook write %1 for NEWLEADER, so no server will apply it (ZOOKEEPER-1277).</source>
+        <source>%A mistook write %1 for NEWLEADER, so no server would apply it (ZOOKEEPER-1277).</source>
         <translation>%A 把写入 %1 误当成 NEWLEADER，所以没有服务器会应用它（ZOOKEEPER-1277）。</translation>
     </message>
     <message>
@@ -22491,7 +22491,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 把 %2 也交给了递归 Watcher，而它本不该收到这种事件（ZOOKEEPER-4475）。</translation>
     </message>
     <message>
-        <source>%A&apos;s tree is at %1, but its log ends at %2, and nobody will fill the gap (ZOOKEEPER-4882).</source>
+        <source>%A&apos;s tree was at %1, but its log ended at %2, and nobody would fill the gap (ZOOKEEPER-4882).</source>
         <translation>%A 的数据树到了 %1，日志却止于 %2，而且没有谁会补上这段缺口（ZOOKEEPER-4882）。</translation>
     </message>
     <message>
@@ -22503,7 +22503,7 @@ Screenshots: %1, saved in %2</source>
         <translation>写入 %1 是在 TRUNC 之后到达的，%A 没有把它加入 committedLog。</translation>
     </message>
     <message>
-        <source>%A did not count the vote of %1, which is not a voter, but replied with its own vote for %2.</source>
+        <source>%A did not count the vote of %1, which was not a voter, but replied with its own vote for %2.</source>
         <translation>%A 把自己投给 %2 的选票发给了 %1。%1 没有投票权，它的选票不算数。</translation>
     </message>
     <message>
@@ -22535,7 +22535,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 没有 learner 的写入 %1，而它自己的下一个写入属于另一个 epoch，所以发送了快照。</translation>
     </message>
     <message>
-        <source>%A did not count this ACK, which is only the reply to UPTODATE.</source>
+        <source>%A did not count this ACK, which was only the reply to UPTODATE.</source>
         <translation>%A 收到了对 UPTODATE 的应答，这不需要计数。</translation>
     </message>
     <message>
@@ -22543,15 +22543,15 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 在等 %2 的 COMMIT，收到的却是 %1 的。</translation>
     </message>
     <message>
-        <source>%A is holding a sync request until write %1 is committed.</source>
+        <source>%A held a sync request back for the commit of write %1.</source>
         <translation>%A 暂缓处理 sync 请求，直到写入 %1 提交。</translation>
     </message>
     <message>
-        <source>%A is holding %1&apos;s read until %1&apos;s earlier request is done.</source>
+        <source>%A put %1&apos;s read in line behind %1&apos;s earlier request.</source>
         <translation>%A 暂缓处理 %1 的读请求，直到 %1 之前的请求完成。</translation>
     </message>
     <message>
-        <source>%A is holding %1&apos;s ping until %1&apos;s earlier request is done.</source>
+        <source>%A put %1&apos;s ping in line behind %1&apos;s earlier request.</source>
         <translation>%A 暂缓处理 %1 的 ping，直到 %1 之前的请求完成。</translation>
     </message>
     <message>
@@ -22567,7 +22567,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 把连接状态的变化放入队列，等待交给所有 Watcher。</translation>
     </message>
     <message>
-        <source>A packet was dropped for good. TCP cannot skip one, so the connection broke.</source>
+        <source>A packet was dropped for good. TCP could not skip it, so the connection broke.</source>
         <translation>一个数据包被丢弃了。TCP 不能跳过数据包，所以连接断了。</translation>
     </message>
     <message>
@@ -22583,7 +22583,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 先保存 epoch %2，再保存 leader 的写入，然后确认了 NEWLEADER。</translation>
     </message>
     <message>
-        <source>%A&apos;s zxid overflowed from %1 to %2, into an epoch that has no leader (ZOOKEEPER-1277).</source>
+        <source>%A&apos;s zxid overflowed from %1 to %2, into an epoch that had no leader (ZOOKEEPER-1277).</source>
         <translation>%A 的 zxid 从 %1 溢出到 %2，进入了一个没有 leader 的 epoch（ZOOKEEPER-1277）。</translation>
     </message>
     <message>
@@ -22631,7 +22631,7 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 在新配置中没有投票权，于是指定 %1 为继任者。</translation>
     </message>
     <message>
-        <source>%A has not applied write %1 yet, because applying is a separate step after the commit.</source>
+        <source>%A did not apply write %1 at once, because that needed a separate step after the commit.</source>
         <translation>%A 还没有应用写入 %1，因为应用是提交之后单独的一步。</translation>
     </message>
 </context>
@@ -28168,6 +28168,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Why did %1 connect to %2?</source>
         <translation>%1 当初为什么连接到 %2？</translation>
+    </message>
+    <message>
+        <source>%1 stopped waiting for %2.</source>
+        <translation>%1 不再等待 %2。</translation>
     </message>
 </context>
 <context>

@@ -21,11 +21,21 @@ std::vector<std::string> znodesAhead(const DataTree& tree, const RecipePart& par
     return ahead;
 }
 
+const Event* lastRuleAt(const Explainer& q, ActorId c, const std::string& path, EventId before) {
+    return q.trace.newest({{K::Decided, K::RecipeCreated, K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure,
+                            K::RecipeReleased, K::RecipeLost},
+                           c,
+                           before},
+                          [&](const Event& e) { return e.rule != RuleId::None && q.textOf(e) == path; });
+}
+
 Facts lastDecisionAt(const Explainer& q, ClientId c, const std::string& path) {
-    return decided(q.trace.newest({{K::Decided, K::RecipeCreated, K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure,
-                                    K::RecipeReleased, K::RecipeLost},
-                                   c},
-                                  [&](const Event& e) { return e.rule != RuleId::None && q.textOf(e) == path; }));
+    const Event* decision = lastRuleAt(q, c, path, INT64_MAX);
+    if (!decision) return {};
+    const Event* end = q.trace.newest({{K::RecipeEnded}, c, INT64_MAX, decision->id},
+                                      [&](const Event& e) { return q.textOf(e) == path; });
+    if (end && end->rule != RuleId::None) return decided(end);
+    return end && endsWaiting(q, *end) ? fact(end, StoppedWaiting, c, path) : decided(decision);
 }
 
 Facts whyRecipeWaits(const Explainer& q, ClientId c) {
@@ -152,6 +162,12 @@ Facts whyLookupEnded(const Explainer& q, ClientId c, Registry registry, const Lo
 }
 
 }  // namespace
+
+bool endsWaiting(const Explainer& q, const Event& e) {
+    const Event* before =
+        e.kind == K::RecipeEnded && e.rule == RuleId::None ? lastRuleAt(q, e.actor, q.textOf(e), e.id) : nullptr;
+    return before && before->kind == K::RecipeWaits;
+}
 
 int sequenceNumberOf(std::string_view name) {
     constexpr std::size_t kDigits = 10;

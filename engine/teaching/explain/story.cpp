@@ -13,7 +13,7 @@
 namespace zab::why {
 namespace {
 
-/// A rule belongs here if its sentence for the class is in the past tense, and a healthy run does not repeat it.
+/// A rule belongs here if a healthy run does not repeat it.
 bool isTurningRule(RuleId rule) {
     using enum RuleId;
     // clang-format off
@@ -111,7 +111,8 @@ private:
     bool involves(const Event& e) const {
         if (e.kind == K::FaultInjected) return true;
         if (m_subject.kind == Subject::Kind::Write) return involvesWrite(e);
-        if (!isTurningPoint(e) || (e.kind == K::VoteChanged && q.replica(e.actor.server()).isObserver())) return false;
+        if (!isTurningPoint(e) && !endsWaiting(q, e)) return false;
+        if (e.kind == K::VoteChanged && q.replica(e.actor.server()).isObserver()) return false;
         // A recipe's requests are only the means to its decisions.
         if (e.kind == K::ClientReply && isOfRecipe(q.client(e.actor.client()), q.textOf(e))) return false;
         if (m_subject.kind == Subject::Kind::Znode)
@@ -151,6 +152,7 @@ private:
 
     Clause clauseOfEvent(const Event& e) const {
         if (isTurningRule(e.rule)) return clauseOf(Decided, e.actor);
+        if (e.kind == K::RecipeEnded) return clauseOf(StoppedWaiting, e.actor, q.textOf(e));
         const Event* heard = e.kind == K::VoteChanged ? q.among(e, ofKind(K::PacketDelivered)) : nullptr;
         if (!heard || heard->time != e.time || heard->message != MessageType::Notification) return clauseOf(Happened);
         const ServerId candidate = fields::Vote{e}.candidate();

@@ -54,7 +54,7 @@ class TestOneVoice : public QObject {
     }
 
     void failUnlessPast(const QString& sentence, const QString& place) {
-        static const QRegularExpression notPast(R"(\b(will|now|has|have|(?<!notification )is|are|cannot|takes)\b)");
+        static const QRegularExpression notPast(R"(\b(will|now|has|have|is|are|cannot|takes)\b)");
         if (sentence.contains(notPast))
             m_faults.emplace(QString(sentence).remove(QRegularExpression("\\d")),
                              place + ": not in the past: " + sentence);
@@ -65,7 +65,9 @@ class TestOneVoice : public QObject {
             hear([&] { return AnswerWords::of(line.clause, trace); }, place);
         for (const StoryLine& line : explanation.story) {
             hear([&] { return AnswerWords::of(line, trace); }, place);
-            failUnlessPast(AnswerWords::of(line, trace), place);
+            // A tail tells what has become of the event by now.
+            failUnlessPast(
+                AnswerWords::of(Fact{{line.fact.clause.id, line.fact.clause.values}, line.fact.event}, trace), place);
             if (line.fact.clause.id != ClauseId::Decided)
                 failIfLogged(AnswerWords::of(line.fact, trace), *trace.find(line.fact.event), trace, place);
         }
@@ -103,8 +105,6 @@ class TestOneVoice : public QObject {
             if (!m_read.emplace(e.kind, e.rule, e.message).second) continue;
             for (const Voice voice : {Voice::Log, Voice::Headline, Voice::Handout})
                 QVERIFY(!Narrator(trace).sentence(e, voice).isEmpty());
-            if (e.rule != RuleId::None && isTurningPoint(e))
-                failUnlessPast(ruleWords(e, trace, Narrator(trace).namingAt(id, true)), ruleInfo(e.rule).id.data());
             QVERIFY(!Narrator(trace).story({id, id}).isEmpty());
             QVERIFY(!inspect(Selection::ofEvent(id), trace, view).isEmpty());
             QVERIFY(!explain(lab, {.kind = Subject::Kind::Event, .event = id}).empty());
@@ -141,9 +141,13 @@ class TestOneVoice : public QObject {
     std::set<std::tuple<EventKind, RuleId, MessageType>> m_read;
 
 private slots:
-    void everyRuleHasASentenceForTheClass() {
-        for (int rule = 1; rule < static_cast<int>(RuleId::Count_); ++rule)
-            QVERIFY2(ruleWordsOf(static_cast<RuleId>(rule)), ruleInfo(static_cast<RuleId>(rule)).id.data());
+    void everyRuleHasASentenceInThePast() {
+        for (int number = 1; number < static_cast<int>(RuleId::Count_); ++number) {
+            const auto rule = static_cast<RuleId>(number);
+            QVERIFY2(ruleWordsOf(rule), ruleInfo(rule).id.data());
+            failUnlessPast(ruleWordsOf(rule), ruleInfo(rule).id.data());
+        }
+        report();
     }
 
     void randomLecturesAreToldInIt() {
