@@ -25486,8 +25486,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的监听被触发：%2 和 %3。</translation>
     </message>
     <message>
-        <source>%1&apos;s child watch on %2 did not fire: no child was created or deleted.</source>
-        <translation>%1 对 %2 的子节点监听没有触发：没有子节点被创建或删除。</translation>
+        <source>%1&apos;s child watch on %2 did not fire: no direct child was created or deleted.</source>
+        <translation>%1 对 %2 的子节点监听没有触发：没有直接子节点被创建或删除。</translation>
     </message>
     <message>
         <source>%1&apos;s data watch on %2 did not fire: it ignores that znode&apos;s children.</source>
@@ -25850,8 +25850,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的数据监听在 %2 被创建、修改或删除时触发，子节点的变化不会触发它。</translation>
     </message>
     <message>
-        <source>%1&apos;s child watch fires when %2 gains or loses a child, or is deleted, but not when data changes.</source>
-        <translation>%1 的子节点监听在 %2 增减子节点或被删除时触发，数据变化不会触发它。</translation>
+        <source>%1&apos;s child watch fires when %2 gains or loses a direct child, or is deleted, but not for data or for znodes further down.</source>
+        <translation>%1 的子节点监听在 %2 增减直接子节点或被删除时触发，数据变化和更深层的 znode 不会触发它。</translation>
     </message>
     <message>
         <source>No such change has happened on %1 since the watch was set there.</source>
@@ -28172,6 +28172,30 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 stopped waiting for %2.</source>
         <translation>%1 不再等待 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s only address is that of %2, so it cannot move to another server.</source>
+        <translation>%1 只有 %2 的地址，所以无法换到其他服务器。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s only address was that of %2, so it could not move to another server.</source>
+        <translation>%1 当时只有 %2 的地址，所以无法换到其他服务器。</translation>
+    </message>
+    <message>
+        <source>%2 told %1 that its session had expired, although no such write was committed, so %1 gave up.</source>
+        <translation>虽然这样的写入并未提交，%2 却告诉 %1 会话已过期，于是 %1 放弃了会话。</translation>
+    </message>
+    <message>
+        <source>No vote is in flight, so the election waits until a server sends its vote again.</source>
+        <translation>没有选票在传输中，所以选举要等到某台服务器重发选票才能继续。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s library had restored the watch on %2 when it reconnected.</source>
+        <translation>%1 重新连接时，客户端库已恢复了对 %2 的监听。</translation>
+    </message>
+    <message>
+        <source>The notification about %2 reached %1 before this reply: a notification always comes before newer data.</source>
+        <translation>关于 %2 的通知先于这次应答到达 %1：通知总是先于更新的数据到达。</translation>
     </message>
 </context>
 <context>

@@ -37,7 +37,7 @@ ZAB_CLAUSE(NotifiedTwice, (Actor, Text, Text), QT_TRANSLATE_NOOP("Verdict", "%1'
 ZAB_CLAUSE(ManyNotified, (Number), QT_TRANSLATE_NOOP("Verdict", "The watches of %1 clients fired."))
 ZAB_CLAUSE(WatchSpent, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 was not notified again: its watch fired at write %2, and a watch fires only once."))
 ZAB_CLAUSE(WatchEnded, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 was not notified, because its watch had ended with its session."))
-ZAB_CLAUSE(ChildWatchStays, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's child watch on %2 did not fire: no child was created or deleted."))
+ZAB_CLAUSE(ChildWatchStays, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's child watch on %2 did not fire: no direct child was created or deleted."))
 ZAB_CLAUSE(DataWatchStays, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's data watch on %2 did not fire: it ignores that znode's children."))
 
 // What became of a write

@@ -7,19 +7,33 @@ namespace zab::why {
 
 Facts& Facts::operator+=(const Facts& more) {
     for (const Fact& one : more.m_all)
-        if (std::ranges::count(m_all, one) == 0) m_all.push_back(one);
+        if (std::ranges::none_of(
+                m_all, [&](const Fact& known) { return known.clause == one.clause && known.event == one.event; }))
+            m_all.push_back(one);
     return *this;
 }
 
+Facts Facts::attached() const {
+    Facts all = *this;
+    for (Fact& one : all.m_all) one.isAttached = true;
+    return all;
+}
+
 Facts Facts::first(std::size_t count) const {
-    Facts some = *this;
-    some.m_all.resize(std::min(count, m_all.size()));
+    Facts some;
+    for (const Fact& one : m_all) {
+        if (!one.isAttached && count-- == 0) break;
+        some.m_all.push_back(one);
+    }
     return some;
 }
 
 Facts Facts::last(std::size_t count) const {
-    Facts some = *this;
-    some.m_all.erase(some.m_all.begin(), some.m_all.end() - static_cast<std::ptrdiff_t>(std::min(count, m_all.size())));
+    Facts some;
+    for (auto one = m_all.rbegin(); one != m_all.rend() && count > 0; ++one) {
+        some.m_all.insert(some.m_all.begin(), *one);
+        if (!one->isAttached) --count;
+    }
     return some;
 }
 

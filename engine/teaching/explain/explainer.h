@@ -23,6 +23,8 @@ public:
         : m_all(answers.empty() ? std::vector<Fact>() : answers.front().facts) {}
     Facts& operator+=(const Facts& more);
     friend Facts operator+(Facts some, const Facts& more) { return some += more; }
+    /// The same facts, each as Fact::isAttached.
+    [[nodiscard]] Facts attached() const;
     [[nodiscard]] Facts first(std::size_t count = 1) const;
     [[nodiscard]] Facts last(std::size_t count) const;
     [[nodiscard]] Facts newestFirst() const;

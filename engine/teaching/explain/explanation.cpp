@@ -198,6 +198,12 @@ Answers aboutEvent(const Explainer& q, EventId id) {
     return hasTrait(e->kind, trait::OfWrite) ? answers + aboutWrite(q, fields::Write{*e}.zxid()) : answers;
 }
 
+std::vector<Fact> mainFactsOf(const Answer& answer) {
+    std::vector<Fact> facts = answer.facts;
+    std::erase_if(facts, std::mem_fn(&Fact::isAttached));
+    return facts;
+}
+
 Answers answersAbout(const Explainer& q, const Subject& subject) {
     using Kind = Subject::Kind;
     const ServerId s = subject.actor.server();
@@ -272,7 +278,7 @@ std::vector<Answer> explain(const Lab& lab, const Subject& subject) {
         why::bringUpToDate(q, one);
         // A further question is offered only if it has a real answer of its own.
         const bool isNews = !one.isGeneric() && std::ranges::none_of(answers, [&one](const Answer& known) {
-            return known.facts == one.facts &&
+            return why::mainFactsOf(known) == why::mainFactsOf(one) &&
                    (known.goal.kind != Goal::Kind::None || one.goal.kind == Goal::Kind::None);
         });
         if (answers.empty() || (isNews && answers.size() < kMostQuestions)) answers.push_back(std::move(one));
@@ -283,7 +289,7 @@ std::vector<Answer> explain(const Lab& lab, const Subject& subject) {
 bool isPathOfRun(const Lab& lab, const std::string& path) {
     const why::Explainer q(lab);
     const auto hasIt = [&](ServerId s) { return q.server(s).tree().find(path) != nullptr; };
-    return any(serversWith(q.all, hasIt)) ||
+    return any(serversWith(q.all, hasIt)) || why::lastMultiWith(q, path) ||
            q.trace.newest({{EventKind::ClientRequest, EventKind::ClientReply}},
                           [&](const Event& e) { return q.textOf(e) == path; }) ||
            why::lastCommitted(q, {}, Zxid{INT64_MAX}, why::changing(path));

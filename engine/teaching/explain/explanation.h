@@ -46,6 +46,7 @@ Subject subjectOfClause(const Clause& clause);
 struct Fact {
     Clause clause;
     EventId event = kNoEvent;  ///< the step that decided it, if one did
+    bool isAttached = false;   ///< It completes the fact before it, stays with that, and counts toward no limit.
     bool operator==(const Fact&) const = default;
 };
 

@@ -95,7 +95,7 @@ Facts Explainer::stopped(ServerSet servers) const {
 
 Facts Explainer::cutOff(ActorId from, ServerSet servers) const {
     Facts facts;
-    const ServerSet cut = servers - linkedWith(from, servers);
+    const ServerSet cut = serversWith(servers, [&](ServerId s) { return !linked(from, s); });
     cut.forEach([&](ServerId s) {
         const FaultPeriod period = lastCut(*this, from, s, trace.size());
         const Event* e = period.ended ? nullptr : period.began;

@@ -124,6 +124,8 @@ Answers aboutReply(const Explainer& q, const Event* reply);
 
 // znodes.cpp
 
+/// The newest command for a multi that has an operation on the znode.
+const Event* lastMultiWith(const Explainer& q, const std::string& path);
 /// `deletion` is the committed write that removed the znode.
 Facts whyDeleted(const Explainer& q, const Txn& deletion, const std::string& path);
 /// The client's last read of the znode asked for a watch, and failed.

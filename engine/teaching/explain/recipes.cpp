@@ -70,6 +70,13 @@ Facts whyLineMoved(const Explainer& q, const RecipePart& part, const Event* acqu
     return before ? whySessionEnded(q, before, gone->session) : Write(q, gone->zxid).origin(q);
 }
 
+/// A server without a leader may lack the client's znode, or have a change to the line that is not committed.
+bool knowsLine(const Explainer& q, ServerId s, const RecipePart& part) {
+    const Znode* parent = q.workingLeader ? nullptr : q.server(s).tree().find(part.path);
+    const Write change(q, parent ? parent->pzxid : Zxid());
+    return q.server(s).applied() >= part.token && (!change || change.isCommitted);
+}
+
 Answers aboutPlaceInLine(const Explainer& q, ClientId c, const RecipePart& part, const DataTree& tree) {
     const bool isHolding = part.state == RecipeState::Holding;
     Goal goal{Goal::Kind::Acquire, c, {}, part.path};
@@ -166,7 +173,8 @@ Facts whyLookupEnded(const Explainer& q, ClientId c, Registry registry, const Lo
 bool endsWaiting(const Explainer& q, const Event& e) {
     const Event* before =
         e.kind == K::RecipeEnded && e.rule == RuleId::None ? lastRuleAt(q, e.actor, q.textOf(e), e.id) : nullptr;
-    return before && before->kind == K::RecipeWaits;
+    return before && q.trace.newest({{K::RecipeWaits}, e.actor, e.id, before->id},
+                                    [&e](const Event& one) { return one.text == e.text; });
 }
 
 int sequenceNumberOf(std::string_view name) {
@@ -186,9 +194,9 @@ Answers aboutWaiter(const Explainer& q, ClientId c, const std::string& path) {
         return {};
     }
     const bool isOver = part->state == RecipeState::Done || part->state == RecipeState::Lost;
-    if (isChain(part->kind) && !isOver && s && !part->znode.empty() && q.server(s).applied() >= part->token)
+    if (isChain(part->kind) && !isOver && s && !part->znode.empty() && knowsLine(q, s, *part))
         return aboutPlaceInLine(q, c, *part, q.server(s).tree());
-    // No running server has its znode, so the line cannot be seen, and the outage is all there is to explain.
+    // No running server knows the line, so the outage is all there is to explain.
     if (isChain(part->kind) && !isOver && !part->znode.empty() && q.client(c).state() != Client::State::Connected)
         return aboutConnection(q, c);
     if (isChain(part->kind) && !isOver && part->state != RecipeState::Holding)
@@ -199,7 +207,10 @@ Answers aboutWaiter(const Explainer& q, ClientId c, const std::string& path) {
         return q.answer(clauseOf(WhyNotItsTurn, c, path), fact(q.last(K::RecipeLost, c), NeverInLine, c, path) +
                                                               troubleOf(q, c).first() + lastDecisionAt(q, c, path));
     const Facts waits = part->state == RecipeState::Done ? Facts() : whyRecipeWaits(q, c);
-    return q.answer(clauseOf(WhyPart, c, path), lastDecisionAt(q, c, path) + waits);
+    const bool isGone = !isOver && !part->znode.empty() && q.workingLeader &&
+                        q.server(s).applied() >= q.client(c).lastZxid() && !q.server(s).tree().find(part->znode);
+    const Facts gone = isGone ? fact(ZnodeIsGone, c, path).attached() : Facts();
+    return q.answer(clauseOf(WhyPart, c, path), lastDecisionAt(q, c, path) + gone + waits);
 }
 
 bool isOfRecipe(const Client& client, std::string_view path) {

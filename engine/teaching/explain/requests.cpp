@@ -86,6 +86,9 @@ Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
     Facts facts =
         call.error() == ErrorCode::Ok ? Facts() : Facts(&reply, rejectionOf(c, call.op(), path, s, call.error()));
     facts += fact(&sent, ReadLocally, s, call.zxid());
+    const Event* heard = q.trace.newest({{K::ClientReply, K::ClientWatchEvent}, c, reply.id});
+    if (heard && heard->kind == K::ClientWatchEvent && !q.textOf(*heard).empty() && !isOfRecipe(q.client(c), path))
+        facts += fact(heard, NotifiedFirst, c, q.textOf(*heard)).attached();
     const TxnRef later = lastCommitted(q, call.zxid(), Zxid{INT64_MAX}, isChange);
     if (const TxnRef source = lastCommitted(q, {}, call.zxid(), isChange);
         source && (!later || call.error() == ErrorCode::Ok))

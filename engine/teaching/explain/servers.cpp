@@ -41,7 +41,10 @@ Facts ifNonmember(const Explainer& q, ServerId s) {
 
 Answers aboutStopped(const Explainer& q, ServerId s) {
     const Goal goal{Serves, s};
-    if (q.frozen.has(s)) return q.answer(clauseOf(WhyFrozen, s), q.stopped(only(s)) + fact(FrozenMeans, s), goal);
+    if (q.frozen.has(s)) {
+        const Facts replaced = q.leading(s) && q.workingLeader ? fact(FrozenReplaced, s, q.workingLeader) : Facts();
+        return q.answer(clauseOf(WhyFrozen, s), q.stopped(only(s)) + replaced.attached() + fact(FrozenMeans, s), goal);
+    }
     const Event* stop = q.trace.newest({{K::ServerCrashed, K::ServerExited, K::ServerRefused}, s});
     const Durable& disk = q.replica(s).disk();
     const bool hasData = disk.currentEpoch && !disk.log.empty();
@@ -73,7 +76,14 @@ Facts whyLooking(const Explainer& q, ServerId s) {
     if (!q.isQuorumFor(s, near - busy)) return ended.first() + electionProgress(q, s) + fact(NotLooking, busy);
     if (!delays.empty()) return ended.first() + electionProgress(q, s) + delays;
     const Facts gone = candidate ? q.apart(s, only(candidate)) : Facts();
-    return ended.first(gone.empty() ? 2 : 1) + electionProgress(q, s) + gone;
+    const bool isSilent = !any(serversWith(near, [&q](ServerId one) {
+        const auto* role = std::get_if<Looking>(&q.replica(one).role());
+        return !role || role->finalizing;
+    })) && !q.expects([](const PendingInput& in) {
+        return in.kind == InputKind::Packet && std::holds_alternative<Notification>(in.message);
+    });
+    return ended.first(gone.empty() ? 2 : 1) + electionProgress(q, s) +
+           (isSilent ? fact(VotesAwaitResend).attached() : Facts()) + gone;
 }
 
 /// What became of the previous leader, and of the servers that would have won a tie against this one.
@@ -223,9 +233,9 @@ Facts whyNoLeader(const Explainer& q) {
     Facts role(aboutRole(q, s));
     const Facts vacancy = isElecting ? whyTermEnded(q, q.last(K::LeaderEstablished), nullptr).first() : Facts();
     if (vacancy.empty()) return role;
-    return vacancy + (q.leading(s)
-                          ? role
-                          : role.last(role.has(Restarted) || role.has(LostItsLeader) ? role.all().size() - 1 : 2));
+    const auto counted = static_cast<std::size_t>(std::ranges::count(role.all(), false, &Fact::isAttached));
+    return vacancy +
+           (q.leading(s) ? role : role.last(role.has(Restarted) || role.has(LostItsLeader) ? counted - 1 : 2));
 }
 
 Answers aboutRole(const Explainer& q, ServerId s) {

@@ -15,6 +15,20 @@ Facts faultsBehindServer(const Explainer& q, ServerId s, const Event& at) {
     return (toLeader.empty() ? faultsOfQuorum(q, leader, at) : toLeader).first();
 }
 
+/// A fault of its server ends a session only if the client cannot move, or stops trying.
+Facts whyItDidNotReturn(const Explainer& q, const Event& connected, const Event& expired) {
+    const ClientId c = connected.actor.client();
+    const Event* end =
+        q.trace.newest({{K::ClientSessionExpired, K::Decided}, c, expired.id, connected.id},
+                       [](const Event& e) { return e.kind != K::Decided || e.rule == RuleId::CuratorEndsSession; });
+    const Event* reply = end && end->kind != K::Decided ? q.among(*end, ofKind(K::PacketSent)) : nullptr;
+    if (reply && reply->actor.isServer()) return fact(end, ToldOfExpiryEarly, c, reply->actor);
+    const Event* command = q.lastCommand<ConnectClient>(
+        [c](const ConnectClient& one) { return one.client <= c && c <= std::max(one.client, one.last); }, connected.id);
+    const bool hadOneAddress = command && std::get<ConnectClient>(*q.trace.command(*command)).isOnly;
+    return (hadOneAddress ? fact(HadOneAddress, c, connected.peer) : Facts()) + decided(end);
+}
+
 /// Why the leader did not hear of the client before it expired its session.
 Facts whySilent(const Explainer& q, ClientId c, SessionId session, const Event& expired) {
     const Event* connected = q.last(K::ClientConnected, c, &expired, ofSession(session));
@@ -29,10 +43,16 @@ Facts whySilent(const Explainer& q, ClientId c, SessionId session, const Event& 
     if (const Event* lost = q.trace.newest({{K::ClientDisconnected}, c, expired.id, connected->id});
         lost && facts.empty())
         facts = whyDisconnected(q, *lost);
-    return facts.first();
+    const bool hadStopped = facts.first().has(ClientCrashed) || facts.first().has(ClientWasFrozen);
+    return hadStopped ? facts.first() : facts.first() + whyItDidNotReturn(q, *connected, expired).attached();
 }
 
 Facts whyNoServerServes(const Explainer& q, ClientId c) {
+    if (const ServerId address = q.client(c).onlyServer(); address && (q.workingLeader || !q.linked(c, address))) {
+        Facts cause = q.apart(c, only(address));
+        if (cause.empty()) cause = Facts(aboutRole(q, address));
+        return cause.first() + fact(KnowsOneAddress, c, address).attached();
+    }
     if (!any(q.linkedWith(c, q.all))) return q.cutOff(c, q.all);
     return q.workingLeader ? q.apart(c, q.inService()) : whyNoLeader(q);
 }
@@ -52,8 +72,9 @@ Answers aboutWorkingConnection(const Explainer& q, ClientId c) {
     const Event* lost = q.last(K::ClientDisconnected, c, attempt);
     if (!lost || fields::Session{*lost}.session() != client.session())
         return q.answer(question, picked + fact(AnyServerWillDo));
-    const Facts cause = connect ? Facts() : whyDisconnected(q, *lost).first();
-    return q.answer(question, cause + picked + fact(q.last(K::ClientConnected, c), TookSessionAlong, c, s));
+    const Facts cause = connect ? Facts() : whyDisconnected(q, *lost);
+    return q.answer(question, cause.first() + cause.last(1).attached() + picked +
+                                  fact(q.last(K::ClientConnected, c), TookSessionAlong, c, s));
 }
 
 /// The newest refusal of a server that is still behind what the client has seen.
@@ -99,7 +120,10 @@ Facts whatKeepsItOut(const Explainer& q, ClientId c) {
     if (const std::optional<Clause> obstacle = obstacleOf(q, c);
         obstacle && (client.isLinked() || obstacle->id == NoServer)) {
         const Facts stuck(nullptr, *obstacle);
-        if (obstacle->id == NoServer) return stuck + whyNoServerServes(q, c);
+        if (obstacle->id == NoServer) {
+            const Facts cause = whyNoServerServes(q, c);
+            return (cause.has(KnowsOneAddress) ? fact(NoServer, c) : stuck) + cause;
+        }
         const ServerId s = client.server(), leader = q.replica(s).leader();
         if (obstacle->id == SessionLacksAcks) return stuck + q.apart(leader, q.votersFor(leader));
         if (obstacle->id == SessionNeedsLeader) return stuck + q.apart(s, only(leader));

@@ -287,9 +287,12 @@ Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder, ServerId vote
     if (!w) return {};
     const Answers ofAck = voter ? aboutMissingAck(q, w, voter) : Answers();
     const Facts fate = w.fate(q);
-    if (w.isLost()) return ofAck + q.answer(clauseOf(WhyLost, zxid), fate + w.origin(q));
+    if (w.isLost())
+        return ofAck + q.answer(clauseOf(WhyLost, zxid), fate.first(Answer::kMostFacts) + w.origin(q).attached());
     if (!w.isCommitted)
-        return ofAck + q.answer(clauseOf(WhyNotCommitted, zxid), fate + w.origin(q), {Goal::Kind::Commit, {}, zxid});
+        return ofAck + q.answer(clauseOf(WhyNotCommitted, zxid),
+                                fate.first(Answer::kMostFacts) + w.origin(q).attached(),
+                                {Goal::Kind::Commit, {}, zxid});
     const auto aboutLag = [&](ServerId s) {
         const bool isBehind = s && q.runs(s) && q.server(s).applied() < zxid;
         return isBehind ? q.answer(clauseOf(WhyBehind, s, zxid), whyBehind(q, s, zxid), {Goal::Kind::Apply, s, zxid})

@@ -5,6 +5,7 @@
 #include "engine/zookeeper/ops/create.h"
 
 #include <algorithm>
+#include "engine/zookeeper/ops/multi.h"
 
 namespace zab::why {
 namespace {
@@ -22,6 +23,14 @@ Facts whyNotCreated(const Explainer& q, const std::string& path, bool isLogCompl
         std::ranges::any_of(q.world.clients(), [](const auto& host) { return host->client.isReal(); });
     const bool isCertain = isLogComplete || (!attempt && !hasRealClient && q.trace.firstKept() == 0);
     Facts never = isCertain ? fact(NeverCreated, path) : Facts();
+    if (attempt && fields::Call{*attempt}.op() == OpCode::Multi) {
+        const Event* multi = lastMultiWith(q, path);
+        const Event* request = q.last(K::ClientRequest, attempt->actor, attempt, [&](const Event& e) {
+            return fields::Call{e}.xid() == fields::Call{*attempt}.xid();
+        });
+        const bool hasFailed = attempt->kind == K::ClientReply && fields::Call{*attempt}.error() != ErrorCode::Ok;
+        if (hasFailed && multi && request && request->cause == multi->id) return never + Facts(aboutReply(q, attempt));
+    }
     if (!attempt || q.textOf(*attempt) != path) return never;
     if (const Write write = writeBehind(q, *attempt); write && !write.isCommitted)
         return write.origin(q) + write.fate(q);
@@ -137,6 +146,13 @@ Zxid missedWrite(const Explainer& q, ServerId s, const std::string& path, bool i
 
 }  // namespace
 
+const Event* lastMultiWith(const Explainer& q, const std::string& path) {
+    return q.lastCommand<ClientCall>([&path](const ClientCall& call) {
+        const auto* multi = call.request.as<ops::Multi>();
+        return multi && std::ranges::any_of(multi->parts, [&path](const Request& part) { return part.path() == path; });
+    });
+}
+
 Facts whyDeleted(const Explainer& q, const Txn& deletion, const std::string& path) {
     const Write write(q, deletion.zxid);
     const OpCode op = bodyOf(deletion).op();
@@ -213,6 +229,11 @@ Answers aboutNotification(const Explainer& q, const Event& received) {
     if (zxid.value != 0)
         facts = Write(q, zxid).origin(q) +
                 fact(fired, WatchFiredAt, c, path, zxid, std::string(watchEventName(fields::Watch{{received}}.type())));
+    const Event* restored = fired ? q.lastBy(RuleId::ClientSendsWatches, c, fired) : nullptr;
+    if (restored && !q.trace.newest({{K::ClientReply}, c, received.id, restored->id}, [&](const Event& e) {
+            return !q.textOf(e).empty() && path.starts_with(q.textOf(e)) && !isWrite(fields::Call{e}.op());
+        }))
+        facts = fact(restored, WatchRestored, c, path).attached() + facts;
     if (fired && !q.client(c).isReal() && !isWatching(q.client(c), path, isChildEvent(received)))
         facts += fact(WatchIsSpent, c, path);
     return q.answer(clauseOf(WhyNotified, c, path), facts);
