@@ -17507,6 +17507,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 had heard nothing in %2&apos;s old session, so it decided to expire that.</source>
         <translation>%1 一直没有收到 %2 旧会话的消息，于是决定让它过期。</translation>
     </message>
+    <message>
+        <source>%1 got no instance from %2, so it called nobody.</source>
+        <translation>%1 没有从 %2 得到任何实例，所以没有发起调用。</translation>
+    </message>
 </context>
 <context>
     <name>Narration</name>
@@ -20640,8 +20644,8 @@ Screenshots: %1, saved in %2</source>
         <translation>列表正确，正好是这个客户端能连上的实例。实例：%2。</translation>
     </message>
     <message>
-        <source>The list has been out of date for %2. Instances listed but gone or unreachable: %3. Instances missing: %4.</source>
-        <translation>列表已过时 %2。列出却已消失或连不上的：%3；缺少的：%4。</translation>
+        <source>The list has been out of date for at most %2. Instances listed but gone or unreachable: %3. Instances missing: %4.</source>
+        <translation>列表过时最多已有 %2。已列出但已消失或连不上的实例：%3。缺少的实例：%4。</translation>
     </message>
     <message>
         <source>Session %2 already owns a znode with that name. The client writes its own data to the znode and will recreate it when that session ends.</source>
@@ -22307,8 +22311,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 的列表是正确的。</translation>
     </message>
     <message>
-        <source>%A&apos;s list had been out of date for %2 (instances gone or unreachable: %3, missing: %4).</source>
-        <translation>%A 的列表已经过时了 %2（已消失或连不上的实例：%3，缺少的实例：%4）。</translation>
+        <source>%A&apos;s list was out of date (instances gone or unreachable: %3, missing: %4).</source>
+        <translation>%A 的列表已过时（已消失或连不上的实例：%3 个，缺少：%4 个）。</translation>
     </message>
     <message>
         <source>%A called an instance and got a reply.</source>
@@ -27434,8 +27438,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 连不上 %2，不为客户端服务。</translation>
     </message>
     <message>
-        <source>The link between %1 and %2 is not cut, but TCP will not resend the delayed packets for another %3.</source>
-        <translation>%1 与 %2 之间的链路没有切断，但 TCP 要在 %3 后才重发被耽搁的数据包。</translation>
+        <source>The link between %1 and %2 is not cut, but TCP will not get the delayed packets through for another %3.</source>
+        <translation>%1 与 %2 之间的链路没有切断，但 TCP 还要过 %3 才能把被耽搁的数据包送达。</translation>
     </message>
     <message>
         <source>A packet from %1 to %2 was dropped for good, which broke their connection.</source>
@@ -28196,6 +28200,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The notification about %2 reached %1 before this reply: a notification always comes before newer data.</source>
         <translation>关于 %2 的通知先于这次应答到达 %1：通知总是先于更新的数据到达。</translation>
+    </message>
+    <message>
+        <source>%1 gets a correct but empty list from ZooKeeper.</source>
+        <translation>%1 从 ZooKeeper 得到正确的空列表。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s files were deleted, so it will start with an empty disk.</source>
+        <translation>%1 的文件已被删除，所以它下次启动时磁盘是空的。</translation>
     </message>
 </context>
 <context>
@@ -33606,8 +33618,8 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <translation>%1 的会话</translation>
     </message>
     <message>
-        <source>Unchanged from earlier experiments: %1.</source>
-        <translation>之前的实验留下且未受影响：%1。</translation>
+        <source>Left from earlier experiments: %1.</source>
+        <translation>之前的实验留下的：%1。</translation>
     </message>
     <message>
         <source>What happened to write %1</source>

@@ -208,6 +208,7 @@ struct Lookup
     std::int64_t number() const { return at(0); }
     std::int64_t registry() const { return read<K::LookupStarted, K::LookupDone>(e, 1); }  ///< a Registry
     bool hasFound() const { return read<K::LookupDone>(e, 2) != 0; }
+    std::int64_t failedCalls() const { return read<K::LookupDone>(e, 3); }
 };
 
 struct Membership : Reader<R::ListInForce> {

@@ -99,7 +99,7 @@ void CallCase::seeReply(const Event& e, const CaseInput& h) {
     const bool awaitsCreation = m_request.op() == OpCode::Exists && m_request.watch() && m_error == ErrorCode::NoNode;
     if (m_error != ErrorCode::Ok && !awaitsCreation) {
         m_answer = rejectionOf(m_client, m_request.op(), m_request.path(), m_server, m_error);
-        if (m_answer->id == Rejected && !m_request.path().empty())
+        if (m_answer->id == Rejected && !m_request.path().empty() && m_request.op() != OpCode::Multi)
             m_answer = continued(*m_answer, ForZnode, m_request.path());
         if (m_shortfall && m_error == ErrorCode::NewConfigNoQuorum) m_answer->tail = {*m_shortfall};
         return;

@@ -43,7 +43,9 @@ struct CaseOpener {
     MaybeCase operator()(const LeaveRecipe& c) const { return RecipeCase(RecipeCase::Step::Leave, client, c.path); }
     MaybeCase operator()(const UseResource& c) const { return RecipeCase(RecipeCase::Step::Use, client, c.path); }
     MaybeCase operator()(const LookupService& c) const { return c.every.us < 0 ? LookupCase(c.client) : MaybeCase(); }
-    MaybeCase operator()(const WipeDisk& c) const { return SettingCase{clauseOf(DiskReplaced, c.server)}; }
+    MaybeCase operator()(const WipeDisk& c) const {
+        return SettingCase{clauseOf(c.part == DiskPart::All ? FilesDeleted : DiskReplaced, c.server)};
+    }
     MaybeCase operator()(const RestoreDisk& c) const { return SettingCase{clauseOf(DiskReplaced, c.server)}; }
     MaybeCase operator()(const ChangeZooCfg& c) const { return SettingCase{clauseOf(DiskReplaced, c.servers.front())}; }
     MaybeCase operator()(const SetLying& c) const {

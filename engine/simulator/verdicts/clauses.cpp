@@ -53,6 +53,8 @@ ClauseId usualWordingOf(ClauseId id) {
         if (id == ofOld) return usual;
     switch (id) {
         case WhyNewSessionLives: return WhySessionLives;
+        case GotEmptyList: return GotList;
+        case FilesDeleted: return DiskReplaced;
         case StaysOff: return WontServe;
         case DecidedToExpire: return NotHeard;
         default: return id;

@@ -154,6 +154,7 @@ ZAB_CLAUSE(StartedAtOnce, (Servers, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 sta
 ZAB_CLAUSE(Fsync, (Servers, Setting), QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 now takes %2."))
 ZAB_CLAUSE(FullUnnoticed, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's disk is full, which the server finds out when it next writes there."))
 ZAB_CLAUSE(DiskReplaced, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's files have changed, which matters when the server next starts."))
+ZAB_CLAUSE(FilesDeleted, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's files were deleted, so it will start with an empty disk."))
 ZAB_CLAUSE(DiskLies, (Servers), QT_TRANSLATE_NOOP("Verdict", "An fsync on %1 no longer stores anything, which matters only after a crash."))
 ZAB_CLAUSE(StillOpen, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "After %1, %2 is still waiting."))
 
@@ -206,6 +207,7 @@ ZAB_CLAUSE(OldNotHeard, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "The 
 ZAB_CLAUSE(NotificationLost, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "The notification about %2 never reached %1, because its connection was lost."))
 ZAB_CLAUSE(TooLarge, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 closed %1's connection, because a request was larger than jute.maxbuffer allows."))
 ZAB_CLAUSE(GotList, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 gets a correct list from ZooKeeper."))
+ZAB_CLAUSE(GotEmptyList, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 gets a correct but empty list from ZooKeeper."))
 ZAB_CLAUSE(GotOldList, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 gets an inaccurate list from ZooKeeper."))
 ZAB_CLAUSE(GotNoList, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 gets no reply from ZooKeeper."))
 

@@ -31,6 +31,7 @@ Rank rankOf(ClauseId id) {
         {Rank::Obvious, {Down, Frozen, ServeAgain, Faster, NoSlower, QuorumFsync, Connected}},
     };
     // clang-format on
+    id = usualWordingOf(id);
     const auto row =
         std::ranges::find_if(table, [id](const auto& one) { return std::ranges::count(one.second, id) > 0; });
     return row == table.end() ? Rank::Detail : row->first;
@@ -47,7 +48,7 @@ bool isPassing(ClauseId id) {
         QuorumFsync, SlowDataDir, FullUnnoticed, DiskReplaced, DiskLies, ClockRuns, ClockIsNormal, TookOver,
         ElectedAgain, CutOffReadOnly, GotList, GotOldList, GotNoList, OnlyForVotes, NotMembers};
     // clang-format on
-    return std::ranges::count(kIds, id) > 0;
+    return std::ranges::count(kIds, usualWordingOf(id)) > 0;
 }
 
 bool outlastsItsRequest(ClauseId id) {

@@ -22,7 +22,7 @@ ZAB_CLAUSE(CutFrom, (Servers, Actor), QT_TRANSLATE_NOOP("Verdict", "%2's links t
            QT_TRANSLATE_NOOP("Verdict", "%2's link to %1 is cut."))
 ZAB_CLAUSE(CutOneWay, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "The link is cut in one direction: nothing gets from %1 to %2."))
 ZAB_CLAUSE(SlowLink, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "A message between %1 and %2 takes %3."))
-ZAB_CLAUSE(Retransmits, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "The link between %1 and %2 is not cut, but TCP will not resend the delayed packets for another %3."))
+ZAB_CLAUSE(Retransmits, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "The link between %1 and %2 is not cut, but TCP will not get the delayed packets through for another %3."))
 ZAB_CLAUSE(CloseCannotArrive, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "The link is also cut, so %1 has not seen its connection to %2 close."))
 ZAB_CLAUSE(CloseInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has not seen its connection to %2 close yet."))
 ZAB_CLAUSE(DisksAreFull, (Servers), QT_TRANSLATE_NOOP("Verdict", "The disks of %1 are full."),

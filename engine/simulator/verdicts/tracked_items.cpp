@@ -142,7 +142,8 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
         if (answer.outcome == LookupOutcome::Refused) return refused;
         return answer.outcome == LookupOutcome::Fresh ? fresh : stale;
     };
-    Clause clause = clauseOf(pick(*zooKeeper, GotList, GotOldList, GotNoList), client);
+    const bool isEmpty = zooKeeper->instances && zooKeeper->instances->empty();
+    Clause clause = clauseOf(pick(*zooKeeper, isEmpty ? GotEmptyList : GotList, GotOldList, GotNoList), client);
     if (!eureka) return clause;
     return continued(
         clause, eureka->kind == LookupKind::CutOff ? AndUnsureList : pick(*eureka, AndList, AndOldList, AndNoList));

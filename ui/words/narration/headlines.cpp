@@ -85,6 +85,8 @@ QString MilestoneText::ofLookup(const Event& e, const QString& text, const MyIds
                                 : e.rule == RuleId::LookupFromClientCache;
     const QString who = actorText(e.actor, ids),
                   registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
+    if (e.kind == EventKind::LookupDone && !fields::Lookup{e}.hasFound() && fields::Lookup{e}.failedCalls() == 0)
+        return tr("%1 got no instance from %2, so it called nobody.").arg(who, registry);
     if (e.kind == EventKind::LookupDone)
         return (fields::Lookup{e}.hasFound() ? tr("%1 reached one of the instances that %2 listed.")
                                              : tr("%1 could not reach any of the instances that %2 listed."))

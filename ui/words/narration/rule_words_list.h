@@ -330,7 +330,7 @@ ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A had no list, because it had ne
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A used its cached list, which ZooKeeper's watches keep up to date."), LookupFromServiceCache)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A used its cached Eureka list, which was %3 old, without asking any server."), LookupFromClientCache)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A's list was correct."), LookupFresh)
-ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A's list had been out of date for %2 (instances gone or unreachable: %3, missing: %4)."), LookupStale)
+ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A's list was out of date (instances gone or unreachable: %3, missing: %4)."), LookupStale)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A called an instance and got a reply."), InstanceAnswers)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A called an instance that was no longer running."), InstanceGone)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A called an instance, and got no reply within %3."), InstanceSilent)
