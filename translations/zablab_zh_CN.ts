@@ -4776,6 +4776,10 @@
         <source>a challenge cannot have captions, questions, details, or branches</source>
         <translation>挑战中不能有讲解、问题、details 行或分支</translation>
     </message>
+    <message>
+        <source>ZooKeeper rejects this line: the quorum port and the election port must differ</source>
+        <translation>ZooKeeper 不接受这一行：集群通信端口和选举端口不能相同</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>

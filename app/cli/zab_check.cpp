@@ -14,6 +14,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QTranslator>
+#include "engine/core/base/phrases.h"
 
 namespace zab {
 namespace {
@@ -26,6 +27,10 @@ QStringList labFilesAt(const QString& path, QString& problem) {
     if (files.isEmpty()) problem = QCoreApplication::translate("zab", "The folder '%1' has no .lab files.").arg(path);
     for (QString& file : files) file = folder.filePath(file);
     return files;
+}
+
+bool isRejection(const Phrase& warning) {
+    return warning.id == PhraseId::zooKeeperWouldRefuse || std::ranges::any_of(warning.parts, isRejection);
 }
 
 class FileChecker {
@@ -55,7 +60,8 @@ public:
                        .arg(m_sum.challenges)
                 << '\n';
         QStringList counts;
-        for (const int count : {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings})
+        for (const int count :
+             {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings + m_rejections})
             counts << QString::number(count);
         counts << (m_chineseOf ? QString::number(m_sum.texts)
                                : QCoreApplication::translate("zab", "not checked (--one-language)"));
@@ -84,6 +90,8 @@ private:
         if (document->damage) return refuse(engineSentence(document->damage->phrase()));
         for (const SavedFuture& future : document->futures) {
             if (future.fileBranch != 0) continue;
+            m_rejections += static_cast<int>(
+                std::ranges::count_if(future.info.script->warnings, isRejection, &ScriptError::message));
             const LessonCheck check =
                 checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf);
             tell(check);
@@ -132,6 +140,8 @@ private:
     ChineseOf m_chineseOf;
     LessonCheck m_sum;
     int m_files = 0, m_findings = 0;
+    /// ZooKeeper would reject these lines. ZabLab plays such a file, so they leave the exit code as it is.
+    int m_rejections = 0;
 };
 
 struct CheckWords {

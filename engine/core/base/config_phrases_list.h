@@ -19,6 +19,9 @@ ZAB_PHRASE(valueNotSimulated, 1,
            QT_TRANSLATE_NOOP("Engine", "ZabLab does not simulate this value and uses the default instead: %1"))
 ZAB_PHRASE(backslashJoinsLines, 0,
            QT_TRANSLATE_NOOP("Engine", "this line ends with a backslash, so ZooKeeper would join the next line to it"))
+ZAB_PHRASE(portsMustDiffer, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "ZooKeeper rejects this line: the quorum port and the election port must differ"))
 ZAB_PHRASE(zooKeeperWouldRefuse, 1, QT_TRANSLATE_NOOP("Engine", "ZooKeeper would reject this file: %1"))
 ZAB_PHRASE(commentIsInValue, 0,
            QT_TRANSLATE_NOOP("Engine",

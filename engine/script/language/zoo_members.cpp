@@ -39,13 +39,20 @@ std::optional<bool> namesObserver(std::string_view value) {
     for (const std::string_view address : javaSplit('|', halves.front())) {
         const std::vector<std::string_view> parts = partsOfAddress(address);
         if (parts.size() < 3 || parts.size() > 4 || !isPort(parts[1]) || !isPort(parts[2])) return {};
-        if (javaLong(parts[1]) == javaLong(parts[2])) return {};
         if (parts.size() == 3) continue;
         const std::string named = lowered(javaTrimmed(parts[3]));
         if ((named != "observer" && named != "participant") || (!role.empty() && role != named)) return {};
         role = named;
     }
     return role == "observer";
+}
+
+bool hasOnePortTwice(std::string_view value) {
+    return namesObserver(value).has_value() &&
+           std::ranges::any_of(javaSplit('|', javaSplit(';', value).front()), [](std::string_view address) {
+               const std::vector<std::string_view> parts = partsOfAddress(address);
+               return javaLong(parts[1]) == javaLong(parts[2]);
+           });
 }
 
 [[noreturn]] void failExpectedIn(const ZooLine& line, int column, const Phrase& what, std::string_view found) {
@@ -92,6 +99,7 @@ void ZooCfg::applyServerLines(bool afterServersLine) {
         if (id == kNoMyId) failExpectedIn(*line, line->keyColumn, say::aServerId, line->key);
         const std::string value = memberValue(*line);
         const std::optional<bool> observer = namesObserver(value);
+        if (hasOnePortTwice(value)) throw line->remark(line->valueColumn, say::portsMustDiffer);
         if (!observer) throw line->remark(line->valueColumn, say::badServerLine);
         if (javaSplit('|', javaSplit(';', value).front()).size() > 1)
             warn(*line, line->valueColumn, say::needsMultiAddress);
