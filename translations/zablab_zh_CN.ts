@@ -7858,8 +7858,8 @@ Screenshots: %1, saved in %2</source>
         <translation>leader 等待某个 follower 或 observer 时超时。</translation>
     </message>
     <message>
-        <source>A network fault, a frozen process, and a slow disk look the same. Check the host whose address is in the cited line.</source>
-        <translation>网络故障、进程冻结和慢磁盘看起来都一样。请检查所引用的那一行中的地址对应的主机。</translation>
+        <source>A network fault, a frozen process, and a slow disk look the same.</source>
+        <translation>网络故障、进程冻结和慢磁盘看起来都一样。</translation>
     </message>
     <message>
         <source>%1 won an election, but too few followers joined it in time.</source>
@@ -9812,6 +9812,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%4 had no working leader for %1 between %2 and %3. The logs do not show how long.</source>
         <translation>%2 到 %3 之间，%4 曾没有可用的 leader，持续%1。从日志看不出确切时长。</translation>
+    </message>
+    <message>
+        <source>The cited lines name its address: %1.</source>
+        <translation>引用的日志行给出了它的地址：%1。</translation>
     </message>
 </context>
 <context>

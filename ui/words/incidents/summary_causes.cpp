@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 
+#include <QRegularExpression>
 #include <algorithm>
 
 namespace zab::real {
@@ -252,9 +253,8 @@ CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
         words.text = QT_TRANSLATE_NOOP("Incident", "The logs do not show why %1 had no leader.");
     if (found.cause == Cause::LearnerDropped && found.servers == std::vector{kNoServer}) {
         words.text = QT_TRANSLATE_NOOP("Incident", "The leader timed out waiting for a follower or observer.");
-        words.doubt = QT_TRANSLATE_NOOP(
-            "Incident",
-            "A network fault, a frozen process, and a slow disk look the same. Check the host whose address is in the cited line.");
+        words.doubt =
+            QT_TRANSLATE_NOOP("Incident", "A network fault, a frozen process, and a slow disk look the same.");
     }
     if (found.cause == Cause::TooLittle && incident.counts.zooKeeper == 0 && !incident.stored &&
         incident.counts.hasContent()) {
@@ -286,6 +286,19 @@ QString causeSentence(const Incident& incident, const Diagnosis& found, const QS
     return paragraphText({text, moreCasesText(found.alike)});
 }
 
+/// The leader's thread for a learner is named after that learner's address, which helps where its id is unknown.
+QStringList hostsOfLearners(const Diagnosis& found) {
+    if (found.cause != Cause::LearnerDropped || found.servers != std::vector{kNoServer}) return {};
+    static const QRegularExpression thread(QStringLiteral(R"(LearnerHandler-[\w.-]*/([\d.]+|\[?[\da-f:]+\]?):\d+)"));
+    QStringList hosts;
+    for (const IncidentEvent& clue : found.clues)
+        for (const LineRef& line : clue.evidence.lines)
+            if (const auto match = thread.match(QString::fromStdString(line->text)); match.hasMatch())
+                hosts << match.captured(1);
+    hosts.removeDuplicates();
+    return hosts;
+}
+
 void addCause(const Incident& incident, const Diagnosis& found, std::size_t mostClues,
               std::vector<SummaryLine>& findings) {
     const CauseWords words = causeWordsOf(incident, found);
@@ -304,6 +317,13 @@ void addCause(const Incident& incident, const Diagnosis& found, std::size_t most
     findings.push_back({causeSentence(incident, found, filledText(words.text, values)), basis,
                         found.clues.empty() && !found.outage ? std::nullopt : std::optional(found.from), words.lesson});
     if (words.doubt && !found.isExplained) findings.push_back({filledText(words.doubt, values), {}, {}, {}, true});
+    if (const QStringList hosts = hostsOfLearners(found); !hosts.isEmpty())
+        findings.push_back(
+            {QCoreApplication::translate("Incident", "The cited lines name its address: %1.").arg(listText(hosts)),
+             {},
+             {},
+             {},
+             true});
     findings.insert(findings.end(), clues.begin(), clues.end());
 }
 
