@@ -28217,6 +28217,90 @@ Screenshots: %1, saved in %2</source>
         <source>%1&apos;s files were deleted, so it will start with an empty disk.</source>
         <translation>%1 的文件已被删除，所以它下次启动时磁盘是空的。</translation>
     </message>
+    <message>
+        <source>%1 is still waiting for a reply.</source>
+        <translation>%1 仍在等待应答。</translation>
+    </message>
+    <message>
+        <source>The fault is set, and waits for a matching request.</source>
+        <translation>故障已设置，正在等待匹配的请求。</translation>
+    </message>
+    <message>
+        <source>There is free disk space on %1.</source>
+        <translation>%1 的磁盘有可用空间。</translation>
+    </message>
+    <message>
+        <source>An fsync on %1 now really stores its data.</source>
+        <translation>%1 上的 fsync 现在会真正存下数据。</translation>
+    </message>
+    <message>
+        <source>Messages between %2 and %1 are no longer slowed.</source>
+        <translation>%2 与 %1 之间的消息不再被拖慢。</translation>
+    </message>
+    <message>
+        <source>Some packets between %2 and %1 now arrive twice.</source>
+        <translation>%2 与 %1 之间的部分数据包现在会到达两次。</translation>
+    </message>
+    <message>
+        <source>Packets between %2 and %1 now get lost, and TCP has to resend them.</source>
+        <translation>%2 与 %1 之间现在会丢包，TCP 必须重发。</translation>
+    </message>
+    <message>
+        <source>A message between %2 and %1 now takes %3.</source>
+        <translation>%2 与 %1 之间的一条消息现在需要 %3。</translation>
+    </message>
+    <message>
+        <source>%1 now does its own work without a delay.</source>
+        <translation>%1 现在处理自己的工作时没有延迟。</translation>
+    </message>
+    <message>
+        <source>Each of %1&apos;s callbacks now takes %2, and they run one at a time.</source>
+        <translation>%1 的每个回调现在需要 %2，而且一次只运行一个。</translation>
+    </message>
+    <message>
+        <source>%1 now needs %2 to apply each write.</source>
+        <translation>%1 现在应用每次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>Whenever %1 leads, it needs %2 to prepare each write.</source>
+        <translation>%1 担任 leader 时，准备每次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect: every server that it can reach refuses new connections.</source>
+        <translation>%1 无法连接：它连得上的服务器都拒绝新连接。</translation>
+    </message>
+    <message>
+        <source>%1 accepts new client connections.</source>
+        <translation>%1 接受新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%1 accept new client connections.</source>
+        <translation>%1 接受新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%2, plus a random delay of up to %1.</source>
+        <translation>%2，另加最多 %1 的随机延迟。</translation>
+    </message>
+    <message>
+        <source>Accept clients</source>
+        <translation>接受客户端</translation>
+    </message>
+    <message>
+        <source>Restore links</source>
+        <translation>恢复链路</translation>
+    </message>
+    <message>
+        <source>Fix clocks</source>
+        <translation>校正时钟</translation>
+    </message>
+    <message>
+        <source>Remove delays</source>
+        <translation>去除延迟</translation>
+    </message>
+    <message>
+        <source>Make disks honest</source>
+        <translation>让磁盘如实写入</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

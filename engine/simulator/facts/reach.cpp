@@ -111,14 +111,22 @@ ServerId Reach::workingLeaderOf(ServerId s) const {
     return isInTouch && isQuorumFor(leader, teamOf(leader)) ? leader : ServerId();
 }
 
+SimTime Reach::fsyncTime(ServerId s) const {
+    const Host::Disk& disk = world.host(s).dataLogDir;
+    return disk.fsync + usec(std::max(disk.jitter - world.scenario().disk.jitter, SimTime()).us / 2);
+}
+
+SimTime Reach::linkTime(ServerId a, ServerId b) const {
+    if (a == b) return {};
+    const Line& line = world.line(a, b);
+    return line.latency + usec(std::max(line.jitter - world.scenario().network.jitter, SimTime()).us / 2);
+}
+
 CommitDelay Reach::commitDelay() const {
     ZAB_CHECK(workingLeader);
     const ServerSet team = votersOf(world.configOf(workingLeader), teamOf(workingLeader));
-    const auto ofDisk = [this](ServerId s) { return world.host(s).dataLogDir.fsync; };
-    const auto ofLink = [this](ServerId s) {
-        if (s == workingLeader) return SimTime();
-        return world.line(workingLeader, s).latency + world.line(s, workingLeader).latency;
-    };
+    const auto ofDisk = [this](ServerId s) { return fsyncTime(s); };
+    const auto ofLink = [this](ServerId s) { return linkTime(workingLeader, s) + linkTime(s, workingLeader); };
     const auto ofFastestQuorum = [&](auto timeOf) {
         SimTime fastest = kNever;
         team.forEach([&](ServerId s) {

@@ -27,7 +27,7 @@ ServerSet serversWith(ServerSet among, Is isOne) {
 /// A disk whose fsync takes at least this long counts as slow.
 constexpr SimTime kSlowDisk = msec(50);
 
-/// The time from a proposal to its commit, without jitter and queues.
+/// The time from a proposal to its commit, without queues. Jitter beyond the normal counts with its mean.
 struct CommitDelay {
     SimTime total{}, ofDisks{};  ///< `ofDisks` is the delay if links took no time
     ServerSet slow{};            ///< voters with a slow disk, or with a slow link to the leader
@@ -74,6 +74,9 @@ struct Reach {
     /// It may be `s` itself. With different zoo.cfg files, two such leaders can exist.
     ServerId workingLeaderOf(ServerId s) const;
 
+    /// The typical time of an fsync of the log, and of a packet from `a` to `b`, as in CommitDelay.
+    SimTime fsyncTime(ServerId s) const;
+    SimTime linkTime(ServerId a, ServerId b) const;
     /// Call this only if there is a working leader.
     CommitDelay commitDelay() const;
     const DataTree& leadersTree() const { return server(workingLeader).tree(); }

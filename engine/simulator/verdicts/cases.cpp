@@ -4,6 +4,7 @@
 #include "engine/core/base/one_of.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::verdicts {
 namespace {
@@ -14,7 +15,14 @@ constexpr bool kIsAmong = (std::is_same_v<T, Ts> || ...);
 /// There is no catch-all, so a new command does not compile until it has a case.
 struct CaseOpener {
     const CaseInput& h;
-    ClientId client;  ///< A command for a range of clients is done when it is done for the last of them.
+    const CommandTraits& traits;
+    ClientId client = traits.lastClient;  ///< A command for a range of clients is done when it is done for the last.
+
+    /// The command has no effect until something else happens, so its result is the state that it leaves.
+    MaybeCase ofSetting() const {
+        const std::optional<Clause> condition = conditionOf(traits, h);
+        return condition ? MaybeCase(SettingCase{*condition}) : MaybeCase();
+    }
 
     /// A command that has changed only a client's own links asks about its session, and not about the servers.
     MaybeCase ofLinks(ClientId cutOff) const {
@@ -48,11 +56,7 @@ struct CaseOpener {
     }
     MaybeCase operator()(const RestoreDisk& c) const { return SettingCase{clauseOf(DiskReplaced, c.server)}; }
     MaybeCase operator()(const ChangeZooCfg& c) const { return SettingCase{clauseOf(DiskReplaced, c.servers.front())}; }
-    MaybeCase operator()(const SetLying& c) const {
-        if (!c.lies) return FaultCase(h);
-        return SettingCase{
-            clauseOf(DiskLies, serversWith(h.all, [this](ServerId s) { return h.replica(s).disk().log.lies(); }))};
-    }
+    MaybeCase operator()(const SetLying& c) const { return c.lies ? ofSetting() : FaultCase(h); }
     MaybeCase operator()(const FillDisk& c) const {
         if (c.full && c.server) return SettingCase{clauseOf(FullUnnoticed, c.server)};
         return FaultCase(h);
@@ -62,9 +66,6 @@ struct CaseOpener {
         if (c.part != DiskPart::DataDir) return SettingCase{fsyncClause(c.latency, h)};
         const auto isAsSlow = [&](ServerId s) { return h.world.host(s).dataDir.fsync == c.latency; };
         return SettingCase{clauseOf(SlowDataDir, serversWith(h.all, isAsSlow), c.latency)};
-    }
-    MaybeCase operator()(const SetClock& c) const {
-        return SettingCase{clauseOf(c.percent == 100 ? ClockIsNormal : ClockRuns, c.server, c.percent)};
     }
 
     template <class C>
@@ -83,10 +84,13 @@ struct CaseOpener {
         } else if constexpr (kIsAmong<C, StartServers, AddServer, CrashServer, FreezeServer, ForceTimeout, SetLink,
                                       DropPacket, DropInput, DelayPacket, DuplicatePacket, DuplicateInput>) {
             return FaultCase(h);
+        } else if constexpr (kIsAmong<C, SetClock, SetProcessorTime, SetCallbackTime, RefuseConnections, DelayClient,
+                                      RequestFault>) {
+            return ofSetting();
         } else {
-            static_assert(kIsAmong<C, CopyDisk, SetProcessorTime, ClientLoad, SetCallbackTime, StandAt, StartEureka,
-                                   RefuseConnections, DelayClient, RequestFault, Say, Demand, DeliverNext, DeliverInput,
-                                   PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
+            ZAB_CHECK(!traits.isFaultOrRepair());
+            static_assert(kIsAmong<C, CopyDisk, ClientLoad, StandAt, StartEureka, Say, Demand, DeliverNext,
+                                   DeliverInput, PassTime, RealOpen, RealSend, RealHangUp, ClaimLock>);
             return MaybeCase();
         }
     }
@@ -95,7 +99,7 @@ struct CaseOpener {
 }  // namespace
 
 MaybeCase caseOf(const CommandTraits& traits, const CaseInput& h) {
-    return std::visit(CaseOpener{h, traits.lastClient}, *h.input.command);
+    return std::visit(CaseOpener{h, traits}, *h.input.command);
 }
 
 CaseResult TrafficEndCase::judge(const CaseInput& h) const {
@@ -142,7 +146,8 @@ CaseResult CaseResult::waiting(const CaseInput& h, ClientId client) {
     if (electionKeepsFailing && !h.isFrozen(client) && !h.client(client).canBeReadOnly() &&
         h.client(client).state() != Client::State::Connected)
         obstacle = clauseOf(NoServer, client);
-    const bool needsRepair = obstacle && (obstacle->id == ClientFrozen || obstacle->id == NoServer);
+    const bool needsRepair =
+        obstacle && (obstacle->id == ClientFrozen || obstacle->id == NoServer || obstacle->id == AllRefuse);
     if (needsRepair) return {State::Parked, Topic::Ensemble, {*obstacle}, true};
     if (h.overdue.us > 0) return closed(clauseOf(StillOpen, h.overdue, client));
     if (!obstacle) return {};

@@ -277,8 +277,7 @@ using AnyCase = std::variant<FaultCase, CallCase, ConnectCase, SessionCase, Reci
                              SettingCase, TrafficEndCase>;
 using MaybeCase = std::optional<AnyCase>;
 
-/// Returns the case that follows an action, or nothing for a setting that has no outcome of its own, such as the time
-/// that a callback takes.
+/// Returns the case that follows an action, or nothing for a request that has no outcome of its own, such as a backup.
 MaybeCase caseOf(const CommandTraits& traits, const CaseInput& h);
 
 }  // namespace zab::verdicts

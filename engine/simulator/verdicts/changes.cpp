@@ -5,6 +5,7 @@
 #include "engine/zookeeper/ops/sessions.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab {
 
@@ -205,10 +206,14 @@ private:
             return addEndOfSession(client, before.session);
         if (!hasLeader || client.lastSession() != before.session) return;
         if (const std::optional<Clause> obstacle = obstacleOf(m_reach, client.id());
-            obstacle && obstacle->id == NoServer)
+            obstacle && (obstacle->id == NoServer || obstacle->id == AllRefuse))
             return add(Topic::Ensemble, *obstacle);
         if (client.state() == Client::State::Dead)
             return add(Topic::Ensemble, clauseOf(DeadClientSession, client.id()));
+        if (m_reach.isFrozen(client.id())) return add(Topic::Ensemble, clauseOf(FrozenButAlive, client.id()));
+        if (client.isAlive() &&
+            !any(serversWith(m_reach.inService(), [&](ServerId s) { return m_reach.linked(client.id(), s); })))
+            return add(Topic::Ensemble, clauseOf(CutButAlive, client.id()));
         if (!wasInDanger(before, now) || !isSafe(before)) return;
         add(Topic::Ensemble, before.epoch != now.epoch ? clauseOf(SessionSurvived, client.id())
                                                        : clauseOf(KeptSession, client.id(), client.server()));

@@ -166,6 +166,10 @@ void Experiment::add(const Action& action, const Reach& reach, const ServiceObse
         m_outline = {m_opening, kNoEvent, m_outline.lastActions, {{m_last.client}, {m_last.path}}};
         m_sinceFault = m_outline.participants;
     }
+    // This action may change a setting that an earlier one has told of, even if the two were made together.
+    std::erase_if(m_outcomes, [&next](const CaseLine& one) {
+        return isAboutSetting(one.line.clause.id) && one.part == next.part && next.isFaultOrRepair();
+    });
     const bool isNewcomer = next.kind == CommandKind::Connect && !m_outline.participants.has(next.client);
     if (isNewcomer && !m_newcomers.exists()) m_newcomers = {.first = action.event};
     addParticipants(next, reach);

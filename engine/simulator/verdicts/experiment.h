@@ -65,6 +65,8 @@ private:
         int source = 0;  ///< the number of the reporting case, or 0 once it is closed
         /// A line for which isPassing() is true holds only while this digest stays the same.
         std::optional<std::uint64_t> circumstances;
+        CommandTraits::Part part = {};  ///< The last action before the report was aimed at this.
+        Epoch epoch = 0;                ///< This was the epoch of the working leader then, or 0.
     };
 
     // Boundaries and participants (experiment.cpp)

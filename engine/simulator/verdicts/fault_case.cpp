@@ -5,6 +5,7 @@
 #include "engine/simulator/verdicts/members.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::verdicts {
 namespace {
@@ -283,6 +284,10 @@ CaseResult FaultCase::judge(const CaseInput& h) {
             result.clauses.push_back(clauseOf(OnlyForVotes, a, b));
     }
     addClients(result, h);
+    // The lines above tell of processes and cuts.
+    const CommandTraits& last = h.record.experiment.lastAction();
+    if (last.part != CommandTraits::Part::Process && last.part != CommandTraits::Part::Links)
+        if (const std::optional<Clause> condition = conditionOf(last, h)) result.clauses.push_back(*condition);
     return result;
 }
 

@@ -38,6 +38,15 @@ bool mayStillCommit(const Reach& reach, SessionId session, ServerId server, Serv
                                [&](const Outstanding& o) { return o.txn->session == session; });
 }
 
+/// An attempt that is under way may have got in before the refusals began.
+bool isRefusedEverywhere(const Reach& reach, const Client& client) {
+    const std::set<ServerId>& refusing = reach.world.clientFaults().refusing;
+    if (refusing.empty() || client.state() == Client::State::Connected || client.isReal()) return false;
+    if (client.isLinked() && reach.server(client.server()).sessionOf(client.id())) return false;
+    const ServerSet near = reach.linkedWith(client.id(), reach.up);
+    return any(near) && near == serversWith(near, [&refusing](ServerId s) { return refusing.contains(s); });
+}
+
 std::optional<Clause> obstacleBehindServer(const Reach& reach, const Client& client) {
     const ServerId server = client.server(), leader = reach.replica(server).leader();
     const SessionId session = reach.server(server).sessionOf(client.id());
@@ -137,6 +146,7 @@ std::optional<Clause> obstacleOf(const Reach& reach, ClientId id) {
             return lacksMode ? continued(stranded, ClauseId::ReadOnlyIsOff) : stranded;
         }
     }
+    if (isRefusedEverywhere(reach, client)) return clauseOf(ClauseId::AllRefuse, id);
     if (!client.isLinked()) return {};
     const ServerId server = client.server();
     std::optional<Clause> found;

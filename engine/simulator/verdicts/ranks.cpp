@@ -44,11 +44,21 @@ bool isPassing(ClauseId id) {
         Connected, ConnectedElsewhere, KeptSession, HasNewSession, LearnedOfExpiry, NoSession, SessionGone, StillOpen,
         Holds, WaitsBehind, Waits, TakesPart, Finished, PassedOn, NoToken, TrafficStopped, TrafficResumed, FirstLeader,
         KeepsQuorum, NoElection, BackInTime, NothingRuns, TooFewRun, TooFewLinked, WinnerCutOff, StillNoLeader, Down,
-        Frozen, DiskFull, CutOff, CutOffUnnoticed, NotServingYet, NotJoined, Resumed, Rejoined, OldLeaderFollows, Fsync,
-        QuorumFsync, SlowDataDir, FullUnnoticed, DiskReplaced, DiskLies, ClockRuns, ClockIsNormal, TookOver,
-        ElectedAgain, CutOffReadOnly, GotList, GotOldList, GotNoList, OnlyForVotes, NotMembers};
+        Frozen, DiskFull, CutOff, CutOffUnnoticed, NotServingYet, NotJoined, Resumed, Rejoined, OldLeaderFollows,
+        DiskReplaced, TookOver, ElectedAgain, CutOffReadOnly, GotList, GotOldList, GotNoList, OnlyForVotes, NotMembers};
     // clang-format on
-    return std::ranges::count(kIds, usualWordingOf(id)) > 0;
+    return std::ranges::count(kIds, usualWordingOf(id)) > 0 || isAboutSetting(id);
+}
+
+bool isAboutSetting(ClauseId id) {
+    using enum ClauseId;
+    // clang-format off
+    constexpr std::array kIds{
+        Fsync, QuorumFsync, SlowDataDir, FullUnnoticed, DisksAreFull, DisksHaveRoom, DiskLies, DisksAreHonest, ClockRuns,
+        ClockIsNormal, RefusesClients, AcceptsClients, PreparesSlowly, AppliesSlowly, CallbacksAreSlow, WorksAtFullSpeed,
+        LinksAreSlow, LinksLosePackets, LinksRepeatPackets, LinksAreNormal, ClientDelayed, FaultIsArmed};
+    // clang-format on
+    return std::ranges::count(kIds, id) > 0;
 }
 
 bool outlastsItsRequest(ClauseId id) {

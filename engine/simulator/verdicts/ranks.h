@@ -31,6 +31,8 @@ enum class Rank : std::uint8_t {
 Rank rankOf(ClauseId id);
 /// Whether the clause is in the present tense, so that it can stop being true.
 bool isPassing(ClauseId id);
+/// Whether the clause tells how a disk, a link, a clock or the like is set.
+bool isAboutSetting(ClauseId id);
 /// Whether the clause still matters to later requests, as the outcome of a write without a reply does.
 bool outlastsItsRequest(ClauseId id);
 /// Whether the clause compares the speed of writes.

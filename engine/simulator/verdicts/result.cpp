@@ -3,6 +3,7 @@
 #include "engine/simulator/verdicts/experiment.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab {
 namespace {
@@ -20,15 +21,17 @@ std::string pathOfLine(const Change& line) {
     return line.item ? line.item->path : std::string();
 }
 
+Epoch workingEpochOf(const Reach& reach) { return reach.workingLeader ? reach.leading(reach.workingLeader)->epoch : 0; }
+
 /// Returns a digest of everything that a sentence in the present tense depends on: who serves, and its client's state.
 std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
     Digest digest;
     const auto add = [&digest](auto... values) { (digest.add(static_cast<std::uint64_t>(values)), ...); };
-    const ServerId leader = reach.workingLeader;
-    add(leader.value, leader ? reach.leading(leader)->epoch : 0);
+    if (line.clause.id == ClauseId::FaultIsArmed) return reach.world.clientFaults().armed.size();
+    add(reach.workingLeader.value, workingEpochOf(reach));
     if (line.clause.id == ClauseId::TookOver || line.clause.id == ClauseId::ElectedAgain) return digest.value();
     const ClientId id = clientOfLine(line);
-    if (!id) {
+    if (!id || isAboutSetting(line.clause.id)) {
         add(reach.inService().bits(), reach.serving.bits(), reach.up.bits(), reach.world.nonmembers().bits());
         return digest.value();
     }
@@ -88,7 +91,7 @@ void Experiment::report(const Report& report, const Reach& reach) {
     });
     auto place = m_outcomes.begin();
     for (const ResultLine& line : report.lines) {
-        CaseLine outcome{line, report.isFinal ? 0 : report.source, {}};
+        CaseLine outcome{line, report.isFinal ? 0 : report.source, {}, m_last.part, workingEpochOf(reach)};
         if (report.isFinal && isPassing(line.clause.id)) outcome.circumstances = circumstancesOf(line, reach);
         place = m_outcomes.insert(place, std::move(outcome)) + 1;
     }

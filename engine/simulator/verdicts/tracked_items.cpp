@@ -149,13 +149,6 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
         clause, eureka->kind == LookupKind::CutOff ? AndUnsureList : pick(*eureka, AndList, AndOldList, AndNoList));
 }
 
-Clause fsyncClause(SimTime latency, const Reach& reach) {
-    const ServerSet servers =
-        serversWith(reach.all, [&](ServerId s) { return reach.world.host(s).dataLogDir.fsync == latency; });
-    if (!reach.workingLeader) return clauseOf(ClauseId::Fsync, servers, latency);
-    return clauseOf(ClauseId::QuorumFsync, servers, latency, reach.commitDelay().ofDisks);
-}
-
 Clause endingOf(ClientId client, const Txn& close) {
     constexpr std::size_t kLongestName = 24;  // a recipe's znode has a UUID in its name
     const std::vector<std::string>& paths = ephemeralsClosedBy(close);

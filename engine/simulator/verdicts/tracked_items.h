@@ -103,9 +103,6 @@ std::vector<ClientId> regularConsumers(const Reach& reach);
 /// What the client's newest lookup got from each registry. Nothing unless that was after `since`.
 std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services, SimTime since);
 
-/// Names all servers whose log takes that long to fsync.
-Clause fsyncClause(SimTime latency, const Reach& reach);
-
 inline const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
     return bodyOf(close).as<ops::CloseSessionTxn>()->paths;
 }

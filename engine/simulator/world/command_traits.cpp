@@ -10,6 +10,10 @@
 namespace zab {
 namespace {
 
+bool isSlower(SimTime fsync, SimTime jitter, const DiskConfig& normal) {
+    return fsync > normal.fsync || fsync + jitter > normal.fsync + normal.jitter;
+}
+
 /// One row for each command. The table has no default row, so a new command does not compile without its own.
 class TraitsTable {
     using Row = CommandTraits;
@@ -36,7 +40,7 @@ public:
 
     // Disks
     Row operator()(const SetFsync& c) const {
-        return at(c.server, faultIf(c.latency > m_normal.disk.fsync, Setting, DiskSpeed));
+        return at(c.server, faultIf(isSlower(c.latency, c.jitter, m_normal.disk), Setting, DiskSpeed));
     }
     Row operator()(const SetLying& c) const { return at(c.server, faultIf(c.lies, Sudden, DiskHonesty)); }
     Row operator()(const FillDisk& c) const { return at(c.server, faultIf(c.full, Sudden, DiskSpace)); }
@@ -165,7 +169,9 @@ bool isBrokenAt(ServerId s, const CommandTraits& fault, const World& world) {
         case Links: return anyLink([](const Line& line) { return line.cut; });
         case LinkQuality:
             return anyLink([&](const Line& line) { return TraitsTable::isWorse(line, world.scenario().network); });
-        case DiskSpeed: return std::max(host.dataDir.fsync, host.dataLogDir.fsync) > world.scenario().disk.fsync;
+        case DiskSpeed:
+            return isSlower(host.dataDir.fsync, host.dataDir.jitter, world.scenario().disk) ||
+                   isSlower(host.dataLogDir.fsync, host.dataLogDir.jitter, world.scenario().disk);
         case DiskHonesty: return disk.log.lies();
         case DiskSpace: return disk.dataDirFull || disk.dataLogDirFull;
         case Clock: return host.clock.percent != 100;

@@ -5,6 +5,7 @@
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::why {
 namespace {
@@ -146,12 +147,17 @@ Facts Explainer::diskTrouble(ServerSet servers) const {
         if (hasFullDisk(s)) facts.group(fact(last(K::DiskFull, s), DisksAreFull, only(s)));
     });
     for (const auto& [disk, id] : {std::pair(&Host::dataLogDir, Fsync), std::pair(&Host::dataDir, SlowDataDir)}) {
-        const auto timeAt = [this, part = disk](ServerId s) { return (world.host(s).*part).fsync; };
+        const auto timeAt = [this, part = disk](ServerId s) {
+            return part == &Host::dataLogDir ? fsyncTime(s) : world.host(s).dataDir.fsync;
+        };
         SimTime slowest;
         servers.forEach([&](ServerId s) { slowest = std::max(slowest, timeAt(s)); });
         if (slowest < kSlowDisk) continue;
-        const Event* command = lastCommand<SetFsync>([slowest](const SetFsync& set) { return set.latency == slowest; });
-        facts += fact(command, id, serversWith(servers, [&](ServerId s) { return timeAt(s) == slowest; }), slowest);
+        const ServerSet slow = serversWith(servers, [&](ServerId s) { return timeAt(s) == slowest; });
+        const SimTime latency = (world.host(firstOf(slow)).*disk).fsync;
+        const Event* command = lastCommand<SetFsync>([latency](const SetFsync& set) { return set.latency == latency; });
+        const Clause clause = clauseOf(id, slow, latency);
+        facts += Facts(command, id == Fsync ? withDiskJitter(clause, *this) : clause);
     }
     return facts;
 }

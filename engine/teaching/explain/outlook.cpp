@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <deque>
+#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::why {
 namespace {
@@ -16,30 +17,22 @@ struct RepairChoices {
     std::deque<Repair> single, combined;
 };
 
-std::vector<Command> speedUpsOfDisks(const Reach& reach) {
-    const auto isSlow = [&reach](Host::Disk Host::*disk) {
-        return any(serversWith(reach.all, [&](ServerId s) { return (reach.world.host(s).*disk).fsync >= kSlowDisk; }));
-    };
-    const DiskConfig usual;
-    std::vector<Command> commands;
-    if (isSlow(&Host::dataLogDir)) commands.emplace_back(SetFsync{{}, usual.fsync, usual.jitter, DiskPart::DataLogDir});
-    if (isSlow(&Host::dataDir)) commands.emplace_back(SetFsync{{}, {}, {}, DiskPart::DataDir});
-    return commands;
-}
-
 RepairChoices undoingsOfFaults(const Reach& reach, const std::vector<ActorId>& named) {
     constexpr std::size_t kMostOfAKind = 3;
     RepairChoices found;
     std::vector<Command> everything;
     std::map<ClauseId, std::size_t> counts;
-    const auto add = [&](Clause label, const Command& command) {
-        everything.push_back(command);
-        if (++counts[label.id] <= kMostOfAKind) found.single.push_back({std::move(label), {command}, {}});
+    const auto add = [&](const CommandTraits& fault) {
+        const Remedy remedy = repairOf(fault, reach);
+        everything.insert(everything.end(), remedy.commands.begin(), remedy.commands.end());
+        if (!remedy.commands.empty() && ++counts[remedy.label.id] <= kMostOfAKind)
+            found.single.push_back({remedy.label, remedy.commands, {}});
     };
-    const auto isCutOff = [&reach](ActorId actor) { return reach.linkedWith(actor, reach.all) != reach.all; };
-    if (any(serversWith(reach.all, isCutOff)) ||
-        std::ranges::any_of(reach.world.clients(), [&](const auto& host) { return isCutOff(host->client.id()); }))
-        add(clauseOf(FixHeal), HealAll{});
+    using enum CommandTraits::Part;
+    const auto addEverywhere = [&](CommandTraits::Part part) {
+        add({.part = part, .servers = reach.all, .lastClient = ClientId{INT32_MAX}});
+    };
+    addEverywhere(Links);
     std::vector<ActorId> actors = named;  // those that the answer names are tried first
     reach.all.forEach([&](ServerId s) {
         if (std::ranges::count(actors, ActorId(s)) == 0) actors.emplace_back(s);
@@ -48,20 +41,15 @@ RepairChoices undoingsOfFaults(const Reach& reach, const std::vector<ActorId>& n
     ServerSet down;
     for (const ActorId actor : actors) {
         const ServerId s = actor.server();
-        if (reach.isFrozen(actor))
-            add(clauseOf(FixThaw, actor),
-                s ? Command(FreezeServer{s, false}) : Command(FreezeClient{actor.client(), false}));
+        if (!s && reach.isFrozen(actor)) add({.part = Process, .client = actor.client(), .lastClient = actor.client()});
         if (!s) continue;
-        if (reach.hasFullDisk(s)) add(clauseOf(FixFree, s), FillDisk{s, DiskPart::All, false});
+        for (const CommandTraits::Part part : {DiskSpace, Process}) add({.part = part, .servers = only(s)});
         if (reach.runs(s)) continue;
-        add(clauseOf(FixStart, ServerSet() + s), StartServers{{s}});
         all.servers.push_back(s);
         down.add(s);
     }
-    if (const std::vector<Command> speedUps = speedUpsOfDisks(reach); !speedUps.empty()) {
-        found.single.push_back({clauseOf(FixSpeed), speedUps, {}});
-        everything.insert(everything.end(), speedUps.begin(), speedUps.end());
-    }
+    for (const CommandTraits::Part part : {DiskSpeed, ClientPort, LinkQuality, Processing, Clock, DiskHonesty})
+        addEverywhere(part);
     if (all.servers.size() > 1) found.combined.push_back({clauseOf(FixStart, down), {all}, {}});
     if (everything.size() > std::max<std::size_t>(1, all.servers.size()))
         found.combined.push_back({clauseOf(FixEverything), everything, {}});

@@ -118,7 +118,7 @@ Facts whyItOutlastedOutage(const Explainer& q, ClientId c) {
 Facts whatKeepsItOut(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (const std::optional<Clause> obstacle = obstacleOf(q, c);
-        obstacle && (client.isLinked() || obstacle->id == NoServer)) {
+        obstacle && obstacle->id != AllRefuse && (client.isLinked() || obstacle->id == NoServer)) {
         const Facts stuck(nullptr, *obstacle);
         if (obstacle->id == NoServer) {
             const Facts cause = whyNoServerServes(q, c);
@@ -220,11 +220,15 @@ bool isSessionAlive(const Explainer& q, SessionId session) {
     const bool isInTree = !s || q.server(s).tree().sessionTimeout(session);
     if (q.workingLeader) return isInTree;
     // A server without a leader may lag, or have the uncommitted end of its log in its tree.
-    const Event* last = q.last(K::ProposalMade, {}, nullptr,
-                               [session](const Event& e) { return fields::Proposal{{e}}.session() == session; });
-    const Write close(q, last ? fields::Write{*last}.zxid() : Zxid());
-    if (!close.txn || bodyOf(*close.txn).op() != OpCode::CloseSession) return isInTree;
-    return !close.isCommitted && (isInTree || !close.successor);
+    bool isAlive = isInTree;
+    q.last(K::ProposalMade, {}, nullptr, [&](const Event& e) {
+        if (fields::Proposal{{e}}.session() != session) return false;
+        const Write close(q, fields::Write{e}.zxid());
+        if (!close.txn || bodyOf(*close.txn).op() != OpCode::CloseSession) return true;
+        isAlive = !close.isCommitted;
+        return close.isCommitted;
+    });
+    return isAlive;
 }
 
 Facts whySessionLasts(const Explainer& q, ClientId c) {

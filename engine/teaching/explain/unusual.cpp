@@ -30,7 +30,7 @@ Answers aboutOddities(const Explainer& q, ServerId s) {
     if (!q.up.has(s)) return {};
     const Host& host = q.world.host(s);
 
-    const bool isSlower = std::max(host.dataLogDir.fsync, host.dataDir.fsync) > q.world.scenario().disk.fsync;
+    const bool isSlower = std::max(q.fsyncTime(s), host.dataDir.fsync) > q.world.scenario().disk.fsync;
     Facts facts = (q.hasFullDisk(s) || isSlower ? q.diskTrouble(only(s)) : Facts()) + slowLinkOf(q, s);
     if (const CommitDelay delay = q.workingLeader ? q.commitDelay() : CommitDelay();
         !facts.empty() && delay.slow.has(s))

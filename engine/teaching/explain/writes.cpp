@@ -67,8 +67,7 @@ Facts ackProgress(const Explainer& q, const Write& w, ServerSet servers) {
         else if (replica.fsyncing()) facts.group(fact(q.last(K::FsyncStarted, s), StillLogging, only(s)));
         else if (!replica.serving()) facts += fact(MustSynchronize, s, w.leader);
     });
-    const Facts disks =
-        q.diskTrouble(serversWith(servers, [&](ServerId s) { return q.world.host(s).dataLogDir.fsync >= kSlowDisk; }));
+    const Facts disks = q.diskTrouble(serversWith(servers, [&](ServerId s) { return q.fsyncTime(s) >= kSlowDisk; }));
     const Facts delays = q.delayed(w.leader, servers);
     return disks.empty() && delays.empty() ? facts : facts.first() + delays + disks;
 }
@@ -287,12 +286,10 @@ Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder, ServerId vote
     if (!w) return {};
     const Answers ofAck = voter ? aboutMissingAck(q, w, voter) : Answers();
     const Facts fate = w.fate(q);
-    if (w.isLost())
-        return ofAck + q.answer(clauseOf(WhyLost, zxid), fate.first(Answer::kMostFacts) + w.origin(q).attached());
+    const Facts withOrigin = (fate + w.origin(q)).first(Answer::kMostFacts) + w.origin(q).attached();
+    if (w.isLost()) return ofAck + q.answer(clauseOf(WhyLost, zxid), withOrigin);
     if (!w.isCommitted)
-        return ofAck + q.answer(clauseOf(WhyNotCommitted, zxid),
-                                fate.first(Answer::kMostFacts) + w.origin(q).attached(),
-                                {Goal::Kind::Commit, {}, zxid});
+        return ofAck + q.answer(clauseOf(WhyNotCommitted, zxid), withOrigin, {Goal::Kind::Commit, {}, zxid});
     const auto aboutLag = [&](ServerId s) {
         const bool isBehind = s && q.runs(s) && q.server(s).applied() < zxid;
         return isBehind ? q.answer(clauseOf(WhyBehind, s, zxid), whyBehind(q, s, zxid), {Goal::Kind::Apply, s, zxid})
