@@ -27162,16 +27162,16 @@ Screenshots: %1, saved in %2</source>
         <translation>现在没有客户端持有 %1。</translation>
     </message>
     <message>
-        <source>Writes now take %1 longer to commit, because every quorum includes a slow disk.</source>
-        <translation>现在提交一次写入要多花 %1，因为无论怎样凑够过半，都少不了一块慢磁盘。</translation>
+        <source>Writes will take about %1 longer to commit, because every quorum includes a slow disk.</source>
+        <translation>提交一次写入将多花约 %1，因为无论怎样凑够过半，都少不了一块慢磁盘。</translation>
     </message>
     <message>
-        <source>Writes now take %1 longer to commit, because every quorum needs a slow link.</source>
-        <translation>现在提交一次写入要多花 %1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
+        <source>Writes will take about %1 longer to commit, because every quorum needs a slow link.</source>
+        <translation>提交一次写入将多花约 %1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
     </message>
     <message>
-        <source>Writes now commit %1 sooner.</source>
-        <translation>现在提交一次写入快了 %1。</translation>
+        <source>Writes will commit about %1 sooner.</source>
+        <translation>提交一次写入将快约 %1。</translation>
     </message>
     <message>
         <source>%1 created %2, because its request reached the leader first.</source>
@@ -27214,8 +27214,8 @@ Screenshots: %1, saved in %2</source>
         <translation>写入必须等待过半服务器确认，而最快的一组也需要约 %1。</translation>
     </message>
     <message>
-        <source>Writes are no slower, because the leader waits only for the fastest quorum.</source>
-        <translation>写入并没有变慢，因为 leader 只等最快的过半服务器。</translation>
+        <source>Commits will be no slower, because the leader waits only for the fastest quorum.</source>
+        <translation>提交不会变慢，因为 leader 只等最快的过半服务器。</translation>
     </message>
     <message>
         <source>%1 became the leader and began epoch %2.</source>
@@ -27390,8 +27390,8 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么写入变慢了？</translation>
     </message>
     <message>
-        <source>Why aren&apos;t writes slower?</source>
-        <translation>为什么写入没有变慢？</translation>
+        <source>Why doesn&apos;t the leader wait for a slow server?</source>
+        <translation>为什么 leader 不用等慢的服务器？</translation>
     </message>
     <message>
         <source>Why does %1 have a snapshot?</source>
@@ -28300,6 +28300,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Make disks honest</source>
         <translation>让磁盘如实写入</translation>
+    </message>
+    <message>
+        <source>The leader waits only for the fastest quorum, so this makes its commits no slower.</source>
+        <translation>leader 只等最快的过半服务器，所以这不会拖慢它的提交。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s write took %2.</source>
+        <translation>%1 的写入用了 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s write took only %2, because the leader waits only for the fastest quorum.</source>
+        <translation>%1 的写入只用了 %2，因为 leader 只等最快的过半服务器。</translation>
+    </message>
+    <message>
+        <source>%3, because its request and the commit crossed the slow link between %1 and %2.</source>
+        <translation>%3，因为请求和提交消息都要经过 %1 与 %2 之间的慢链路。</translation>
+    </message>
+    <message>
+        <source>%1, because every quorum needs a slow link.</source>
+        <translation>%1，因为无论怎样凑够过半，都要经过一条慢链路。</translation>
+    </message>
+    <message>
+        <source>%2, because %1 is slow to process each write.</source>
+        <translation>%2，因为 %1 处理每次写入都很慢。</translation>
+    </message>
+    <message>
+        <source>%1, because that client&apos;s packets are delayed.</source>
+        <translation>%1，因为这个客户端的数据包被延迟了。</translation>
+    </message>
+    <message>
+        <source>%2, but a write through %1 has to cross a slow link.</source>
+        <translation>%2，但通过 %1 的写入要经过慢链路。</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 #include "engine/simulator/verdicts/replies.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/write_speed.h"
 
 namespace zab::verdicts {
 
@@ -170,11 +171,9 @@ void CallCase::addStaleness(CaseResult& result, const CaseInput& h) const {
 
 void CallCase::addSlowness(CaseResult& result, const CaseInput& h) const {
     const Event* made = h.trace.find(m_made);
-    if (!made || !h.workingLeader || m_error != ErrorCode::Ok || !isWrite(m_request.op())) return;
-    const SimTime disks = h.commitDelay().ofDisks, took = m_ended - made->time;
-    const bool isByDisks =
-        disks >= kSlowDisk && disks > h.world.scenario().disk.fsync && took >= disks && took < disks * 2;
-    if (isByDisks) result.clauses.insert(result.clauses.begin(), clauseOf(WriteWasSlow, m_client, took));
+    if (!made || !m_server || m_error != ErrorCode::Ok || !isWrite(m_request.op())) return;
+    if (const std::optional<Clause> speed = speedOfWrite(m_client, m_server, m_ended - made->time, h))
+        result.clauses.push_back(*speed);
 }
 
 // Only the first write that a spent watch misses says so.
@@ -254,8 +253,6 @@ CaseResult CallCase::judgeCall(const CaseInput& h) {
         result.clauses = {clauseOf(id, m_client, m_request.path())};
     } else if (m_overwrites && m_error == ErrorCode::Ok && rival.zxid == m_zxid) {
         result.clauses = {clauseOf(WroteLast, m_client, m_request.path(), startOfData(m_request.data()))};
-    } else {
-        addSlowness(result, h);
     }
     addStaleness(result, h);
     m_fired.addTo(result, h);
@@ -266,6 +263,7 @@ CaseResult CallCase::judgeCall(const CaseInput& h) {
     if (hasChangedZnode && result.clauses.size() == 1) addUnmovedWatch(result, h);
     if (result.clauses.size() == 1 && m_isCommitted && m_error == ErrorCode::Ok)
         result.clauses.push_back(clauseOf(CommittedBy, m_zxid, m_acks));
+    if (rankOf(result.clauses.front().id) != Rank::Conflict) addSlowness(result, h);
     return result;
 }
 

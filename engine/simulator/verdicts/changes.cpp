@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include "engine/simulator/verdicts/broken_parts.h"
+#include "engine/simulator/verdicts/write_speed.h"
 
 namespace zab {
 
@@ -230,7 +231,8 @@ private:
         } else if (any(now.slow - before.slow)) {
             const ServerId leader = m_reach.workingLeader;
             const bool hasFastQuorum = m_reach.isQuorumFor(leader, m_reach.teamOf(leader) - now.slow);
-            add(Topic::Ensemble, hasFastQuorum ? clauseOf(NoSlower) : clauseOf(QuorumIsSlow, now.total));
+            add(Topic::Ensemble, hasFastQuorum ? exceptOverSlowLinks(clauseOf(NoSlower), now.slow, m_reach)
+                                               : clauseOf(QuorumIsSlow, now.total));
         }
         SimTime slowest;
         now.slow.forEach([&](ServerId s) { slowest = std::max(slowest, m_reach.world.host(s).dataLogDir.fsync); });

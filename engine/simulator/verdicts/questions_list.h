@@ -16,7 +16,7 @@ ZAB_CLAUSE(WhatIsUnusual, (Actor), QT_TRANSLATE_NOOP("Verdict", "What is unusual
 ZAB_CLAUSE(WhyStillServing, (), QT_TRANSLATE_NOOP("Verdict", "Why is the ensemble still serving?"))
 ZAB_CLAUSE(WhyNoLeader, (), QT_TRANSLATE_NOOP("Verdict", "Why is there no working leader?"))
 ZAB_CLAUSE(WhySlowWrites, (), QT_TRANSLATE_NOOP("Verdict", "Why are writes slow?"))
-ZAB_CLAUSE(WhyNoSlowWrites, (), QT_TRANSLATE_NOOP("Verdict", "Why aren't writes slower?"))
+ZAB_CLAUSE(WhyNoSlowWrites, (), QT_TRANSLATE_NOOP("Verdict", "Why doesn't the leader wait for a slow server?"))
 ZAB_CLAUSE(WhyVoted, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "Why did %1 vote for %2?"))
 ZAB_CLAUSE(WhyVotedForItself, (Actor), QT_TRANSLATE_NOOP("Verdict", "Why did %1 vote for itself?"))
 ZAB_CLAUSE(WhyNoVote, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "Why does %1 have no vote from %2?"))

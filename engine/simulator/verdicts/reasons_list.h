@@ -30,7 +30,7 @@ ZAB_CLAUSE(DisksAreFull, (Servers), QT_TRANSLATE_NOOP("Verdict", "The disks of %
 ZAB_CLAUSE(SlowDataDir, (Servers, Setting), QT_TRANSLATE_NOOP("Verdict", "Writing an epoch or a snapshot takes %2 on %1."))
 ZAB_CLAUSE(ClockRuns, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1's clock runs at %2 percent of the normal speed, which changes all of its timeouts."))
 ZAB_CLAUSE(QuorumIsSlow, (Time), QT_TRANSLATE_NOOP("Verdict", "A write must wait for a quorum, and even the fastest one takes about %1."))
-ZAB_CLAUSE(QuorumIsFast, (), QT_TRANSLATE_NOOP("Verdict", "Writes are no slower, because the leader waits only for the fastest quorum."))
+ZAB_CLAUSE(QuorumIsFast, (), QT_TRANSLATE_NOOP("Verdict", "The leader waits only for the fastest quorum, so this makes its commits no slower."))
 
 // Faults before an event
 ZAB_CLAUSE(Crashed, (Servers), QT_TRANSLATE_NOOP("Verdict", "%1 crashed."))

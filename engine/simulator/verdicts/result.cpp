@@ -59,7 +59,6 @@ bool isNeedlessAfter(const ResultLine& lead, const ResultLine& line) {
     const ClauseId first = lead.clause.id, second = line.clause.id;
     if (lead.rank == Rank::Outcome && line.rank == Rank::Context) return second == TookOver || second == ElectedAgain;
     if (first == Undecided || first == TooLarge) return second == LeftInDoubt;
-    if (first == WriteWasSlow) return second == SlowerByDisk;
     if (first == Wrote) return second == Wrote && pathOfLine(line) == pathOfLine(lead);
     if (first == BackWithoutTurn) return second == LearnedOfExpiry || second == HasNewSession;
     if (first == StoppedLogging) return second == DiskFull || second == StoppedLogging;
@@ -146,7 +145,8 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
         if (line.rank == Rank::Reason || (line.isOfRequest && !outlastsItsRequest(id) && m_last.isPlainRequest()) ||
             id == ClauseId::WroteLast)
             return Rank::Hidden;
-        if (isAboutSpeed(line.clause.id) && m_last.kind == CommandTraits::Kind::Update) return Rank::Effect;
+        // A request that ran is measured, so the forecast of its speed is over.
+        if (isAboutSpeed(id) && m_last.isPlainRequest()) return Rank::Hidden;
         // A read asks what has become of its znode, or of a write whose client never got a reply.
         const bool isAskedFor = line.isOfRequest || (path == m_last.path && line.rank <= Rank::Survival);
         if (m_last.kind == CommandTraits::Kind::Probe && isAskedFor) return Rank::Effect;

@@ -3,6 +3,7 @@
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/write_speed.h"
 
 namespace zab::why {
 namespace {
@@ -21,7 +22,8 @@ bool holdsUpWrites(const Explainer& q, const CommitDelay& delay) {
 }
 
 Facts effectOnWrites(const Explainer& q, const CommitDelay& delay) {
-    return holdsUpWrites(q, delay) ? fact(QuorumIsSlow, delay.total) : fact(QuorumIsFast);
+    return holdsUpWrites(q, delay) ? fact(QuorumIsSlow, delay.total)
+                                   : Facts(nullptr, exceptOverSlowLinks(clauseOf(QuorumIsFast), delay.slow, q));
 }
 
 }  // namespace
