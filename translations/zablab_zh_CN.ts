@@ -28333,6 +28333,10 @@ Screenshots: %1, saved in %2</source>
         <source>%2, but a write through %1 has to cross a slow link.</source>
         <translation>%2，但通过 %1 的写入要经过慢链路。</translation>
     </message>
+    <message>
+        <source>%1 stepped down at %2 while it was disconnected, and leads again.</source>
+        <translation>%1 断开连接期间在 %2 退位，现在重新当选。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

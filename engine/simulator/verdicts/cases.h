@@ -194,6 +194,7 @@ private:
     std::string m_path;
     SimTime m_done = kNever;
     bool m_hasReleased = false;
+    Zxid m_committedAtRelease;
     std::optional<Clause> m_use, m_handover;
 };
 

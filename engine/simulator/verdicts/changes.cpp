@@ -83,7 +83,7 @@ private:
         const RecipePart* part = before.owner ? m_reach.client(before.owner).recipes().find(path()) : nullptr;
         const bool keepsPlace = part && (!hasLeader || leader().tree().find(part->znode));
         if (now.owner && now.owner != before.owner)
-            add(Topic::Lock, continued(clauseOf(PassedOn, now.owner, path()), BecauseNextInLine));
+            add(Topic::Lock, handoverTo(m_reach.client(now.owner), path(), before.version));
         if (hasLeader && before.owner && !now.owner && !keepsPlace) add(Topic::Lock, clauseOf(NobodyHolds, path()));
         if (now.owner) addFalseHolders(now.owner);
         compareWaiters(before, now);
@@ -103,16 +103,27 @@ private:
                 leader().tree().sessionTimeout(before.session) ? lost : continued(lost, BecauseSessionEnded));
         }
         if (part->state != RecipeState::Holding || !hasLeader || client.session() != before.session) return;
+        const bool hadSteppedDown = part->kind == RecipeKind::Election && before.connection != now.connection &&
+                                    part->since > m_baseline.m_time;
         if (!leader().tree().find(part->znode)) add(Topic::Lock, clauseOf(StillBelieves, client.id(), path()));
         else if (now.inLine < before.inLine)  // a waiter has gone, so somebody may expect the lock to move
             add(Topic::Lock, clauseOf(KeptTurn, client.id(), path()));
         else if (wasInDanger(before, now) && isSafe(before))
-            add(Topic::Lock, continued(clauseOf(KeptTurn, client.id(), path()), BecauseOwnSessionLives));
+            add(Topic::Lock, continued(clauseOf(hadSteppedDown ? LeadsAgain : KeptTurn, client.id(), path()),
+                                       BecauseOwnSessionLives));
     }
 
     bool hasTargetEnded() const {
         return std::ranges::any_of(m_baseline.m_targets,
                                    [this](SessionId one) { return !leader().tree().sessionTimeout(one); });
+    }
+
+    /// A znode that was created after the session had ended has survived nothing.
+    bool hasOutlivedTarget() const {
+        return std::ranges::any_of(m_baseline.m_targets, [this](SessionId one) {
+            const TxnRef close = closingOf(one);
+            return close && leader().tree().find(path())->czxid < close->zxid;
+        });
     }
 
     void compareZnode(const ItemState& before, const ItemState& now) {
@@ -148,7 +159,8 @@ private:
             add(Topic::Znode,
                 now.version.value > 0 ? continued(stays, BecauseLeaderHadIt, m_reach.workingLeader) : stays);
         } else if (now.version.value > 0 && !leader().tree().find(path())->ephemeralOwner && hasTargetEnded()) {
-            add(Topic::Znode, continued(clauseOf(ZnodeStays, path()), BecausePersistent));
+            const Clause stays = clauseOf(ZnodeStays, path());
+            add(Topic::Znode, hasOutlivedTarget() ? continued(stays, BecausePersistent) : stays);
         }
     }
 

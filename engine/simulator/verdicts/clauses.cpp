@@ -55,6 +55,7 @@ ClauseId usualWordingOf(ClauseId id) {
         case WhyNewSessionLives: return WhySessionLives;
         case GotEmptyList: return GotList;
         case FilesDeleted: return DiskReplaced;
+        case LeadsAgain: return KeptTurn;
         case StaysOff: return WontServe;
         case DecidedToExpire: return NotHeard;
         default: return id;

@@ -173,6 +173,7 @@ ZAB_CLAUSE(HasNewSession, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is connected
 ZAB_CLAUSE(WatchSurvived, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's watch on %2 is still set."))
 ZAB_CLAUSE(WatchLost, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1's watch on %2 ended with its session."))
 ZAB_CLAUSE(KeptTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 still holds %2."))
+ZAB_CLAUSE(LeadsAgain, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 stepped down at %2 while it was disconnected, and leads again."))
 ZAB_CLAUSE(NobodyHolds, (Path), QT_TRANSLATE_NOOP("Verdict", "Nobody holds %1 now."))
 ZAB_CLAUSE(GaveUpTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has given up %2, because its library drops a session after a whole timeout without a connection."))
 ZAB_CLAUSE(BackWithoutTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 is back, but it has lost %2."))

@@ -19,10 +19,11 @@ void RecipeCase::see(const Event& e, const CaseInput& h) {
     if (!e.actor.isClient() || h.trace.text(e.text) != m_path) return;
     if (e.actor != ActorId(m_client)) {
         if (e.kind == EventKind::RecipeAcquired && m_hasReleased && !m_handover && !fields::Acquired{e}.isAgain())
-            m_handover = continued(clauseOf(PassedOn, e.actor, m_path), BecauseNextInLine);
+            m_handover = handoverTo(h.client(e.actor.client()), m_path, m_committedAtRelease);
         return;
     }
     m_hasReleased = m_hasReleased || e.kind == EventKind::RecipeReleased;
+    if (e.kind == EventKind::RecipeReleased) m_committedAtRelease = h.record.committed;
     const fields::Fencing use{e};
     if (e.rule == RuleId::FencingNothingHeld) m_use = clauseOf(NoToken, m_client, m_path);
     if (e.rule == RuleId::FencingNotAsked) m_use = clauseOf(TokenUnchecked, m_client);

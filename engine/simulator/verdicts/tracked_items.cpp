@@ -65,6 +65,7 @@ ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
             now.owner = tree ? holderOf(item.path, *tree, reach) : ClientId();
             now.exists = static_cast<bool>(now.owner);
             if (now.exists) now.inLine = tree->find(item.path)->numChildren;
+            if (const Znode* line = tree ? tree->find(item.path) : nullptr) now.version = line->pzxid;
             now.awaited = awaitedAt(item.path, reach);
             break;
     }
@@ -147,6 +148,13 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
     if (!eureka) return clause;
     return continued(
         clause, eureka->kind == LookupKind::CutOff ? AndUnsureList : pick(*eureka, AndList, AndOldList, AndNoList));
+}
+
+Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt) {
+    const RecipePart* part = holder.recipes().find(path);
+    const Clause holds = clauseOf(ClauseId::PassedOn, holder.id(), path);
+    return part && part->token.value > 0 && part->token <= lineAt ? continued(holds, ClauseId::BecauseNextInLine)
+                                                                  : holds;
 }
 
 Clause endingOf(ClientId client, const Txn& close) {

@@ -27,7 +27,7 @@ struct TrackedItem {
 /// The state of a tracked item at one moment.
 struct ItemState {
     bool exists = false;  ///< the znode is there, the session is alive, the watch is set, or the lock is held
-    Zxid version = {};    ///< the znode's last change
+    Zxid version = {};    ///< the last change to the znode, or to the line of a lock
     ClientId owner = {};  ///< the client whose session the item depends on, if any
     SessionId session = {};
     ConnectionId connection = {};
@@ -106,6 +106,8 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
 inline const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
     return bodyOf(close).as<ops::CloseSessionTxn>()->paths;
 }
+/// The client holds the lock now. It was next in line only if it had its present znode by the write `lineAt`.
+Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt);
 /// Says how the transaction ended the client's session, and which znodes it deleted.
 Clause endingOf(ClientId client, const Txn& close);
 
