@@ -28337,6 +28337,14 @@ Screenshots: %1, saved in %2</source>
         <source>%1 stepped down at %2 while it was disconnected, and leads again.</source>
         <translation>%1 断开连接期间在 %2 退位，现在重新当选。</translation>
     </message>
+    <message>
+        <source>%1 cannot act, but its znode keeps %2 until its session expires.</source>
+        <translation>%1 无法行动，但在会话过期之前，它的 znode 仍占着 %2。</translation>
+    </message>
+    <message>
+        <source>%1 dropped out of the barrier %2 when it lost its connection, but its znode there still counts.</source>
+        <translation>%1 失去连接时退出了屏障 %2，但它在那里的 znode 仍被计数。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

@@ -20,6 +20,7 @@ public:
             const ItemState now = stateOfItem(entry.item, m_reach);
             switch (entry.item.kind) {
                 case TrackedItem::Kind::Lock: compareLock(entry.before, now); break;
+                case TrackedItem::Kind::Recipe: compareRecipe(entry.before); break;
                 case TrackedItem::Kind::Znode: compareZnode(entry.before, now); break;
                 case TrackedItem::Kind::Session: compareSession(entry.before, now); break;
                 case TrackedItem::Kind::DataWatch:
@@ -92,6 +93,7 @@ private:
                 add(Topic::Lock, clauseOf(GaveUpTurn, before.owner, path()));
             if (!hasLeader) add(Topic::Lock, clauseOf(LineIsStuck, path()));
         }
+        if (const std::optional<Clause> stopped = stoppedHolderOf(path(), m_reach)) add(Topic::Lock, *stopped);
         if (!part || !m_reach.client(before.owner).isAlive()) return;
         const Client& client = m_reach.client(before.owner);
         const ClauseId unsure = part->kind == RecipeKind::Election ? JobUnsureHolder : LockUnsureHolder;
@@ -111,6 +113,19 @@ private:
         else if (wasInDanger(before, now) && isSafe(before))
             add(Topic::Lock, continued(clauseOf(hadSteppedDown ? LeadsAgain : KeptTurn, client.id(), path()),
                                        BecauseOwnSessionLives));
+    }
+
+    void compareRecipe(const ItemState& before) {
+        const Client& client = m_reach.client(before.owner);
+        const RecipePart* part = client.recipes().find(path());
+        if (!before.exists || !part || !m_reach.workingLeader || !client.isAlive()) return;
+        const std::vector<std::string> own = leader().tree().ephemeralsOf(before.session);
+        const bool hasZnode =
+            std::ranges::any_of(own, [this](const std::string& one) { return parentPath(one) == path(); });
+        if (part->state == RecipeState::Lost && part->kind == RecipeKind::DoubleBarrier && hasZnode)
+            add(Topic::Znode, clauseOf(BarrierBroke, client.id(), path()));
+        if (part->state != RecipeState::Holding || part->znode.empty() || !isSafe(before)) return;
+        if (!hasZnode) add(Topic::Znode, clauseOf(ZnodeIsGone, client.id(), path()));
     }
 
     bool hasTargetEnded() const {
@@ -260,6 +275,8 @@ private:
                 detail(clauseOf(Alone, alone));
         } else {
             compareDelay(m_baseline.m_delay, m_reach.commitDelay());
+            if (now != before && m_reach.runs(before) && m_reach.leading(before))
+                detail(m_reach.isFrozen(before) ? clauseOf(FrozenReplaced, before, now) : clauseOf(Alone, before));
             if (now != before) detail(clauseOf(TookOver, now, before));
             else if (m_reach.leading(now)->epoch != m_baseline.m_epoch) detail(clauseOf(ElectedAgain, now));
         }

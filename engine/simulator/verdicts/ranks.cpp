@@ -16,7 +16,7 @@ Rank rankOf(ClauseId id) {
                          OtherVersion, Rejected, ReadOldValue, WatchSpent, WatchEnded, TokenRejected, WriteWasSlow,
                          WriteTook, SyncAskedNobody, GotNoList, NotificationLost}},
         {Rank::Handover, {Released, PassedOn, NobodyHolds, GaveUpTurn, BackWithoutTurn, BecameVoters, BecameObservers,
-                          WereRemoved}},
+                          WereRemoved, BarrierBroke}},
         {Rank::Ending, {ExpiredWithZnode, ExpiredWithChild, ExpiredWithMany, Closed, StoppedLogging, BecauseCleanedUp}},
         {Rank::Effect, {Stale, ConnectedElsewhere, Notified, NotifiedTwice, ManyNotified, ChildWatchStays,
                         DataWatchStays, WatchLost, Holds, Elected, LookedAgain, StillBelieves, LockUnsureHolder,
@@ -24,7 +24,7 @@ Rank rankOf(ClauseId id) {
                         TookOver, ElectedAgain, OldLeaderFollows, NothingRuns, TooFewRun, TooFewLinked, CutOff,
                         CutOffUnnoticed, NotJoined, Discarded, Exited, RefusedToStart, RejoinedByDiff, RejoinedBySnap,
                         RejoinedEmpty, SlowerByDisk, SlowerByLink,  Alone, DiskFull, CutOffReadOnly, NotMembers,
-                        ReconfigNeedsQuorum, ReconfigIsOff, WriteWasQuick}},
+                        ReconfigNeedsQuorum, ReconfigIsOff, WriteWasQuick, HoldsUntilExpiry, ZnodeIsGone}},
         {Rank::Survival, {KeptTurn, ZnodeStays, ValueStays, WatchSurvived, DeadClientZnode}},
         {Rank::Reason, {CommittedBy, NotHeard, HeardNothing, StartedAtOnce}},
         {Rank::Session, {KeptSession, SessionSurvived}},
@@ -45,7 +45,8 @@ bool isPassing(ClauseId id) {
         Holds, WaitsBehind, Waits, TakesPart, Finished, PassedOn, NoToken, TrafficStopped, TrafficResumed, FirstLeader,
         KeepsQuorum, NoElection, BackInTime, NothingRuns, TooFewRun, TooFewLinked, WinnerCutOff, StillNoLeader, Down,
         Frozen, DiskFull, CutOff, CutOffUnnoticed, NotServingYet, NotJoined, Resumed, Rejoined, OldLeaderFollows,
-        DiskReplaced, TookOver, ElectedAgain, CutOffReadOnly, GotList, GotOldList, GotNoList, OnlyForVotes, NotMembers};
+        DiskReplaced, TookOver, ElectedAgain, CutOffReadOnly, GotList, GotOldList, GotNoList, OnlyForVotes, NotMembers,
+        HoldsUntilExpiry};
     // clang-format on
     return std::ranges::count(kIds, usualWordingOf(id)) > 0 || isAboutSetting(id);
 }

@@ -55,6 +55,7 @@ CaseResult RecipeCase::judge(const CaseInput& h) {
     if (h.isSettling(m_done)) return {};
     h.record.experiment.touch(sessionItemOf(client), h);
     if (isChain(part->kind)) h.record.experiment.touch({TrackedItem::Kind::Lock, {}, m_path}, h, true);
+    else h.record.experiment.touch({TrackedItem::Kind::Recipe, m_client, m_path}, h, true);
     return positionOf(*part, h);
 }
 
@@ -68,6 +69,8 @@ CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) co
         return result;
     }
     CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(Waits, m_client, m_path));
+    if (const std::optional<Clause> stopped = isChain(part.kind) ? stoppedHolderOf(m_path, h) : std::nullopt)
+        result.clauses.push_back(*stopped);
     for (const auto& host : h.world.clients()) {
         const RecipePart* other = host->client.recipes().find(m_path);
         if (!other || !isChain(part.kind) || other->znode.empty()) continue;

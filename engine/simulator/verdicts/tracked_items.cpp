@@ -61,6 +61,10 @@ ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
         case TrackedItem::Kind::Session: now.exists = tree && tree->sessionTimeout(item.session); break;
         case TrackedItem::Kind::DataWatch: now.exists = hasWatch(reach.client(item.client), item.path, false); break;
         case TrackedItem::Kind::ChildWatch: now.exists = hasWatch(reach.client(item.client), item.path, true); break;
+        case TrackedItem::Kind::Recipe:
+            if (const RecipePart* part = reach.client(item.client).recipes().find(item.path))
+                now.exists = part->state == RecipeState::Waiting || part->state == RecipeState::Holding;
+            break;
         case TrackedItem::Kind::Lock:
             now.owner = tree ? holderOf(item.path, *tree, reach) : ClientId();
             now.exists = static_cast<bool>(now.owner);
@@ -148,6 +152,19 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
     if (!eureka) return clause;
     return continued(
         clause, eureka->kind == LookupKind::CutOff ? AndUnsureList : pick(*eureka, AndList, AndOldList, AndNoList));
+}
+
+std::optional<Clause> stoppedHolderOf(const std::string& path, const Reach& reach) {
+    const auto hasStopped = [](const auto& host) {
+        return host->frozen || host->client.state() == Client::State::Dead;
+    };
+    if (!reach.workingLeader || std::ranges::none_of(reach.world.clients(), hasStopped)) return {};
+    const Znode* first = nullptr;
+    for (const std::string& child : reach.leadersTree().childPaths(path))
+        if (const Znode* znode = reach.leadersTree().find(child); !first || znode->czxid < first->czxid) first = znode;
+    const ClientId owner = first && first->isEphemeral() ? clientWith(first->ephemeralOwner, reach) : ClientId();
+    if (!owner || !hasStopped(&reach.host(owner))) return {};
+    return clauseOf(ClauseId::HoldsUntilExpiry, owner, path);
 }
 
 Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt) {

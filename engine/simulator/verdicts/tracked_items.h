@@ -16,7 +16,8 @@ class ServiceObserver;
 
 /// Something that the user has made or touched.
 struct TrackedItem {
-    enum class Kind : std::uint8_t { Znode, Session, DataWatch, ChildWatch, Lock };
+    /// A Recipe is one client's part in a recipe that has no line, such as a barrier or a group.
+    enum class Kind : std::uint8_t { Znode, Session, DataWatch, ChildWatch, Lock, Recipe };
     Kind kind = Kind::Znode;
     ClientId client = {};  ///< the owner of a session or a watch
     std::string path = {};
@@ -106,6 +107,8 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
 inline const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
     return bodyOf(close).as<ops::CloseSessionTxn>()->paths;
 }
+/// Returns a clause if the first znode in the line belongs to a client that has crashed or is frozen.
+std::optional<Clause> stoppedHolderOf(const std::string& path, const Reach& reach);
 /// The client holds the lock now. It was next in line only if it had its present znode by the write `lineAt`.
 Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt);
 /// Says how the transaction ended the client's session, and which znodes it deleted.
