@@ -124,7 +124,14 @@ void Experiment::beginLastActions(const Action& action, const Reach& reach, cons
     const bool endsSetUp = isFirstFault && isNewBaseline;
     std::erase_if(m_outcomes,
                   [endsSetUp](const CaseLine& one) { return one.circumstances || (endsSetUp && one.source == 0); });
-    m_known = changes(reach, services);
+    // Without a leader, no znode or lock can be compared. What was known of them must not return as news.
+    std::vector<ResultLine> known = changes(reach, services);
+    for (const ResultLine& line : m_known) {
+        const bool isOutOfSight =
+            !reach.workingLeader && line.item && std::ranges::count(known, line.clause, &ResultLine::clause) == 0;
+        if (isOutOfSight && line.rank < Rank::Survival) known.push_back(line);
+    }
+    m_known = std::move(known);
     for (ResultLine& line : m_known) line.since = std::min(line.since, action.event - 1);
     m_outline.lastActions = action.event;
     m_inService = reach.inService();

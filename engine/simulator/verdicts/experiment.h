@@ -15,6 +15,7 @@ struct ResultLine : Change {
     EventId since = kNoEvent;   ///< The fact has been known since this event.
     EventId action = kNoEvent;  ///< the newest action of the reporting case; none for a change from the baseline
     bool isOfRequest = false;
+    bool isNews = true;  ///< It has become true since the last actions.
 };
 
 /// The Referee keeps a single Experiment, and reuses it when an action begins the next experiment.
@@ -80,6 +81,8 @@ private:
     // The result (result.cpp)
     std::vector<ResultLine> changes(const Reach& reach, const ServiceObserver& services) const;
     Rank rankInExperiment(const ResultLine& line) const;
+    void demoteFiller(std::vector<ResultLine>& lines) const;
+    void leadWithNews(std::vector<ResultLine>& lines, const Reach& reach) const;
 
     ExperimentOutline m_outline;
     Baseline m_baseline;

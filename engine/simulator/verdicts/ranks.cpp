@@ -69,6 +69,11 @@ bool outlastsItsRequest(ClauseId id) {
     return std::ranges::count(kIds, id) > 0;
 }
 
+bool isAboutOutage(ClauseId id) {
+    using enum ClauseId;
+    return id == Stopped || id == StoppedSafely || id == StoppedInSlowMotion || id == StoppedWithoutQuorum;
+}
+
 bool isAboutSpeed(ClauseId id) {
     using enum ClauseId;
     return id == SlowerByDisk || id == SlowerByLink || id == NoSlower || id == Faster || id == QuorumIsSlow;

@@ -53,6 +53,22 @@ void nameOldSession(ResultLine& line, const Reach& reach) {
             line.clause.id = ofOld;
 }
 
+/// What can be said of an action that has had no outcome yet.
+std::optional<Clause> stateLeftBy(const CommandTraits& action, const Reach& reach) {
+    if (std::optional<Clause> condition = conditionOf(action, reach)) return condition;
+    if (action.role == CommandRole::Request && action.lastClient &&
+        action.lastClient.value <= std::ssize(reach.world.clients())) {
+        const Client& client = reach.client(action.lastClient);
+        const bool waits =
+            client.isAlive() && (client.outstanding() > 0 || client.state() == Client::State::Connecting);
+        if (waits) return clauseOf(ClauseId::IsWaiting, client.id());
+    }
+    const ServerSet looking =
+        serversWith(reach.up, [&reach](ServerId s) { return reach.replica(s).state() == ServerState::Looking; });
+    return action.isFaultOrRepair() && any(looking) ? std::optional(clauseOf(ClauseId::ElectionOpen, looking))
+                                                    : std::nullopt;
+}
+
 /// The second sentence of a result must not say the first in other words, or a success that the first has overtaken.
 bool isNeedlessAfter(const ResultLine& lead, const ResultLine& line) {
     using enum ClauseId;
@@ -158,6 +174,52 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
     return line.isOfRequest ? rankOf(line.clause.id) : Rank::Effect;
 }
 
+// That a leader keeps leading is said only if there is nothing else to say.
+void Experiment::demoteFiller(std::vector<ResultLine>& lines) const {
+    const auto isFiller = [](const ResultLine& line) {
+        return line.clause.id == ClauseId::KeepsQuorum || line.clause.id == ClauseId::NoElection;
+    };
+    const Participants& cast = m_outline.participants;
+    bool hasNewsOfServers = false, hasOtherNews = false;
+    for (const ResultLine& line : lines) {
+        // Of the sessions that have merely survived, only that of the client who acted last is asked about.
+        const bool isAskedAbout = line.rank == Rank::Session && !cast.paths.empty() && !cast.clients.empty() &&
+                                  clientOfLine(line) == cast.clients.front();
+        if (isFiller(line) || !line.isNews || line.rank == Rank::Aside || (line.rank > Rank::Detail && !isAskedAbout))
+            continue;
+        const bool isOfServers =
+            !clientOfLine(line) && pathOfLine(line).empty() && m_last.kind != CommandTraits::Kind::Setting;
+        (isOfServers ? hasNewsOfServers : hasOtherNews) = true;
+    }
+    for (ResultLine& line : lines) {
+        if (!isFiller(line)) continue;
+        // A class expects a returning server to take over only if it has a larger id.
+        const ServerId leader = std::get<ActorId>(line.clause.values.front()).server();
+        const bool hasRival =
+            line.clause.id == ClauseId::NoElection &&
+            any(serversWith(m_last.servers, [&](ServerId s) { return s > leader && !m_inService.has(s); }));
+        if (hasOtherNews || (hasNewsOfServers && m_last.role != CommandRole::Fault && !hasRival))
+            line.rank = Rank::Hidden;
+        else if (hasNewsOfServers) line.rank = std::max(line.rank, Rank::Session);
+    }
+}
+
+// The lines get sorted by rank. What an earlier result has told does not lead, and neither does a bystander.
+void Experiment::leadWithNews(std::vector<ResultLine>& lines, const Reach& reach) const {
+    std::ranges::stable_sort(lines, {}, &ResultLine::rank);
+    auto lead = std::ranges::find_if(lines, [](const ResultLine& line) {
+        return line.isNews && line.rank <= Rank::Obvious && line.rank != Rank::Aside;
+    });
+    if (lead == lines.end()) {
+        const std::optional<Clause> state = stateLeftBy(m_last, reach);
+        if (!state) return;
+        std::erase_if(lines, [&](const ResultLine& line) { return line.clause.isSameFact(*state); });
+        lead = lines.insert(lines.end(), {{*state}, Rank::Obvious});
+    }
+    lead->rank = std::min(lead->rank, lines.front().rank);
+    std::rotate(lines.begin(), lead, lead + 1);
+}
+
 std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObserver& services) const {
     if (!m_outline.exists()) return {};
     std::vector<ResultLine> all;
@@ -168,13 +230,19 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         // A watch fires on the server first, and is news again when its client hears of it.
         if (line.item) std::tie(same->item, same->since) = std::pair(line.item, std::max(same->since, line.since));
     };
-    for (const CaseLine& outcome : m_outcomes)
-        if (!outcome.circumstances || outcome.circumstances == circumstancesOf(outcome.line, reach)) add(outcome.line);
+    for (const CaseLine& outcome : m_outcomes) {
+        if (outcome.circumstances && outcome.circumstances != circumstancesOf(outcome.line, reach)) continue;
+        ResultLine line = outcome.line;
+        // The length of an earlier outage would read as that of the latest one.
+        if (isAboutOutage(line.clause.id) && outcome.epoch != workingEpochOf(reach)) line.since = kNoEvent;
+        add(std::move(line));
+    }
     std::ranges::for_each(changes(reach, services), add);
 
     // Whoever changes a speed asks about the speed of writes, unless that has cost the leader its role.
     const bool asksAboutSpeed =
-        m_last.kind == CommandTraits::Kind::Setting && std::ranges::none_of(all, [this](const ResultLine& line) {
+        (m_last.part == CommandTraits::Part::DiskSpeed || m_last.part == CommandTraits::Part::LinkQuality) &&
+        !m_last.client && std::ranges::none_of(all, [this](const ResultLine& line) {
             return line.topic == Verdict::Topic::Leadership && line.since >= m_outline.lastActions;
         });
     // Within a rank, the newest action comes first. For a loss, the line about the znode precedes the one about the
@@ -183,12 +251,15 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         return std::pair(line.rank, line.rank == Rank::Loss ? line.action : -line.action);
     });
     for (ResultLine& line : all) {
-        line.rank = asksAboutSpeed && isAboutSpeed(line.clause.id) ? Rank::Ending : rankInExperiment(line);
+        const bool isAskedFor = asksAboutSpeed && isAboutSpeed(line.clause.id);
+        line.isNews = isAskedFor || line.since >= m_outline.lastActions;
+        line.rank = isAskedFor ? Rank::Ending : rankInExperiment(line);
         const auto covers = [&line](const ResultLine& other) { return isCoveredBy(line.clause, other.clause); };
         if (line.action == kNoEvent && std::ranges::any_of(all, covers)) line.rank = Rank::Hidden;
         nameOldSession(line, reach);
     }
-    std::ranges::stable_sort(all, {}, &ResultLine::rank);
+    demoteFiller(all);
+    leadWithNews(all, reach);
     for (auto line = all.begin() + (all.empty() ? 0 : 1); line != all.end(); ++line) {
         const auto isPart = [line](const ResultLine& told) {
             return told.rank < Rank::Hidden && isCoveredBy(told.clause, line->clause);
@@ -218,8 +289,9 @@ Verdict::Topic Experiment::topicOf(std::span<const ResultLine> result) {
     using enum Verdict::Topic;
     const ResultLine &first = result.front(), &second = result.back();
     const bool isOfServers = first.topic == Ensemble || first.topic == Leadership;
-    return isOfServers && second.rank != Rank::Aside && (second.topic == Znode || second.topic == Lock) ? second.topic
-                                                                                                        : first.topic;
+    const bool isOfItem =
+        second.isNews && second.rank != Rank::Aside && (second.topic == Znode || second.topic == Lock);
+    return isOfServers && isOfItem ? second.topic : first.topic;
 }
 
 }  // namespace zab

@@ -46,13 +46,22 @@ std::optional<Clause> reasonFor(const ResultLine& line, const Lab& lab) {
 std::vector<ResultLine> resultLinesOf(const Lab& lab) {
     if (!lab.experiment()) return {};
     std::vector<ResultLine> lines = lab.experiment()->lines(Reach(lab.world()), lab.services());
-    const bool hasRoom =
-        !lines.empty() && lines.front().rank <= Rank::Outcome && (lines.size() == 1 || lines[1].rank >= Rank::Reason);
-    const std::optional<Clause> reason = hasRoom ? reasonFor(lines.front(), lab) : std::nullopt;
+    if (lines.empty()) return lines;
+    // A slow write is told by its time, but its reason belongs to its reply.
+    const bool isSlow = lines.size() > 1 && lines.front().clause.id == ClauseId::WriteTook;
+    const ResultLine& lead = lines[isSlow ? 1 : 0];
+    const std::optional<Clause> reason = lead.rank <= Rank::Outcome ? reasonFor(lead, lab) : std::nullopt;
+    if (!reason) return lines;
+    const bool hasRoom = lines.size() == 1 || lines[1].rank >= Rank::Reason;
     // What a fault has done says more than that a read is local, or that some session was still alive.
-    const bool isWeak = reason && (reason->id == ClauseId::ReadLocally || reason->id == ClauseId::OutlivedOwner);
-    if (reason && !(isWeak && lines.size() > 1 && lines[1].rank == Rank::Context))
-        lines.insert(lines.begin() + 1, {{*reason}, Rank::Reason});
+    const bool isWeak = (reason->id == ClauseId::ReadLocally || reason->id == ClauseId::OutlivedOwner) &&
+                        lines.size() > 1 && lines[1].rank == Rank::Context;
+    const ActorId client = subjectOfClause(lead.clause).actor;
+    const bool isOfOlderReply =
+        lead.isOfRequest &&
+        !lab.trace().newest({{EventKind::ClientReply, EventKind::ClientConnected}, client, INT64_MAX, lead.action});
+    if (hasRoom && !isWeak && !isOfOlderReply) lines.insert(lines.begin() + 1, {{*reason}, Rank::Reason});
+    else lines.push_back({{*reason}, Rank::Hidden});
     return lines;
 }
 
@@ -63,10 +72,8 @@ void addOutage(std::vector<ChangeLine>& lines, const Lab& lab) {
     const Clause stopped = clauseOf(Stopped, outages.length);
     if (outages.count == 0 || outages.present || std::ranges::count(lines, stopped, &ChangeLine::clause) > 0) return;
     const bool isTold =
-        outageOfExperiment(lab) != outages.length || std::ranges::any_of(lines, [](const ChangeLine& line) {
-            const ClauseId id = line.clause.id;
-            return id == Stopped || id == StoppedSafely || id == StoppedInSlowMotion || id == StoppedWithoutQuorum;
-        });
+        outageOfExperiment(lab) != outages.length ||
+        std::ranges::any_of(lines, [](const ChangeLine& line) { return isAboutOutage(line.clause.id); });
     const Rank rank = isTold ? Rank::Hidden : Rank::Listed;
     lines.insert(std::ranges::upper_bound(lines, rank, {}, &ChangeLine::rank), {stopped, {}, rank});
 }
