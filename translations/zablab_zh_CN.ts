@@ -27462,12 +27462,12 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的日志和 epoch 仍在磁盘上（最后的 zxid：%2），但它不会自动重启。</translation>
     </message>
     <message>
-        <source>%1 started. A server that starts always looks for a leader first.</source>
-        <translation>%1 启动了，而每台服务器启动后都先寻找 leader。</translation>
+        <source>%1 started, so it had to look for a leader.</source>
+        <translation>%1 启动了，所以必须先寻找 leader。</translation>
     </message>
     <message>
-        <source>%1 restarted. A server that starts always looks for a leader first.</source>
-        <translation>%1 停机后重新启动，而每台服务器启动后都先寻找 leader。</translation>
+        <source>%1 restarted, so it had to look for a leader.</source>
+        <translation>%1 重启了，所以必须先寻找 leader。</translation>
     </message>
     <message>
         <source>A leader with a quorum stays, even if a larger id joins.</source>

@@ -113,25 +113,21 @@ public:
 
     QString text() const {
         if (m_isHidden) return AnswerWords::openQuestionNote() + '\n';
-        QStringList blocks;
-        for (const auto& [answer, outlook] : m_answers) {
-            QStringList lines{words(answer.question)};
-            for (const Fact& fact : answer.facts) lines << "  " + AnswerWords::of(fact, m_trace);
-            // A further question repeats the forecast only if it has a goal of its own.
-            if (!outlook.forecast.empty() && (blocks.isEmpty() || answer.goal.kind != Goal::Kind::None)) {
-                lines << "  " + AnswerWords::forecastHeading();
-                for (const Clause& line : outlook.forecast) lines << "    " + words(line);
-            }
-            if (blocks.isEmpty() && !outlook.forecast.empty() && m_still.progress.actsLater)
-                lines << "    " + AnswerWords::actionsAheadNote();
-            if (blocks.isEmpty() && m_still.progress.asksLater) lines << "  " + AnswerWords::questionAheadNote();
-            if (!outlook.repairs.empty()) lines << "  " + AnswerWords::repairsHeading();
-            for (const Repair& repair : outlook.repairs)
-                lines << "    [" + words(repair.label) + "] " + words(repair.outcome);
-            for (QString& line : lines) line = printable(line);
-            blocks << lines.join('\n') + '\n';
-        }
         const QString changes = changesText();
+        QStringList blocks;
+        QString told = changes;
+        for (const auto& [answer, outlook] : m_answers) {
+            const bool isMain = &answer == &m_answers.front().first;
+            QStringList facts;
+            for (const Fact& fact : factsToRead(answer, m_explanation.changes))
+                facts << "  " + printable(AnswerWords::of(fact, m_trace)) + '\n';
+            const auto isTold = [&told](const QString& lines) { return told.contains(lines); };
+            QStringList ahead{forecastText(answer, outlook, isMain), repairsText(outlook)};
+            ahead.removeIf(isTold);
+            if (!isMain && ahead.isEmpty() && std::ranges::all_of(facts, isTold)) continue;
+            blocks << printable(words(answer.question)) + '\n' + (facts + ahead).join(QString());
+            told += blocks.last();
+        }
         blocks.insert(changes.isEmpty() ? 1 : 0, storyText());
         blocks.prepend(changes);
         blocks.removeAll(QString());
@@ -191,6 +187,24 @@ private:
     };
 
     QString words(const Clause& clause) const { return AnswerWords::of(clause, m_trace); }
+
+    // A further question has a forecast only if it has a goal of its own.
+    QString forecastText(const Answer& answer, const Outlook& outlook, bool isMain) const {
+        if (isMain && m_still.progress.asksLater) return "  " + AnswerWords::questionAheadNote() + '\n';
+        if (outlook.forecast.empty() || (!isMain && answer.goal.kind == Goal::Kind::None)) return {};
+        QString text = "  " + AnswerWords::forecastHeading() + '\n';
+        for (const Clause& line : outlook.forecast) text += "    " + printable(words(line)) + '\n';
+        if (isMain && m_still.progress.actsLater) text += "    " + AnswerWords::actionsAheadNote() + '\n';
+        return text;
+    }
+
+    QString repairsText(const Outlook& outlook) const {
+        if (outlook.repairs.empty()) return {};
+        QString text = "  " + AnswerWords::repairsHeading() + '\n';
+        for (const Repair& repair : outlook.repairs)
+            text += printable("    [" + words(repair.label) + "] " + words(repair.outcome)) + '\n';
+        return text;
+    }
 
     QString changesText() const {
         QString text;

@@ -87,6 +87,28 @@ std::optional<Clause> promiseOf(const Explanation& explanation, const Subject& s
 
 namespace zab {
 
+std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine>& changes) {
+    using enum ClauseId;
+    std::vector<Fact> facts;
+    for (const Fact& one : answer.facts) {
+        const ClauseId id = one.clause.id;
+        const bool isGeneral =
+            id == AnyServerWillDo || id == CheckedByLeader || (id == KeepsQuorum && answer.question.id == WhyLeads);
+        const bool isRepeat = one.clause.id != Decided && !one.clause.values.empty() &&
+                              std::ranges::count(facts, one.clause, &Fact::clause) > 0;
+        if (!isGeneral && !isRepeat) facts.push_back(one);
+    }
+    // The last fact is the conclusion, without which the others would not answer the question.
+    const auto isTold = [&changes](const Fact& one) {
+        return std::ranges::any_of(changes, [&one](const ChangeLine& line) {
+            return line.rank < Rank::Bystander && line.clause.isSameFact(one.clause);
+        });
+    };
+    if (facts.empty()) return answer.facts;
+    facts.erase(std::remove_if(facts.begin(), facts.end() - 1, isTold), facts.end() - 1);
+    return facts;
+}
+
 Explanation explanationOf(const Lab& lab, const Subject& subject) {
     const bool isOfEnsemble = subject == Subject();
     const bool namesSomething =

@@ -17,4 +17,8 @@ struct Explanation {
 
 Explanation explanationOf(const Lab& lab, const Subject& subject);
 
+/// The facts that people read, of which there is at least one. Programs get all of them. This leaves out the general
+/// ones that would fit any run, and those that the changes above the answer have just told.
+std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine>& changes = {});
+
 }  // namespace zab

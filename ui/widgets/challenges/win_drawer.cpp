@@ -13,6 +13,7 @@
 #include <QTextBrowser>
 
 #include <span>
+#include "engine/teaching/explain/subject_explanation.h"
 
 namespace zab {
 namespace {
@@ -82,7 +83,7 @@ void WinDrawer::showWin() {
         html += winSectionHtml(tr("What happened"), {engineSentence(trace.myIds().in(detail))});
     for (const Answer& answer : m_attempt.win == m_triedWin ? m_reasons : win.answers) {
         QStringList facts;
-        for (const Fact& fact : answer.facts) facts << AnswerWords::of(fact, trace);
+        for (const Fact& fact : factsToRead(answer)) facts << AnswerWords::of(fact, trace);
         html += winSectionHtml(AnswerWords::of(answer.question, trace), facts);
     }
     setName(tr("Why you won"));

@@ -130,7 +130,7 @@ QString AnswerPage::reasonText() const {
     for (const ChangeLine& line : m_explanation.changes)
         if (line.rank != Rank::Bystander) sentences << AnswerWords::of(line.clause, trace);
     sentences << AnswerWords::of(answer->question, trace);
-    for (const Fact& fact : answer->facts) sentences << AnswerWords::of(fact, trace);
+    for (const Fact& fact : factsToRead(*answer, m_explanation.changes)) sentences << AnswerWords::of(fact, trace);
     if (m_explanation.promise) sentences << AnswerWords::of(*m_explanation.promise, trace);
     return paragraphText(sentences);
 }
@@ -141,7 +141,7 @@ QString AnswerPage::html() const {
     const Trace& trace = m_shell.bench.feed.trace();
     QString page = returnHtml() + changesHtml() +
                    paragraphHtml(sentenceMarkup(AnswerWords::of(answer->question, trace)), "question");
-    for (const Fact& fact : answer->facts)
+    for (const Fact& fact : factsToRead(*answer, m_explanation.changes))
         page += paragraphHtml(stepLinkHtml(AnswerWords::of(fact, trace), fact.event));
     return page + outlookHtml() + storyHtml() + (m_explanation.changes.empty() ? promiseHtml() : QString()) +
            relatedHtml();
