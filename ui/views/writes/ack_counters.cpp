@@ -13,8 +13,9 @@ namespace zab {
 namespace {
 
 /// In full and in brief. During a reconfig, both server lists need their quorum.
-std::pair<QString, QString> ackCountWords(const AckCounter& counter) {
+std::pair<QString, QString> ackCountWords(const AckCounter& counter, bool isRefused) {
     const ProposalView& proposal = counter.proposal;
+    if (counter.isCommitted && isRefused) return {ViewText::tr("refused"), ViewText::tr("refused")};
     if (counter.isCommitted) return {ViewText::tr("committed"), ViewText::tr("done")};
     if (proposal.lists.size() == 2) {
         const auto counted = [&proposal](const QString& form) {
@@ -34,7 +35,10 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
                      const QRectF& head) {
     const ProposalView& proposal = counter.proposal;
     const QString zxid = shownWriteName(in, proposal.zxid);
-    const auto [count, brief] = ackCountWords(counter);
+    // A refused write takes a zxid too, but only its error is committed.
+    const LogCell* entry = findBy(leader.log, proposal.zxid, &LogCell::zxid);
+    const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
+    const auto [count, brief] = ackCountWords(counter, isRefused);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
                  {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
                  head);
@@ -46,6 +50,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const Type name{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     Type verdict = name;
     verdict.color = canvas.color(counter.isCommitted ? Ink::LeadingText : Ink::LookingText);
+    if (counter.isCommitted && isRefused) verdict.color = canvas.color(Ink::DownText);
     const QRectF room = head.adjusted(0.1, 0, -0.1, 0);
     if (head.height() < 2) {
         if (canvas.text(room, {ViewText::tr("%1: %2").arg(zxid, brief), {}}, verdict) == 0)
@@ -53,7 +58,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
         return;
     }
     QString write, op;
-    if (const LogCell* entry = findBy(leader.log, proposal.zxid, &LogCell::zxid); entry && !in.isPlain()) {
+    if (entry && !in.isPlain()) {
         LogCell shortened = *entry;
         shortened.path = shortPathWord(entry->path).toStdString();
         write = writeWord(shortened).replace(QLatin1String("setData"), QLatin1String("set"));
