@@ -17519,6 +17519,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 got no instance from %2, so it called nobody.</source>
         <translation>%1 没有从 %2 得到任何实例，所以没有发起调用。</translation>
     </message>
+    <message>
+        <source>A guarantee is violated.</source>
+        <translation>一项保证被违反了。</translation>
+    </message>
 </context>
 <context>
     <name>Narration</name>
@@ -26638,8 +26642,8 @@ Screenshots: %1, saved in %2</source>
         <translation>一台服务器被迫丢弃了已提交的写入。</translation>
     </message>
     <message>
-        <source>Two clients held the same lock at once.</source>
-        <translation>两个客户端曾同时持有同一把锁。</translation>
+        <source>Two clients both thought that they held the same lock.</source>
+        <translation>两个客户端都以为自己持有同一把锁。</translation>
     </message>
     <message>
         <source>A later lock holder got a smaller fencing token.</source>

@@ -19,7 +19,7 @@ ZAB_CLAUSE(ViolatesProcessConsistency, (), QT_TRANSLATE_NOOP("Verdict", "A follo
 ZAB_CLAUSE(ViolatesMonotonicRead, (), QT_TRANSLATE_NOOP("Verdict", "A new leader did not pick up where the old one left off."))
 ZAB_CLAUSE(ViolatesLeaderLogCompleteness, (), QT_TRANSLATE_NOOP("Verdict", "A leader was missing a committed write."))
 ZAB_CLAUSE(ViolatesCommittedLogDurability, (), QT_TRANSLATE_NOOP("Verdict", "A server had to discard a committed write."))
-ZAB_CLAUSE(ViolatesLockOneHolder, (), QT_TRANSLATE_NOOP("Verdict", "Two clients held the same lock at once."))
+ZAB_CLAUSE(ViolatesLockOneHolder, (), QT_TRANSLATE_NOOP("Verdict", "Two clients both thought that they held the same lock."))
 ZAB_CLAUSE(ViolatesFencingTokensAscend, (), QT_TRANSLATE_NOOP("Verdict", "A later lock holder got a smaller fencing token."))
 ZAB_CLAUSE(ViolatesFencedResource, (), QT_TRANSLATE_NOOP("Verdict", "A write from a former lock holder was accepted."))
 ZAB_CLAUSE(ViolatesLinearizableWrites, (), QT_TRANSLATE_NOOP("Verdict", "A write took effect before its request or after its reply."))

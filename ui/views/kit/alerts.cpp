@@ -23,6 +23,19 @@ QString meaningOf(const VariantName& variant) {
     return variant.defect ? defectTitle(*variant.defect) : QString();
 }
 
+/// A run with a disabled rule or a bug is about its violation. Any other run moves on to the next experiment.
+bool stillMatters(const PropertyView& property, const ViewInput& in) {
+    if (property.violated == kNoEvent) return false;
+    if (!in.options.variants.empty()) return true;
+    const auto hasTwoHolders = [](const RecipeView& recipe) {
+        return std::ranges::count(recipe.parts, RecipeState::Holding, &RecipePartView::state) > 1;
+    };
+    if (propertyByName(property.id) == Property::LockOneHolder &&
+        std::ranges::none_of(in.cluster.recipes, hasTwoHolders))
+        return false;
+    return property.violated >= in.cluster.experiment.first;
+}
+
 /// The first rule and the first violation lead, because either is misread without the other.
 std::vector<Alert> alertsOf(const ViewInput& in) {
     std::vector<Alert> alerts;
@@ -31,16 +44,15 @@ std::vector<Alert> alertsOf(const ViewInput& in) {
         alerts.push_back(
             {{.kind = HitKind::Variant, .path = variant.name}, variant.word, meaningOf(variantByName(variant.name))});
     std::vector<PropertyView> violated = in.cluster.properties;
-    std::erase_if(violated, [](const PropertyView& property) { return property.violated == kNoEvent; });
+    std::erase_if(violated, [&in](const PropertyView& property) { return !stillMatters(property, in); });
     std::ranges::stable_sort(violated, {}, &PropertyView::violated);
     for (const PropertyView& entry : violated) {
         const std::optional<Property> property = propertyByName(entry.id);
         if (!property) continue;
         const bool isFirst = &entry == &violated.front() && !alerts.empty();
-        alerts.insert(isFirst ? alerts.begin() + 1 : alerts.end(),
-                      {{.kind = HitKind::Property, .path = entry.id},
-                       StageText::tr("violated: %1").arg(propertyName(*property)),
-                       propertySentence(*property)});
+        alerts.insert(
+            isFirst ? alerts.begin() + 1 : alerts.end(),
+            {{.kind = HitKind::Property, .path = entry.id}, violationText(*property), propertySentence(*property)});
     }
     return alerts;
 }
@@ -70,7 +82,8 @@ double drawBadge(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const Clause& clause = in.options.badge.condition->clause;
     const QString text = badgeText(*in.options.badge.condition, in.cluster.myIds);
     const QString shown = sentencesThatFit(canvas, text, line.width());
-    if (shown.isEmpty()) return 0;
+    const auto saysIt = [&text](const Alert& alert) { return text.startsWith(alert.text); };
+    if (shown.isEmpty() || std::ranges::any_of(alertsOf(in), saysIt)) return 0;
     const QRectF badge(line.topLeft(), QSizeF(widthOfBadgeWith(canvas, shown), line.height()));
     if (!canvas.isBlank(badge)) return 0;
     const auto* actor = clause.values.empty() ? nullptr : std::get_if<ActorId>(&clause.values.front());

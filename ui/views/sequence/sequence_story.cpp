@@ -13,6 +13,7 @@
 #include "ui/words/text/fault_words.h"
 #include "ui/words/text/property_words.h"
 #include "ui/words/text/stage_words.h"
+#include "ui/words/text/verdict_words.h"
 
 namespace zab {
 namespace {
@@ -328,7 +329,7 @@ void SequenceReader::takeLife(const Event& e) {
             return mark(Role::Fault, faultLabel(e), "scissors", fields::Injected{{e}}.fault());
         case EventKind::Violation:
             if (const std::optional<Property> property = propertyByName(m_in.trace.text(e.text)))
-                addLine({.role = Role::Loss, .label = StageText::tr("violated: %1").arg(propertyName(*property))}, e);
+                addLine({.role = Role::Loss, .label = violationText(*property)}, e);
             return;
         default: return;
     }

@@ -167,8 +167,7 @@ QString Narrator::ownSentence(const Event& event, const Naming& naming) const {
     if (event.kind == EventKind::Command) return commandSentence(m_trace.command(event), m_trace.myIds());
     if (const auto property =
             event.kind == EventKind::Violation ? propertyByName(m_trace.text(event.text)) : std::nullopt)
-        return paragraphText({MilestoneText::tr("The property %1 is violated.").arg(propertyName(*property)),
-                              clauseText(clauseOf(violationOf(*property)), m_trace.myIds())});
+        return paragraphText({MilestoneText::tr("A guarantee is violated."), violationText(*property)});
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     const QString path = pathOfEvent(event, m_trace, naming);
     if (event.rule == RuleId::LockUnsafe && wasHolder(event, m_trace))

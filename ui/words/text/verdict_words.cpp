@@ -156,6 +156,8 @@ QString verdictText(const Verdict& verdict, const MyIds& ids) {
     return paragraphText(sentences);
 }
 
+QString violationText(Property property) { return clauseText(clauseOf(violationOf(property)), {}); }
+
 QString badgeText(const Badge& badge, const MyIds& ids) {
     QString text = filledClause(badge.clause, ids, {}, kMostNamedInBadge);
     if (badge.ruleOff.empty()) return text;

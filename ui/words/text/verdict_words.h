@@ -8,6 +8,7 @@
 #include "engine/teaching/badges/badge.h"
 
 #include <QStringList>
+#include "engine/teaching/badges/violation_clause.h"
 
 namespace zab {
 
@@ -22,5 +23,7 @@ QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids, std::si
 QString sentenceWith(QString sentence, QStringList names);
 /// A label for the owner's card: "gives up on S5 in 6 s".
 QString countdownText(const Countdown& countdown, SimTime now, const MyIds& ids);
+/// What has gone wrong, without the name of the property.
+QString violationText(Property property);
 
 }  // namespace zab
