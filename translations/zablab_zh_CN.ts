@@ -988,6 +988,34 @@
         <source>%1 asks to delete %2 in one request, as deleteall does.</source>
         <translation>%1 像 deleteall 那样，用一个请求删除 %2。</translation>
     </message>
+    <message>
+        <source>%1 reads %2</source>
+        <translation>%1 读取 %2</translation>
+    </message>
+    <message>
+        <source>%1 watches %2</source>
+        <translation>%1 监听 %2</translation>
+    </message>
+    <message>
+        <source>%1 creates %2</source>
+        <translation>%1 创建 %2</translation>
+    </message>
+    <message>
+        <source>%1 writes to %2</source>
+        <translation>%1 写入 %2</translation>
+    </message>
+    <message>
+        <source>%1 deletes %2</source>
+        <translation>%1 删除 %2</translation>
+    </message>
+    <message>
+        <source>%1 more actions</source>
+        <translation>另外 %1 个操作</translation>
+    </message>
+    <message>
+        <source>%1 (later)</source>
+        <translation>%1（稍后）</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonWords</name>
@@ -37382,6 +37410,14 @@ S%1 多一次写入</translation>
     <message>
         <source>Click to return to this ensemble and its experiments.</source>
         <translation>单击可回到这个集群及其实验。</translation>
+    </message>
+    <message>
+        <source>Before: %1</source>
+        <translation>之前：%1</translation>
+    </message>
+    <message>
+        <source>Afterward: %1</source>
+        <translation>之后：%1</translation>
     </message>
 </context>
 <context>

@@ -81,10 +81,7 @@ private:
     void addPanels(ExportRange range) {
         const std::size_t room = kMostInStrip - std::min(kMostInStrip, m_panels.size());
         std::vector<Panel> panels = m_exportedRun->panels(range, room, m_isWhole);
-        const Panel& end = panels.back();
-        if (panels.size() > 1 && panels.rbegin()[1].number > 0 && end.number == 0 && noteOf(end.still).isEmpty() &&
-            sentenceOf(end.still) == sentenceOf(panels.rbegin()[1].still))
-            panels.pop_back();
+        dropPlainEnd(panels);
         std::ranges::move(panels, std::back_inserter(m_panels));
     }
 

@@ -7,17 +7,6 @@
 #include <algorithm>
 
 namespace zab {
-namespace {
-
-std::shared_ptr<const Verdict> mainResultBetween(EventId first, EventId end, const Trace& trace) {
-    const auto& verdicts = trace.verdicts();
-    std::size_t i = verdicts.partitionPoint([end](const auto& verdict) { return verdict->event < end; });
-    while (i-- > 0 && verdicts[i]->event >= first)
-        if (verdicts[i]->isResult && !verdicts[i]->isAftermath) return verdicts[i];
-    return nullptr;
-}
-
-}  // namespace
 
 // Only the last action of an experiment knows for certain where it began, so the walk goes backward.
 std::vector<ExperimentSpan> experimentsOf(const Trace& trace, std::int64_t fromStep) {
@@ -28,7 +17,7 @@ std::vector<ExperimentSpan> experimentsOf(const Trace& trace, std::int64_t fromS
         const ActionMark& last = trace.actions()[left - 1];
         if (last.experiment == kNoEvent) break;
         const EventId first = std::max(last.experiment, trace.actions()[skipped].event);
-        spans.push_back({first, end, mainResultBetween(first, end, trace)});
+        spans.push_back({first, end});
         end = first;
         left = trace.actionsBefore(end);
     }

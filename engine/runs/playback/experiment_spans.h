@@ -10,9 +10,8 @@ namespace zab {
 struct ExperimentSpan {
     static constexpr std::size_t kMost = 1000, kMostActions = 200;
 
-    EventId first = kNoEvent;                    ///< its first action
-    EventId end = INT64_MAX;                     ///< the first action of the next experiment
-    std::shared_ptr<const Verdict> result = {};  ///< the last result before any tidying up; null if there is none
+    EventId first = kNoEvent;  ///< its first action
+    EventId end = INT64_MAX;   ///< the first action of the next experiment
     bool operator==(const ExperimentSpan&) const = default;
 };
 

@@ -3,7 +3,7 @@
 
 #include "engine/core/base/phrases.h"
 #include "engine/runs/document/run_place.h"
-#include "engine/runs/playback/experiment_spans.h"
+#include "engine/runs/playback/result_spans.h"
 #include "engine/script/player/until.h"
 #include "engine/simulator/lab/step_ends.h"
 #include "engine/simulator/lab/step_tracker.h"
@@ -63,14 +63,6 @@ bool isAboutToReachGoal(const Lab& lab) {
     while (ahead.stepInput(lab.world().now() + sec(2)))
         if (ahead.isAtGoal()) return true;
     return false;
-}
-
-/// An experiment that is played again has one stop, because the user's next actions in it are already known.
-bool endsReplayedExperiment(const Verdict& verdict, const Trace& trace) {
-    for (const ExperimentSpan& span : experimentsOf(trace))
-        if (span.result && span.first <= verdict.event && verdict.event < span.end)
-            return span.result->event == verdict.event;
-    return verdict.isStuck;
 }
 
 /// The simulated time of a slice, if `speed` is the simulated seconds per second at 1×.
@@ -343,7 +335,7 @@ bool Playback::pausesAtVerdict() const {
     const Verdict* verdict = lab.trace().verdictAt(lab.subject().verdict);
     if (!verdict || player.narrates()) return false;
     if (!lab.commands().empty() && lab.commands().back().step >= lab.step())
-        return endsReplayedExperiment(*verdict, lab.trace()) && !isAboutToReachGoal(lab);
+        return isMainResult(*verdict, lab.trace()) && !isAboutToReachGoal(lab);
     const bool goesOn = hasSteadyLoad(lab.world()) || std::ranges::any_of(lab.world().clients(), [](const auto& host) {
                             return host->client.isReal();
                         });

@@ -34,12 +34,12 @@ struct Verdict {
     std::vector<EventId> actions = {};  ///< the Command events that it is about
     std::vector<Clause> clauses = {};   ///< one or two, the most important first
     Topic topic = Topic::Ensemble;
-    ActorId actor = {};        ///< whom the first clause is about, if anyone
-    Zxid zxid = {};            ///< the write that it is about, if any
-    bool isStuck = false;      ///< a request cannot go on; another verdict follows when it ends
-    bool isResult = false;     ///< the last actions have had all their effects, and this is their result
-    bool isAftermath = false;  ///< the last actions only repaired a fault that the ensemble had already overcome
-    std::int64_t step = 0;     ///< Lab::step() when it was reached
+    ActorId actor = {};      ///< whom the first clause is about, if anyone
+    Zxid zxid = {};          ///< the write that it is about, if any
+    bool isStuck = false;    ///< a request cannot go on; another verdict follows when it ends
+    bool isResult = false;   ///< the last actions have had all their effects, and this is their result
+    bool isRoutine = false;  ///< the last actions simply succeeded, or tidied up after a fault
+    std::int64_t step = 0;   ///< Lab::step() when it was reached
     SimTime time = {};
     bool operator==(const Verdict&) const = default;
 };

@@ -51,8 +51,8 @@ public:
     const CommandTraits& lastAction() const { return m_last; }
     ServerSet inServiceBeforeLastActions() const { return m_inService; }
     bool areElectionsFailing() const;
-    /// See Verdict::isAftermath.
-    bool isAftermath() const { return m_isAftermath; }
+    /// See Verdict::isRoutine.
+    bool isRoutine(std::span<const ResultLine> result, const Reach& reach) const;
 
     /// Returns all lines that are currently true, sorted by rank. The first resultLength() of them form the result.
     std::vector<ResultLine> lines(const Reach& reach, const ServiceObserver& services) const;
@@ -95,7 +95,7 @@ private:
     CommandTraits m_last;
     SimTime m_lastTime, m_lastFaultOrRepair = kNever;
     ServerSet m_inService;
-    bool m_isAftermath = false;
+    bool m_isAftermath = false;  ///< The last actions only repaired a fault that the ensemble had overcome.
 };
 
 }  // namespace zab

@@ -69,6 +69,17 @@ bool outlastsItsRequest(ClauseId id) {
     return std::ranges::count(kIds, id) > 0;
 }
 
+bool isUneventful(ClauseId id) {
+    using enum ClauseId;
+    // clang-format off
+    constexpr std::array kIds{
+        Connected, HasNewSession, Created, CreatedEmpty, Wrote, Deleted, Read, ReadEmpty, ReadChildren, SawZnode, Synced,
+        Succeeded, CommittedBy, WatchesData, WatchesCreation, WatchesChildren, Holds, Elected, TakesPart, Rejoined,
+        RejoinedByDiff, Resumed, OldLeaderFollows, NoElection, KeepsQuorum, ServeAgain, NotMembers, Faster, Down, Frozen};
+    // clang-format on
+    return std::ranges::count(kIds, id) > 0 || isAboutSetting(id);
+}
+
 bool isAboutOutage(ClauseId id) {
     using enum ClauseId;
     return id == Stopped || id == StoppedSafely || id == StoppedInSlowMotion || id == StoppedWithoutQuorum;

@@ -35,6 +35,8 @@ bool isPassing(ClauseId id);
 bool isAboutSetting(ClauseId id);
 /// Whether the clause still matters to later requests, as the outcome of a write without a reply does.
 bool outlastsItsRequest(ClauseId id);
+/// Whether the clause tells of a request that simply succeeded, or of something that is simply back to normal.
+bool isUneventful(ClauseId id);
 /// Whether the clause says how long writes stopped.
 bool isAboutOutage(ClauseId id);
 /// Whether the clause compares the speed of writes.

@@ -237,7 +237,7 @@ void putIntoWords(Verdict& verdict, CaseResult newest, const CaseInput& h) {
     verdict.clauses.resize(std::min<std::size_t>(verdict.clauses.size(), 2));
     verdict.topic = result.empty() ? newest.topic : Experiment::topicOf(result);
     verdict.isStuck = newest.isStuck;
-    verdict.isAftermath = experiment.isAftermath();
+    verdict.isRoutine = !result.empty() && !verdict.isStuck && experiment.isRoutine(result, h);
     for (const Clause::Value& value : verdict.clauses.front().values) {
         const bool needsActor = verdict.actor == ActorId();
         if (const auto* actor = std::get_if<ActorId>(&value); actor && needsActor) verdict.actor = *actor;

@@ -271,6 +271,17 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
     return all;
 }
 
+bool Experiment::isRoutine(std::span<const ResultLine> result, const Reach& reach) const {
+    // A request that succeeds in spite of a fault is the answer to that fault.
+    const bool defiesFault =
+        m_last.isPlainRequest() && m_last.kind != CommandTraits::Kind::Connect &&
+        std::ranges::any_of(m_faults, [&](const CommandTraits& fault) { return isInForce(fault, reach.world); });
+    const bool mayBeRoutine = m_last.isPlainRequest() ? !defiesFault : m_isAftermath;
+    return mayBeRoutine && std::ranges::all_of(result, [](const ResultLine& line) {
+               return !line.isNews || isUneventful(line.clause.id);
+           });
+}
+
 bool Experiment::areElectionsFailing() const {
     return std::ranges::any_of(m_outcomes, [](const CaseLine& one) {
         return one.line.clause.id == ClauseId::StillNoLeader || one.line.clause.id == ClauseId::WinnerCutOff;

@@ -68,8 +68,20 @@ QString sentenceOf(const BranchFailure& remark) {
                                  : ExportText::tr("%1: %2").arg(lessonText(remark.branch), engineSentence(remark.why));
 }
 
-QString Panel::heading() const {
-    return number > 0 ? experimentTitle(experimentNumber(number, still.progress), experiment, still.trace) : QString();
+QString Panel::heading() const { return number > 0 ? resultTitle(name, result, still.trace) : QString(); }
+
+QString Panel::note() const { return result.note.empty() ? noteOf(still) : QString(); }
+
+QStringList linesOf(const std::vector<Panel>& routine) {
+    QStringList lines;
+    for (const Panel& one : routine)
+        lines << filled(ExportText::tr("%1: %2"), {resultLabel(one.result, one.still.trace), sentenceOf(one.still)});
+    return lines;
+}
+
+QString roundTimeText(SimTime time, const Trace& trace) {
+    if (trace.observedSince()) return timeText(time, trace);
+    return QCoreApplication::translate("Narration", "%1 s").arg(static_cast<double>(time.us) / 1e6, 0, 'f', 3);
 }
 
 // The name of a sandbox lists a few of its actions, which says little about a whole lecture.
@@ -194,27 +206,31 @@ std::vector<RunPlace> ExportedRun::stops(ExportRange range) {
     return found;
 }
 
-std::map<int, ExperimentSpan> ExportedRun::experimentsIn(ExportRange range) {
+std::vector<ResultSpan> ExportedRun::resultsIn(ExportRange range) {
     if (now().progress.branch.tells || now().beside) return {};
     const EventId first = goTo(range.from).trace.size();
     const Trace& trace = goTo(range.to).trace;
     const Event* caption = trace.lastMoment(EventKind::Say, trace.size());
-    std::map<int, ExperimentSpan> spans;
-    for (ExperimentSpan& span : experimentsOf(trace, now().progress.start.step))
-        spans.emplace(static_cast<int>(spans.size()) + 1, std::move(span));
-    std::erase_if(spans, [&](const auto& numbered) {
-        const ExperimentSpan& span = numbered.second;
-        const EventId last = span.result ? span.result->event : std::min(span.end, trace.known()) - 1;
-        return last < first || last >= trace.size() || span.first > last || (caption && last <= caption->id);
-    });
+    std::vector<ResultSpan> spans = resultsOf(trace, now().progress.start.step, now().progress.branch.bookmarks);
+    for (ResultSpan& span : spans) {
+        const auto isOutside = [&](const KeptResult& one) {
+            const EventId last = one.verdict ? one.verdict->event : std::min(span.events.end, trace.known()) - 1;
+            return last < first || last >= trace.size() || span.events.first > last || (caption && last <= caption->id);
+        };
+        const KeptResult main = span.main();
+        std::erase_if(span.results, isOutside);
+        span.shown = std::min(static_cast<std::size_t>(std::ranges::find(span.results, main) - span.results.begin()),
+                              span.results.size() - 1);
+    }
+    std::erase_if(spans, [](const ResultSpan& span) { return span.results.empty(); });
     return spans;
 }
 
-/// An experiment without a result is shown as far as it came.
-Batch ExportedRun::stillOfResult(const ExperimentSpan& experiment, RunPlace limit) {
+/// Actions without a result are shown as far as they came before the event `end`.
+Batch ExportedRun::stillOfResult(const Verdict* result, EventId end, RunPlace limit) {
     constexpr std::int64_t kMostStepsHeld = 300;
-    const Verdict* result = experiment.result.get();
-    if (const std::size_t next = now().trace.actionsBefore(experiment.end); next < now().trace.actions().end())
+    if (result) end = result->event + 1;
+    if (const std::size_t next = now().trace.actionsBefore(end); next < now().trace.actions().end())
         limit = std::min(limit, RunPlace{now().trace.actions()[next].step, now().trace.actions()[next].time});
     Batch still = goTo(result ? RunPlace{result->step, result->time} : limit);
     if (!result) return still;
@@ -223,25 +239,43 @@ Batch ExportedRun::stillOfResult(const ExperimentSpan& experiment, RunPlace limi
     const std::int64_t last = std::min(limit.step, result->step + kMostStepsHeld);
     for (std::int64_t step = result->step + 1; !isTold() && step <= last; ++step) ask(SeekTo{step});
     if (isTold()) still = now();
-    else still.progress.result = result->clauses;
+    if (!isTold() || still.progress.result.empty()) still.progress.result = result->clauses;
     return still;
 }
 
+Panel ExportedRun::panelOf(const ResultSpan& span, RunPlace limit, bool& isAll) {
+    constexpr std::size_t kMostLines = 25;
+    const auto panelAt = [&](std::size_t i) {
+        return Panel{.still = stillOfResult(span.results[i].verdict.get(), span.events.end, limit),
+                     .result = span.results[i]};
+    };
+    Panel panel = panelAt(span.shown);
+    panel.number = span.experiment;
+    panel.name = resultNumber(span, now().progress);
+    const std::size_t first = span.shown - std::min(span.shown, kMostLines),
+                      end = std::min(span.results.size(), span.shown + kMostLines + 1);
+    for (std::size_t i = first; i < end; ++i)
+        if (i != span.shown) (i < span.shown ? panel.before : panel.after).push_back(panelAt(i));
+    isAll = isAll && end - first == span.results.size();
+    return panel;
+}
+
 std::vector<Panel> ExportedRun::panels(ExportRange range, std::size_t most, bool& isAll) {
-    const std::map<int, ExperimentSpan> experiments = experimentsIn(range);
+    const std::vector<ResultSpan> results = resultsIn(range);
     std::map<std::int64_t, Panel> byStep;
     for (const RunPlace place : stops(range)) {
         const Batch& still = goTo(place);
-        const bool isBlank = place.step == 0 && !experiments.empty() && noteOf(still).isEmpty();
+        const bool isBlank = place.step == 0 && !results.empty() && noteOf(still).isEmpty();
         if (!isBlank) byStep[place.step] = {still};
     }
-    for (const auto& [number, experiment] : experiments) {
+    for (const ResultSpan& span : results) {
         if (byStep.size() >= most) {
             isAll = false;
             break;
         }
-        const Batch still = stillOfResult(experiment, range.to);
-        byStep[still.view->step] = {still, number, experiment};
+        Panel panel = panelOf(span, range.to, isAll);
+        const std::int64_t step = panel.still.view->step;
+        byStep[step] = std::move(panel);
     }
     std::vector<Panel> found;
     found.reserve(byStep.size());

@@ -2,7 +2,7 @@
 // A run as a sequence of stills for export. A still is the Batch for one point in the run.
 #pragma once
 
-#include "engine/runs/playback/experiment_spans.h"
+#include "engine/runs/playback/result_spans.h"
 #include "engine/script/player/played_branches.h"
 #include "ui/bridge/replay.h"
 #include "ui/words/narration/key_moments.h"
@@ -45,11 +45,37 @@ struct Panel {
     Batch still;
     /// This numbers the experiment whose result the panel shows, from 1 within its run. It is 0 for other panels.
     int number = 0;
-    ExperimentSpan experiment = {};
+    QString name = {};  ///< from resultNumber()
+    KeptResult result = {};
+    std::vector<Panel> before = {}, after = {};  ///< These routine results get a line of text each.
 
     /// Empty unless it shows a result.
     QString heading() const;
+    /// The note of its bookmark, unless that is its title.
+    QString note() const;
 };
+
+/// Returns the title and the answer of each routine result, on one line.
+QStringList linesOf(const std::vector<Panel>& routine);
+/// Returns a time of the run, without the microseconds.
+QString roundTimeText(SimTime time, const Trace& trace);
+
+template <class Panels>
+std::ptrdiff_t experimentsAmong(const Panels& panels) {
+    std::pair<int, int> last;
+    return std::ranges::count_if(panels, [&last](const Panel& panel) {
+        const std::pair own(panel.still.progress.branch.id, panel.number);
+        return panel.number > 0 && std::exchange(last, own) != own;
+    });
+}
+
+/// Removes the end of a range that follows its last result, because that has no answer of its own.
+template <class Panels>
+void dropPlainEnd(Panels& panels) {
+    const Panel& end = panels.back();
+    if (panels.size() > 1 && panels.rbegin()[1].number > 0 && end.number == 0 && end.note().isEmpty())
+        panels.pop_back();
+}
 
 /// Returns the title of an export that begins with the branch `first` and shows that many experiments.
 QString exportTitle(const BranchInfo& first, std::ptrdiff_t experiments);
@@ -83,7 +109,7 @@ public:
     /// Returns up to kMostStops places in the range: its captions, its bookmarks and its end. The start is included
     /// too, unless a caption comes first.
     std::vector<RunPlace> stops(ExportRange range);
-    /// Returns the range's stops, and the result of each experiment outside a lesson. Results beyond `most` panels are
+    /// Returns the range's stops, and each result outside a lesson. Results beyond `most` panels are
     /// left out, and then `isAll` becomes false.
     std::vector<Panel> panels(ExportRange range, std::size_t most, bool& isAll);
     /// Returns the range's key moments, shortened to about kMostMoments. A read includes the value that was read.
@@ -101,9 +127,10 @@ public:
 private:
     const Batch& ask(const EngineRequest& request);
     std::optional<RunPlace> placeOfText(const QString& number);
-    /// The key is the experiment's number.
-    std::map<int, ExperimentSpan> experimentsIn(ExportRange range);
-    Batch stillOfResult(const ExperimentSpan& experiment, RunPlace limit);
+    /// Each span keeps only its results in the range.
+    std::vector<ResultSpan> resultsIn(ExportRange range);
+    Batch stillOfResult(const Verdict* result, EventId end, RunPlace limit);
+    Panel panelOf(const ResultSpan& span, RunPlace limit, bool& isAll);
 
     Replay m_replay;
     OpenCalls m_openCalls;

@@ -20,8 +20,8 @@ namespace {
 QString closingSentenceOf(const Stop& stop) {
     const Batch& still = stop.still;
     const std::optional<Badge> condition = badgeOf(still.progress, still.progress.asks).condition;
-    return condition && !isAtText(still) && !stop.experiment.result ? badgeText(*condition, still.trace.myIds())
-                                                                    : sentenceOf(still);
+    return condition && !isAtText(still) && !stop.result.verdict ? badgeText(*condition, still.trace.myIds())
+                                                                 : sentenceOf(still);
 }
 
 bool isLesson(const Chapter& chapter) {
@@ -104,7 +104,7 @@ QString asMarkdownText(const QString& text) {
 QString markdownOfMoments(const Stop& stop) {
     QString out;
     for (const auto& [time, sentence] : Narrator(stop.still.trace).lines(stop.moments))
-        out += QStringLiteral("- `%1` %2\n").arg(timeText(time, stop.still.trace), asMarkdownText(sentence));
+        out += QStringLiteral("- `%1` %2\n").arg(roundTimeText(time, stop.still.trace), asMarkdownText(sentence));
     return out.isEmpty() ? out : out + QLatin1Char('\n');
 }
 
@@ -130,6 +130,19 @@ QString markdownOfOptions(const Batch& still, const Asking& asking) {
     return out + QLatin1Char('\n');
 }
 
+/// The answer comes right after its title, and the steps that led to it follow.
+QString markdownOfResult(const Stop& stop) {
+    const auto paragraphs = [](const std::vector<Panel>& routine) {
+        QString out;
+        for (const QString& line : linesOf(routine)) out += asMarkdownText(line) + QLatin1String("\n\n");
+        return out;
+    };
+    QString out = QStringLiteral("### %1\n\n").arg(asMarkdownText(stop.heading())) + paragraphs(stop.before) +
+                  QStringLiteral("**%1**\n\n").arg(asMarkdownText(closingSentenceOf(stop)));
+    if (!stop.note().isEmpty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(stop.note()));
+    return out + markdownOfMoments(stop) + paragraphs(stop.after);
+}
+
 QString markdownOfStop(const Stop& stop) {
     const Batch& still = stop.still;
     const std::optional<Asking>& asking = still.progress.asking;
@@ -137,7 +150,6 @@ QString markdownOfStop(const Stop& stop) {
     QString out = sentence.isEmpty()
                       ? QString()
                       : QLatin1String(still.progress.asks ? "### " : "") + sentence + QLatin1String("\n\n");
-    if (stop.number > 0) out.prepend(QStringLiteral("**%1**\n\n").arg(asMarkdownText(stop.heading())));
     if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
     return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
 }
@@ -190,8 +202,7 @@ QString Lecture::title() const {
     if (lessons > 1) return ExportText::tr("A lecture with %1 lessons").arg(lessons);
     if (isOfFile(first) && !first.script->title.empty()) return lessonText(first.script->title);
     std::ptrdiff_t experiments = 0;
-    for (const Chapter& chapter : chapters)
-        experiments += std::ranges::count_if(chapter.stops, [](const Stop& stop) { return stop.number > 0; });
+    for (const Chapter& chapter : chapters) experiments += experimentsAmong(chapter.stops);
     return exportTitle(first, experiments);
 }
 
@@ -215,6 +226,10 @@ QByteArray markdownOf(const Lecture& lecture) {
         if (!branch.note.empty())
             out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         for (const Stop& stop : chapter.stops) {
+            if (stop.number > 0) {
+                out += markdownOfResult(stop);
+                continue;
+            }
             out += markdownOfMoments(stop);
             const bool hasCaption = !branch.tells && stop.still.trace.size() > 0;  // among texts it would pass for one
             if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop);

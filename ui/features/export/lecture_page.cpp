@@ -186,7 +186,7 @@ private:
             out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n")
                        .arg(figureOf(still, false).markup,
                             webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) +
-                                webElement("p", timeText(still.view->now, stop.still.trace), webClass("asked")) +
+                                webElement("p", roundTimeText(still.view->now, stop.still.trace), webClass("asked")) +
                                 askedMarkup(still) + before);
         }
         std::vector<ToldLine> rest = lines(told, stop.moments.size());
@@ -198,10 +198,16 @@ private:
         constexpr std::size_t kMostOpen = 6;
         QStringList sentences;
         for (const auto& [time, sentence] : lines)
-            sentences << ExportText::tr("%1: %2").arg(timeText(time, trace), sentence);
+            sentences << ExportText::tr("%1: %2").arg(roundTimeText(time, trace), sentence);
         return lines.empty() ? QString()
                              : webDetails(ExportText::tr("Events before this image (%1)").arg(lines.size()),
                                           webList("ul", sentences), "earlier", lines.size() <= kMostOpen);
+    }
+
+    static QString routineMarkup(const std::vector<Panel>& routine) {
+        QString out;
+        for (const QString& line : linesOf(routine)) out += webElement("p", line, webClass("asked"));
+        return out;
     }
 
     static QString askedMarkup(const Batch& still) {
@@ -221,8 +227,9 @@ private:
         const QString says = webElement("p", sentenceOf(still), webClass("says"));
         QString words =
             isRevealed ? askedMarkup(still) + verdictsMarkup(*asking->question) + says : says + askedMarkup(still);
-        if (stop.number > 0) words.prepend(webElement("h2", stop.heading()));
-        if (!noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
+        if (stop.number > 0)
+            words = webElement("h2", stop.heading()) + routineMarkup(stop.before) + words + routineMarkup(stop.after);
+        if (!stop.note().isEmpty()) words += webElement("p", stop.note(), webClass("note"));
         if (isOpen || isRevealed) words += optionsMarkup(still, *asking->question, isRevealed);
         words += earlier + webDetails(ExportText::tr("Image description"), webList("ul", inWords), "in-words");
         if (&still == &m_lecture.chapters.back().stops.back().still)

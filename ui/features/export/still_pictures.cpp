@@ -14,6 +14,7 @@
 #include "ui/words/text/verdict_words.h"
 
 #include <cmath>
+#include "ui/features/export/word_band.h"
 
 namespace zab {
 namespace {
@@ -65,39 +66,6 @@ Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF s
     return picture;
 }
 
-/// Lines of text on a strip of that width.
-class WordBand {
-public:
-    WordBand(const Look& look, double width)
-        : m_theme(look.theme),
-          m_pixels(std::max(qRound(width / 48), 13)),
-          m_picture{{width, m_pixels / 2.0}, look.theme.color(Ink::Surface), {ShapeGroup()}} {}
-
-    void write(const QString& text, FontRole role, Ink ink, int mostLines) {
-        const double room = m_picture.size.width() - 2 * m_pixels;
-        for (const QString& line :
-             text.isEmpty() ? QStringList() : wrapText(role, m_pixels, text.simplified(), room, mostLines).lines) {
-            const QRectF box(m_pixels, m_picture.size.height(), room + 1, pitch());
-            ShapeBuilder(m_theme, 1)
-                .labelAt(m_picture.groups.front(), box, line, {role, m_theme.color(ink), m_picture.ground}, m_pixels);
-            m_picture.size.rheight() += pitch();
-        }
-    }
-
-    Picture take(int leastLines) {
-        m_picture.size.setHeight(
-            std::ceil(std::max(m_picture.size.height(), m_pixels / 2.0 + leastLines * pitch()) + m_pixels / 2.0));
-        return std::move(m_picture);
-    }
-
-private:
-    double pitch() const { return std::round(m_pixels * 1.35); }
-
-    const Theme& m_theme;
-    int m_pixels;
-    Picture m_picture;
-};
-
 /// A slide stands alone, so it has neither the caption of a single step nor advice on what to press. An experiment
 /// without a result is named instead.
 QString slideTitleOf(const Batch& still) {
@@ -105,12 +73,9 @@ QString slideTitleOf(const Batch& still) {
     const EventId decided = still.view->subject.verdict;
     if (const Verdict* verdict = decided == kNoEvent ? nullptr : still.trace.verdictAt(decided))
         return verdictText(*verdict, still.trace.myIds());
-    int number = 0;
-    for (const ExperimentSpan& span : experimentsOf(still.trace, still.progress.start.step)) {
-        ++number;
-        if (span.first < still.trace.size() && still.trace.size() <= span.end)
-            return experimentTitle(experimentNumber(number, still.progress), span, still.trace);
-    }
+    for (const ResultSpan& span : resultsOf(still.trace, still.progress.start.step, still.progress.branch.bookmarks))
+        if (span.events.first < still.trace.size() && still.trace.size() <= span.events.end)
+            return resultTitle(resultNumber(span, still.progress), span.main(), still.trace);
     return sentenceOf(still);
 }
 
@@ -196,7 +161,7 @@ Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, 
 Picture stripPicture(const std::vector<Panel>& panels, const Look& look) {
     constexpr double kGap = 16;
     const std::size_t columns = panels.size() == 4 ? 2 : 3;
-    const auto results = std::ranges::count_if(panels, [](const Panel& panel) { return panel.number > 0; });
+    const auto results = experimentsAmong(panels);
     Picture strip{
         {0, 0}, look.theme.color(Ink::Surface), {}, exportTitle(panels.front().still.progress.branch, results)};
     Look ofResult = look;
@@ -206,12 +171,19 @@ Picture stripPicture(const std::vector<Panel>& panels, const Look& look) {
         const Batch& still = panels[i].still;
         Picture tile = stagePicture(still, panels[i].number > 0 ? ofResult : look);
         QStringList heading{results > 0 ? panels[i].heading() : QString::number(i + 1),
-                            timeText(still.view->now, still.trace)};
+                            roundTimeText(still.view->now, still.trace)};
         heading.removeAll(QString());
         WordBand band(look, tile.size.width());
-        band.write(heading.join(QStringLiteral(" · ")), FontRole::Body, Ink::TextSoft, 1);
+        band.write(heading.join(QStringLiteral(" · ")), FontRole::Body, Ink::TextSoft, 2);
         tile.addBelow(band.take(1));
+        const auto addRoutine = [&](const std::vector<Panel>& routine) {
+            WordBand lines(look, tile.size.width());
+            for (const QString& line : linesOf(routine)) lines.write(line, FontRole::Body, Ink::TextSoft, 3);
+            if (!routine.empty()) tile.addBelow(lines.take(1));
+        };
+        addRoutine(panels[i].before);
         tile.addBelow(wordsPicture(still, look, 2));
+        addRoutine(panels[i].after);
         ShapeBuilder(look.theme, 1)
             .rect(tile.groups.emplace_back(), QRectF(QPointF(), tile.size), 10, {}, look.theme.color(Ink::LineStrong));
         if (i > 0 && i % columns == 0) top = strip.size.height() + kGap;

@@ -28,11 +28,20 @@ ViewKind viewOfTopic(Verdict::Topic topic) {
 
 }  // namespace
 
+void Stretches::readResults() {
+    const Progress& progress = m_shell.progress();
+    const Trace& trace = m_shell.bench.feed.trace();
+    Source source{.branch = progress.branch.id, .start = progress.start.step, .bookmarks = progress.branch.bookmarks};
+    if (const std::size_t end = trace.actions().end(); end > 0) source.lastAction = trace.actions()[end - 1];
+    if (const std::size_t end = trace.verdicts().end(); end > 0) source.lastVerdict = trace.verdicts()[end - 1];
+    if (std::exchange(m_source, source) != source) m_results = resultsOf(trace, source.start, source.bookmarks);
+}
+
 void Stretches::list() {
     const Progress& progress = m_shell.progress();
     const bool isSandbox = progress.start != RunPlace() && !progress.attempt && !progress.comparison;
     m_all.clear();
-    m_experiments = 0;
+    readResults();
     for (const BranchInfo* run :
          isSandbox ? runsOfSandbox(progress.branches, progress.branch) : std::vector{&progress.branch}) {
         if (run != &progress.branch) {
@@ -41,8 +50,7 @@ void Stretches::list() {
         }
         m_startUp = static_cast<int>(m_all.size());
         m_all.push_back({{0}});
-        for (ExperimentSpan& span : experimentsOf(m_shell.bench.feed.trace(), progress.start.step))
-            m_all.push_back({std::move(span), ++m_experiments});
+        for (const ResultSpan& span : m_results) m_all.push_back({span.events, m_all.back().number + 1});
     }
 }
 
@@ -51,7 +59,7 @@ void Stretches::arrange(double left, double right, const QFontMetrics& metrics) 
     constexpr double kShareOfStartUp = 0.4;
     const Stretch& wide = present();
     const double room = std::max(1.0, right - left);
-    const auto shareOf = [&](const Stretch& one) { return &one == &own(0) && m_experiments > 0 ? kShareOfStartUp : 1; };
+    const auto shareOf = [&](const Stretch& one) { return &one == &own(0) && resultCount() > 0 ? kShareOfStartUp : 1; };
     const double shares = static_cast<double>(m_all.size()) - 1 + shareOf(own(0));
     const double wanted = metrics.horizontalAdvance(label(wide, room, metrics)) + metrics.height();
     const double ofWide = std::max(room * shareOf(wide) / shares, std::min(wanted, room / 2));
@@ -63,11 +71,11 @@ void Stretches::arrange(double left, double right, const QFontMetrics& metrics) 
 }
 
 const Stretch& Stretches::own(int number) const {
-    return *(m_all.begin() + m_startUp + std::clamp(number, 0, m_experiments));
+    return *(m_all.begin() + m_startUp + std::clamp(number, 0, resultCount()));
 }
 
 const Stretch& Stretches::present() const {
-    int number = m_experiments;
+    int number = resultCount();
     while (number > 0 && own(number).span.first >= m_shell.bench.feed.trace().size()) --number;
     return own(number);
 }
@@ -84,21 +92,27 @@ const BranchInfo* Stretches::runOf(const Stretch& stretch) const {
 
 QString Stretches::wordsOf(const Stretch& stretch) const {
     if (const BranchInfo* run = runOf(stretch)) return experimentLabel(*run);
-    return stretch.number > 0 ? experimentLabel(stretch.span, m_shell.bench.feed.trace()) : tr("Startup");
+    return stretch.number > 0 ? resultLabel(resultOf(stretch).main(), m_shell.bench.feed.trace()) : tr("Startup");
 }
 
 QString Stretches::numberOf(const Stretch& stretch) const {
-    return stretch.number > 0 ? experimentNumber(stretch.number, m_shell.progress()) : QString();
+    return stretch.number > 0 ? resultNumber(resultOf(stretch), m_shell.progress()) : QString();
 }
 
 QString Stretches::label(const Stretch& stretch, double room, const QFontMetrics& metrics) const {
     const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= room; };
     const QString number = m_all.size() > 2 ? numberOf(stretch) : QString();
     // Digits differ in width, and numbers of the same length should come and go together.
-    if (room < 3 * metrics.height()) return fits(QString(number.size(), QLatin1Char('0'))) ? number : QString();
+    const auto fitsAsDigits = [&fits](const QString& text) { return fits(QString(text.size(), QLatin1Char('0'))); };
+    if (room < 3 * metrics.height()) {
+        QString shown = number;
+        // In a long lecture, 12a, 12b and 12c become 12, b and c.
+        if (const int letter = number.isEmpty() ? 0 : resultOf(stretch).letter; letter > 0 && !fitsAsDigits(number))
+            shown = letter == 1 ? number.chopped(1) : number.last(1);
+        return fitsAsDigits(shown) ? shown : QString();
+    }
     const QString words = wordsOf(stretch), numbered = number + QStringLiteral(" · ") + words;
-    const bool hasNumber = !number.isEmpty() && (&stretch == &present() || room > 7 * metrics.height());
-    return metrics.elidedText(hasNumber ? numbered : words, Qt::ElideRight, static_cast<int>(room));
+    return metrics.elidedText(number.isEmpty() ? words : numbered, Qt::ElideRight, static_cast<int>(room));
 }
 
 QString Stretches::description(const Stretch& stretch) const {
@@ -106,9 +120,16 @@ QString Stretches::description(const Stretch& stretch) const {
         return branchName(*run) + QLatin1Char('\n') + tr("Click to return to this ensemble and its experiments.");
     if (stretch.number == 0) return wordsOf(stretch);
     const Trace& trace = m_shell.bench.feed.trace();
-    QString text = experimentTitle(numberOf(stretch), stretch.span, trace);
-    if (stretch.span.result) text += QLatin1Char('\n') + verdictText(*stretch.span.result, trace.myIds());
-    return text;
+    constexpr std::size_t kMostOnEachSide = 3;
+    const ResultSpan& span = resultOf(stretch);
+    QStringList lines{resultTitle(numberOf(stretch), span.main(), trace)};
+    if (span.main().verdict) lines << verdictText(*span.main().verdict, trace.myIds());
+    const std::size_t end = std::min(span.results.size(), span.shown + kMostOnEachSide + 1);
+    for (std::size_t i = span.shown - std::min(span.shown, kMostOnEachSide); i < end; ++i)
+        if (i != span.shown)
+            lines << (i < span.shown ? tr("Before: %1") : tr("Afterward: %1"))
+                         .arg(clauseText(span.results[i].verdict->clauses.front(), trace.myIds()));
+    return lines.join(QLatin1Char('\n'));
 }
 
 void Stretches::goTo(const Stretch& stretch) {
@@ -119,9 +140,10 @@ void Stretches::goTo(const Stretch& stretch) {
     LabClient& client = m_shell.bench.client;
     if (stretch.number == 0)
         return progress.attempt ? client.ask(SeekToPlace{progress.start}) : client.ask(SeekToTime{});
-    const EventId opening = openingOf(stretch.span, trace);
+    const bool isLater = resultOf(stretch).results.front().isLater;
+    const EventId opening = isLater ? stretch.span.first : openingOf(stretch.span, trace);
     std::optional<Opened> opened;
-    if (const Verdict* result = stretch.span.result.get())
+    if (const Verdict* result = resultOf(stretch).main().verdict.get())
         opened = {progress.branch.id, opening, std::min(stretch.span.end, trace.known()), viewOfTopic(result->topic)};
     client.ask(SeekToEvent{opening});
     m_opened = opened;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The experiments as labeled stretches of the slider: what each says, where it lies, and where a click on it leads.
+// The results as labeled stretches of the slider: what each says, where it lies, and where a click on it leads.
 #pragma once
 
-#include "engine/runs/playback/experiment_spans.h"
+#include "engine/runs/playback/result_spans.h"
 #include "engine/simulator/lab/view_kind.h"
 
 #include <QCoreApplication>
@@ -13,10 +13,10 @@ namespace zab {
 
 class Shell;
 
-/// The start-up of the shown run, one of its experiments, or a whole other run of the same sandbox.
+/// The start-up of the shown run, one of its results, or a whole other run of the same sandbox.
 struct Stretch {
     ExperimentSpan span = {};
-    int number = 0;  ///< of an experiment, from 1
+    int number = 0;  ///< the place of its result in the run, from 1
     int otherRun = BranchInfo::kNone;
     double left = 0, right = 0;
 
@@ -31,7 +31,7 @@ public:
 
     void clear() { m_all.clear(); }
     void list();
-    /// An experiment's width does not depend on how long it took. The present one gets the room that its label needs.
+    /// A stretch's width does not depend on how long it took. The present one gets the room that its label needs.
     void arrange(double left, double right, const QFontMetrics& metrics);
 
     const std::vector<Stretch>& all() const { return m_all; }
@@ -44,15 +44,15 @@ public:
 
     /// The fullest wording that fits; may be empty.
     QString label(const Stretch& stretch, double room, const QFontMetrics& metrics) const;
-    /// Unique in its sandbox; empty unless it is an experiment.
+    /// Unique in its sandbox; empty unless it is a result.
     QString numberOf(const Stretch& stretch) const;
-    /// Its title and its result, on two lines.
+    /// Its title and its result on two lines, and a line for each routine result around it.
     QString description(const Stretch& stretch) const;
     void goTo(const Stretch& stretch);
     /// False if there is none on that side.
     bool goToNeighbor(bool forward);
 
-    /// The view for Auto. An experiment begins in the view that the one before it has left, so after goTo() the view
+    /// The view for Auto. A stretch begins in the view that the one before it has left, so after goTo() the view
     /// of its result is shown instead, until one of its steps asks for another.
     ViewKind followView();
     void forgetView() { m_opened.reset(); }
@@ -65,12 +65,27 @@ private:
         std::optional<ViewKind> inherited = {};  ///< known once the run has arrived there
     };
 
+    /// The list is asked for in every frame, so the results are read again only when one of these changes.
+    struct Source {
+        int branch = BranchInfo::kNone;
+        std::int64_t start = 0;
+        ActionMark lastAction = {};
+        std::shared_ptr<const Verdict> lastVerdict = {};
+        std::vector<Bookmark> bookmarks = {};
+        bool operator==(const Source&) const = default;
+    };
+
+    void readResults();
+    int resultCount() const { return static_cast<int>(m_results.size()); }
+    const ResultSpan& resultOf(const Stretch& stretch) const { return *(m_results.begin() + stretch.number - 1); }
     const BranchInfo* runOf(const Stretch& stretch) const;
     QString wordsOf(const Stretch& stretch) const;
 
     Shell& m_shell;
     std::vector<Stretch> m_all;
-    int m_startUp = 0, m_experiments = 0;  ///< the place of the shown run's first stretch, and how many follow it
+    int m_startUp = 0;  ///< the place of the shown run's first stretch
+    std::vector<ResultSpan> m_results;
+    Source m_source;
     std::optional<Opened> m_opened;
 };
 

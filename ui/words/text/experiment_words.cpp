@@ -11,6 +11,10 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <set>
+#include "engine/simulator/verdicts/replies.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/language.h"
 
 namespace zab {
 namespace {
@@ -51,23 +55,83 @@ QString labelOfCommand(const Command& command, const MyIds& ids) {
     return actionWords(std::make_shared<const Command>(command), formatCommand(command, ids), ids);
 }
 
+/// The servers of a command whose label can name several, with that label.
+std::pair<std::vector<ServerId>, const char*> sharedLabelOf(const Command& command) {
+    if (const auto* start = std::get_if<StartServers>(&command))
+        return {start->servers, QT_TRANSLATE_NOOP("Command", "%1 started")};
+    if (const auto* crash = std::get_if<CrashServer>(&command); crash && !crash->keepUnsynced)
+        return {{crash->server}, QT_TRANSLATE_NOOP("Command", "%1 crashed")};
+    if (const auto* freeze = std::get_if<FreezeServer>(&command))
+        return {{freeze->server},
+                freeze->frozen ? QT_TRANSLATE_NOOP("Command", "%1 frozen") : QT_TRANSLATE_NOOP("Command", "%1 thawed")};
+    return {};
+}
+
+QString labelOfCall(const SpanAction& action, const std::vector<SpanAction>& all, const MyIds& ids) {
+    const auto& call = std::get<ClientCall>(*action.command);
+    const OpCode op = call.request.op();
+    if (const ClientId rival = rivalOf(action, all))
+        return sentenceWith(QCoreApplication::translate("Command", "%1 race"),
+                            {actorsText({std::min(call.client, rival), std::max(call.client, rival)}, ids, 3)});
+    const char* form = nullptr;
+    if (readsZnode(op)) form = QT_TRANSLATE_NOOP("Command", "%1 reads %2");
+    if (call.request.watch() || op == OpCode::AddWatch) form = QT_TRANSLATE_NOOP("Command", "%1 watches %2");
+    if (isCreate(op)) form = QT_TRANSLATE_NOOP("Command", "%1 creates %2");
+    if (op == OpCode::SetData) form = QT_TRANSLATE_NOOP("Command", "%1 writes to %2");
+    if (op == OpCode::Delete) form = QT_TRANSLATE_NOOP("Command", "%1 deletes %2");
+    if (!form) return labelOfCommand(*action.command, ids);
+    return sentenceWith(QCoreApplication::translate("Command", form),
+                        {actorText(call.client), spokenPath(call.request.path())});
+}
+
+/// Credentials never get into a title, and a client's connection only if that client does nothing else.
+bool isOnlyPreparation(const SpanAction& action, const std::vector<SpanAction>& all) {
+    if (const auto* call = std::get_if<ClientCall>(action.command)) return call->request.op() == OpCode::Auth;
+    const auto* connect = std::get_if<ConnectClient>(action.command);
+    return connect && std::ranges::any_of(all, [&](const SpanAction& other) {
+               const auto* call = std::get_if<ClientCall>(other.command);
+               const auto* recipe = std::get_if<StartRecipe>(other.command);
+               const bool isOwnCall = call && call->client == connect->client && call->request.op() != OpCode::Auth;
+               return other.mark.event > action.mark.event &&
+                      (isOwnCall || (recipe && recipe->client == connect->client));
+           });
+}
+
+QStringList labelsOf(const std::vector<SpanAction>& actions, const MyIds& ids) {
+    QStringList labels;
+    std::set<ActorId> servers;
+    QByteArray previousForm;
+    for (const SpanAction& action : actions) {
+        if (isOnlyPreparation(action, actions)) continue;
+        const auto [own, form] = sharedLabelOf(*action.command);
+        if (form && previousForm == form) labels.removeLast();
+        else servers.clear();
+        previousForm = form;
+        servers.insert(own.begin(), own.end());
+        if (form)
+            labels << filled(QCoreApplication::translate("Command", form),
+                             {actorsText({servers.begin(), servers.end()}, ids, 3)});
+        else if (isOneOf<ClientCall>(*action.command)) labels << labelOfCall(action, actions, ids);
+        else labels << labelOfCommand(*action.command, ids);
+    }
+    labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
+    return labels;
+}
+
 }  // namespace
 
-QString experimentLabel(const ExperimentSpan& span, const Trace& trace) {
-    const std::vector<SpanAction> actions = actionsIn(span, trace);
-    if (actions.empty()) return {};
-    const auto lead = std::ranges::max_element(actions, {}, labelWorthOf);
-    if (const ClientId rival = rivalOf(*lead, actions))
-        return sentenceWith(QCoreApplication::translate("Command", "%1 race"),
-                            {actorsText({std::get<ClientCall>(*lead->command).client, rival}, trace.myIds(), 3)});
-    std::vector<ActorId> crashed;
-    for (auto next = lead; next != actions.end(); ++next) {
-        const auto* crash = std::get_if<CrashServer>(next->command);
-        if (!crash || crash->keepUnsynced) break;
-        crashed.emplace_back(crash->server);
-    }
-    if (crashed.size() < 2) return labelOfCommand(*lead->command, trace.myIds());
-    return sentenceWith(QCoreApplication::translate("Command", "%1 crashed"), {actorsText(crashed, trace.myIds(), 3)});
+QString resultLabel(const KeptResult& result, const Trace& trace) {
+    constexpr qsizetype kAtEachEnd = 3;
+    if (!result.note.empty()) return QString::fromStdString(result.note).simplified();
+    std::vector<SpanAction> actions;
+    for (const EventId event : result.actions)
+        std::ranges::copy(actionsIn({event, event + 1}, trace), std::back_inserter(actions));
+    QStringList labels = labelsOf(actions, trace.myIds());
+    if (const qsizetype more = labels.size() - 2 * kAtEachEnd; more > 1)
+        labels = labels.first(kAtEachEnd)
+                 << QCoreApplication::translate("Command", "%1 more actions").arg(more) << labels.last(kAtEachEnd);
+    return result.isLater ? QCoreApplication::translate("Command", "%1 (later)").arg(listText(labels))
+                          : listText(labels);
 }
 
 QString experimentLabel(const BranchInfo& branch) {
@@ -79,15 +143,20 @@ QString experimentLabel(const BranchInfo& branch) {
     return labelOfCommand(*std::ranges::max(actions, {}, labelWorthOf).command, scenario.ensemble.myIds);
 }
 
-QString experimentNumber(int number, const Progress& progress) {
-    if (progress.start == RunPlace() || progress.attempt) return QString::number(number);
+QString resultNumber(const ResultSpan& span, const Progress& progress) {
+    constexpr int kLetters = 26;
+    QString number;
+    for (int left = span.letter; left > 0; left = (left - 1) / kLetters)
+        number.prepend(QChar('a' + (left - 1) % kLetters));
+    number.prepend(QString::number(span.experiment));
+    if (progress.start == RunPlace() || progress.attempt) return number;
     const std::vector<const BranchInfo*> runs = runsOfSandbox(progress.branches, progress.branch);
     const auto ensemble = std::ranges::find(runs, &progress.branch) - runs.begin() + 1;
-    return ensemble == 1 ? QString::number(number) : QStringLiteral("%1-%2").arg(ensemble).arg(number);
+    return ensemble == 1 ? number : QStringLiteral("%1-%2").arg(ensemble).arg(number);
 }
 
-QString experimentTitle(const QString& number, const ExperimentSpan& span, const Trace& trace) {
-    return QCoreApplication::translate("Branch", "Experiment %1: %2").arg(number, experimentLabel(span, trace));
+QString resultTitle(const QString& number, const KeptResult& result, const Trace& trace) {
+    return QCoreApplication::translate("Branch", "Experiment %1: %2").arg(number, resultLabel(result, trace));
 }
 
 }  // namespace zab

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the slider and the exports call an experiment.
+// What the slider and the exports call a result.
 #pragma once
 
-#include "engine/runs/playback/experiment_spans.h"
+#include "engine/runs/playback/result_spans.h"
 
 #include <QString>
 
@@ -10,14 +10,14 @@ namespace zab {
 
 struct Progress;
 
-/// A few words for its most telling action: "S5 crashed".
-QString experimentLabel(const ExperimentSpan& span, const Trace& trace);
-/// The same for a run that is not shown, of which only a few actions are known.
+/// A few words for each of its actions: "S4 and S5 crashed, C1 writes /a". A bookmark's note replaces them.
+QString resultLabel(const KeptResult& result, const Trace& trace);
+/// A few words for the most telling action of a run that is not shown.
 QString experimentLabel(const BranchInfo& branch);
-/// For that experiment of the shown run: "4", or "2-4" on a sandbox's second ensemble. Counting on from the first
-/// ensemble would change these numbers whenever the lecturer returns there for one more experiment.
-QString experimentNumber(int number, const Progress& progress);
-/// "Experiment 4: S5 crashed"
-QString experimentTitle(const QString& number, const ExperimentSpan& span, const Trace& trace);
+/// "4", or "4b" if the experiment has several pictures, or "2-4b" on a sandbox's second ensemble. Counting on from the
+/// first ensemble would change these numbers whenever the lecturer returns there for one more experiment.
+QString resultNumber(const ResultSpan& span, const Progress& progress);
+/// "Experiment 4b: S5 crashed"
+QString resultTitle(const QString& number, const KeptResult& result, const Trace& trace);
 
 }  // namespace zab

@@ -222,7 +222,7 @@ private slots:
         finish();
         QVERIFY(!isRunning(server(2)) && console().transcript().endsWith("imok"));
         const Trace& trace = shell().bench.feed.trace();
-        QCOMPARE(experimentLabel(experimentsOf(trace).back(), trace), "S2 stopped");
+        QCOMPARE(resultLabel(resultsOf(trace, 0, {}).back().main(), trace), "S2 stopped");
     }
     void aPromptsPortPicksTheClient() {
         enter(

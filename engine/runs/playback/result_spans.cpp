@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runs/playback/result_spans.h"
+
+#include "engine/simulator/world/command.h"
+
+#include <algorithm>
+
+namespace zab {
+
+namespace {
+
+class ResultReader {
+public:
+    ResultReader(const Trace& trace, const ExperimentSpan& experiment, std::span<const Bookmark> bookmarks)
+        : m_trace(trace),
+          m_experiment(experiment),
+          m_bookmarks(bookmarks),
+          m_untold(experiment.first),
+          m_open{{experiment.first}} {}
+
+    std::vector<ResultSpan> read() {
+        const auto& verdicts = m_trace.verdicts();
+        std::size_t i = verdicts.partitionPoint([this](const auto& one) { return one->event < m_experiment.first; });
+        for (; i < verdicts.end() && verdicts[i]->event < m_experiment.end; ++i)
+            take(verdicts[i], i + 1 < verdicts.end() ? verdicts[i + 1]->step : INT64_MAX);
+        finish();
+        for (std::size_t k = 0; m_spans.size() > 1 && k < m_spans.size(); ++k)
+            m_spans[k].letter = static_cast<int>(k + 1);
+        return std::move(m_spans);
+    }
+
+private:
+    const ActionMark* actionAfter(EventId event) const {
+        const std::size_t next = m_trace.actionsBefore(event + 1);
+        return next < m_trace.actions().end() ? &m_trace.actions()[next] : nullptr;
+    }
+
+    /// A line such as `fsync S1 S2 2s` is several commands, and only the last has the result that anybody sees.
+    bool isInMidAction(const Verdict& verdict) const {
+        const ActionMark* next = actionAfter(verdict.event);
+        const ActionMark& last = m_trace.actions()[m_trace.actionsBefore(verdict.event + 1) - 1];
+        if (!next || next->step != last.step + 1 || next->time != last.time || next->role != last.role) return false;
+        const std::vector<SpanAction> both = actionsIn({last.event, next->event + 1}, m_trace);
+        return both.size() == 2 && both.front().command->index() == both.back().command->index();
+    }
+
+    /// A bookmark belongs to a result if it is at that result, or if nothing more comes of the same actions.
+    std::string noteAt(const Verdict& verdict, std::int64_t nextVerdictStep) const {
+        const ActionMark* next = actionAfter(verdict.event);
+        const std::int64_t end = next ? next->step : INT64_MAX - 1, last = nextVerdictStep > end ? end : verdict.step;
+        const auto found = std::ranges::find_if(m_bookmarks, [&](const Bookmark& one) {
+            return verdict.step <= one.at.step && one.at.step <= last && !one.note.empty();
+        });
+        return found == m_bookmarks.end() ? std::string() : found->note;
+    }
+
+    std::vector<EventId> takeActionsBefore(EventId end) {
+        std::vector<EventId> actions = std::exchange(m_playedOut, {});
+        const std::size_t last = m_trace.actionsBefore(end);
+        for (std::size_t i =
+                 std::max(m_trace.actionsBefore(m_untold), last - std::min(last, ExperimentSpan::kMostActions));
+             i < last; ++i)
+            actions.push_back(m_trace.actions()[i].event);
+        m_untold = end;
+        std::ranges::sort(actions);
+        actions.erase(std::unique(actions.begin(), actions.end()), actions.end());
+        return actions;
+    }
+
+    void take(const std::shared_ptr<const Verdict>& verdict, std::int64_t nextVerdictStep) {
+        m_playedOut.insert(m_playedOut.end(), verdict->actions.begin(), verdict->actions.end());
+        if ((!verdict->isResult && !verdict->isStuck) || isInMidAction(*verdict)) return;
+        const bool isLater = m_trace.actionsBefore(m_untold) == m_trace.actionsBefore(verdict->event + 1);
+        if (isLater && m_previous.verdict->clauses == verdict->clauses) return;
+        if (isLater) m_playedOut.insert(m_playedOut.end(), m_previous.actions.begin(), m_previous.actions.end());
+        if (m_open.results.empty() && !m_spans.empty())
+            m_open.events.first = isLater ? m_untold : actionAfter(m_untold - 1)->event;
+        m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep)};
+        m_open.results.push_back(m_previous);
+        if (!verdict->isRoutine || !m_previous.note.empty()) closeSpan();
+    }
+
+    void closeSpan() {
+        if (!m_spans.empty()) m_spans.back().events.end = m_open.events.first;
+        m_open.events.end = m_experiment.end;
+        m_open.shown = m_open.results.size() - 1;
+        m_spans.push_back(std::exchange(m_open, {}));
+    }
+
+    /// A fault that has had no result is shown as far as it came. Routine results at the end join the last picture.
+    void finish() {
+        const std::vector<SpanAction> rest = actionsIn({m_untold, m_experiment.end}, m_trace);
+        const bool hasFault =
+            std::ranges::any_of(rest, [](const SpanAction& one) { return one.mark.role == CommandRole::Fault; });
+        if (hasFault || !m_previous.verdict) {
+            if (m_open.results.empty() && !m_spans.empty()) m_open.events.first = rest.front().mark.event;
+            m_open.results.push_back({nullptr, takeActionsBefore(m_experiment.end)});
+        }
+        if (hasFault || m_spans.empty()) return closeSpan();
+        std::ranges::move(m_open.results, std::back_inserter(m_spans.back().results));
+    }
+
+    const Trace& m_trace;
+    ExperimentSpan m_experiment;
+    std::span<const Bookmark> m_bookmarks;
+    EventId m_untold;                  ///< No title has the actions from this event on yet.
+    std::vector<EventId> m_playedOut;  ///< the actions of the verdicts since the previous result
+    KeptResult m_previous;
+    ResultSpan m_open;
+    std::vector<ResultSpan> m_spans;
+};
+
+}  // namespace
+
+std::vector<ResultSpan> resultsOf(const Trace& trace, std::int64_t fromStep, const std::vector<Bookmark>& bookmarks) {
+    std::vector<ResultSpan> all;
+    int number = 0;
+    for (const ExperimentSpan& experiment : experimentsOf(trace, fromStep)) {
+        ++number;
+        for (ResultSpan& span : ResultReader(trace, experiment, bookmarks).read())
+            all.emplace_back(std::move(span)).experiment = number;
+    }
+    return all;
+}
+
+bool isMainResult(const Verdict& verdict, const Trace& trace) {
+    for (const ExperimentSpan& experiment : experimentsOf(trace))
+        if (experiment.first <= verdict.event && verdict.event < experiment.end)
+            return std::ranges::any_of(ResultReader(trace, experiment, {}).read(), [&verdict](const ResultSpan& span) {
+                return span.main().verdict && span.main().verdict->event == verdict.event;
+            });
+    return false;
+}
+
+}  // namespace zab
