@@ -5533,6 +5533,14 @@
         <source>Write instead: %1</source>
         <translation>应改为：%1</translation>
     </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Show the steps</source>
+        <translation>查看各个步骤</translation>
+    </message>
 </context>
 <context>
     <name>Fault</name>

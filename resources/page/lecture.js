@@ -22,6 +22,12 @@ function nextText(from, way) {
   return from;
 }
 
+// The steps between two results are passed over, unless the reader has asked for them.
+function neighbor(way) {
+  const passesSteps = isText(at) && slides[at + way]?.parentNode.classList.contains("results");
+  return passesSteps ? nextText(at, way) : at + way;
+}
+
 function draw(slide) {
   for (const svg of slide.querySelectorAll("svg[data-parts]:empty"))
     for (const part of svg.dataset.parts.split(" ")) svg.appendChild(document.createElementNS(svg.namespaceURI, "use")).setAttribute("href", "#_" + part);
@@ -42,7 +48,7 @@ function show(index) {
   clearTimeout(playing);
   if (!slides.length) return;
   at = Math.max(0, Math.min(index, slides.length - 1));
-  const slide = slides[at], stop = slides[isText(at) ? at : nextText(at, -1)].dataset.stop;
+  const slide = slides[at], stop = slides[isText(at) ? at : nextText(at, -1)].dataset.stop ?? 0;
   const hadFocus = slides.some(each => each.contains(document.activeElement));
   draw(slide);
   markChoice();
@@ -90,8 +96,13 @@ function followAddress(address) {
 }
 
 const deeds = {
-  "on": () => show(at + 1),
-  "back": () => show(at - 1),
+  "on": () => show(neighbor(1)),
+  "back": () => show(neighbor(-1)),
+  "steps": () => {
+    let first = at;
+    while (first > 0 && !isText(first - 1)) --first;
+    show(first);
+  },
   "next-text": () => show(nextText(at, 1)),
   "previous-text": () => show(nextText(at, -1)),
   "first": () => show(0),
@@ -119,6 +130,11 @@ function act(deed) {
 
 addEventListener("click", event => {
   const {do: deed, option} = event.target.closest("button")?.dataset ?? {};
+  const entry = event.target.closest(".contents a");
+  if (entry) {
+    entry.closest("details").open = false;
+    followAddress(entry.hash);  // Among the steps of a result, the address already names that result.
+  }
   if (option) choose(Number(option));
   else act(deed);
 });
@@ -141,4 +157,5 @@ addEventListener("hashchange", () => followAddress(location.hash));
 const address = location.hash;
 root.className = "live " + (remembered("theme") ?? "");
 speak(remembered("language") ?? (navigator.language.startsWith("zh") ? "zh-CN" : root.lang));
+if (slides[0]?.matches(".results .step")) show(nextText(0, 1));
 followAddress(address);

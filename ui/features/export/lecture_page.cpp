@@ -44,6 +44,7 @@ public:
         m_mostPictures = mostPictures;
         QString slides;
         m_stops = 0;
+        m_contents.clear();
         for (const Chapter& chapter : m_lecture.chapters) slides += chapterMarkup(chapter);
         const auto button = [](const char* deed, const QString& sign, const QString& words) {
             return webElement("button", sign,
@@ -59,7 +60,10 @@ public:
         const QString main =
             QStringLiteral("<main>\n%1</main>\n<nav>%2</nav>\n<p class=\"spoken\" role=\"status\"></p>\n")
                 .arg(slides, buttons);
-        return {m_lecture.title(), main};
+        if (m_contents.isEmpty()) return {m_lecture.title(), main};
+        return {
+            m_lecture.title(),
+            webDetails(ExportText::tr("Contents"), QStringLiteral("<ul>%1</ul>").arg(m_contents), "contents") + main};
     }
 
     PictureParts parts;
@@ -72,7 +76,9 @@ private:
         if (!branch.note.empty()) heading += webElement("p", QString::fromStdString(branch.note), webClass("note"));
         for (const Stop& stop : chapter.stops)
             if (m_pulse(static_cast<double>(m_figures.size()) / static_cast<double>(m_all))) out += slidesOf(stop);
-        return QStringLiteral("<article>%1\n%2</article>\n").arg(heading, out);
+        // In a chapter of this class, Next goes from result to result.
+        const QString kind = experimentsAmong(chapter.stops) > 0 ? u' ' + webClass("results") : QString();
+        return QStringLiteral("<article%1>%2\n%3</article>\n").arg(kind, heading, out);
     }
 
     struct Figure {
@@ -107,7 +113,8 @@ private:
                                            HitKind::Answer, HitKind::Eureka, HitKind::RecipePart, HitKind::Property};
                 if (format.size.width() > format.size.height() && !g.state.isEmpty() &&
                     std::ranges::count(kTold, g.target.kind) > 0)
-                    inWords << ExportText::tr("%1: %2").arg(g.name, g.state);
+                    inWords << ExportText::tr("%1: %2").arg(spokenPath(g.name.toStdString()),
+                                                            spokenPath(g.state.toStdString()));
             }
         }
         return {
@@ -191,17 +198,21 @@ private:
         }
         std::vector<ToldLine> rest = lines(told, stop.moments.size());
         if (!rest.empty() && rest.back().sentence == sentenceOf(stop.still)) rest.pop_back();
-        return out + stopMarkup(stop, earlierMarkup(rest, stop.still.trace));
+        const bool offersSteps = stop.number > 0 && !out.isEmpty();
+        const QString steps =
+            offersSteps ? webElement("button", ExportText::tr("Show the steps"), QStringLiteral("data-do=\"steps\""))
+                        : QString();
+        return out + stopMarkup(stop, steps + earlierMarkup(rest, stop.still.trace, stop.number == 0));
     }
 
-    static QString earlierMarkup(const std::vector<ToldLine>& lines, const Trace& trace) {
+    static QString earlierMarkup(const std::vector<ToldLine>& lines, const Trace& trace, bool mayBeOpen = true) {
         constexpr std::size_t kMostOpen = 6;
         QStringList sentences;
         for (const auto& [time, sentence] : lines)
             sentences << ExportText::tr("%1: %2").arg(roundTimeText(time, trace), sentence);
         return lines.empty() ? QString()
                              : webDetails(ExportText::tr("Events before this image (%1)").arg(lines.size()),
-                                          webList("ul", sentences), "earlier", lines.size() <= kMostOpen);
+                                          webList("ul", sentences), "earlier", mayBeOpen && lines.size() <= kMostOpen);
     }
 
     static QString routineMarkup(const std::vector<Panel>& routine) {
@@ -240,6 +251,9 @@ private:
             QString::fromStdString(numberOfCaption(*still.progress.branch.script, still.progress.beat));
         const QString number = QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) +
                                (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(textNumber) : QString());
+        if (stop.number > 0)
+            m_contents += QStringLiteral("<li>%1</li>")
+                              .arg(webElement("a", stop.heading(), QStringLiteral("href=\"#slide%1\"").arg(m_stops)));
         return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n")
             .arg(webClass(isRevealed ? "text answer" : kind), number, picture, words);
     }
@@ -249,6 +263,7 @@ private:
     std::map<std::pair<const Batch*, QLocale::Language>, Figure> m_figures;
     std::size_t m_mostPictures = 0, m_all = 1;
     int m_stops = 0;
+    QString m_contents;  ///< a list item for each result so far
 };
 
 QString pageOfShipped(const QString& name) {
