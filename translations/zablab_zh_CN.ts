@@ -5541,6 +5541,10 @@
         <source>Show the steps</source>
         <translation>查看各个步骤</translation>
     </message>
+    <message>
+        <source>This lecture is very long, so some of its results are omitted.</source>
+        <translation>这堂课很长，所以省略了部分结果。</translation>
+    </message>
 </context>
 <context>
     <name>Fault</name>
@@ -33696,6 +33700,26 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>Also show the details that a lesson leaves out</source>
         <translation>同时显示课程省略的细节</translation>
+    </message>
+    <message>
+        <source>This run has no result &apos;%1&apos;. Use the number in a result&apos;s title, such as 3 or 4b.</source>
+        <translation>这次运行中没有结果“%1”。请使用结果标题中的编号，例如 3 或 4b。</translation>
+    </message>
+    <message>
+        <source>The lecture as a PDF to print</source>
+        <translation>整堂课的讲义，可打印的 PDF</translation>
+    </message>
+    <message>
+        <source>Leave these results out, by the numbers in their titles: 3,4b</source>
+        <translation>按标题中的编号略去这些结果：3,4b</translation>
+    </message>
+    <message>
+        <source>Paper size of a handout (default: the usual one in your region)</source>
+        <translation>讲义的纸张大小（默认：所在地区的常用纸张）</translation>
+    </message>
+    <message>
+        <source>--paper takes a4 or letter, not &apos;%1&apos;.</source>
+        <translation>--paper 的值应为 a4 或 letter，而不是“%1”。</translation>
     </message>
 </context>
 <context>

@@ -18,6 +18,7 @@
 
 #include <QBuffer>
 #include <QDir>
+#include "ui/features/export/handout_pages.h"
 
 namespace zab {
 namespace {
@@ -33,7 +34,7 @@ public:
 
     int run() {
         if (m_words.all) return writeSite();
-        if (!open() || !findPlaces()) return badInput(m_problem);
+        if (!open() || !omitResults() || !findPlaces()) return badInput(m_problem);
         m_texts.use(m_language);
         const Made made = make();
         m_texts.use(Language::ofSystem());
@@ -41,7 +42,7 @@ public:
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
         // The other formats hold text, which the reader's own fonts will show.
-        const bool drawsText = QStringList{"png", "pdf", "gif", "webm"}.contains(m_words.format);
+        const bool drawsText = QStringList{"png", "pdf", "handout", "gif", "webm"}.contains(m_words.format);
         if (const MissingFont missing = drawsText ? missingFont(m_language) : MissingFont::None;
             missing != MissingFont::None)
             remark(missingFontAdvice(missing));
@@ -76,6 +77,15 @@ private:
             m_look.view =
                 parseView(opened.view, m_exportedRun->now().progress.branch.script->scenario.ensemble.serverCount());
         return true;
+    }
+
+    bool omitResults() {
+        const QStringList unknown = m_exportedRun->omit(m_words.omitted);
+        if (!unknown.isEmpty())
+            m_problem = QCoreApplication::translate(
+                            "zab", "This run has no result '%1'. Use the number in a result's title, such as 3 or 4b.")
+                            .arg(unknown.first().left(40));
+        return unknown.isEmpty();
     }
 
     void addPanels(ExportRange range) {
@@ -168,10 +178,16 @@ private:
         m_look.screenHeight = m_words.screenHeight > 0 ? m_words.screenHeight : m_look.size.height();
         if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
         if (m_words.isPicture()) return picture();
-        if (is("html") || is("markdown")) {
+        if (is("html") || is("markdown") || is("handout")) {
             const Prelude prelude = m_range ? Prelude::WithSteps : Prelude::InWords;
             if (!m_range && m_words.branch) m_range = m_exportedRun->whole();
             const Lecture lecture = lectureOf(*m_exportedRun, m_range, prelude);
+            if (is("handout")) {
+                m_isWhole = std::ranges::all_of(lecture.chapters,
+                                                [](const Chapter& one) { return !one.isCut && one.hasAllResults; });
+                const QPageSize paper(m_words.paper);
+                return pdfOf(handoutPages(lecture, m_look, paper, pulse()), paper);
+            }
             m_isWhole = lecture.isWhole();
             return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse()) : markdownOf(lecture);
         }

@@ -7,6 +7,7 @@
 
 #include <optional>
 #include "engine/simulator/lab/view_kind.h"
+#include "ui/drawing/paint/picture.h"
 
 namespace zab {
 
@@ -16,7 +17,8 @@ struct ExportWords {
     QString file;    ///< or a copied moment; empty for the site
     QString format;  ///< its option without the dashes
     QString out;
-    QStringList at;
+    QStringList at, omitted;
+    QPageSize::PageSizeId paper = usualPaper();
     std::optional<QString> branch;
     QString language;
     std::optional<QSize> size;

@@ -45,6 +45,19 @@ void takeExportTheme(ExportWords& read, WordReader& reader) {
     reader.fail(QCoreApplication::translate("zab", "--theme takes light or dark, not '%1'.").arg(theme.left(40)));
 }
 
+void takeExportPaper(ExportWords& read, WordReader& reader) {
+    const QString name = reader.value(), paper = name.toLower();
+    read.paper = paper == QLatin1String("letter") ? QPageSize::Letter : QPageSize::A4;
+    if (read.paper == QPageSize::Letter || paper == QLatin1String("a4")) return;
+    reader.fail(QCoreApplication::translate("zab", "--paper takes a4 or letter, not '%1'.").arg(name.left(40)));
+}
+
+void takeOmittedResults(ExportWords& read, WordReader& reader) {
+    static const QRegularExpression separator(QStringLiteral("[,\\s]+"));
+    read.omitted
+        << reader.value().normalized(QString::NormalizationForm_KC).toLower().split(separator, Qt::SkipEmptyParts);
+}
+
 void takeExportView(ExportWords& read, WordReader& reader) {
     const QString name = reader.value();
     read.view = viewNamed(name.toStdString());
@@ -63,6 +76,7 @@ const Syntax<ExportWords>& exportSyntax() {
                 {"--png", "OUT", QT_TRANSLATE_NOOP("zab", "A PNG image"), takeExportFormat},
                 {"--pdf", "OUT", QT_TRANSLATE_NOOP("zab", "A PDF file"), takeExportFormat},
                 {"--html", "OUT", QT_TRANSLATE_NOOP("zab", "The lecture as a web page"), takeExportFormat},
+                {"--handout", "OUT", QT_TRANSLATE_NOOP("zab", "The lecture as a PDF to print"), takeExportFormat},
                 {"--gif", "OUT", QT_TRANSLATE_NOOP("zab", "An animated GIF"), takeExportFormat},
                 {"--webm", "OUT", QT_TRANSLATE_NOOP("zab", "A WebM video (needs ffmpeg)"), takeExportFormat},
                 {"--mermaid", "OUT", QT_TRANSLATE_NOOP("zab", "The packets as a Mermaid sequence diagram"),
@@ -81,6 +95,12 @@ const Syntax<ExportWords>& exportSyntax() {
                                    "%1 (default: the\n"
                                    "lesson's choice, or the view that best shows what is happening)"),
                  takeExportView},
+                {"--omit", "RESULTS",
+                 QT_TRANSLATE_NOOP("zab", "Leave these results out, by the numbers in their titles: 3,4b"),
+                 takeOmittedResults},
+                {"--paper", "a4|letter",
+                 QT_TRANSLATE_NOOP("zab", "Paper size of a handout (default: the usual one in your region)"),
+                 takeExportPaper},
                 {"--timeline", "", QT_TRANSLATE_NOOP("zab", "Draw the timeline instead of the cluster view"),
                  [](auto& o, auto&) { o.timeline = true; }},
                 {"--branch", "B",

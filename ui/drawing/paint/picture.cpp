@@ -4,9 +4,16 @@
 #include "ui/drawing/paint/stage_painter.h"
 
 #include <QBuffer>
+#include <QLocale>
 #include <QPdfWriter>
 
 namespace zab {
+
+namespace {
+
+constexpr int kPixelsPerInch = 96;
+
+}  // namespace
 
 void Picture::add(const Picture& part, QPointF at) {
     for (ShapeGroup group : part.groups) {
@@ -35,20 +42,33 @@ QImage imageOf(const Picture& picture, double scale, StagePainter& painter) {
 }
 
 QByteArray pdfOf(const Picture& picture) {
-    constexpr int kPixelsPerInch = 96;
+    return pdfOf({&picture, 1}, QPageSize(picture.size / kPixelsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch));
+}
+
+QPageSize::PageSizeId usualPaper() {
+    const QLocale::Territory region = QLocale::system().territory();
+    const bool usesLetter = region == QLocale::UnitedStates || region == QLocale::Canada || region == QLocale::Mexico;
+    return usesLetter ? QPageSize::Letter : QPageSize::A4;
+}
+
+QByteArray pdfOf(std::span<const Picture> pages, const QPageSize& paper) {
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
     QPdfWriter pdf(&bytes);
-    pdf.setPageLayout(QPageLayout(QPageSize(picture.size / kPixelsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch),
-                                  QPageLayout::Portrait, {}));
+    pdf.setPageLayout(QPageLayout(paper, QPageLayout::Portrait, {}));
     pdf.setResolution(kPixelsPerInch);
-    pdf.setTitle(picture.title);
+    pdf.setTitle(pages.front().title);
     pdf.setCreator(QStringLiteral("ZabLab"));
     QPainter on(&pdf);
-    on.fillRect(QRectF(QPointF(), picture.size + QSizeF(2, 2)), picture.ground);
     StagePainter painter;
-    for (const ShapeGroup& group : picture.groups)
-        for (const Shape& shape : group.shapes) painter.paintAsVectors(on, shape);
+    for (const Picture& page : pages) {
+        if (&page != &pages.front()) pdf.newPage();
+        const double scale = paper.size(QPageSize::Inch).width() * kPixelsPerInch / page.size.width();
+        on.setTransform(QTransform::fromScale(scale, scale));
+        on.fillRect(QRectF(QPointF(), page.size + QSizeF(2, 2)), page.ground);
+        for (const ShapeGroup& group : page.groups)
+            for (const Shape& shape : group.shapes) painter.paintAsVectors(on, shape);
+    }
     on.end();
     return bytes.data();
 }

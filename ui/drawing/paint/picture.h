@@ -5,6 +5,8 @@
 #include "ui/drawing/scene/shapes.h"
 
 #include <QImage>
+#include <QPageSize>
+#include <span>
 
 namespace zab {
 
@@ -28,5 +30,9 @@ QImage imageOf(const Picture& picture, double scale, StagePainter& painter);
 
 /// One page of the picture's size, all of it vectors and text.
 QByteArray pdfOf(const Picture& picture);
+/// Letter where the system's region uses it, and A4 elsewhere.
+QPageSize::PageSizeId usualPaper();
+/// One page for each picture, scaled to the width of the paper. The first picture has the title.
+QByteArray pdfOf(std::span<const Picture> pages, const QPageSize& paper);
 
 }  // namespace zab

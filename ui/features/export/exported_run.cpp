@@ -260,6 +260,24 @@ Panel ExportedRun::panelOf(const ResultSpan& span, RunPlace limit, bool& isAll) 
     return panel;
 }
 
+QStringList ExportedRun::omit(QStringList names) {
+    if (names.isEmpty()) return {};
+    const Progress shown = now().progress;
+    const RunPlace here = m_here;
+    for (const BranchInfo* run : runsOfSandbox(shown.branches, shown.branch)) {
+        if (run != &shown.branch && shown.start == RunPlace()) continue;
+        if (run->id != now().progress.branch.id) show(run->id);
+        for (const ResultSpan& span : resultsIn(whole())) {
+            if (names.removeAll(resultNumber(span, now().progress)) == 0) continue;
+            const Batch still = stillOfResult(span.main().verdict.get(), span.events.end, whole().to);
+            m_omitted.emplace_back(still.view->step, still.trace.digest());
+        }
+    }
+    if (shown.branch.id != now().progress.branch.id) show(shown.branch.id);
+    m_here = here;
+    return names;
+}
+
 std::vector<Panel> ExportedRun::panels(ExportRange range, std::size_t most, bool& isAll) {
     const std::vector<ResultSpan> results = resultsIn(range);
     std::map<std::int64_t, Panel> byStep;
@@ -275,7 +293,9 @@ std::vector<Panel> ExportedRun::panels(ExportRange range, std::size_t most, bool
         }
         Panel panel = panelOf(span, range.to, isAll);
         const std::int64_t step = panel.still.view->step;
-        byStep[step] = std::move(panel);
+        const bool isOmitted = std::ranges::count(m_omitted, std::pair(step, panel.still.trace.digest())) > 0;
+        if (!isOmitted) byStep[step] = std::move(panel);
+        else if (byStep.size() > 1) byStep.erase(step);
     }
     std::vector<Panel> found;
     found.reserve(byStep.size());

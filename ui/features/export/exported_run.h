@@ -112,6 +112,10 @@ public:
     /// Returns the range's stops, and each result outside a lesson. Results beyond `most` panels are
     /// left out, and then `isAll` becomes false.
     std::vector<Panel> panels(ExportRange range, std::size_t most, bool& isAll);
+    /// Leaves the results with these names out of panels(). They are those of the shown run, and of the other ensembles
+    /// of
+    /// its sandbox. Returns the names that no result has.
+    QStringList omit(QStringList names);
     /// Returns the range's key moments, shortened to about kMostMoments. A read includes the value that was read.
     std::vector<KeyMoment> keyMoments(ExportRange range);
     /// Returns a still for each step of that size in the range. If there are more than `most`, it picks that many
@@ -134,6 +138,8 @@ private:
 
     Replay m_replay;
     OpenCalls m_openCalls;
+    std::vector<std::pair<std::int64_t, std::uint64_t>>
+        m_omitted;  ///< A result is known by its trace, which branches share.
     RunPlace m_here;
     std::optional<RunPlace> m_end;
     BranchResults m_branches;  ///< with the remarks among its failures

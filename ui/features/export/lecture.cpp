@@ -72,7 +72,7 @@ Chapter chapterOf(ExportedRun& exportedRun, ExportRange range, Prelude prelude) 
     const bool hasResults = std::ranges::any_of(panels, [](const Panel& panel) { return panel.number > 0; });
     const bool hasSteps = prelude == Prelude::WithSteps || isOfFile(progress.branch) || panels.size() == 1 ||
                           (hasResults && !isAtText(panels.front().still));
-    chapter.isCut = panels.back().still.view->step != range.to.step;
+    chapter.isCut = panels.size() >= ExportedRun::kMostStops && panels.back().still.view->step != range.to.step;
     // The lecturer was given a sandbox that was already running.
     if (hasResults && prelude == Prelude::InWords) range.from = std::max(range.from, std::min(progress.start, first));
     if (hasSteps && range.from.step < first.step && (!hasResults || range.from.step > 0))
@@ -191,6 +191,8 @@ QStringList Lecture::closingWords() const {
         if (chapter.isCut)
             words << filled(ExportText::tr("“%1” has more than %2 captions and bookmarks. The rest are omitted."),
                             {branchName(chapter.branch()), QString::number(ExportedRun::kMostStops)});
+    if (std::ranges::count(chapters, false, &Chapter::hasAllResults) > 0)
+        words << ExportText::tr("This lecture is very long, so some of its results are omitted.");
     for (const BranchFailure& remark : remarks) words << sentenceOf(remark);
     return words;
 }

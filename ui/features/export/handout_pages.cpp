@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/features/export/handout_pages.h"
+
+#include "ui/features/export/word_band.h"
+#include "ui/words/text/engine_text.h"
+#include "ui/words/text/event_text.h"
+
+namespace zab {
+
+namespace {
+
+class HandoutWriter {
+public:
+    HandoutWriter(const Look& look, const QPageSize& paper)
+        : m_look{.size = {kWidth, kPictureHeight}, .kind = look.kind, .showsEverything = look.showsEverything},
+          m_page(paper.size(QPageSize::Point).scaled(kWidth + 2 * kMargin, 0, Qt::KeepAspectRatioByExpanding)) {}
+
+    std::vector<Picture> write(const Lecture& lecture, const Pulse& pulse) {
+        m_block = text(lecture.title(), FontRole::Strong, Ink::Text, kTitlePixels);
+        for (const Chapter& chapter : lecture.chapters) {
+            if (!pulse(static_cast<double>(&chapter - lecture.chapters.data()) /
+                       static_cast<double>(lecture.chapters.size())))
+                break;
+            addChapter(chapter, lecture.headingOf(chapter));
+        }
+        addLines(lecture.closingWords());
+        endBlock();
+        for (std::size_t i = 0; i < m_pages.size(); ++i) {
+            const QString place = QStringLiteral("%1 / %2").arg(i + 1).arg(m_pages.size());
+            m_pages[i].add(text(place, FontRole::Body, Ink::TextSoft, kSmallPixels),
+                           {kMargin, m_page.height() - kMargin});
+        }
+        m_pages.front().title = lecture.title();
+        return std::move(m_pages);
+    }
+
+private:
+    // Two results fit on a page of either paper, and an answer is printed at about 10 points.
+    static constexpr int kWidth = 1100, kPictureHeight = 470, kMargin = 75, kGap = 22;
+    static constexpr int kTitlePixels = 32, kHeadingPixels = 24, kBodyPixels = 21, kSmallPixels = 17;
+
+    /// Texts of all sizes begin at the left edge of the pictures.
+    Picture text(const QString& words, FontRole role, Ink ink, int pixels) const {
+        constexpr int kMostLines = 12;
+        Picture aligned{{0, 0}, m_look.theme.color(Ink::Surface)};
+        if (words.isEmpty()) return aligned;
+        WordBand band(m_look, kWidth + 2 * pixels, pixels);
+        band.write(words, role, ink, kMostLines);
+        aligned.add(band.take(1), QPointF(-pixels, -pixels / 2.0));
+        return aligned;
+    }
+
+    /// What has been collected stays together on one page.
+    void endBlock() {
+        if (m_pages.empty() ||
+            (m_block.size.height() > 0 && m_top + m_block.size.height() > m_page.height() - kMargin)) {
+            m_pages.push_back({m_page, m_look.theme.color(Ink::Surface)});
+            m_top = kMargin;
+        }
+        if (m_block.size.height() > 0) m_pages.back().add(m_block, {kMargin, m_top});
+        m_top += std::exchange(m_block, {{0, 0}, {}}).size.height();
+    }
+
+    void addLines(const QStringList& lines, int pixels = kSmallPixels) {
+        for (const QString& line : lines) {
+            m_block.addBelow(text(line, FontRole::Body, Ink::TextSoft, pixels));
+            endBlock();
+        }
+    }
+
+    void addChapter(const Chapter& chapter, const QString& heading) {
+        const bool hasResults = experimentsAmong(chapter.stops) > 0;
+        bool isFirst = true;
+        for (const Stop& stop : chapter.stops) {
+            const bool isOnlyEnd =
+                !hasResults && !chapter.branch().tells && &stop == &chapter.stops.back() && m_pages.empty();
+            if (stop.number == 0 && !isAtText(stop.still) && !hasBookmark(stop.still) && !isOnlyEnd) continue;
+            if (std::exchange(isFirst, false)) {
+                m_block.addBelow(text(heading, FontRole::Strong, Ink::Text, kHeadingPixels));
+                m_block.addBelow(
+                    text(QString::fromStdString(chapter.branch().note), FontRole::Body, Ink::TextSoft, kSmallPixels));
+            }
+            addStop(stop);
+        }
+    }
+
+    static bool hasBookmark(const Batch& still) {
+        return std::ranges::any_of(still.progress.branch.bookmarks,
+                                   [&](const Bookmark& one) { return one.at.step == still.view->step; });
+    }
+
+    void addStop(const Stop& stop) {
+        m_block.addBelow(text(stop.heading(), FontRole::Strong, Ink::Accent, kHeadingPixels));
+        for (const QString& line : linesOf(stop.before)) {
+            m_block.addBelow(text(line, FontRole::Body, Ink::TextSoft, kSmallPixels));
+            if (m_block.size.height() > kPictureHeight) endBlock();
+        }
+        Picture view = stagePicture(stop.still, m_look);
+        ShapeBuilder(m_look.theme, 1)
+            .rect(view.groups.emplace_back(), QRectF(QPointF(), view.size), 8, {}, m_look.theme.color(Ink::Line));
+        m_block.addBelow(view);
+        m_block.size.rheight() += kGap / 2.0;
+        m_block.addBelow(text(sentenceOf(stop.still), FontRole::Strong, Ink::Text, kBodyPixels));
+        endBlock();
+        if (const auto& asking = stop.still.progress.asking; asking && asking->stage == Asking::Stage::Open)
+            for (int number = 0; const Question::Choice& choice : asking->question->choices)
+                addLines({QStringLiteral("(%1) ").arg(++number) + lessonText(choice.text)}, kBodyPixels);
+        addLines({stop.note()}, kBodyPixels);
+        addLines(linesOf(stop.after));
+        m_top += kGap;
+    }
+
+    Look m_look;
+    QSizeF m_page;
+    Picture m_block;
+    double m_top = 0;
+    std::vector<Picture> m_pages;
+};
+
+}  // namespace
+
+std::vector<Picture> handoutPages(const Lecture& lecture, const Look& look, const QPageSize& paper,
+                                  const Pulse& pulse) {
+    return HandoutWriter(look, paper).write(lecture, pulse);
+}
+
+}  // namespace zab
