@@ -27650,8 +27650,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 回来了，但已经失去了 %2。</translation>
     </message>
     <message>
-        <source>%1&apos;s write took %2, because every quorum includes a slow disk.</source>
-        <translation>%1 的写入用了 %2，因为任何一组过半成员里都有慢磁盘。</translation>
+        <source>%1&apos;s write took %2, longer than usual, because every quorum includes a slow disk.</source>
+        <translation>%1 的写入用了 %2，比平时久，因为无论怎样凑够过半，都少不了一块慢磁盘。</translation>
     </message>
     <message>
         <source>Why did %1&apos;s %2 request take %3?</source>
@@ -28382,8 +28382,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 断开连接期间在 %2 退位，现在重新当选。</translation>
     </message>
     <message>
-        <source>%1 cannot act, but its znode keeps %2 until its session expires.</source>
-        <translation>%1 无法行动，但在会话过期之前，它的 znode 仍占着 %2。</translation>
+        <source>%1 cannot act, but its znode is first in line for %2 until its session expires.</source>
+        <translation>%1 无法行动，但在会话过期之前，它的 znode 仍排在 %2 的第一位。</translation>
     </message>
     <message>
         <source>%1 dropped out of the barrier %2 when it lost its connection, but its znode there still counts.</source>
@@ -35228,8 +35228,8 @@ S%1 多一次写入</translation>
         <translation>分镜图</translation>
     </message>
     <message>
-        <source>One captioned image for each experiment, lesson step, and bookmark in the range you choose. Press M to add a bookmark.</source>
-        <translation>片段中的每个实验、每一步和每个书签各一张图，配有讲解。按 M 可以添加书签。</translation>
+        <source>One captioned image for each result, lesson step, and bookmark in the range you choose. Press M to add a bookmark.</source>
+        <translation>为所选片段中的每个结果、每一步讲解和每个书签生成一张带讲解的图片。按 M 可添加书签。</translation>
     </message>
     <message>
         <source>Video</source>
@@ -35318,6 +35318,22 @@ S%1 多一次写入</translation>
     <message>
         <source>Packets as Mermaid or ShiViz text</source>
         <translation>数据包（Mermaid 或 ShiViz 文本）</translation>
+    </message>
+    <message>
+        <source>Pages to print, with the title, the image, and the answer of each result. To rename a result, go to it and add a bookmark (M).</source>
+        <translation>供打印的页面，包含每个结果的标题、图片和答案。要给结果改名，请转到该结果并添加书签（M）。</translation>
+    </message>
+    <message>
+        <source>Handout</source>
+        <translation>讲义</translation>
+    </message>
+    <message>
+        <source>Paper</source>
+        <translation>纸张</translation>
+    </message>
+    <message>
+        <source>Results</source>
+        <translation>结果</translation>
     </message>
 </context>
 <context>

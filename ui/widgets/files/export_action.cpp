@@ -32,7 +32,7 @@ ExportAction::ExportAction(Shell& shell)
         [this] {
             if (!m_bench.feed.progress().branch.script) return;
             m_bench.client.pause();
-            auto* dialog = new ExportDialog(m_bench.feed.progress(), m_window);
+            auto* dialog = new ExportDialog(m_bench.feed.progress(), m_bench.feed.trace(), m_window);
             connect(dialog, &QDialog::accepted, this, [this, dialog] { askForFile(dialog->choice()); });
             setRoomFont(*dialog, m_bench.appearance.theme(), m_window);
             dialog->open();

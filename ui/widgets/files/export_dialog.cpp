@@ -13,6 +13,9 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QStandardPaths>
+#include "ui/drawing/paint/picture.h"
+#include "ui/words/text/experiment_words.h"
+#include "ui/words/text/verdict_words.h"
 
 namespace zab {
 namespace {
@@ -20,7 +23,7 @@ namespace {
 struct ExportKind {
     const char *name, *meaning;
     const char* formats;  ///< options of zab export
-    bool hasRange = false;
+    bool hasRange = false, hasResults = false;
 };
 
 /// By ExportDialog::Choice::Kind.
@@ -29,7 +32,12 @@ constexpr ExportKind kExportKinds[] = {
      QT_TRANSLATE_NOOP(
          "zab::ExportDialog",
          "A single file to share with your class. It contains every caption with its view, the questions, and your branches, notes, and votes. It includes both languages and works offline, even on a phone."),
-     "html"},
+     "html", false, true},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "Handout"),
+     QT_TRANSLATE_NOOP(
+         "zab::ExportDialog",
+         "Pages to print, with the title, the image, and the answer of each result. To rename a result, go to it and add a bookmark (M)."),
+     "handout", false, true},
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "Image of the view"),
      QT_TRANSLATE_NOOP(
          "zab::ExportDialog",
@@ -44,8 +52,8 @@ constexpr ExportKind kExportKinds[] = {
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "Storyboard"),
      QT_TRANSLATE_NOOP(
          "zab::ExportDialog",
-         "One captioned image for each experiment, lesson step, and bookmark in the range you choose. Press M to add a bookmark."),
-     "pdf svg png", true},
+         "One captioned image for each result, lesson step, and bookmark in the range you choose. Press M to add a bookmark."),
+     "pdf svg png", true, true},
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "Video"),
      QT_TRANSLATE_NOOP("zab::ExportDialog", "A captioned animation of part of the run. WebM requires ffmpeg."),
      "gif webm", true},
@@ -55,7 +63,7 @@ constexpr ExportKind kExportKinds[] = {
      "mermaid shiviz", true},
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "Narration as text"),
      QT_TRANSLATE_NOOP("zab::ExportDialog", "The lecture's captions, key moments, answers, votes, and notes."),
-     "markdown"},
+     "markdown", false, true},
     {QT_TRANSLATE_NOOP("zab::ExportDialog", "All lessons as a website"),
      QT_TRANSLATE_NOOP("zab::ExportDialog",
                        "A folder with all of ZabLab's built-in lessons and the study guide, ready for any web server."),
@@ -65,20 +73,23 @@ constexpr ExportKind kExportKinds[] = {
 struct ExportFormat {
     const char *option, *name, *ending;
 };
-constexpr ExportFormat kExportFormats[] = {
-    {"html", "HTML", "html"},      {"svg", "SVG", "svg"},       {"png", "PNG", "png"},
-    {"pdf", "PDF", "pdf"},         {"gif", "GIF", "gif"},       {"webm", "WebM", "webm"},
-    {"mermaid", "Mermaid", "mmd"}, {"shiviz", "ShiViz", "log"}, {"markdown", "Markdown", "md"}};
+constexpr ExportFormat kExportFormats[] = {{"html", "HTML", "html"},       {"svg", "SVG", "svg"},
+                                           {"png", "PNG", "png"},          {"pdf", "PDF", "pdf"},
+                                           {"gif", "GIF", "gif"},          {"webm", "WebM", "webm"},
+                                           {"mermaid", "Mermaid", "mmd"},  {"shiviz", "ShiViz", "log"},
+                                           {"markdown", "Markdown", "md"}, {"handout", "PDF", "pdf"}};
 
 }  // namespace
 
-ExportDialog::ExportDialog(const Progress& progress, QWidget& window)
+ExportDialog::ExportDialog(const Progress& progress, const Trace& trace, QWidget& window)
     : QDialog(&window),
       m_kinds(new QListWidget),
       m_meaning(new QLabel),
       m_formats(new QComboBox),
       m_from(new QComboBox),
-      m_to(new QComboBox) {
+      m_to(new QComboBox),
+      m_paper(new QComboBox),
+      m_results(new QListWidget) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Export"));
     for (const ExportKind& kind : kExportKinds) {
@@ -87,6 +98,8 @@ ExportDialog::ExportDialog(const Progress& progress, QWidget& window)
     }
     m_kinds->setAccessibleName(tr("What to export"));
     m_kinds->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
+    m_kinds->setMinimumSize(70 * fontMetrics().averageCharWidth(),
+                            m_kinds->sizeHint().height() + fontMetrics().lineSpacing());
     m_meaning->setWordWrap(true);
     m_meaning->setAlignment(Qt::AlignTop);
     m_meaning->setMinimumHeight(5 * fontMetrics().lineSpacing());
@@ -94,6 +107,10 @@ ExportDialog::ExportDialog(const Progress& progress, QWidget& window)
     m_from->setObjectName(QStringLiteral("from"));
     m_to->setObjectName(QStringLiteral("to"));
     fillMoments(progress);
+    fillResults(progress, trace);
+    m_paper->setObjectName(QStringLiteral("paper"));
+    m_paper->addItems({QStringLiteral("A4"), QStringLiteral("Letter")});
+    m_paper->setCurrentIndex(usualPaper() == QPageSize::Letter ? 1 : 0);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     buttons->button(QDialogButtonBox::Ok)->setText(tr("Export…"));
     auto* form = new QFormLayout(this);
@@ -102,6 +119,8 @@ ExportDialog::ExportDialog(const Progress& progress, QWidget& window)
     form->addRow(tr("Format"), m_formats);
     form->addRow(tr("From"), m_from);
     form->addRow(tr("To"), m_to);
+    form->addRow(tr("Paper"), m_paper);
+    form->addRow(tr("Results"), m_results);
     form->addRow(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -141,6 +160,23 @@ void ExportDialog::fillMoments(const Progress& progress) {
     m_to->setCurrentIndex(m_to->count() - 1);
 }
 
+void ExportDialog::fillResults(const Progress& progress, const Trace& trace) {
+    m_results->setObjectName(QStringLiteral("results"));
+    m_results->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_results->setMaximumHeight(8 * fontMetrics().lineSpacing());
+    if (progress.branch.tells || progress.comparison || !progress.can.hasScript) return;
+    const Event* caption = trace.lastMoment(EventKind::Say, trace.size());
+    for (const ResultSpan& span : resultsOf(trace, progress.start.step, progress.branch.bookmarks)) {
+        const Verdict* verdict = span.main().verdict.get();
+        if (caption && (verdict ? verdict->event : span.events.first) <= caption->id) continue;
+        const QString number = resultNumber(span, progress);
+        auto* item = new QListWidgetItem(number + QStringLiteral(" · ") + resultLabel(span.main(), trace), m_results);
+        item->setData(Qt::UserRole, number);
+        item->setCheckState(Qt::Checked);
+        if (verdict) item->setToolTip(verdictText(*verdict, trace.myIds()));
+    }
+}
+
 void ExportDialog::showKind() {
     const ExportKind& kind = kExportKinds[std::max(0, m_kinds->currentRow())];
     const bool isOfLecture = m_kinds->currentRow() == static_cast<int>(Choice::Kind::Lecture) ||
@@ -159,10 +195,14 @@ void ExportDialog::showKind() {
     }
     m_formats->setEnabled(m_formats->count() > 1);
     // A grayed range from the beginning to the end would be false of an image.
-    for (QComboBox* box : {m_from, m_to}) {
-        box->setEnabled(kind.hasRange);
-        qobject_cast<QFormLayout*>(layout())->setRowVisible(box, kind.hasRange);
-    }
+    const auto offer = [this](QWidget* field, bool isOffered) {
+        field->setEnabled(isOffered);
+        qobject_cast<QFormLayout*>(layout())->setRowVisible(field, isOffered);
+    };
+    offer(m_from, kind.hasRange);
+    offer(m_to, kind.hasRange);
+    offer(m_paper, m_kinds->currentRow() == static_cast<int>(Choice::Kind::Handout));
+    offer(m_results, kind.hasResults && m_results->count() > 1);
 }
 
 ExportDialog::Choice ExportDialog::choice() const {
@@ -170,8 +210,13 @@ ExportDialog::Choice ExportDialog::choice() const {
     const QString range = m_from->isEnabled()
                               ? m_from->currentData().toString() + QLatin1String("..") + m_to->currentData().toString()
                               : QString();
-    return {static_cast<Choice::Kind>(std::max(0, m_kinds->currentRow())), QLatin1String(format.option),
-            QLatin1String(format.ending), range};
+    Choice chosen{static_cast<Choice::Kind>(std::max(0, m_kinds->currentRow())), QLatin1String(format.option),
+                  QLatin1String(format.ending), range};
+    if (m_paper->isEnabled()) chosen.paper = m_paper->currentText().toLower();
+    for (int row = 0; m_results->isEnabled() && row < m_results->count(); ++row)
+        if (m_results->item(row)->checkState() == Qt::Unchecked)
+            chosen.omitted << m_results->item(row)->data(Qt::UserRole).toString();
+    return chosen;
 }
 
 }  // namespace zab

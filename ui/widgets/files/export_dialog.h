@@ -11,6 +11,7 @@ class QListWidget;
 namespace zab {
 
 struct Progress;
+class Trace;
 
 /// Deletes itself when it is closed.
 class ExportDialog : public QDialog {
@@ -20,6 +21,7 @@ public:
     struct Choice {
         enum class Kind : std::uint8_t {
             Lecture,
+            Handout,
             Stage,
             Sequence,
             Timeline,
@@ -29,22 +31,26 @@ public:
             Narration,
             Site,
         } kind = Kind::Lecture;
-        QString format;  ///< "svg"
-        QString ending;  ///< of its file: "svg"
-        QString range;   ///< "text2..end"; empty for a kind that has none
+        QString format;            ///< "svg"
+        QString ending;            ///< of its file: "svg"
+        QString range;             ///< "text2..end"; empty for a kind that has none
+        QString paper = {};        ///< "a4"; empty unless it is a handout
+        QStringList omitted = {};  ///< the numbers of the results to leave out
     };
 
-    ExportDialog(const Progress& progress, QWidget& window);
+    ExportDialog(const Progress& progress, const Trace& trace, QWidget& window);
 
     Choice choice() const;
 
 private:
     void fillMoments(const Progress& progress);
+    void fillResults(const Progress& progress, const Trace& trace);
     void showKind();
 
     QListWidget* m_kinds;
     QLabel* m_meaning;
-    QComboBox *m_formats, *m_from, *m_to;
+    QComboBox *m_formats, *m_from, *m_to, *m_paper;
+    QListWidget* m_results;
 };
 
 }  // namespace zab

@@ -75,6 +75,8 @@ private:
         if (look.theme().isDark()) words << QStringLiteral("--theme=dark");
         if (look.projector()) words << QStringLiteral("--projector");
         if (!choice.range.isEmpty()) words << QStringLiteral("--at=") + choice.range;
+        if (!choice.paper.isEmpty()) words << QStringLiteral("--paper=") + choice.paper;
+        if (!choice.omitted.isEmpty()) words << QStringLiteral("--omit=") + choice.omitted.join(u',');
         if (choice.kind == Timeline) words << QStringLiteral("--timeline");
         if (choice.kind == Sequence) words << QStringLiteral("--view=sequence") << QStringLiteral("--scale=2");
         if (choice.kind != Stage && choice.kind != Timeline) return words;
