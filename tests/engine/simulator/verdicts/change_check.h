@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <functional>
+#include "tests/engine/teaching/explain/condition_check.h"
 
 namespace zab::tests {
 
@@ -29,7 +30,11 @@ protected:
     const std::string& text(std::size_t n) const { return get<std::string>(n); }
     const ServerView& server(std::size_t n) const { return *serverIn(m_view, actor(n)); }
     const ClientView& client(std::size_t n = 1) const { return *clientIn(m_view, actor(n)); }
-    const ServerView& leader() const { return *serverIn(m_view, m_lab.world().leader()); }
+    /// Without a leader, this is a server with an empty tree, of which nothing is true.
+    const ServerView& leader() const {
+        static const ServerView nobody;
+        return m_lab.world().leader() ? *serverIn(m_view, m_lab.world().leader()) : nobody;
+    }
     bool isCut(ServerId a, ServerId b) const {
         return a != b && (m_lab.world().line(a, b).cut || m_lab.world().line(b, a).cut);
     }
@@ -143,6 +148,7 @@ protected:
     bool isTailTrue() const {
         if (m_clause.tail.empty()) return true;
         const Clause& tail = m_clause.tail.front();
+        if (const std::optional<bool> holds = ConditionCheck(m_lab, m_view, m_clause).isTailTrue(tail)) return *holds;
         const auto wonBy = [this](RuleId rule, ActorId loser) {
             return find(K::Decided, {}, [&](const Event& e) {
                        return e.rule == rule && actor(1) == fields::VoteOrder{e}.winner() &&
@@ -161,7 +167,11 @@ protected:
                 return find(K::Decided, {}, [](const Event& e) { return e.rule == RuleId::NewListLacksServers; });
             case WithoutReply: return clientIn(m_view, named())->lastReply != "OK";
             case HasOneAddress: return client().hosts == std::vector{named().server()};
-            case BecauseNextInLine: return find(K::RecipeCreated, actor(1), atPath(), 0);
+            case BecauseNextInLine: {
+                const Event* created = find(K::RecipeCreated, actor(1), atPath(), 0);
+                return created &&
+                       (find(K::RecipeReleased, {}, {}, created->id) || find(K::Committed, {}, {}, created->id));
+            }
             case BecauseOwnSessionLives: return leader().tree.sessionTimeout(client().session).has_value();
             case BecauseSessionLives:
                 return leader().tree.find(text(1))->ephemeralOwner == clientIn(m_view, named())->session;
@@ -225,8 +235,6 @@ protected:
             case NobodyHolds:
                 return !recipeIn(m_view, text(1)) || std::ranges::none_of(recipeIn(m_view, text(1))->parts, holds);
             case BackWithoutTurn: return !client().frozen && !leader().tree.find(part()->znode);
-            case WriteWasSlow:
-                return replied(ErrorCode::Ok) && count([](const ServerView& s) { return s.fsyncLatency >= kSlow; }) > 0;
             case GaveUpTurn: return part()->state == RecipeState::Lost;
             case LineIsStuck: return count([this](const ServerView& s) { return leads(s); }) == 0;
             case LockTwoHolders:
@@ -301,7 +309,7 @@ protected:
         const int quick = count([this](const ServerView& s) {
             const bool isNear = s.id == leader().id || m_lab.world().line(leader().id, s.id).latency < kSlow;
             return s.votes() && s.serving && !isCut(s.id, leader().id) && s.life == ServerLife::Up && isNear &&
-                   s.fsyncLatency < kSlow;
+                   s.fsyncLatency + m_lab.world().host(s.id).dataLogDir.jitter < kSlow;
         });
         if (m_clause.id == Faster) return leads(leader());
         return (quick >= leader().needed) == (m_clause.id == NoSlower);

@@ -24,6 +24,7 @@ public:
 
 private:
     bool isFactTrue() const {
+        if (const std::optional<bool> holds = ConditionCheck(m_lab, m_view, m_clause).isTrue()) return *holds;
         for (const auto& [usual, ofOld] : kOldSessionWordings)
             if (m_clause.id == ofOld)
                 return leader().tree.sessionTimeout(client().lastSession) &&

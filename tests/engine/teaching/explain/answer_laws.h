@@ -14,6 +14,10 @@ class AnswerLaws : RunFacts {
 public:
     AnswerLaws(const Lab& lab, const ClusterView& view, const Clause& clause) : RunFacts(lab, view, clause) {}
 
+    static bool covers(ClauseId tail) {
+        return tail == NotCommittedYet || tail == NotCommittedEver || tail == BeforeElection;
+    }
+
     /// A sentence about a leader's decision says "committed" exactly if the write behind that decision is not.
     bool tellsDecisionFromEffect(const Fact& fact) const {
         const Event* e = m_trace.find(fact.event);

@@ -347,6 +347,7 @@ private:
             case TimeoutRestarted: return is(K::LeaderEstablished, actor(1)) && isWorkingLeader(server(1));
             case CannotExpire: return workingLeaders() == 0 || hasConnectionThatEnds();
             case OldNotHeard:
+            case DecidedToExpire:
             case NotHeard: return is(K::SessionExpired, actor(2)) && isOwn();
             case ExpiryNotCommitted:
                 return isSessionLive(client()) &&

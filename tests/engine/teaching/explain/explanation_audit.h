@@ -160,6 +160,13 @@ private:
         if (fact.event >= view.events || (!quoting.contains(fact.clause.id) && isUnfilled(fact.clause)) ||
             !FactCheck(lab, view, fact).isTrue())
             fail(QString("false: \"%1\" in: %2").arg(englishOf(fact.clause), context), fact.clause.id);
+        for (const Clause* part = &fact.clause; !part->tail.empty(); part = &part->tail.front()) {
+            const Clause& tail = part->tail.front();
+            const std::optional<bool> holds = ConditionCheck(lab, view, fact.clause).isTailTrue(tail);
+            if (holds || AnswerLaws::covers(tail.id)) m_kinds.insert(tail.id);
+            if (holds == false)
+                fail(QString("false: \"%1\" in: %2").arg(wholeEnglishOf(fact.clause), context), tail.id);
+        }
         if (!laws.tellsDecisionFromEffect(fact))
             fail(QString("wrong about the effect of event %1: \"%2\" in: %3")
                      .arg(fact.event)

@@ -2,6 +2,7 @@
 // Checks a fact about servers, elections and messages. DataFactCheck has those about writes, znodes and clients.
 #pragma once
 
+#include "tests/engine/teaching/explain/condition_check.h"
 #include "tests/engine/teaching/explain/data_fact_check.h"
 
 namespace zab::tests {
@@ -11,6 +12,7 @@ public:
     using DataFactCheck::DataFactCheck;
 
     bool isTrue() const {
+        if (const std::optional<bool> holds = ConditionCheck(m_lab, m_view, m_clause).isTrue()) return *holds;
         for (const Check check : {&FactCheck::ofFaults, &FactCheck::ofServers, &FactCheck::ofQuorums,
                                   &FactCheck::ofElections, &FactCheck::ofSynchronization, &FactCheck::ofMessages})
             if (const std::optional<bool> result = (this->*check)()) return *result;
@@ -36,13 +38,16 @@ private:
                            s.id == leader.id || m_lab.world().line(leader.id, s.id).latency <= usual.network.latency;
                        return isUp(s) && s.leader == leader.id && s.phase >= Phase::Synchronization &&
                               counts(leader, s.id) && !isCut(s.id, leader.id) && isNear &&
-                              s.fsyncLatency <= usual.disk.fsync;
+                              s.fsyncLatency <= usual.disk.fsync &&
+                              m_lab.world().host(s.id).dataLogDir.jitter <= usual.disk.jitter;
                    };
                    return isWorkingLeader(leader) && count(isQuick) >= leader.needed;
                }) > 0;
     }
     bool happenedToEach(K kind) const {
-        return m_event && each([&](const ServerView& s) { return find(kind, s.id, {}, m_event->id + 1); });
+        return m_event && each([&](const ServerView& s) {
+                   return find(kind, s.id, [this](const Event& e) { return e.time <= m_event->time; });
+               });
     }
     /// A client uses the links of a server that it has been beside.
     bool wasCut() const {
@@ -77,6 +82,11 @@ private:
         switch (m_clause.id) {
             case Decided: return m_event && m_event->rule != RuleId::None && m_event->actor == actor(1);
             case Acted: return is(K::Command);
+            case StartedTogether: return happenedToEach(K::ServerStarted);
+            case HeardOfCandidate:
+                return is(K::VoteChanged, actor(1)) && fields::Vote{*m_event}.candidate() == server(2).id;
+            case ToldOfExpiryEarly: return is(K::ClientSessionExpired, actor(1));
+            case Happened:
             case Followed: return m_event != nullptr;
             case Forgotten: return m_trace.firstKept() > 0;
             case Unexplained: return true;
@@ -85,11 +95,8 @@ private:
             case Frozen: return are(ServerLife::Frozen);
             case RefusedToStart: return are(ServerLife::Refused);
             case Exited: return are(ServerLife::Exited);
-            case ClientHasCrashed: return client().state == ClientState::Dead && is(K::Command);
-            case ClientIsFrozen:
             case ClientFrozen: return client().frozen;
             case PartitionedFrom: return areCut() && isOfPartition();
-            case CutFrom: return areCut();
             case CutOneWay: return blocks(actor(1), actor(2)) && !blocks(actor(2), actor(1));
             case SlowLink: return m_lab.world().line(actor(1).server(), actor(2).server()).latency == get<SimTime>(3);
             case Retransmits:
@@ -100,15 +107,10 @@ private:
             case CloseCannotArrive: return blocks(actor(2), actor(1)) && server(1).leader == actor(2);
             case CloseInFlight:
                 return !isRunning(server(2)) && (actor(1).isServer() ? server(1).leader : client().server) == actor(2);
-            case DisksAreFull: return each([](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; });
-            case SlowDataDir:
-                return each(
-                    [this](const ServerView& s) { return m_lab.world().host(s.id).dataDir.fsync == get<SimTime>(2); });
             case DiskLies:
                 return each([this](const ServerView& s) {
                     return m_lab.world().host(s.id).server.replica().disk().log.lies();
                 });
-            case ClockRuns: return m_lab.world().host(actor(1).server()).clock.percent == number(2);
             case QuorumIsSlow: return !hasQuickQuorum();
             case QuorumIsFast: return hasQuickQuorum();
             case SnapshotHolds: return server(1).diskSnapshot == zxid(2);
