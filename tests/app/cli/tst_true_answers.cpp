@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Situations in which two true facts invite a false step between them. The cases are in true_answers.txt.
+#include "tests/app/zab_process.h"
+
+#include <QtTest>
+
+using namespace zab;
+using namespace zab::tests;
+
+class TestTrueAnswers : public QObject {
+    Q_OBJECT
+
+    Called check(const QByteArray& servers) {
+        const QString path = m_folder.filePath("zoo.cfg");
+        QFile file(path);
+        if (file.open(QIODevice::WriteOnly))
+            file.write(
+                "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\nserver.2=b:1:2\nserver.3=c:1:2\n" +
+                servers);
+        file.close();
+        return callZab({"check", path});
+    }
+
+    QTemporaryDir m_folder;
+
+private slots:
+    void theAnswerIsRight_data() {
+        QTest::addColumn<QStringList>("lines");
+        for (const QString& block :
+             QString::fromUtf8(contentOf(ZAB_SOURCE_DIR "/tests/app/cli/true_answers.txt")).split("\n\n").mid(1)) {
+            const QStringList lines = block.trimmed().split('\n');
+            QTest::newRow(qPrintable(lines.first())) << lines;
+        }
+    }
+
+    void theAnswerIsRight() {
+        QFETCH(QStringList, lines);
+        QVERIFY(lines.size() > 3);
+        QStringList words{"explain", fileWith(m_folder, lines[1].replace("; ", "\n").toUtf8() + '\n')};
+        if (lines[2] != "ensemble") words << lines[2];
+        const Called called = callZab(words);
+        QVERIFY2(called.code == 0, qPrintable(called.err));
+        const QString said = QString(called.out).simplified();
+        for (const QString& line : lines.mid(3))
+            QVERIFY2(said.contains(QRegularExpression(line.mid(2))) == line.startsWith('+'),
+                     qPrintable(line + '\n' + said));
+    }
+
+    void onePortForBothPurposesIsNamed() { QVERIFY(check("server.1=a:2888:2888\n").err.contains("must differ")); }
+
+    void aFileThatZooKeeperRejectsHasAProblem() {
+        const Called called = check("server.1=a:2888:3888 # first\n");
+        QVERIFY(called.out.contains("Problems: 1."));
+        QCOMPARE(called.code, 0);
+    }
+
+    void anEmptyListIsNotCalledUnreachable() {
+        const QString file = fileWith(
+            m_folder, "servers 3\nstart all\nrun 1s\nC1 connect\nC1 create /s\nrun 1s\nC1 lookup /s\nrun 1s\n");
+        QVERIFY(callZab({"run", file, "--summary"}).out.contains("called nobody"));
+    }
+
+    void aSilentFollowerIsNamedByItsAddress() {
+        const QString log = fileWith(
+            m_folder,
+            "2024-05-06T09:05:20,100 [myid:] - ERROR [LearnerHandler-/192.0.2.7:41000:LearnerHandler@615] - "
+            "Unexpected exception causing shutdown while sock still open\njava.net.SocketTimeoutException: Read timed out\n");
+        QVERIFY(QFile::rename(log, log + ".log"));
+        QVERIFY(callZab({"incident", log + ".log"}).out.contains("192.0.2.7"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestTrueAnswers)
+#include "tst_true_answers.moc"
