@@ -4,7 +4,9 @@
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/widgets/playback/scrubber.h"
 
+#include <QListWidget>
 #include <QTemporaryDir>
+#include "ui/widgets/files/export_action.h"
 
 using namespace zab;
 
@@ -48,7 +50,8 @@ private slots:
         QVERIFY(views == std::vector<std::string>({"writes", "locks", "election"}));
         for (const int number : {2, 3, 1, 2}) {
             clickStretch(stretches().own(number));
-            QCOMPARE(shownView(), views.at(static_cast<std::size_t>(number - 1)));
+            QVERIFY2(shownView() == views.at(static_cast<std::size_t>(number - 1)),
+                     qPrintable(stretches().description(stretches().own(number))));
         }
         click("run.next");
         QCOMPARE(shownView(), "locks");
@@ -88,6 +91,29 @@ private slots:
         trigger("branch.back");
         ask(DropBookmark{between.step});
         QCOMPARE(experiments(), 1);
+    }
+
+    void eachResultHasItsOwnStretchAndCanBeRenamedOrLeftOut() {
+        clickPower(5);
+        if (view().subject.verdict == kNoEvent) click("run.play");
+        const QString failover = caption();
+        click("read");
+        QCOMPARE(stretches().description(stretches().own(1)), "Experiment 1a: S5 crashed\n" + failover);
+        QVERIFY(stretches().description(stretches().own(2)).startsWith("Experiment 1b: C1 reads /a\nC1 got NONODE"));
+        ask(SetBookmark{{{view().step, view().now}, "Nothing <there>"}});
+        QVERIFY(stretches().description(stretches().own(2)).startsWith("Experiment 1b: Nothing <there>\n"));
+
+        trigger("file.export");
+        auto* dialog = m_window->findChild<ExportDialog*>();
+        dialog->findChildren<QListWidget*>().first()->setCurrentRow(
+            static_cast<int>(ExportDialog::Choice::Kind::Narration));
+        dialog->findChild<QListWidget*>("results")->item(0)->setCheckState(Qt::Unchecked);
+        const QString path = m_folder.filePath("lecture.md");
+        part<ExportAction>().start(dialog->choice(), path);
+        dialog->reject();
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), 60'000);
+        QVERIFY(tests::contentOf(path).contains("Experiment 1b: Nothing") &&
+                !tests::contentOf(path).contains("Experiment 1a"));
     }
 
     void anUndoneBookmarkSeparatesNothing() {

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Every result that a lecture stopped at is in its exports, under a title that names only the actions behind it.
+#include "engine/runs/document/document.h"
+#include "tests/app/cli/export_fixture.h"
+#include "tests/engine/simulator/verdicts/random_lecture.h"
+#include "tests/sample.h"
+#include "ui/features/export/handout_pages.h"
+#include "ui/words/text/verdict_words.h"
+
+#include <QtTest>
+
+using namespace zab;
+using namespace zab::tests;
+
+class TestHandout : public ExportFixture {
+    Q_OBJECT
+
+    /// What the class saw when Play stopped, and what the lecturer had done since the stop before.
+    struct Seen {
+        Verdict verdict;
+        std::vector<EventId> actions;
+        QString answer;
+    };
+
+    static std::vector<Seen> giveLecture(RandomLecture& run) {
+        const Trace& trace = run.own.trace();
+        std::vector<Seen> stops;
+        std::vector<EventId> actions{
+            trace.actions()[trace.actionsBefore(trace.lastVerdict(trace.size())->event)].event};
+        for (int i = 0; i < 12; ++i) {
+            const EventId action = trace.size();
+            run.act();
+            if (trace.roleOf(action) != CommandRole::None) actions.push_back(action);
+            const bool playsOut = run.random.below(4) > 0;
+            for (int steps = 0; steps < 2 || (playsOut && run.own.awaitsVerdict()); ++steps) {
+                if (steps > 0 && !run.own.stepInput()) return stops;
+                const Verdict* verdict = trace.verdictAt(trace.size() - 1);
+                const bool isStop =
+                    verdict && verdict->step == run.own.step() && (verdict->isResult || verdict->isStuck);
+                if (isStop)
+                    stops.push_back(
+                        {*verdict, std::exchange(actions, {}), clauseText(verdict->clauses.front(), trace.myIds())});
+            }
+        }
+        return stops;
+    }
+
+    static QString textOn(const std::vector<Picture>& pages) {
+        QString text;
+        for (const Picture& page : pages)
+            for (const ShapeGroup& group : page.groups)
+                for (const Shape& shape : group.shapes) text += shape.text;
+        return text;
+    }
+
+    static QString withoutSpaces(QString text) { return text.remove(QRegularExpression("[\\s\\x{a0}]")); }
+
+    /// A title may name an earlier action only if a verdict has followed that action's effects.
+    static void checkTitle(const KeptResult& kept, const Seen& seen, EventId previousStop, const Trace& trace) {
+        const EventId since = seen.actions.empty() ? kNoEvent : seen.actions.front();
+        if (!seen.actions.empty()) QCOMPARE(kept.actions.back(), seen.actions.back());
+        for (const EventId action : kept.actions) {
+            bool isBehindIt = since <= action;
+            for (const Verdict* v = &seen.verdict; v && v->event > previousStop; v = trace.lastVerdict(v->event))
+                isBehindIt = isBehindIt || std::ranges::count(v->actions, action) > 0;
+            QVERIFY(action <= seen.verdict.event && isBehindIt);
+        }
+    }
+
+    QString lecture() {
+        return fileWith(
+            m_folder,
+            "servers 5\nstart all\nrun 1s\nC1 connect S1\nC1 create /e ephemeral\nrun 1s\ncrash S1\nrun 5s\n"
+            "C1 create /e/x\nrun 1s\nstart S1\nrun 3s\ncrash S5\nrun 5s\n");
+    }
+
+private slots:
+    void hasEveryResultOfARandomLecture_data() {
+        QTest::addColumn<quint64>("seed");
+        for (const std::uint64_t seed : seedsToTry(14, 200))
+            if (seed % 10 != 5)
+                QTest::addRow("ZAB_SEED=%d", static_cast<int>(seed))
+                    << quint64{seed};  // Play does not stop under traffic.
+    }
+
+    void hasEveryResultOfARandomLecture() {
+        QFETCH(quint64, seed);
+        RandomLecture run(seed, RandomLecture::Draws::Everything);
+        const std::vector<Seen> stops = giveLecture(run);
+        QVERIFY(run.own.execute(PassTime{msec(1)}).empty());  // A script ends with its last command.
+        ExportedRun exported(
+            OpenDocument{1, documentOf(scriptOf(formatScript(run.own.scenario(), run.own.commands(), {})))});
+        const std::vector<Picture> pages = handoutPages(lectureOf(exported, {}, Prelude::InWords), {},
+                                                        QPageSize(QPageSize::Letter), [](double) { return true; });
+        for (const Picture& page : pages) QCOMPARE(qRound(100 * page.size.height() / page.size.width()), 129);
+        const QString printed = withoutSpaces(textOn(pages));
+        std::map<EventId, KeptResult> kept;
+        for (const ResultSpan& span : resultsOf(run.own.trace(), 0, {}))
+            for (const KeptResult& one : span.results)
+                if (one.verdict) kept[one.verdict->event] = one;
+        QVERIFY(!stops.empty());
+        qsizetype place = 0;
+        EventId previousStop = 0;
+        for (const Seen& seen : stops) {
+            const QString& answer = seen.answer;
+            place = printed.indexOf(withoutSpaces(answer), place);
+            QVERIFY2(place >= 0, qPrintable(answer));
+            QVERIFY2(seen.actions.empty() || kept.contains(seen.verdict.event), qPrintable(answer));
+            if (kept.contains(seen.verdict.event))
+                checkTitle(kept.at(seen.verdict.event), seen, std::exchange(previousStop, seen.verdict.event),
+                           run.own.trace());
+        }
+    }
+
+    void aLaterResultDoesNotReplaceAnEarlierOne() {
+        const QString text = exported(lecture(), "markdown");
+        for (const char* pattern :
+             {R"(### Experiment 1a: S1 crashed\n\nC1 creates /e: C1 created.*\n\n\*\*/e is still there)",
+              R"(### Experiment 1b: C1 creates /e/x\n\n\*\*C1 got NOCHILDRENFOREPHEMERALS)", R"(\nS1 started: S1 )",
+              R"(### Experiment 2: S5 crashed\n\n\*\*S4 took over)"})
+            QVERIFY2(text.contains(QRegularExpression(pattern)), qPrintable(pattern + text));
+        QVERIFY(!text.contains(QRegularExpression(R"(\d\.\d{4})")));
+    }
+
+    void aResultCanBeLeftOut() {
+        const QString page = exported(lecture(), "html", {"--omit", "1B"});
+        QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
+        QVERIFY(!page.contains("Experiment 1b"));
+        QVERIFY(exported(lecture(), "handout", {"--omit", "1a,1b,2"}).startsWith("%PDF"));
+        const Called refused = callZab({"export", lecture(), "--handout", "-", "--omit", "7"});
+        QVERIFY(refused.code == 2 && refused.err.contains("no result '7'"));
+    }
+
+    void thePagesAreA4OrLetter() {
+        for (const auto& [paper, box] :
+             {std::pair("a4", R"(MediaBox \[0 0 595\S* 842)"), std::pair("Letter", R"(MediaBox \[0 0 612\S* 792)")})
+            QCOMPARE(
+                QString::fromLatin1(exported(lecture(), "handout", {"--paper", paper})).count(QRegularExpression(box)),
+                2);
+        QCOMPARE(callZab({"export", lecture(), "--handout", "-", "--paper", "a0"}).code, 2);
+    }
+};
+
+QTEST_MAIN(TestHandout)
+#include "tst_handout.moc"
