@@ -27914,8 +27914,8 @@ Screenshots: %1, saved in %2</source>
         <translation>ZooKeeper 保证：临时节点在会话结束时删除，而不是在连接断开时。</translation>
     </message>
     <message>
-        <source>ZooKeeper does not promise that a write without a reply has failed.</source>
-        <translation>ZooKeeper 不保证没有应答的写入一定失败了。</translation>
+        <source>ZooKeeper does not promise that a write without a reply has failed, or that it has succeeded.</source>
+        <translation>没有得到应答的写入，ZooKeeper 既不保证它失败了，也不保证它成功了。</translation>
     </message>
     <message>
         <source>ZooKeeper does not promise that a read is fresh. A sync before it helps, unless a deposed leader replies to that sync.</source>
@@ -28388,6 +28388,30 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 dropped out of the barrier %2 when it lost its connection, but its znode there still counts.</source>
         <translation>%1 失去连接时退出了屏障 %2，但它在那里的 znode 仍被计数。</translation>
+    </message>
+    <message>
+        <source>%1 has lost %2.</source>
+        <translation>%1 已失去 %2。</translation>
+    </message>
+    <message>
+        <source>Write %1 was lost, because %2 took over without it.</source>
+        <translation>写入 %1 丢失了，因为接任的 %2 没有它。</translation>
+    </message>
+    <message>
+        <source>Write %1 survived, because %2 had it when it took over.</source>
+        <translation>写入 %1 保留了下来，因为 %2 接任时已有它。</translation>
+    </message>
+    <message>
+        <source>Why can&apos;t %1 rely on its turn at %2?</source>
+        <translation>为什么 %1 不能确信自己仍持有 %2？</translation>
+    </message>
+    <message>
+        <source>%2, unless %1 is replaced first because of its clock.</source>
+        <translation>%2，除非 %1 先因时钟不准而被取代。</translation>
+    </message>
+    <message>
+        <source>Every packet to or from %1 is now delayed by %2.</source>
+        <translation>%1 收发的每个数据包现在都延迟 %2。</translation>
     </message>
 </context>
 <context>

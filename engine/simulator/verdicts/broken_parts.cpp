@@ -119,7 +119,7 @@ private:
     Clause ofClientLinks() const {
         const ClientId c = m_action.client;
         if (m_brokenClients.empty()) return clauseOf(LinksAreNormal, m_reach.all, c);
-        return clauseOf(ClientDelayed, c, static_cast<int>(m_world.clientFaults().delays.at(c).us / 1000));
+        return clauseOf(PacketsAreDelayed, c, m_world.clientFaults().delays.at(c));
     }
 
     Clause ofProcessors(ServerId s) const {

@@ -45,6 +45,7 @@ void CallCase::see(const Event& e, const CaseInput& h) {
         case EventKind::LeaderEstablished:
             if (!m_proposer || m_successor) break;
             m_successor = e.actor.server();
+            m_isSuccessorNamed = wasNamed(e, h, h.trace);
             m_isInherited = fields::Established{e}.lastZxid().epoch() == m_zxid.epoch() &&
                             fields::Established{e}.lastZxid() >= m_zxid;
             break;
@@ -71,7 +72,11 @@ void CallCase::seeProposal(const Event& e, const CaseInput& h) {
     const EnsembleConfig* next = h.replica(m_proposer).proposedConfig();
     if (next && m_request.op() == OpCode::Reconfig && m_txnError == ErrorCode::Ok)
         m_members = membershipChanges(h.world.configOf(m_proposer), *next);
-    if (m_zxid.epoch() < h.record.epoch) m_successor = h.record.leader;
+    if (m_zxid.epoch() < h.record.epoch) {
+        m_successor = h.record.leader;
+        const Event* term = h.trace.lastMoment(EventKind::LeaderEstablished, e.id);
+        m_isSuccessorNamed = term && wasNamed(*term, h, h.trace);
+    }
     Record::Proposed& last = h.record.proposed;
     m_overwrites = m_request.op() == OpCode::SetData && last.client != m_client && last.path == m_request.path() &&
                    !last.hasFailed && last.zxid > m_committedBefore && last.zxid.epoch() == m_zxid.epoch();
@@ -281,7 +286,9 @@ CaseResult CallCase::judgeUnanswered(const CaseInput& h) const {
         return CaseResult::closed(Topic::Write, clauseOf(FailedUntold, m_client, m_txnError));
     if (m_successor) {
         const ClauseId kept = m_isCommitted ? SurvivedCommitted : Survived;
-        return CaseResult::closed(Topic::Write, clauseOf(m_isInherited ? kept : Lost, m_zxid, m_successor));
+        const ClauseId fate = m_isInherited ? kept : Lost;
+        return CaseResult::closed(Topic::Write,
+                                  clauseOf(m_isSuccessorNamed ? withoutElection(fate) : fate, m_zxid, m_successor));
     }
     if (m_isCommitted) return CaseResult::closed(Topic::Write, clauseOf(CommittedUntold, m_zxid, m_client));
     if (h.workingLeader != m_proposer) return CaseResult::parked(Topic::Recovery, clauseOf(Undecided, m_zxid));

@@ -134,7 +134,7 @@ private:
     Zxid m_zxid, m_committedBefore;    ///< the latter is the newest commit when the request was made
     ServerId m_proposer, m_successor;  ///< the successor is the next leader, which keeps or drops the write
     ServerSet m_acks;
-    bool m_isCommitted = false, m_isInherited = false, m_wasStuck = false;
+    bool m_isCommitted = false, m_isInherited = false, m_isSuccessorNamed = false, m_wasStuck = false;
     bool m_isParked = false;    ///< A verdict has said that no leader has proposed the write.
     bool m_overwrites = false;  ///< another client has written the same znode while this request was under way
     FiredWatches m_fired;

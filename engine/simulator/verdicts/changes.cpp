@@ -100,7 +100,8 @@ private:
         if (part->state == RecipeState::Unsure && keepsPlace) add(Topic::Lock, clauseOf(unsure, client.id()));
         const bool isBack = hasLeader && !m_reach.isFrozen(client.id()) && !m_reach.isStranded(client.id());
         if (isBack && !keepsPlace && client.session() != before.session) {
-            const Clause lost = clauseOf(BackWithoutTurn, client.id(), path());
+            const Clause lost = clauseOf(client.state() == Client::State::Connected ? BackWithoutTurn : HasLostTurn,
+                                         client.id(), path());
             add(Topic::Lock,
                 leader().tree().sessionTimeout(before.session) ? lost : continued(lost, BecauseSessionEnded));
         }

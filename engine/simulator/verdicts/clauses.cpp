@@ -58,6 +58,10 @@ ClauseId usualWordingOf(ClauseId id) {
         case LeadsAgain: return KeptTurn;
         case StaysOff: return WontServe;
         case DecidedToExpire: return NotHeard;
+        case HasLostTurn: return BackWithoutTurn;
+        case LostInHandover: return Lost;
+        case SurvivedHandover: return Survived;
+        case WhyUnsureOfTurn: return WhyNotItsTurn;
         default: return id;
     }
 }

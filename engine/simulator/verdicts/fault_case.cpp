@@ -52,16 +52,6 @@ Clause outageOf(const CaseInput& h) {
     return clauseOf(isSlowMotion ? StoppedInSlowMotion : StoppedSafely, length);
 }
 
-/// A reconfig has given the new leader its role, which may have been before the case was opened.
-bool wasNamed(const Event& established, const CaseInput& h) {
-    const auto givesRole = [](const Event& e) {
-        return e.rule == RuleId::DesignatedWithoutElection || e.rule == RuleId::RoundBegins;
-    };
-    if (!h.world.config().reconfigEnabled) return false;
-    const Event* e = h.trace.newest({{EventKind::Decided}, established.actor, established.id}, givesRole);
-    return e && e->rule == RuleId::DesignatedWithoutElection;
-}
-
 bool isOnOpenConnection(const PendingInput& in, const CaseInput& h) {
     if (in.kind != InputKind::Packet || isHttp(in) || !in.from.isServer()) return false;
     if (in.to.isClient()) {
@@ -106,7 +96,7 @@ void FaultCase::see(const Event& e, const CaseInput& h) {
             break;
         case EventKind::LeaderEstablished:
             m_hasElected = true;
-            m_named = wasNamed(e, h) ? e.actor.server() : ServerId();
+            m_named = wasNamed(e, h, h.trace) ? e.actor.server() : ServerId();
             if (fields::Established{e}.lastZxid() < h.record.committed) m_lostCommit = h.record.committed;
             break;
         case EventKind::SyncPlanned: seeSync(e, h); break;

@@ -38,6 +38,20 @@ std::optional<Clause> shortfallOf(const Request& request, ServerId leader, const
     return clauseOf(ClauseId::BecauseTooFewSynced, votersOf(config, synced).count(), quorumSize(config));
 }
 
+bool wasNamed(const Event& established, const Reach& reach, const Trace& trace) {
+    const auto givesRole = [](const Event& e) {
+        return e.rule == RuleId::DesignatedWithoutElection || e.rule == RuleId::RoundBegins;
+    };
+    if (!reach.world.config().reconfigEnabled) return false;
+    const Event* e = trace.newest({{EventKind::Decided}, established.actor, established.id}, givesRole);
+    return e && e->rule == RuleId::DesignatedWithoutElection;
+}
+
+ClauseId withoutElection(ClauseId fate) {
+    if (fate == ClauseId::Lost) return ClauseId::LostInHandover;
+    return fate == ClauseId::Survived ? ClauseId::SurvivedHandover : fate;
+}
+
 std::optional<Clause> startedAtOnce(const Reach& reach, const Trace& trace, ServerId winner) {
     const Event* own = trace.newest({{EventKind::ServerStarted}, winner});
     const Event* term = trace.lastMoment(EventKind::LeaderEstablished, trace.size());

@@ -17,6 +17,11 @@ std::vector<Clause> membershipChanges(const EnsembleConfig& before, const Ensemb
 /// nothing if they are a quorum, or if the membership is invalid.
 std::optional<Clause> shortfallOf(const Request& request, ServerId leader, const Reach& reach);
 
+/// Whether a reconfig has given the new leader its role.
+bool wasNamed(const Event& established, const Reach& reach, const Trace& trace);
+/// The wording of a write's fate under such a leader.
+ClauseId withoutElection(ClauseId fate);
+
 /// Returns a clause if the winner was started after a quorum of other servers, but at the same instant as a server that
 /// this quorum needed. With time between the starts, that quorum would have elected another leader.
 std::optional<Clause> startedAtOnce(const Reach& reach, const Trace& trace, ServerId winner);

@@ -55,6 +55,7 @@ ZAB_CLAUSE(WhyRead, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why did %1 get 
 ZAB_CLAUSE(WhyOldRead, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why did %1 read an old value of %2?"))
 ZAB_CLAUSE(WhyHolds, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why is it %1's turn at %2?"))
 ZAB_CLAUSE(WhyNotItsTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why isn't it %1's turn at %2?"))
+ZAB_CLAUSE(WhyUnsureOfTurn, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why can't %1 rely on its turn at %2?"))
 ZAB_CLAUSE(WhyStillBelieves, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why does %1 still think that it holds %2?"))
 ZAB_CLAUSE(WhyPart, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "How did %1 get to this point at %2?"))
 ZAB_CLAUSE(WhyLookup, (Actor, Text), QT_TRANSLATE_NOOP("Verdict", "Why did %1 get this result from %2?"))

@@ -57,7 +57,7 @@ bool isAboutSetting(ClauseId id) {
     constexpr std::array kIds{
         Fsync, QuorumFsync, SlowDataDir, FullUnnoticed, DisksAreFull, DisksHaveRoom, DiskLies, DisksAreHonest, ClockRuns,
         ClockIsNormal, RefusesClients, AcceptsClients, PreparesSlowly, AppliesSlowly, CallbacksAreSlow, WorksAtFullSpeed,
-        LinksAreSlow, LinksLosePackets, LinksRepeatPackets, LinksAreNormal, ClientDelayed, FaultIsArmed};
+        LinksAreSlow, LinksLosePackets, LinksRepeatPackets, LinksAreNormal, PacketsAreDelayed, FaultIsArmed};
     // clang-format on
     return std::ranges::count(kIds, id) > 0;
 }
@@ -66,7 +66,7 @@ bool outlastsItsRequest(ClauseId id) {
     using enum ClauseId;
     constexpr std::array kIds{Lost,      Survived,  SurvivedCommitted, CommittedUntold,
                               Undecided, LacksAcks, RefusedAhead,      NoServer};
-    return std::ranges::count(kIds, id) > 0;
+    return std::ranges::count(kIds, usualWordingOf(id)) > 0;
 }
 
 bool isUneventful(ClauseId id) {

@@ -317,7 +317,7 @@ ZAB_CLAUSE(PromisesOneOrder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promise
 ZAB_CLAUSE(PromisesNoGoingBack, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that within one session, a client never goes back in time."))
 ZAB_CLAUSE(PromisesWatchOrder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again."))
 ZAB_CLAUSE(PromisesEphemerals, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that an ephemeral znode is deleted when its session ends, and not when its connection is lost."))
-ZAB_CLAUSE(NoPromiseOfFailure, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a write without a reply has failed."))
+ZAB_CLAUSE(NoPromiseOfFailure, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a write without a reply has failed, or that it has succeeded."))
 ZAB_CLAUSE(NoPromiseOfFreshRead, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a read is fresh. A sync before it helps, unless a deposed leader replies to that sync."))
 ZAB_CLAUSE(NoPromiseOfEveryChange, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a one-time watch reports every change."))
 ZAB_CLAUSE(NoPromiseToHolder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a holder learns in time, or at all, that it has lost a lock: a holder does not watch its own znode."))

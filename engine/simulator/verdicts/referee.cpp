@@ -123,7 +123,10 @@ void rememberNotification(const Event& e, const CaseInput& h) {
     const int source = -1 - client.value;
     if (e.kind == EventKind::ClientConnected && record.unheard.contains(client)) {
         const Change lost{clauseOf(NotificationLost, client, record.unheard.extract(client).mapped()), Topic::Znode};
-        record.experiment.report({source, false, {{lost, Rank::Failure, e.id, e.id}}}, h);
+        // In a new session, the end of the old one is the news.
+        const Event* before = h.trace.newest({{EventKind::ClientConnected}, client, e.id});
+        const bool isSameSession = before && fields::Session{*before}.session() == fields::Session{e}.session();
+        record.experiment.report({source, false, {{lost, Rank::Failure, isSameSession ? e.id : kNoEvent, e.id}}}, h);
     }
     if (e.kind != EventKind::WatchFired && e.kind != EventKind::ClientWatchEvent) return;
     const WatchEventType type = fields::Watch{{e}}.type();

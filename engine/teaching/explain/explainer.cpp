@@ -140,7 +140,10 @@ Facts Explainer::timeoutOf(ActorId owner, bool isOfSession) const {
             case Countdown::Kind::StepsDown: return fact(StepsDownIn, owner, left);
             case Countdown::Kind::StopsWaiting: return fact(StopsWaitingIn, owner, left);
             case Countdown::Kind::GivesUpOnServer: return fact(WaitsForServer, owner, left);
-            case Countdown::Kind::SessionExpires: return fact(SessionLeft, owner, left);
+            case Countdown::Kind::SessionExpires:
+                if (world.host(one.peer.server()).clock.percent >= Host::Clock().percent)
+                    return fact(SessionLeft, owner, left);
+                return {nullptr, continued(clauseOf(SessionLeft, owner, left), UnlessReplaced, one.peer)};
         }
     }
     return {};

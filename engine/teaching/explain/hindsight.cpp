@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/explain/hindsight.h"
 
+#include "engine/simulator/verdicts/members.h"
 #include "engine/simulator/world/command_traits.h"
 #include "engine/teaching/explain/questions.h"
 
@@ -100,6 +101,7 @@ void addWhatCameLater(const Explainer& q, Fact& fact) {
         const ClientId c = std::get<ActorId>(fact.clause.values.front()).client();
         if (q.client(c).lastSession() != fields::Session{*e}.session()) fact.clause.id = OldNotHeard;
     }
+    if (e->kind == K::LeaderEstablished && wasNamed(*e, q, q.trace)) fact.clause.id = withoutElection(fact.clause.id);
     if (fact.clause.id != Lost) return;
     const Event* proposed = Write(q, std::get<Zxid>(fact.clause.values.front())).proposed;
     if (proposed && proposed->id > e->id) fact.clause = continued(fact.clause, BeforeProposal, proposed->actor);

@@ -108,7 +108,7 @@ Answers aboutPlaceInLine(const Explainer& q, ClientId c, const RecipePart& part,
                                            [&](const Event& e) { return q.textOf(e).starts_with(part.path); });
         const bool wasHolding = last && last->kind == K::RecipeAcquired;
         return q.answer(
-            notItsTurn,
+            wasHolding ? clauseOf(WhyUnsureOfTurn, c, part.path) : notItsTurn,
             (wasHolding ? lastDecisionAt(q, c, part.path) : fact(FirstButUntold, c, part.path)) + whyRecipeWaits(q, c),
             goal);
     }

@@ -65,7 +65,8 @@ std::optional<Clause> promiseOf(const Explanation& explanation, const Subject& s
     for (const ChangeLine& line : explanation.changes) {
         if (line.rank == Rank::Hidden || !isLineAbout(line, subject, q)) continue;
         const auto isShownBy = [&line](ClauseId id) {
-            return line.clause.id == id || std::ranges::count(line.clause.tail, id, &Clause::id) > 0;
+            return line.clause.id == id || usualWordingOf(line.clause.id) == id ||
+                   std::ranges::count(line.clause.tail, id, &Clause::id) > 0;
         };
         for (const PromiseRow& row : promiseRows())
             if (std::ranges::any_of(row.clauses, isShownBy) &&

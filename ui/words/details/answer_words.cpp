@@ -73,7 +73,7 @@ int lessonBehind(const Answer& answer) {
         if (id == Undecided) return 9;
         if (id == PartitionedFrom && answer.goal.kind == Goal::Kind::Commit) return 10;
     }
-    switch (answer.question.id) {
+    switch (usualWordingOf(answer.question.id)) {
         case WhyNotLeader: return 1;
         case WhyLeads:
         case WhyFollows:
@@ -88,7 +88,6 @@ int lessonBehind(const Answer& answer) {
         case WhyOldRead:
         case WhyOldValue: return 11;
         case WhySessionLives:
-        case WhyNewSessionLives:
         case WhyToldOfExpiry:
         case WhySessionEnded:
         case WhyStillThere: return 13;

@@ -199,7 +199,7 @@ struct Sentence {
                                    .arg(actorText(c.a, ids), actorText(c.b, ids), durationText(c.latency))
                              : CommandText::tr("The latency on all of %1's links was set to %2.")
                                    .arg(actorText(c.a, ids), durationText(c.latency)));
-        if (c.jitter.us > 0) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
+        if (c.jitter >= msec(1)) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
         if (c.lossPpm > 0) said << CommandText::tr("Loss: %1%.").arg(percent(c.lossPpm));
         if (c.duplicatePpm > 0) said << CommandText::tr("Duplicated votes: %1%.").arg(percent(c.duplicatePpm));
         return paragraphText(said);

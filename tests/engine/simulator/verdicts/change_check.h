@@ -234,7 +234,9 @@ protected:
             case KeptTurn: return part() && holds(*part());
             case NobodyHolds:
                 return !recipeIn(m_view, text(1)) || std::ranges::none_of(recipeIn(m_view, text(1))->parts, holds);
-            case BackWithoutTurn: return !client().frozen && !leader().tree.find(part()->znode);
+            case ZnodeIsGone:
+            case HasLostTurn: return !leader().tree.find(part()->znode);
+            case BackWithoutTurn: return client().connected && !client().frozen && !leader().tree.find(part()->znode);
             case GaveUpTurn: return part()->state == RecipeState::Lost;
             case LineIsStuck: return count([this](const ServerView& s) { return leads(s); }) == 0;
             case LockTwoHolders:

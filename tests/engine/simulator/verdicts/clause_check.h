@@ -186,8 +186,10 @@ private:
                 return committed() && !find(K::ClientReply, actor(2), [this](const Event& e) {
                            return isWrite(fields::Call{e}.op()) && fields::Call{e}.zxid() == get<Zxid>(1);
                        });
+            case SurvivedHandover:
             case Survived: return !committed() && succeeded(actor(2)) && isInHistory(get<Zxid>(1));
             case SurvivedCommitted: return committed() && succeeded(actor(2)) && isInHistory(get<Zxid>(1));
+            case LostInHandover:
             case Lost: return succeeded(actor(2)) && !isInHistory(get<Zxid>(1));
             case Undecided: return !committed() && !succeeded({});
             case FailedUntold:

@@ -34,6 +34,7 @@ public:
             case BecauseQuorumLinks: return count(isDistant) > 0;
             case BecauseSlowProcessor: return own.timeOf(Processor::Prepare).us + own.timeOf(Processor::Final).us > 0;
             case BecauseDelayed: return m_world.clientFaults().delays.contains(client().id);
+            case UnlessReplaced: return m_world.host(own.server(1).id).clock.percent < 100;
             case ReadOnlyIsOff: return !m_world.config().readOnlyMode;
             case BecauseDiskForgot: return !m_lab.checker().violations().empty();
             case BecauseCleanedUp: return decided(RuleId::TtlIsOver) || decided(RuleId::ContainerIsEmpty);
@@ -90,9 +91,9 @@ private:
             case WorksAtFullSpeed:
                 return actor(1).isClient() ? client().callbackTime.us == 0
                                            : timeOf(Processor::Prepare).us + timeOf(Processor::Final).us == 0;
-            case ClientDelayed:
+            case PacketsAreDelayed:
                 return m_world.clientFaults().delays.contains(client().id) &&
-                       m_world.clientFaults().delays.at(client().id) == msec(number(2));
+                       m_world.clientFaults().delays.at(client().id) == get<SimTime>(2);
             case LinksAreSlow: return eachLink([this](const Line& line) { return line.latency == get<SimTime>(3); });
             case LinksLosePackets: return eachLink([](const Line& line) { return line.lossPpm > 0; });
             case LinksRepeatPackets: return eachLink([](const Line& line) { return line.duplicatePpm > 0; });

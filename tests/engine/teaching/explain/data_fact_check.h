@@ -186,7 +186,9 @@ private:
                        fields::Acks{{*m_event}}.count() == number(3) && number(4) == m_view.voters;
             case CommittedBy: return is(K::Committed) && about(zxid(1))(*m_event) && each(hasAcked, 2);
             case AckNotNeeded: return is(K::Committed) && !hasAcked(server(2));
+            case SurvivedHandover:
             case Survived: return isLaterTerm() && isCommitted(zxid(1));
+            case LostInHandover:
             case Lost: return isLaterTerm() && (!isCommitted(zxid(1)) || !m_lab.checker().violations().empty());
             case LostCommitted: return is(K::Committed) && !m_lab.checker().violations().empty();
             case NeverCommitted: return is(K::ProposalMade, actor(2)) && !find(K::Committed, actor(2), about(zxid(1)));
@@ -352,7 +354,9 @@ private:
             case ExpiryNotCommitted:
                 return isSessionLive(client()) &&
                        !m_lab.world().host(actor(2).server()).server.canExpire(client().lastSession);
-            case ExpiryIsOpen: return isSessionLive(client());
+            case ExpiryIsOpen:
+                return !find(K::SessionClosed, {},
+                             [this](const Event& e) { return fields::Session{e}.session() == client().lastSession; });
             case DoesNotKnow: return client().alive && !client().expired;
             case ClosedItself:
                 return find(K::ClientRequest, actor(1),
@@ -431,7 +435,10 @@ private:
         };
         switch (m_clause.id) {
             case FirstInLine:
-                return recipeIn(m_view, text(2))->znodes.front().number == number(3) && part()->number == number(3);
+                // Without a leader, the view may take the line from a server that lacks it.
+                return part()->number == number(3) && hasNumber(number(3)) &&
+                       std::ranges::all_of(recipeIn(m_view, text(2))->znodes,
+                                           [this](const auto& znode) { return znode.number >= number(3); });
             case BehindInLine: return number(4) < number(2) && hasNumber(number(2)) && hasNumber(number(4));
             case BehindSeveral: return number(3) > 1 && number(3) <= number(2) && hasNumber(number(2));
             case WatchesPredecessor:
