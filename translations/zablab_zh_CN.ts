@@ -28413,6 +28413,42 @@ Screenshots: %1, saved in %2</source>
         <source>Every packet to or from %1 is now delayed by %2.</source>
         <translation>%1 收发的每个数据包现在都延迟 %2。</translation>
     </message>
+    <message>
+        <source>%1 is waiting at the barrier %2.</source>
+        <translation>%1 正在屏障 %2 处等待。</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for an element in the queue %2.</source>
+        <translation>%1 正在等待队列 %2 中的元素。</translation>
+    </message>
+    <message>
+        <source>%1 is stuck in line for %2, behind a znode of its own that it does not know about.</source>
+        <translation>%1 卡在 %2 的队列中，前面是一个它自己创建却不知道的 znode。</translation>
+    </message>
+    <message>
+        <source>%1 added an element to the queue %2.</source>
+        <translation>%1 向队列 %2 添加了一个元素。</translation>
+    </message>
+    <message>
+        <source>%1 took an element from the queue %2.</source>
+        <translation>%1 从队列 %2 取走了一个元素。</translation>
+    </message>
+    <message>
+        <source>%1 got no reply to its delete, so an element of %2 is gone although %1 never got it.</source>
+        <translation>%1 的删除请求没有得到应答，所以 %2 中的一个元素已不在，而 %1 并没有拿到它。</translation>
+    </message>
+    <message>
+        <source>%1 is back in %2, with a new session.</source>
+        <translation>%1 以新的会话回到了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both hold %3, although both of their znodes are in line.</source>
+        <translation>%1 和 %2 同时持有 %3，尽管两者的 znode 都在队列中。</translation>
+    </message>
+    <message>
+        <source>%1 has no connection, and is trying to get one.</source>
+        <translation>%1 没有连接，正在尝试建立连接。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

@@ -193,7 +193,8 @@ private:
     ClientId m_client;
     std::string m_path;
     SimTime m_done = kNever;
-    bool m_hasReleased = false;
+    bool m_hasReleased = false, m_hasMissedElement = false;
+    ClauseId m_ending = Finished;
     Zxid m_committedAtRelease;
     std::optional<Clause> m_use, m_handover;
 };

@@ -57,7 +57,7 @@ private:
                leader().canExpire(before.session);
     }
 
-    /// These clients think that they hold the lock, although their znode is gone.
+    /// These clients think that they hold the lock, although their znode is gone, or is not the only one.
     void addFalseHolders(ClientId holder) {
         for (const auto& host : m_reach.world.clients()) {
             const Client& client = host->client;
@@ -65,6 +65,10 @@ private:
             if (!part || part->state != RecipeState::Holding || !client.isAlive()) continue;
             const ClauseId id = part->kind == RecipeKind::Election ? JobTwoHolders : LockTwoHolders;
             if (!leader().tree().find(part->znode)) add(Topic::Lock, clauseOf(id, client.id(), holder));
+            else if (const RecipePart& other = *m_reach.client(holder).recipes().find(path());
+                     client.id() != holder && other.state == RecipeState::Holding &&
+                     (part->role != RecipeRole::Read || other.role != RecipeRole::Read))
+                add(Topic::Lock, clauseOf(BothHold, holder, client.id(), path()));
         }
     }
 
@@ -125,8 +129,17 @@ private:
             std::ranges::any_of(own, [this](const std::string& one) { return parentPath(one) == path(); });
         if (part->state == RecipeState::Lost && part->kind == RecipeKind::DoubleBarrier && hasZnode)
             add(Topic::Znode, clauseOf(BarrierBroke, client.id(), path()));
-        if (part->state != RecipeState::Holding || part->znode.empty() || !isSafe(before)) return;
-        if (!hasZnode) add(Topic::Znode, clauseOf(ZnodeIsGone, client.id(), path()));
+        if (part->role == RecipeRole::Take && part->number > before.number)
+            add(Topic::Znode, clauseOf(TookElement, client.id(), path()));
+        if (part->state != RecipeState::Holding) return;
+        if (part->kind == RecipeKind::Barrier || part->kind == RecipeKind::DoubleBarrier) {
+            if (before.isWaiting) add(Topic::Znode, clauseOf(PassedBarrier, client.id(), path()));
+        } else if (const Znode* znode = leader().tree().find(part->znode)) {
+            if (client.session() != before.session && znode->ephemeralOwner == client.session())
+                add(Topic::Znode, clauseOf(JoinedAgain, client.id(), path()));
+        } else if (!part->znode.empty() && isSafe(before)) {
+            add(Topic::Znode, clauseOf(ZnodeIsGone, client.id(), path()));
+        }
     }
 
     bool hasTargetEnded() const {
@@ -274,6 +287,10 @@ private:
             if (const std::optional<Clause> obstacle = obstacleToElection(m_reach)) detail(*obstacle);
             else if (const ServerId alone = m_reach.presumedLeader(); alone && m_reach.up.has(alone))
                 detail(clauseOf(Alone, alone));
+            else if (const ServerSet looking = serversWith(
+                         m_reach.up, [this](ServerId s) { return m_reach.replica(s).state() == ServerState::Looking; });
+                     any(looking))
+                detail(clauseOf(ElectionOpen, looking));
         } else {
             compareDelay(m_baseline.m_delay, m_reach.commitDelay());
             if (now != before && m_reach.runs(before) && m_reach.leading(before))

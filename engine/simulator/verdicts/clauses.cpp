@@ -62,6 +62,11 @@ ClauseId usualWordingOf(ClauseId id) {
         case LostInHandover: return Lost;
         case SurvivedHandover: return Survived;
         case WhyUnsureOfTurn: return WhyNotItsTurn;
+        case WaitsAtBarrier:
+        case WaitsForElement:
+        case WaitsForItself: return Waits;
+        case Offered:
+        case TookElement: return Finished;
         default: return id;
     }
 }

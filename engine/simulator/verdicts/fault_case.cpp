@@ -274,10 +274,12 @@ CaseResult FaultCase::judge(const CaseInput& h) {
             result.clauses.push_back(clauseOf(OnlyForVotes, a, b));
     }
     addClients(result, h);
-    // The lines above tell of processes and cuts.
+    // The lines above tell of processes and cuts. An outage that was there before is not this action's outcome.
     const CommandTraits& last = h.record.experiment.lastAction();
     if (last.part != CommandTraits::Part::Process && last.part != CommandTraits::Part::Links)
-        if (const std::optional<Clause> condition = conditionOf(last, h)) result.clauses.push_back(*condition);
+        if (const std::optional<Clause> condition = conditionOf(last, h))
+            result.clauses.insert(!leader && !any(m_before) ? result.clauses.begin() : result.clauses.end(),
+                                  *condition);
     return result;
 }
 

@@ -6,6 +6,13 @@
 namespace zab::verdicts {
 namespace {
 
+ClauseId wordingOfWait(const RecipePart& part, const CaseInput& h) {
+    if (part.kind == RecipeKind::Barrier || part.kind == RecipeKind::DoubleBarrier) return WaitsAtBarrier;
+    if (part.kind == RecipeKind::Queue) return WaitsForElement;
+    const Znode* ahead = isChain(part.kind) && h.workingLeader ? h.leadersTree().find(part.watches) : nullptr;
+    return ahead && ahead->ephemeralOwner == part.session ? WaitsForItself : Waits;
+}
+
 Clause holdingClause(ClientId client, const RecipePart& part) {
     if (part.kind == RecipeKind::Barrier || part.kind == RecipeKind::DoubleBarrier)
         return clauseOf(PassedBarrier, client, part.path);
@@ -24,6 +31,9 @@ void RecipeCase::see(const Event& e, const CaseInput& h) {
     }
     m_hasReleased = m_hasReleased || e.kind == EventKind::RecipeReleased;
     if (e.kind == EventKind::RecipeReleased) m_committedAtRelease = h.record.committed;
+    if (e.rule == RuleId::QueueOffered) m_ending = Offered;
+    if (e.rule == RuleId::QueueTaken) m_ending = TookElement;
+    m_hasMissedElement = m_hasMissedElement || e.rule == RuleId::QueueNobodyKnowsWho;
     const fields::Fencing use{e};
     if (e.rule == RuleId::FencingNothingHeld) m_use = clauseOf(NoToken, m_client, m_path);
     if (e.rule == RuleId::FencingNotAsked) m_use = clauseOf(TokenUnchecked, m_client);
@@ -64,11 +74,12 @@ CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) co
     if (part.state == RecipeState::Lost) return CaseResult::closed(Topic::Lock, clauseOf(LostPlace, m_client, m_path));
     if (part.state == RecipeState::Done) {
         const bool wasLock = m_hasReleased && isChain(part.kind) && part.kind != RecipeKind::Election;
-        CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wasLock ? Released : Finished, m_client, m_path));
+        CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wasLock ? Released : m_ending, m_client, m_path));
         if (m_handover && isChain(part.kind)) result.clauses.push_back(*m_handover);
         return result;
     }
-    CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(Waits, m_client, m_path));
+    CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wordingOfWait(part, h), m_client, m_path));
+    if (m_hasMissedElement) result.clauses.push_back(clauseOf(MissedElement, m_client, m_path));
     if (const std::optional<Clause> stopped = isChain(part.kind) ? stoppedHolderOf(m_path, h) : std::nullopt)
         result.clauses.push_back(*stopped);
     for (const auto& host : h.world.clients()) {

@@ -56,17 +56,12 @@ void nameOldSession(ResultLine& line, const Reach& reach) {
 /// What can be said of an action that has had no outcome yet.
 std::optional<Clause> stateLeftBy(const CommandTraits& action, const Reach& reach) {
     if (std::optional<Clause> condition = conditionOf(action, reach)) return condition;
-    if (action.role == CommandRole::Request && action.lastClient &&
-        action.lastClient.value <= std::ssize(reach.world.clients())) {
-        const Client& client = reach.client(action.lastClient);
-        const bool waits =
-            client.isAlive() && (client.outstanding() > 0 || client.state() == Client::State::Connecting);
-        if (waits) return clauseOf(ClauseId::IsWaiting, client.id());
-    }
-    const ServerSet looking =
-        serversWith(reach.up, [&reach](ServerId s) { return reach.replica(s).state() == ServerState::Looking; });
-    return action.isFaultOrRepair() && any(looking) ? std::optional(clauseOf(ClauseId::ElectionOpen, looking))
-                                                    : std::nullopt;
+    if (!action.lastClient || action.lastClient.value > std::ssize(reach.world.clients())) return {};
+    const Client& client = reach.client(action.lastClient);
+    if (!client.isAlive() || client.isReal() || client.state() == Client::State::Idle) return {};
+    if (reach.isFrozen(client.id())) return clauseOf(ClauseId::ClientIsFrozen, client.id());
+    if (client.state() != Client::State::Connected) return clauseOf(ClauseId::IsConnecting, client.id());
+    return client.outstanding() > 0 ? std::optional(clauseOf(ClauseId::IsWaiting, client.id())) : std::nullopt;
 }
 
 /// The second sentence of a result must not say the first in other words, or a success that the first has overtaken.

@@ -62,8 +62,11 @@ ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
         case TrackedItem::Kind::DataWatch: now.exists = hasWatch(reach.client(item.client), item.path, false); break;
         case TrackedItem::Kind::ChildWatch: now.exists = hasWatch(reach.client(item.client), item.path, true); break;
         case TrackedItem::Kind::Recipe:
-            if (const RecipePart* part = reach.client(item.client).recipes().find(item.path))
-                now.exists = part->state == RecipeState::Waiting || part->state == RecipeState::Holding;
+            if (const RecipePart* part = reach.client(item.client).recipes().find(item.path)) {
+                now.isWaiting = part->state == RecipeState::Waiting;
+                now.exists = now.isWaiting || part->state == RecipeState::Holding;
+                now.number = part->number;
+            }
             break;
         case TrackedItem::Kind::Lock:
             now.owner = tree ? holderOf(item.path, *tree, reach) : ClientId();

@@ -35,6 +35,8 @@ struct ItemState {
     int inLine = 0;                                ///< the number of znodes under a lock
     Epoch epoch = 0;                               ///< the leader's epoch
     std::map<ClientId, std::string> awaited = {};  ///< the znode that each waiter of a lock watches
+    bool isWaiting = false;                        ///< The client's part in a recipe waits.
+    std::int64_t number = -1;                      ///< the sequence number of the last element that it took
 };
 
 struct Change {

@@ -278,6 +278,9 @@ private:
             case PassedBarrier:
             case TakesPart: return is(RecipeState::Holding);
             case WaitsBehind: return is(RecipeState::Waiting) && part()->waitsFor == actor(3).client();
+            case WaitsAtBarrier:
+            case WaitsForElement:
+            case WaitsForItself:
             case Waits: return is(RecipeState::Waiting);
             case Released: return find(K::RecipeReleased, actor(1), atPath()) && is(RecipeState::Done);
             case Finished: return !part() || is(RecipeState::Done) || !client().alive || client().expired;
@@ -285,9 +288,9 @@ private:
             case PassedOn: return find(K::RecipeAcquired, actor(1), atPath());
             case StillBelieves:
                 return is(RecipeState::Holding) && (!m_lab.world().leader() || !leader().tree.find(part()->znode));
-            case TokenAccepted: return recipeIn(m_view, "/l")->highestToken == get<Zxid>(2);
+            case TokenAccepted: return findBy(m_view.recipes, get<Zxid>(2), &RecipeView::highestToken);
             case TokenRejected:
-                return get<Zxid>(2) < get<Zxid>(3) && recipeIn(m_view, "/l")->highestToken == get<Zxid>(3);
+                return get<Zxid>(2) < get<Zxid>(3) && findBy(m_view.recipes, get<Zxid>(3), &RecipeView::highestToken);
             case TokenUnchecked: return decided(K::ResourceAnswered, RuleId::FencingNotAsked);
             case NoToken: return decided(K::Ignored, RuleId::FencingNothingHeld);
             case Found:

@@ -130,7 +130,10 @@ private:
             case CutFrom: return each([this](const ServerView& s) { return isCut(s.id, actor(2)); });
             case ClientIsFrozen: return client().frozen;
             case ClientHasCrashed: return library().state() == Client::State::Dead;
-            case IsWaiting: return client().outstanding > 0 || !client().connected;
+            case IsWaiting: return client().outstanding > 0;
+            case IsConnecting: return client().alive && !client().connected;
+            case JoinedAgain: return hasZnode();
+            case BothHold: return !m_lab.checker().violations().empty();
             case FrozenButAlive: return client().frozen && hasSession();
             case CutButAlive:
                 return hasSession() && count([&](const ServerView& s) { return isWorkingLeader(s) && isNear(s); }) == 0;
@@ -172,6 +175,9 @@ private:
             case TrafficStopped: return !m_view.traffic.isOn;
             case StoppedWaiting:
                 return find(K::RecipeWaits, actor(1), isAtPath) && find(K::RecipeEnded, actor(1), isAtPath);
+            case Offered: return decided(RuleId::QueueOffered, actor(1));
+            case TookElement: return decided(RuleId::QueueTaken, actor(1));
+            case MissedElement: return decided(RuleId::QueueNobodyKnowsWho, actor(1));
             case WatchRestored: return decided(RuleId::ClientSendsWatches, actor(1));
             case NotifiedFirst:
                 return find(K::ClientWatchEvent, actor(1), isAtPath, find(K::ClientReply, actor(1))->id);
