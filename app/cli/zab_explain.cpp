@@ -148,7 +148,7 @@ public:
                                    {"repairs", repairs}};
         }
         QJsonArray changes, story;
-        for (const StoryLine& line : m_explanation.story) {
+        for (const StoryLine& line : storyForPrograms(*m_still.copyOfRun, m_explanation)) {
             QJsonObject entry = jsonOf(line.fact);
             entry["afterUs"] = qint64{line.after.us};
             entry["repeats"] = line.repeats;

@@ -15,7 +15,8 @@ struct ResultLine : Change {
     EventId since = kNoEvent;   ///< The fact has been known since this event.
     EventId action = kNoEvent;  ///< the newest action of the reporting case; none for a change from the baseline
     bool isOfRequest = false;
-    bool isNews = true;  ///< It has become true since the last actions.
+    bool isNews = true;          ///< It has become true since the last actions.
+    bool ledInRelease1 = false;  ///< See storyForPrograms().
 };
 
 /// The Referee keeps a single Experiment, and reuses it when an action begins the next experiment.

@@ -70,13 +70,24 @@ bool outlastsItsRequest(ClauseId id) {
     return std::ranges::count(kIds, usualWordingOf(id)) > 0;
 }
 
+bool isOfRelease1(ClauseId id) {
+    using enum ClauseId;
+    // clang-format off
+    constexpr std::array kNewer{
+        WriteTook, WriteWasQuick, HoldsUntilExpiry, BarrierBroke, JoinedAgain, BothHold, MissedElement, ZnodeIsGone,
+        FrozenButAlive, CutButAlive, FrozenReplaced, ElectionOpen, RefusesClients, DisksAreFull};
+    // clang-format on
+    return std::ranges::count(kNewer, id) == 0 && (id < AcceptsClients || id > IsConnecting);
+}
+
 bool isUneventful(ClauseId id) {
     using enum ClauseId;
     // clang-format off
     constexpr std::array kIds{
         Connected, HasNewSession, Created, CreatedEmpty, Wrote, Deleted, Read, ReadEmpty, ReadChildren, SawZnode, Synced,
         Succeeded, CommittedBy, WatchesData, WatchesCreation, WatchesChildren, Holds, Elected, TakesPart, Rejoined,
-        RejoinedByDiff, Resumed, OldLeaderFollows, NoElection, KeepsQuorum, ServeAgain, NotMembers, Faster, Down, Frozen};
+        RejoinedByDiff, Resumed, OldLeaderFollows, NoElection, KeepsQuorum, ServeAgain, NotMembers, Faster, Down, Frozen,
+        WaitsBehind};
     // clang-format on
     return std::ranges::count(kIds, id) > 0 || isAboutSetting(id);
 }

@@ -253,6 +253,9 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         if (line.action == kNoEvent && std::ranges::any_of(all, covers)) line.rank = Rank::Hidden;
         nameOldSession(line, reach);
     }
+    std::ranges::stable_sort(all, {}, &ResultLine::rank);
+    const auto former = std::ranges::find_if(all, [](const ResultLine& line) { return isOfRelease1(line.clause.id); });
+    if (former != all.end()) former->ledInRelease1 = true;
     demoteFiller(all);
     leadWithNews(all, reach);
     for (auto line = all.begin() + (all.empty() ? 0 : 1); line != all.end(); ++line) {

@@ -88,6 +88,16 @@ std::optional<Clause> promiseOf(const Explanation& explanation, const Subject& s
 
 namespace zab {
 
+std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& explanation) {
+    std::vector<StoryLine> story = explanation.story;
+    const auto former = std::ranges::find(explanation.changes, true, &ChangeLine::ledInRelease1);
+    if (former == explanation.changes.end() || former->subject == explanation.subject) return story;
+    for (const StoryLine& line : storyOf(lab, former->subject))
+        if (std::ranges::count(story, line.fact, &StoryLine::fact) == 0) story.push_back(line);
+    std::ranges::stable_sort(story, {}, [](const StoryLine& line) { return line.fact.event; });
+    return story;
+}
+
 std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine>& changes) {
     using enum ClauseId;
     std::vector<Fact> facts;

@@ -17,6 +17,10 @@ struct Explanation {
 
 Explanation explanationOf(const Lab& lab, const Subject& subject);
 
+/// The ensemble's story follows the first change. Where version 1.0.0 put another change first, programs still get the
+/// story of that one too, in the order of the run.
+std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& explanation);
+
 /// The facts that people read, of which there is at least one. Programs get all of them. This leaves out the general
 /// ones that would fit any run, and those that the changes above the answer have just told.
 std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine>& changes = {});

@@ -87,7 +87,8 @@ SimTime outageOfExperiment(const Lab& lab) {
 
 std::vector<ChangeLine> whatChanged(const Lab& lab) {
     std::vector<ChangeLine> lines;
-    for (const ResultLine& line : resultLinesOf(lab)) lines.push_back({line.clause, subjectOfChange(line), line.rank});
+    for (const ResultLine& line : resultLinesOf(lab))
+        lines.push_back({line.clause, subjectOfChange(line), line.rank, line.ledInRelease1});
     if (lab.experiment()) addOutage(lines, lab);
     return lines;
 }

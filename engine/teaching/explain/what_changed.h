@@ -13,6 +13,7 @@ struct ChangeLine {
     Clause clause;
     Subject subject;  ///< explain() gives the reason for the line
     Rank rank = Rank::Detail;
+    bool ledInRelease1 = false;
     bool operator==(const ChangeLine&) const = default;
 };
 
