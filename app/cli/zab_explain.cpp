@@ -118,6 +118,11 @@ public:
         QString told = changes;
         for (const auto& [answer, outlook] : m_answers) {
             const bool isMain = &answer == &m_answers.front().first;
+            const bool foreseesChange =
+                !outlook.forecast.empty() && outlook.forecast.front().id != ClauseId::NoRoleChanges;
+            const bool isNeeded = isMain && (changes.isEmpty() || foreseesChange || m_still.progress.actsLater ||
+                                             m_still.progress.asksLater);
+            if (!isNeeded && isBackground(answer, *m_still.copyOfRun)) continue;
             QStringList facts;
             for (const Fact& fact : factsToRead(answer, m_explanation.changes))
                 facts << "  " + printable(AnswerWords::of(fact, m_trace)) + '\n';

@@ -98,6 +98,18 @@ std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& expla
     return story;
 }
 
+bool isBackground(const Answer& answer, const Lab& lab) {
+    using enum ClauseId;
+    if (!lab.experiment() || !lab.experiment()->outline().exists() || answer.goal.kind != Goal::Kind::None)
+        return false;
+    constexpr std::array kUsual{WriteIs,     WriteOpens,   WriteCloses,   WriteFails,     HadQuorum,
+                                CommittedBy, KeepsPinging, ToldToConnect, PickedFromList, AnyServerWillDo};
+    return std::ranges::all_of(answer.facts, [&](const Fact& one) {
+        return answer.question.id == WhyLeads ? one.event < lab.experiment()->outline().first
+                                              : std::ranges::count(kUsual, one.clause.id) > 0;
+    });
+}
+
 std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine>& changes) {
     using enum ClauseId;
     std::vector<Fact> facts;
@@ -105,15 +117,17 @@ std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine
         const ClauseId id = one.clause.id;
         const bool isGeneral =
             id == AnyServerWillDo || id == CheckedByLeader || (id == KeepsQuorum && answer.question.id == WhyLeads);
-        const bool isRepeat = one.clause.id != Decided && !one.clause.values.empty() &&
-                              std::ranges::count(facts, one.clause, &Fact::clause) > 0;
-        if (!isGeneral && !isRepeat) facts.push_back(one);
+        const bool isRepeat =
+            id == Decided ? std::ranges::count(facts, one.event, &Fact::event) > 0
+                          : !one.clause.values.empty() && std::ranges::count(facts, one.clause, &Fact::clause) > 0;
+        const bool isNoReason = id == LostCommitted && answer.question.id == WhySucceeded;
+        if (!isGeneral && !isRepeat && !isNoReason) facts.push_back(one);
     }
-    // The last fact is the conclusion, without which the others would not answer the question.
+    // The last fact is the conclusion, and one with an event is the cause. An answer needs both.
     const auto isTold = [&changes](const Fact& one) {
-        return std::ranges::any_of(changes, [&one](const ChangeLine& line) {
-            return line.rank < Rank::Bystander && line.clause.isSameFact(one.clause);
-        });
+        return one.event == kNoEvent && std::ranges::any_of(changes, [&one](const ChangeLine& line) {
+                   return line.rank < Rank::Bystander && line.clause.isSameFact(one.clause);
+               });
     };
     if (facts.empty()) return answer.facts;
     facts.erase(std::remove_if(facts.begin(), facts.end() - 1, isTold), facts.end() - 1);

@@ -21,6 +21,9 @@ Explanation explanationOf(const Lab& lab, const Subject& subject);
 /// story of that one too, in the order of the run.
 std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& explanation);
 
+/// Whether the answer only says that something went as it always does, apart from the present experiment.
+bool isBackground(const Answer& answer, const Lab& lab);
+
 /// The facts that people read, of which there is at least one. Programs get all of them. This leaves out the general
 /// ones that would fit any run, and those that the changes above the answer have just told.
 std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine>& changes = {});
