@@ -1016,6 +1016,10 @@
         <source>%1 (later)</source>
         <translation>%1（稍后）</translation>
     </message>
+    <message>
+        <source>link %1–%2: %3</source>
+        <translation>链路 %1–%2：%3</translation>
+    </message>
 </context>
 <context>
     <name>ComparisonWords</name>
@@ -2411,10 +2415,6 @@
     <message>
         <source>no property is violated</source>
         <translation>没有违反任何性质</translation>
-    </message>
-    <message>
-        <source>violated: %1</source>
-        <translation>被违反：%1</translation>
     </message>
     <message>
         <source>%1 knows about %2&apos;s session</source>
@@ -4807,6 +4807,10 @@
     <message>
         <source>ZooKeeper rejects this line: the quorum port and the election port must differ</source>
         <translation>ZooKeeper 不接受这一行：集群通信端口和选举端口不能相同</translation>
+    </message>
+    <message>
+        <source>violated: %1</source>
+        <translation>被违反：%1</translation>
     </message>
 </context>
 <context>
@@ -17544,10 +17548,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 正在 %2 排队等候。</translation>
     </message>
     <message>
-        <source>The property %1 is violated.</source>
-        <translation>性质 %1 被违反了。</translation>
-    </message>
-    <message>
         <source>%1 applied the end of %2&apos;s old session.</source>
         <translation>%1 应用了 %2 旧会话的结束。</translation>
     </message>
@@ -24329,10 +24329,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 If disabled: %2</source>
         <translation>%1关闭后：%2</translation>
-    </message>
-    <message>
-        <source>violated: %1</source>
-        <translation>被违反：%1</translation>
     </message>
     <message>
         <source>disk full</source>
@@ -36972,10 +36968,6 @@ S%1 多一次写入</translation>
         <translation>%1 条性质成立</translation>
     </message>
     <message>
-        <source>violated: %1</source>
-        <translation>被违反：%1</translation>
-    </message>
-    <message>
         <source>holds</source>
         <translation>成立</translation>
     </message>
@@ -37010,6 +37002,10 @@ S%1 多一次写入</translation>
     <message>
         <source>About</source>
         <translation>关于</translation>
+    </message>
+    <message>
+        <source>violated: %1</source>
+        <translation>被违反：%1</translation>
     </message>
 </context>
 <context>

@@ -68,11 +68,14 @@ private:
     }
 
     void take(const std::shared_ptr<const Verdict>& verdict, std::int64_t nextVerdictStep) {
-        m_playedOut.insert(m_playedOut.end(), verdict->actions.begin(), verdict->actions.end());
+        // A verdict that follows a newer action too, such as a repair, is the result of that one.
+        for (const EventId action : verdict->actions)
+            if (action >= m_experiment.first && verdict->actions.back() < m_untold) m_playedOut.push_back(action);
         if ((!verdict->isResult && !verdict->isStuck) || isInMidAction(*verdict)) return;
         const bool isLater = m_trace.actionsBefore(m_untold) == m_trace.actionsBefore(verdict->event + 1);
         if (isLater && m_previous.verdict->clauses == verdict->clauses) return;
-        if (isLater) m_playedOut.insert(m_playedOut.end(), m_previous.actions.begin(), m_previous.actions.end());
+        if (isLater && (m_playedOut.empty() || m_previous.verdict->clauses.front() == verdict->clauses.front()))
+            m_playedOut.insert(m_playedOut.end(), m_previous.actions.begin(), m_previous.actions.end());
         if (m_open.results.empty() && !m_spans.empty())
             m_open.events.first = isLater ? m_untold : actionAfter(m_untold - 1)->event;
         m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep)};

@@ -282,6 +282,7 @@ Verdict judgeAll(OpenCases& cases, CaseInput& h) {
 void openCasesFor(OpenCases& cases, const CommandTraits& traits, const CaseInput& h) {
     MaybeCase matter = caseOf(traits, h);
     if (!matter) return;
+    if (traits.role == CommandRole::Fault) cases.lastFault = h.input.first;
     openCase(cases, std::move(*matter), h.input.first);
     if (!traits.isFaultOrRepair() || regularConsumers(h).empty()) return;
     std::erase_if(cases.entries, std::mem_fn(&OpenCases::Entry::is<ConsumersCase>));

@@ -270,6 +270,9 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
 }
 
 bool Experiment::isRoutine(std::span<const ResultLine> result, const Reach& reach) const {
+    // A setting only prepares what comes next.
+    const ClauseId first = usualWordingOf(result.front().clause.id);
+    if (isAboutSetting(first) || first == ClauseId::DiskReplaced) return true;
     // A request that succeeds in spite of a fault is the answer to that fault.
     const bool defiesFault =
         m_last.isPlainRequest() && m_last.kind != CommandTraits::Kind::Connect &&

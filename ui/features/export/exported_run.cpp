@@ -74,8 +74,16 @@ QString Panel::note() const { return result.note.empty() ? noteOf(still) : QStri
 
 QStringList linesOf(const std::vector<Panel>& routine) {
     QStringList lines;
-    for (const Panel& one : routine)
-        lines << filled(ExportText::tr("%1: %2"), {resultLabel(one.result, one.still.trace), sentenceOf(one.still)});
+    for (const Panel& one : routine) {
+        const auto isRequest = [&one](EventId action) {
+            return one.still.trace.roleOf(action) == CommandRole::Request;
+        };
+        // The answer to a single request already says what was asked.
+        if (one.result.actions.size() == 1 && isRequest(one.result.actions.front())) lines << sentenceOf(one.still);
+        else
+            lines << filled(ExportText::tr("%1: %2"),
+                            {resultLabel(one.result, one.still.trace), sentenceOf(one.still)});
+    }
     return lines;
 }
 

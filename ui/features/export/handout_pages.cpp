@@ -36,7 +36,7 @@ public:
 
 private:
     // Two results fit on a page of either paper, and an answer is printed at about 10 points.
-    static constexpr int kWidth = 1100, kPictureHeight = 470, kMargin = 75, kGap = 22;
+    static constexpr int kWidth = 1100, kPictureHeight = 520, kMargin = 75, kGap = 22;
     static constexpr int kTitlePixels = 32, kHeadingPixels = 24, kBodyPixels = 21, kSmallPixels = 17;
 
     /// Texts of all sizes begin at the left edge of the pictures.

@@ -67,6 +67,16 @@ std::pair<std::vector<ServerId>, const char*> sharedLabelOf(const Command& comma
     return {};
 }
 
+/// A title has more room than a button, so it uses the command's sentence where the short label would be vague.
+QString titleOfCommand(const Command& command, const MyIds& ids) {
+    if (const auto* link = std::get_if<SetLink>(&command); link && link->b && link->lossPpm + link->duplicatePpm == 0)
+        return filled(QCoreApplication::translate("Command", "link %1–%2: %3"),
+                      {actorText(link->a, ids), actorText(link->b, ids), durationText(link->latency)});
+    const bool isVague = isOneOf<StartRecipe, RequestFault>(command) || commandWords(command, ids).isEmpty();
+    const QString sentence = isVague ? commandSentence(&command, ids) : QString();
+    return sentence.isEmpty() ? labelOfCommand(command, ids) : sentence.chopped(1);
+}
+
 QString labelOfCall(const SpanAction& action, const std::vector<SpanAction>& all, const MyIds& ids) {
     const auto& call = std::get<ClientCall>(*action.command);
     const OpCode op = call.request.op();
@@ -79,7 +89,10 @@ QString labelOfCall(const SpanAction& action, const std::vector<SpanAction>& all
     if (isCreate(op)) form = QT_TRANSLATE_NOOP("Command", "%1 creates %2");
     if (op == OpCode::SetData) form = QT_TRANSLATE_NOOP("Command", "%1 writes to %2");
     if (op == OpCode::Delete) form = QT_TRANSLATE_NOOP("Command", "%1 deletes %2");
-    if (!form) return labelOfCommand(*action.command, ids);
+    if (op == OpCode::Multi || (!form && op != OpCode::Reconfig))
+        return filled(QCoreApplication::translate("Command", "%1 sends %2"),
+                      {actorText(call.client), QString::fromUtf8(opName(op))});
+    if (!form) return titleOfCommand(*action.command, ids);
     return sentenceWith(QCoreApplication::translate("Command", form),
                         {actorText(call.client), spokenPath(call.request.path())});
 }
@@ -112,7 +125,7 @@ QStringList labelsOf(const std::vector<SpanAction>& actions, const MyIds& ids) {
             labels << filled(QCoreApplication::translate("Command", form),
                              {actorsText({servers.begin(), servers.end()}, ids, 3)});
         else if (isOneOf<ClientCall>(*action.command)) labels << labelOfCall(action, actions, ids);
-        else labels << labelOfCommand(*action.command, ids);
+        else labels << titleOfCommand(*action.command, ids);
     }
     labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
     return labels;
