@@ -15,7 +15,7 @@ public:
     AnswerLaws(const Lab& lab, const ClusterView& view, const Clause& clause) : RunFacts(lab, view, clause) {}
 
     static bool covers(ClauseId tail) {
-        return tail == NotCommittedYet || tail == NotCommittedEver || tail == BeforeElection;
+        return tail == NotCommittedYet || tail == NotCommittedEver || tail == BeforeElection || tail == CausedElection;
     }
 
     /// A sentence about a leader's decision says "committed" exactly if the write behind that decision is not.
@@ -66,6 +66,7 @@ private:
             const Event* e = find(kind, actor(1));
             return std::pair<EventId, EventId>(0, e ? e->id : INT64_MAX);
         };
+        if (m_clause.id == WhyCommitted && find(K::Committed, {}, about(zxid(1)))) return {0, 0};
         if (m_clause.id == WhyLeads) return until(K::LeaderEstablished);
         if (m_clause.id == WhyNotified) return until(K::ClientWatchEvent);
         if (m_clause.id == WhyConnected) return until(K::ClientConnected);

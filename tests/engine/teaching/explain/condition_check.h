@@ -35,6 +35,7 @@ public:
             case BecauseSlowProcessor: return own.timeOf(Processor::Prepare).us + own.timeOf(Processor::Final).us > 0;
             case BecauseDelayed: return m_world.clientFaults().delays.contains(client().id);
             case UnlessReplaced: return m_world.host(own.server(1).id).clock.percent < 100;
+            case CausedLooking: return find(K::RoundStarted, own.actor(1));
             case ReadOnlyIsOff: return !m_world.config().readOnlyMode;
             case BecauseDiskForgot: return !m_lab.checker().violations().empty();
             case BecauseCleanedUp: return decided(RuleId::TtlIsOver) || decided(RuleId::ContainerIsEmpty);
@@ -187,6 +188,11 @@ private:
                     return connect && connect->isOnly && connect->client == client().id &&
                            connect->server == server(2).id;
                 });
+            case MultiFailed:
+                return number(1) <= number(2) && find(K::ClientReply, {}, [this](const Event& e) {
+                           return fields::Call{e}.op() == OpCode::Multi && fields::Call{e}.error() != ErrorCode::Ok &&
+                                  m_trace.text(e.text) == text(4);
+                       });
             case NeedsPermission: return hasReplied(ErrorCode::NoAuth);
             case HasNoCredentials: return library().auth().empty();
             case AclIs:

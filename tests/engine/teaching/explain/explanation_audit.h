@@ -20,10 +20,10 @@ namespace zab::tests {
 /// Whether a forecast that ends in this clause has reached its goal.
 inline bool isSuccess(ClauseId id) {
     using enum ClauseId;
-    static const std::set successes{WillLead,    WillStartLeading, WillHaveQuorum, WillServe,   WillConnect,
-                                    WillCommit,  WillSurvive,      WillApply,      WillSucceed, WillGet,
-                                    WillReadNew, WillAcquire,      WillDelete,     WillNotify,  WillLearn,
-                                    WillArrive,  KeepsLeading,     KeepsServing,   KeepsSession};
+    static const std::set successes{WillLead,    WillStartLeading, WillHaveQuorum, WillServe,    WillConnect,
+                                    WillCommit,  WillSurvive,      WillApply,      WillSucceed,  WillGet,
+                                    WillReadNew, WillAcquire,      WillDelete,     WillNotify,   WillLearn,
+                                    WillArrive,  KeepsLeading,     KeepsServing,   KeepsSession, ServesAlone};
     return successes.contains(id);
 }
 
@@ -93,8 +93,10 @@ public:
     void read(const Lab& lab, const Subject& subject, const QString& place) {
         m_place = place;
         const ClusterView view = lab.view();
-        for (const Answer& answer : explain(lab, subject))
+        const std::vector<Answer> answers = explain(lab, subject);
+        for (const Answer& answer : answers)
             checkFacts(lab, view, finishSlices(withDecidingActions(lab, subject, answer)));
+        if (!answers.empty() && answers.front().goal.kind != Goal::Kind::None) checkOutlook(lab, answers.front());
         const Explanation explanation = explanationOf(lab, subject);
         for (const StoryLine& line : explanation.story) checkFact(lab, view, line.fact, "the story");
         for (const ChangeLine& line : explanation.changes)
