@@ -33,7 +33,7 @@ private slots:
                             const QStringList& parts) { QTest::newRow(name) << actions << subject << parts; };
         row("the newest zxid wins",
             "crash S3\ncrash S4\ncrash S2\nC1 set /a \"v2\"\nrun 100ms\ncrash S5\nstart S3 S4\nrun 30s", "S1",
-            {"Why is S1 the leader?\n  S2, S3, S4, and S5 crashed.",
+            {"Why is S1 the leader?\n  Before the election, S2, S3, S4, and S5 crashed.",
              "S1 had the newest history: zxid 1.4 against S4's 1.3."});
         row("the old leader returns", "crash S5\nrun 5s\nstart S5\nrun 5s", "S5",
             {"Why isn't S5 the leader?", "A quorum was already following S4, so S5 joined without a new election.",
@@ -46,7 +46,7 @@ private slots:
              "C2 gets CONNECTIONLOSS.", "S3 becomes the leader, and write 1.4 is lost.", "[Heal now]",
              "write 1.4 is committed."});
         row("a discarded write", kStuckWrite + QString("\nrun 30s\nheal all\nrun 60s"), "1.4",
-            {"Why was write 1.4 lost?\n  A partition separated S5 from S1, S2, and S3, but that has been undone since.",
+            {"Why was write 1.4 lost?\n  A partition separated S5 from S1, S2, and S3 (that has been undone since).",
              "S3 won the election without it."});
         row("TRUNC", kStuckWrite + QString("\ncrash S5\ncrash S4\nheal all\nrun 15s\nstart S5\nrun 1s"), "S5",
             {"Why did S5 get a TRUNC from S3?",
@@ -72,10 +72,10 @@ private slots:
         row("a loop", "fill S2\nC1 set /a \"v2\"\nrun 5s", "S2",
             {"S2's disk is full.", "has had to start over at least", "[Free S2's disk]"});
         row("a healed link", "partition S1 S2 | S3 S4\ncrash S5\nrun 30s\nheal all\nrun 300ms", {},
-            {"TCP will not resend the delayed packets for another"});
+            {"TCP will not get the delayed packets through for another"});
         row("a session that will expire", "cut C1\nrun 1s", "C1", {"C1's session expires."});
         row("followers that TCP holds up", "cut S5\nrun 9s\nheal all\nrun 100ms", "S5",
-            {"Why is S5 still LEADING?", "S5 lacks a quorum", "TCP will not resend"});
+            {"Why is S5 still LEADING?", "S5 lacks a quorum", "TCP will not get"});
         row("a holder that only changes its server", "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\ncrash S1", "C2",
             {"C1 has not given up its place at /l."});
         row("no place in line", "cut C1\nC1 lock /l\nrun 60s", "C1", {"C1 gave up on /l before it knew"});

@@ -43,7 +43,7 @@ class TestExperiments : public QObject {
             "PromisesEphemerals");
         add("C1 create /e ephemeral~cut C1; run 20s; heal all; run 9s",
             "C1 now knows that its session is over. C1's session expired", "PromisesEphemerals");
-        add("cut S1-S2~", "S5 keeps leading, *. Neither S1 nor S2 follows the other");
+        add("cut S1-S2~", "Neither S1 nor S2 follows the other, *. S5 keeps leading");
         add("C1 create /e ephemeral~crash S5; run 9s; C1 exists /e~", "C1 found /e on *. /e is still there, because",
             "PromisesEphemerals");
         add("C1 create /e ephemeral~C1 crash~C3 connect; C3 create /e~", "C3 got NODEEXISTS, *. /e was ephemeral");
@@ -87,9 +87,9 @@ private slots:
         addSessionsAndLocks();
         addWhatNeverArrived();
         add("fsync S1 505ms~fsync S2 505ms~fsync S3 505ms~fsync S4 505ms~",
-            "Writes now take 500 ms longer *. An fsync on S1S2S3S4 now takes 505 ms, and the fastest quorum");
-        add("fsync S1 500ms~", "Writes are no slower");
-        add("fsync all 505ms~fsync all 5ms~", "Writes now commit 500 ms sooner.");
+            "Writes will take about 500 ms longer *. An fsync on S1S2S3S4 now takes 505 ms, and the fastest quorum");
+        add("fsync S1 500ms~", "Commits will be no slower");
+        add("fsync all 505ms~fsync all 5ms~", "Writes will commit about 500 ms sooner.");
         add("C1 connect S5~fsync S1 S2 S3 3s; C1 create /a; run 5s", "C1's write took 30");
         add("fill S2; C1 create /a~", "S2's disk was full, *. C1 created /a");
         add("cut S1~", "S1 * cut off from * not noticed.");
@@ -110,7 +110,7 @@ private slots:
         add("fsync all lies; C1 create /a~crash all; start all; run 5s",
             "/a is gone, *. Write 1.3 was lost, *, because a disk lost", "PromisesDurability");
         add("C1 crash; run 20s; C2 create /p~", "C2 created /p *. Write 1.4 was committed");
-        add("cut S1~heal all; run 3s", "S1 were back before a timeout *. S5 keeps leading");
+        add("cut S1~heal all; run 3s", "S1 were back before a timeout");
         add("C1 children /~crash S5; run 5s", "S4 took over *. Writes stopped");
         add("crash S5; run 9s; start S5; run 9s", "S5, the old leader, now follows S4.");
         add("C1 create /v~C1 multi create /m | check /v version 7~",
@@ -118,7 +118,7 @@ private slots:
         add("servers 5; observers S4 S5; start all~crash S1 S2; run 9s", "No leader *; observers do not count.",
             "NoPromiseOfHeadCount");
         add("servers 3; set readonlymode.enabled yes; start all~cut S1; run 20s",
-            "S3 keeps leading, *. S1 cannot reach S3, and can serve only read-only clients.");
+            "S1 cannot reach S3, and can serve only read-only clients. S3 keeps leading");
         add("start eureka; C1 provide /s \"a:1\"~C2 lookup /s every 1s; run 70s; partition S2 C2 | S1 S3 S4 S5 C1; run 20s",
             "C2 gets no reply from ZooKeeper, and a possibly old list from Eureka.");
     }
@@ -176,7 +176,7 @@ private slots:
         OwnPlayer run(lectureOf("crash S5~start S5~"));
         QVERIFY(run.play());
         QVERIFY(matches(wholeEnglishOf(explain(run.own, subjectNamed("S4")).front().facts.front().clause),
-                        "S5 crashed, but * restarted since."));
+                        "There was an election, because S5 crashed (* restarted since)."));
     }
 
     void aServerIsDownOnlyOnce() {

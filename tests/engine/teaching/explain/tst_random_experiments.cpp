@@ -29,8 +29,11 @@ class TestRandomExperiments : public QObject {
                     .replace('#', QString::number(i)) +
                 "; run 5s; ";
         return lines +
-               pick(random,
-                    {"crash S3; run 3s; start S3", "freeze S3; run 1s; thaw S3", "crash all; run 1s; start all"}) +
+               pick(
+                   random,
+                   {"crash S3; run 3s; start S3", "freeze S3; run 1s; thaw S3",
+                    // C1 and C2 return to their servers, or the next crash would be another experiment.
+                    "crash all; run 1s; start all; run 9s; C1 connect S1; C2 connect S2; run 1s; crash S3; run 3s; start S3"}) +
                "; run 9s; ";
     }
 

@@ -139,7 +139,7 @@ private slots:
             QTest::newRow(name) << lines << subject << expected;
         };
         add("slow disk", "fsync S3 500ms", "S3",
-            "What is unusual about S3? An fsync on S3 now takes 500 ms. Writes are no slower");
+            "What is unusual about S3? An fsync on S3 now takes 500 ms. The leader waits only for the fastest quorum");
         add("slow quorum", "fsync S1 500ms; fsync S2 500ms; fsync S3 500ms", "",
             "Why are writes slow? An fsync on S1S2S3 now takes 500 ms.");
         add("leader in a minority", "partition S1 S2 S3 | S4 S5; run 2s", "S5",
