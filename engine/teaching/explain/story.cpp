@@ -78,7 +78,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t kMostLines = 10;
+    static constexpr std::size_t kMostLines = 10, kMostAttached = 2;
 
     const Event& eventOf(const StoryLine& line) const { return *q.trace.find(line.fact.event); }
     bool isAction(const StoryLine& line) const { return eventOf(line).kind == K::Command; }
@@ -126,13 +126,18 @@ private:
     }
 
     // Where the room runs out, the oldest decision goes before any action does.
-    void add(const Event& e, Clause clause) {
-        if (m_lines.size() == kMostLines) {
-            const auto oldest = std::find_if(m_lines.begin(), m_lines.end() - kMostLines / 2,
-                                             [this](const StoryLine& line) { return !isAction(line); });
-            m_lines.erase(oldest == m_lines.end() - kMostLines / 2 ? m_lines.begin() : oldest);
+    void add(const Event& e, Clause clause, bool isAttached = false) {
+        const auto isExtra = [](const StoryLine& line) { return line.fact.isAttached; };
+        const auto extras = static_cast<std::size_t>(std::ranges::count_if(m_lines, isExtra));
+        if (isAttached && extras == kMostAttached) m_lines.erase(std::ranges::find_if(m_lines, isExtra));
+        if (!isAttached && m_lines.size() - extras == kMostLines) {
+            const auto recent = m_lines.end() - kMostLines / 2;
+            const auto oldest = std::find_if(m_lines.begin(), recent,
+                                             [&](const StoryLine& line) { return !isAction(line) && !isExtra(line); });
+            m_lines.erase(oldest == recent ? std::ranges::find_if_not(m_lines, isExtra) : oldest);
         }
         m_lines.push_back({{std::move(clause), e.id}, e.time});
+        m_lines.back().fact.isAttached = isAttached;
     }
 
     void addAction(const Event& e) {
@@ -152,7 +157,7 @@ private:
 
     Clause clauseOfEvent(const Event& e) const {
         if (isTurningRule(e.rule)) return clauseOf(Decided, e.actor);
-        if (e.kind == K::RecipeEnded) return clauseOf(StoppedWaiting, e.actor, q.textOf(e));
+        if (e.kind == K::RecipeEnded) return clauseOf(LeftLine, e.actor, q.textOf(e));
         const Event* heard = e.kind == K::VoteChanged ? q.among(e, ofKind(K::PacketDelivered)) : nullptr;
         if (!heard || heard->time != e.time || heard->message != MessageType::Notification) return clauseOf(Happened);
         const ServerId candidate = fields::Vote{e}.candidate();
@@ -185,7 +190,7 @@ private:
             ++line->repeats;
             return;
         }
-        add(e, clauseOfEvent(e));
+        add(e, clauseOfEvent(e), e.kind == K::RecipeEnded && !isTurningRule(e.rule));
     }
 
     const Explainer q;

@@ -174,8 +174,7 @@ private:
             case GotOldList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Stale);
             case GotNoList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Refused);
             case TrafficStopped: return !m_view.traffic.isOn;
-            case StoppedWaiting:
-                return find(K::RecipeWaits, actor(1), isAtPath) && find(K::RecipeEnded, actor(1), isAtPath);
+            case LeftLine: return find(K::RecipeWaits, actor(1), isAtPath) && find(K::RecipeEnded, actor(1), isAtPath);
             case Offered: return decided(RuleId::QueueOffered, actor(1));
             case TookElement: return decided(RuleId::QueueTaken, actor(1));
             case MissedElement: return decided(RuleId::QueueNobodyKnowsWho, actor(1));
