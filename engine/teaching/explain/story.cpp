@@ -175,6 +175,14 @@ private:
         return one.clause == other.clause;
     }
 
+    /// Two reads are alike only if their znode did not change between them.
+    bool readsNewerTree(const Event& e, const Event& earlier) const {
+        const fields::Call call{e};
+        if (e.kind != K::ClientReply || isWrite(call.op()) || q.world.traffic().isOn) return false;
+        const Zxid before = fields::Call{earlier}.zxid();
+        return before < call.zxid() && lastCommitted(q, before, call.zxid(), changing(q.textOf(e)));
+    }
+
     void addDecision(const Event& e) {
         if (e.kind == K::VoteChanged && !m_lines.empty() && eventOf(m_lines.back()).kind == e.kind) m_lines.pop_back();
         const auto outcomeOf = [](const Event& one) {
@@ -187,6 +195,7 @@ private:
                     std::tie(e.kind, e.rule, e.actor, e.peer, e.text) ||
                 outcomeOf(told) != outcomeOf(e) || !hasSameFate(told, e))
                 continue;
+            if (readsNewerTree(e, told)) return add(e, clauseOfEvent(e), true);
             ++line->repeats;
             return;
         }
