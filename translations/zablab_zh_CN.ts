@@ -28445,6 +28445,14 @@ Screenshots: %1, saved in %2</source>
         <source>%1 has no connection, and is trying to get one.</source>
         <translation>%1 没有连接，正在尝试建立连接。</translation>
     </message>
+    <message>
+        <source>The first znode in line for %2 is %1&apos;s, but %1 does not know that, so it stays until %1&apos;s session ends.</source>
+        <translation>%2 的队首 znode 属于 %1，但 %1 并不知道，所以它会一直留到 %1 的会话结束。</translation>
+    </message>
+    <message>
+        <source>%1 does not know that the first znode under %2 is its own, so it will not delete it.</source>
+        <translation>%1 不知道 %2 下的第一个 znode 是自己的，所以不会删除它。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

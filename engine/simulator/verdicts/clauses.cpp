@@ -53,6 +53,7 @@ ClauseId usualWordingOf(ClauseId id) {
         if (id == ofOld) return usual;
     switch (id) {
         case WhyNewSessionLives: return WhySessionLives;
+        case HasOrphan: return HasNotLeft;
         case GotEmptyList: return GotList;
         case FilesDeleted: return DiskReplaced;
         case LeadsAgain: return KeptTurn;

@@ -25,7 +25,7 @@ Rank rankOf(ClauseId id) {
                         CutOffUnnoticed, NotJoined, Discarded, Exited, RefusedToStart, RejoinedByDiff, RejoinedBySnap,
                         RejoinedEmpty, SlowerByDisk, SlowerByLink,  Alone, DiskFull, CutOffReadOnly, NotMembers,
                         ReconfigNeedsQuorum, ReconfigIsOff, WriteWasQuick, HoldsUntilExpiry, ZnodeIsGone,
-                        PassedBarrier, Finished}},
+                        PassedBarrier, Finished, OrphanIsFirst}},
         {Rank::Survival, {KeptTurn, ZnodeStays, ValueStays, WatchSurvived, DeadClientZnode}},
         {Rank::Reason, {CommittedBy, NotHeard, HeardNothing, StartedAtOnce}},
         {Rank::Session, {KeptSession, SessionSurvived}},
@@ -47,7 +47,7 @@ bool isPassing(ClauseId id) {
         KeepsQuorum, NoElection, BackInTime, NothingRuns, TooFewRun, TooFewLinked, WinnerCutOff, StillNoLeader, Down,
         Frozen, DiskFull, CutOff, CutOffUnnoticed, NotServingYet, NotJoined, Resumed, Rejoined, OldLeaderFollows,
         DiskReplaced, TookOver, ElectedAgain, CutOffReadOnly, GotList, GotOldList, GotNoList, OnlyForVotes, NotMembers,
-        HoldsUntilExpiry};
+        HoldsUntilExpiry, OrphanIsFirst};
     // clang-format on
     return std::ranges::count(kIds, usualWordingOf(id)) > 0 || isAboutSetting(id);
 }

@@ -261,6 +261,7 @@ ZAB_CLAUSE(BehindInLine, (Actor, Number, Actor, Number), QT_TRANSLATE_NOOP("Verd
 ZAB_CLAUSE(BehindSeveral, (Actor, Number, Number, Actor), QT_TRANSLATE_NOOP("Verdict", "%1's sequence number is %2. There are %3 znodes ahead of it, and the first is %4's."))
 ZAB_CLAUSE(WatchesPredecessor, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1 watches only the znode that it has to wait for, number %2, so that a release does not wake every waiter."))
 ZAB_CLAUSE(HasNotLeft, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has not given up its place at %2."))
+ZAB_CLAUSE(HasOrphan, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 does not know that the first znode under %2 is its own, so it will not delete it."))
 ZAB_CLAUSE(LeftLine, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 stopped waiting for %2."))
 ZAB_CLAUSE(FirstButUntold, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "No znode is in %1's way at %2, but %1 has not found that out yet."))
 ZAB_CLAUSE(NotInLineYet, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 does not know of a znode of its own under %2 yet."))

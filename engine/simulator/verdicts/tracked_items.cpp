@@ -161,13 +161,22 @@ std::optional<Clause> stoppedHolderOf(const std::string& path, const Reach& reac
     const auto hasStopped = [](const auto& host) {
         return host->frozen || host->client.state() == Client::State::Dead;
     };
-    if (!reach.workingLeader || std::ranges::none_of(reach.world.clients(), hasStopped)) return {};
+    const auto mayHaveOrphan = [&](const auto& host) {
+        const RecipePart* part = host->client.recipes().find(path);
+        return part && part->state == RecipeState::Waiting && host->client.outstanding() == 0 &&
+               reach.leadersTree().ephemeralsOf(part->session).size() > 1;
+    };
+    const auto mayBlock = [&](const auto& host) { return hasStopped(host) || mayHaveOrphan(host); };
+    if (!reach.workingLeader || std::ranges::none_of(reach.world.clients(), mayBlock)) return {};
     const Znode* first = nullptr;
     for (const std::string& child : reach.leadersTree().childPaths(path))
         if (const Znode* znode = reach.leadersTree().find(child); !first || znode->czxid < first->czxid) first = znode;
     const ClientId owner = first && first->isEphemeral() ? clientWith(first->ephemeralOwner, reach) : ClientId();
-    if (!owner || !hasStopped(&reach.host(owner))) return {};
-    return clauseOf(ClauseId::HoldsUntilExpiry, owner, path);
+    if (!owner || !mayBlock(&reach.host(owner))) return {};
+    if (hasStopped(&reach.host(owner))) return clauseOf(ClauseId::HoldsUntilExpiry, owner, path);
+    const RecipePart& part = *reach.client(owner).recipes().find(path);
+    if (part.session != first->ephemeralOwner || part.token <= first->czxid) return {};
+    return clauseOf(ClauseId::OrphanIsFirst, owner, path);
 }
 
 Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt) {

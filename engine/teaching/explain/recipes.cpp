@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include "engine/simulator/verdicts/tracked_items.h"
 
 namespace zab::why {
 namespace {
@@ -52,10 +53,12 @@ Facts whyBehindInLine(const Explainer& q, ClientId c, const RecipePart& part, co
     if (q.client(holder).lastSession() != session) return behind + fact(BelongsToOldSession, ahead.front(), holder);
     const Facts trouble = troubleOf(q, holder).first(), left = q.sessionTimeoutOf(holder);
     const Client& other = q.client(holder);
+    const std::optional<Clause> blocker = stoppedHolderOf(part.path, q);
+    const ClauseId stays = blocker == clauseOf(OrphanIsFirst, holder, part.path) ? HasOrphan : HasNotLeft;
     if (!isSessionDoomed(q, holder))
         return behind + (other.outstanding() > 0 && other.lastCall().op() == OpCode::Delete
                              ? Facts(aboutOpenRequest(q, holder))
-                             : fact(HasNotLeft, holder, part.path));
+                             : fact(stays, holder, part.path));
     return behind + (left.empty() ? whySessionLasts(q, holder) : trouble + left);
 }
 

@@ -121,7 +121,8 @@ std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine
             id == Decided ? std::ranges::count(facts, one.event, &Fact::event) > 0
                           : !one.clause.values.empty() && std::ranges::count(facts, one.clause, &Fact::clause) > 0;
         const bool isNoReason = id == LostCommitted && answer.question.id == WhySucceeded;
-        if (!isGeneral && !isRepeat && !isNoReason) facts.push_back(one);
+        const bool isBehindItself = id == BehindInLine && one.clause.values.at(0) == one.clause.values.at(2);
+        if (!isGeneral && !isRepeat && !isNoReason && !isBehindItself) facts.push_back(one);
     }
     // The last fact is the conclusion, and one with an event is the cause. An answer needs both.
     const auto isTold = [&changes](const Fact& one) {

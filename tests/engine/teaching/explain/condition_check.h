@@ -133,6 +133,10 @@ private:
             case ClientHasCrashed: return library().state() == Client::State::Dead;
             case IsWaiting: return client().outstanding > 0;
             case IsConnecting: return client().alive && !client().connected;
+            case OrphanIsFirst:
+            case HasOrphan:
+                return hasZnode() && hasReplied(ErrorCode::ConnectionLoss) &&
+                       library().recipes().find(text(2))->state == RecipeState::Waiting;
             case JoinedAgain: return hasZnode();
             case BothHold: return !m_lab.checker().violations().empty();
             case FrozenButAlive: return client().frozen && hasSession();
