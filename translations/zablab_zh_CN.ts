@@ -28453,6 +28453,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 does not know that the first znode under %2 is its own, so it will not delete it.</source>
         <translation>%1 不知道 %2 下的第一个 znode 是自己的，所以不会删除它。</translation>
     </message>
+    <message>
+        <source>%2 changed while %1 was disconnected, and a persistent watch does not report what it missed.</source>
+        <translation>%2 在 %1 断开期间发生了变化，而持久监听不会补报错过的变化。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

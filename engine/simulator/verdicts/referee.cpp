@@ -116,6 +116,26 @@ void followExpiry(OpenCases& cases, const Event& e, const CaseInput& h) {
     }
 }
 
+/// Returns a znode that changed under a persistent watch while the client had no connection.
+std::optional<std::string> missedByPersistentWatch(const Client& client, const CaseInput& h) {
+    const auto &exact = client.watches().of(ClientWatchKind::Persistent),
+               &recursive = client.watches().of(ClientWatchKind::Recursive);
+    if ((exact.empty() && recursive.empty()) || !client.server()) return {};
+    const Event* left = h.trace.newest({{EventKind::ClientDisconnected}, client.id()});
+    const Event* known = left ? h.trace.newest({{EventKind::Committed}, {}, left->id}) : nullptr;
+    const CommittedLog& log = h.replica(client.server()).committedLog();
+    for (std::size_t i = log.size(); known && i > 0 && log[i - 1]->zxid > fields::Write{*known}.zxid(); --i) {
+        const auto& body = bodyOf(*log[i - 1]);
+        if (!isCreate(body.op()) && body.op() != OpCode::SetData && body.op() != OpCode::Delete) continue;
+        std::string path(body.path());
+        const auto covers = [&path](const auto& watch) {
+            return watch.first == "/" || (path + '/').starts_with(watch.first + '/');
+        };
+        if (exact.contains(path) || std::ranges::any_of(recursive, covers)) return path;
+    }
+    return {};
+}
+
 // A server forgets a watch when it sends the notification, even into a connection that is dead.
 void rememberNotification(const Event& e, const CaseInput& h) {
     Record& record = h.record;
@@ -127,6 +147,11 @@ void rememberNotification(const Event& e, const CaseInput& h) {
         const Event* before = h.trace.newest({{EventKind::ClientConnected}, client, e.id});
         const bool isSameSession = before && fields::Session{*before}.session() == fields::Session{e}.session();
         record.experiment.report({source, false, {{lost, Rank::Failure, isSameSession ? e.id : kNoEvent, e.id}}}, h);
+    } else if (e.kind == EventKind::ClientConnected) {
+        if (const std::optional<std::string> path = missedByPersistentWatch(h.client(client), h)) {
+            const Change missed{clauseOf(PersistentWatchMissed, client, *path), Topic::Znode};
+            record.experiment.report({source, false, {{missed, Rank::Failure, e.id, e.id}}}, h);
+        }
     }
     if (e.kind != EventKind::WatchFired && e.kind != EventKind::ClientWatchEvent) return;
     const WatchEventType type = fields::Watch{{e}}.type();

@@ -297,8 +297,10 @@ Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path) {
     const auto set = table.find(path);
     if (set == table.end() || !set->second.contains(client.session()))
         return q.answer(question, troubleOf(q, c).first() + fact(WatchNeedsConnection, c), goal);
-    return q.answer(question,
-                    fact(ofData ? WatchesDataOnly : WatchesChildrenOnly, c, path) + fact(WatchStillSet, s, c, path));
+    const bool wasLost = news && news->kind == K::WatchFired && fields::Session{*news}.session() == client.session();
+    const Facts lost = wasLost ? fact(news, NotificationLost, c, path).attached() : Facts();
+    return q.answer(question, lost + fact(ofData ? WatchesDataOnly : WatchesChildrenOnly, c, path) +
+                                  fact(WatchStillSet, s, c, path));
 }
 
 }  // namespace zab::why

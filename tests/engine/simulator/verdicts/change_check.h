@@ -258,11 +258,6 @@ protected:
                                [this](const Event& e) { return atPath()(e) && isWrite(fields::Call{e}.op()); });
             case SyncAskedNobody:
                 return replied(ErrorCode::Ok, [](const Event& e) { return fields::Call{e}.op() == OpCode::Sync; });
-            case NotificationLost: {
-                const Event* fired = find(
-                    K::WatchFired, {}, [this](const Event& e) { return e.peer == actor(1) && atPath()(e); }, 0);
-                return fired && find(K::ClientConnected, actor(1), {}, fired->id);
-            }
             case TooLarge:
                 return find(K::Decided, actor(2),
                             [this](const Event& e) { return e.rule == RuleId::RequestTooLarge && e.peer == actor(1); });

@@ -13,7 +13,8 @@ public:
 
     /// Returns nothing for a clause of another kind.
     std::optional<bool> isTrue() const {
-        for (const auto check : {&ConditionCheck::ofSettings, &ConditionCheck::ofStates, &ConditionCheck::ofRequests})
+        for (const auto check : {&ConditionCheck::ofSettings, &ConditionCheck::ofStates, &ConditionCheck::ofRequests,
+                                 &ConditionCheck::ofLosses})
             if (const std::optional<bool> result = (this->*check)()) return result;
         return {};
     }
@@ -203,6 +204,22 @@ private:
                            return s.tree.find(text(1)) && aclText(s.tree.find(text(1))->acl) == text(2);
                        }) > 0;
             case VersionWas: return hasReplied(ErrorCode::BadVersion) && number(2) != number(3);
+            default: return {};
+        }
+    }
+
+    std::optional<bool> ofLosses() const {
+        const auto isAtPath = [this](const Event& e) { return m_trace.text(e.text) == text(2); };
+        switch (m_clause.id) {
+            case NotificationLost:
+                return find(
+                    K::WatchFired, {}, [&](const Event& e) { return e.peer == actor(1) && isAtPath(e); },
+                    find(K::ClientConnected, actor(1))->id);
+            case PersistentWatchMissed: {
+                const Event *left = find(K::ClientDisconnected, actor(1)),
+                            *heard = find(K::ClientWatchEvent, actor(1), isAtPath);
+                return left && (!heard || heard->id < left->id);
+            }
             default: return {};
         }
     }
