@@ -28457,6 +28457,10 @@ Screenshots: %1, saved in %2</source>
         <source>%2 changed while %1 was disconnected, and a persistent watch does not report what it missed.</source>
         <translation>%2 在 %1 断开期间发生了变化，而持久监听不会补报错过的变化。</translation>
     </message>
+    <message>
+        <source>%1 had created %2 itself, with a request that ended in CONNECTIONLOSS.</source>
+        <translation>%2 是 %1 自己创建的，那次请求以 CONNECTIONLOSS 告终。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

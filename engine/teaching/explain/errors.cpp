@@ -159,6 +159,14 @@ private:
         const Write write(q, std::get<Zxid>(values.back()));
         const auto* create = write.txn ? bodyOf(*write.txn).as<ops::CreateTxn>() : nullptr;
         const Event* crash = create && create->ephemeral ? q.crashOf(owner, &m_reply) : nullptr;
+        const auto isLostReply = [&write](const Event& e) {
+            const fields::Proposal proposal{{*write.proposed}};
+            const fields::Call call{e};
+            return call.error() == ErrorCode::ConnectionLoss && call.session() == proposal.session() &&
+                   call.xid() == proposal.xid();
+        };
+        if (write.proposed && owner == m_client && q.last(K::ClientReply, owner, &m_reply, isLostReply))
+            creation += fact(CreatedUntold, owner, m_path).attached();
         if (!crash || !write.proposed || crash->id < write.proposed->id) return creation;
         return fact(crash, ClientCrashed, owner) + fact(OutlivedOwner, m_path, owner);
     }

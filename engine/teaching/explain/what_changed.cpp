@@ -30,7 +30,8 @@ std::optional<Clause> reasonFor(const ResultLine& line, const Lab& lab) {
     static const std::vector<ClauseId> ofSessions{TimeoutRaised, TimeoutCut, ServesReadOnly}, ofReplies{
         MultiFailed, VersionOvertaken, VersionWas, NeedsPermission, QuotaIsHard, TtlIsOff, ReconfigIsOff, ReconfigIsOpen,
         StartThemFirst, ErrorInjected, OutlivedOwner, MakesNoParents, KeepsChildren, EphemeralIsLeaf, Undeletable,
-        WatchWasNotSet, ServesReadOnly, ReadLocally, ContainerUnused, IsContainer, HasTtl, CountsChildren, BelongsTo};
+        WatchWasNotSet, ServesReadOnly, ReadLocally, ContainerUnused, IsContainer, HasTtl, CountsChildren, BelongsTo,
+        CreatedUntold};
     // clang-format on
     Subject subject = subjectOfClause(line.clause);
     if (!subject.actor.isClient() || line.topic == Verdict::Topic::Lookup) return {};

@@ -215,6 +215,11 @@ private:
                 return find(
                     K::WatchFired, {}, [&](const Event& e) { return e.peer == actor(1) && isAtPath(e); },
                     find(K::ClientConnected, actor(1))->id);
+            case CreatedUntold:
+                return find(K::ClientReply, actor(1), [&](const Event& e) {
+                    return isAtPath(e) && fields::Call{e}.error() == ErrorCode::ConnectionLoss;
+                });
+            case ErrorInjected: return find(K::FaultInjected, {}) && hasReplied(get<ErrorCode>(1));
             case PersistentWatchMissed: {
                 const Event *left = find(K::ClientDisconnected, actor(1)),
                             *heard = find(K::ClientWatchEvent, actor(1), isAtPath);
