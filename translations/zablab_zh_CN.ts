@@ -28461,6 +28461,14 @@ Screenshots: %1, saved in %2</source>
         <source>%1 had created %2 itself, with a request that ended in CONNECTIONLOSS.</source>
         <translation>%2 是 %1 自己创建的，那次请求以 CONNECTIONLOSS 告终。</translation>
     </message>
+    <message>
+        <source>No leader has a quorum at the moment, so no write can be committed.</source>
+        <translation>此刻没有哪个 leader 拥有法定人数，所以任何写入都无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 counts its quorum by its own zoo.cfg (voters: %2).</source>
+        <translation>%1 按自己的 zoo.cfg 计算法定人数（投票者：%2）。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

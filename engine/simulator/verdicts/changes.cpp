@@ -280,6 +280,16 @@ private:
         if (slowest > m_reach.world.scenario().disk.fsync) add(Topic::Ensemble, fsyncClause(slowest, m_reach));
     }
 
+    /// Without this line, a leader with an edited zoo.cfg would seem to rule with a minority.
+    void addOwnVoters(ServerId leader) {
+        const auto votersFor = [this](ServerId s) { return votersOf(m_reach.world.configOf(s), m_reach.all); };
+        const auto disagrees = [&](ServerId s) {
+            return !m_reach.isQuorumFor(s, m_reach.teamOf(leader)) && votersFor(s) != votersFor(leader);
+        };
+        if (!m_reach.world.config().reconfigEnabled && any(serversWith(m_reach.all, disagrees)))
+            add(Topic::Ensemble, clauseOf(CountsOwnVoters, leader, votersFor(leader)));
+    }
+
     void compareServers() {
         const auto detail = [this](Clause clause) { add(Topic::Ensemble, std::move(clause)); };
         const ServerId now = m_reach.workingLeader, before = m_baseline.m_leader;
@@ -287,16 +297,14 @@ private:
             if (const std::optional<Clause> obstacle = obstacleToElection(m_reach)) detail(*obstacle);
             else if (const ServerId alone = m_reach.presumedLeader(); alone && m_reach.up.has(alone))
                 detail(clauseOf(Alone, alone));
-            else if (const ServerSet looking = serversWith(
-                         m_reach.up, [this](ServerId s) { return m_reach.replica(s).state() == ServerState::Looking; });
-                     any(looking))
-                detail(clauseOf(ElectionOpen, looking));
+            else detail(clauseOf(NobodyHasQuorum));
         } else {
             compareDelay(m_baseline.m_delay, m_reach.commitDelay());
             if (now != before && m_reach.runs(before) && m_reach.leading(before))
                 detail(m_reach.isFrozen(before) ? clauseOf(FrozenReplaced, before, now) : clauseOf(Alone, before));
             if (now != before) detail(clauseOf(TookOver, now, before));
             else if (m_reach.leading(now)->epoch != m_baseline.m_epoch) detail(clauseOf(ElectedAgain, now));
+            if (m_reach.leading(now)->epoch != m_baseline.m_epoch) addOwnVoters(now);
         }
         for (Clause& absence : absencesOf(m_reach, m_baseline.m_inService - m_reach.inService()))
             detail(std::move(absence));

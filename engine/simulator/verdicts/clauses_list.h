@@ -242,6 +242,8 @@ ZAB_CLAUSE(DisksAreHonest, (Servers), QT_TRANSLATE_NOOP("Verdict", "An fsync on 
 ZAB_CLAUSE(DisksHaveRoom, (Servers), QT_TRANSLATE_NOOP("Verdict", "There is free disk space on %1."))
 ZAB_CLAUSE(FaultIsArmed, (), QT_TRANSLATE_NOOP("Verdict", "The fault is set, and waits for a matching request."))
 ZAB_CLAUSE(IsWaiting, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 is still waiting for a reply."))
+ZAB_CLAUSE(CountsOwnVoters, (Actor, Servers), QT_TRANSLATE_NOOP("Verdict", "%1 counts its quorum by its own zoo.cfg (voters: %2)."))
+ZAB_CLAUSE(NobodyHasQuorum, (), QT_TRANSLATE_NOOP("Verdict", "No leader has a quorum at the moment, so no write can be committed."))
 ZAB_CLAUSE(CreatedUntold, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 had created %2 itself, with a request that ended in CONNECTIONLOSS."))
 ZAB_CLAUSE(PersistentWatchMissed, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%2 changed while %1 was disconnected, and a persistent watch does not report what it missed."))
 ZAB_CLAUSE(OrphanIsFirst, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "The first znode in line for %2 is %1's, but %1 does not know that, so it stays until %1's session ends."))

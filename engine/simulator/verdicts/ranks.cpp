@@ -26,7 +26,7 @@ Rank rankOf(ClauseId id) {
                         CutOffUnnoticed, NotJoined, Discarded, Exited, RefusedToStart, RejoinedByDiff, RejoinedBySnap,
                         RejoinedEmpty, SlowerByDisk, SlowerByLink,  Alone, DiskFull, CutOffReadOnly, NotMembers,
                         ReconfigNeedsQuorum, ReconfigIsOff, WriteWasQuick, HoldsUntilExpiry, ZnodeIsGone,
-                        PassedBarrier, Finished, OrphanIsFirst}},
+                        PassedBarrier, Finished, OrphanIsFirst, CountsOwnVoters}},
         {Rank::Survival, {KeptTurn, ZnodeStays, ValueStays, WatchSurvived, DeadClientZnode}},
         {Rank::Reason, {CommittedBy, NotHeard, HeardNothing, StartedAtOnce}},
         {Rank::Session, {KeptSession, SessionSurvived}},
@@ -76,7 +76,7 @@ bool isOfRelease1(ClauseId id) {
     // clang-format off
     constexpr std::array kNewer{
         WriteTook, WriteWasQuick, HoldsUntilExpiry, BarrierBroke, JoinedAgain, BothHold, MissedElement, ZnodeIsGone,
-        FrozenButAlive, CutButAlive, FrozenReplaced, ElectionOpen, RefusesClients, DisksAreFull};
+        FrozenButAlive, CutButAlive, FrozenReplaced, RefusesClients, DisksAreFull};
     // clang-format on
     return std::ranges::count(kNewer, id) == 0 && (id < AcceptsClients || id > IsConnecting);
 }

@@ -146,7 +146,11 @@ private:
             case FrozenReplaced:
                 return server(1).life == ServerLife::Frozen && server(1).state == ServerState::Leading &&
                        isWorkingLeader(server(2));
-            case ElectionOpen: return each([](const ServerView& s) { return s.state == ServerState::Looking; });
+            case NobodyHasQuorum: return count([this](const ServerView& s) { return isWorkingLeader(s); }) == 0;
+            case CountsOwnVoters:
+                return count([this](const ServerView& s) {
+                           return m_world.configOf(server(1).id).member(s.id).votes() != get<ServerSet>(2).has(s.id);
+                       }) == 0;
             case VotesAwaitResend:
                 return std::ranges::none_of(m_view.packets, [this](const PacketView& p) {
                     return p.type == MessageType::Notification && !isCut(p.from, p.to) &&
