@@ -178,7 +178,8 @@ void FaultCase::addFailover(CaseResult& result, const CaseInput& h) const {
     Clause won = leader == m_leader ? clauseOf(ElectedAgain, leader) : clauseOf(TookOver, leader, m_leader);
     if (leader == m_named) won = continued(won, BecauseNamed);
     const auto rival = m_rivals.find(leader);
-    const bool hasRival = leader != m_named && rival != m_rivals.end() && rival->second.first;
+    const bool hasRival =
+        leader != m_named && rival != m_rivals.end() && rival->second.first && h.up.has(rival->second.first);
     result.clauses.push_back(hasRival ? continued(won, rival->second.second, rival->second.first) : won);
     if (m_silence) result.clauses.push_back(*m_silence);
     if (m_lostCommit.value != 0) {

@@ -68,6 +68,10 @@ std::optional<Clause> stateLeftBy(const CommandTraits& action, const Reach& reac
 bool isNeedlessAfter(const ResultLine& lead, const ResultLine& line) {
     using enum ClauseId;
     const ClauseId first = lead.clause.id, second = line.clause.id;
+    const bool isOfOtherClient =
+        line.rank == Rank::Context && clientOfLine(line) && clientOfLine(line) != clientOfLine(lead);
+    if (isOfOtherClient && (first == NoServer || first == NeverSent)) return true;
+    if (second == FrozenButAlive) return clientOfLine(line) == clientOfLine(lead);
     if (lead.rank == Rank::Outcome && line.rank == Rank::Context) return second == TookOver || second == ElectedAgain;
     if (first == Undecided || first == TooLarge) return second == LeftInDoubt;
     if (first == Wrote) return second == Wrote && pathOfLine(line) == pathOfLine(lead);
@@ -162,7 +166,7 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
         const bool isAskedFor = line.isOfRequest || (path == m_last.path && line.rank <= Rank::Survival);
         if (m_last.kind == CommandTraits::Kind::Probe && isAskedFor) return Rank::Effect;
         if (line.isOfRequest || line.rank > Rank::Effect || m_last.role == CommandRole::Fault) return Rank::Listed;
-        return m_last.role == CommandRole::Request ? Rank::Context : Rank::Obvious;
+        return m_last.role == CommandRole::Request || line.rank == Rank::Loss ? Rank::Context : Rank::Obvious;
     }
     const bool isOfEarlierAction = line.action != kNoEvent && line.action < m_outline.lastActions;
     if (!isOfEarlierAction || line.rank != Rank::Outcome) return line.rank;
