@@ -331,7 +331,7 @@
     </message>
     <message>
         <source>%1 cut off</source>
-        <translation>%1 断开</translation>
+        <translation>%1 被隔离</translation>
     </message>
     <message>
         <source>%1 healed</source>
@@ -20428,8 +20428,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%2 没有应答，时限是 %4：客户端放弃这台服务器。</translation>
     </message>
     <message>
-        <source>The connection state changed, so every watcher will get an event of type %2. All watches stay set. Events ahead in the queue: %3.</source>
-        <translation>连接的状态变了（类型 %2）：每个 Watcher 都会得知，监听都保留。队列中排在前面的：%3。</translation>
+        <source>The connection state changed, so every watcher will get an event of type %2. Events ahead in the queue: %3.</source>
+        <translation>连接的状态变了（类型 %2）：每个 Watcher 都会得知。队列中排在前面的：%3。</translation>
     </message>
     <message>
         <source>%1 indicates only that something changed, so the client reads the data again and sets a new watch.</source>
@@ -25339,7 +25339,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot connect: it reaches no server that has a leader.</source>
-        <translation>%1 无法连接：它能连上的服务器都没有 leader。</translation>
+        <translation>%1 无法连接：它能访问到的服务器都没有 leader。</translation>
     </message>
     <message>
         <source>%1 is frozen, so its request waits until it thaws.</source>
@@ -25854,8 +25854,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 从自己的日志中加载了写入 %2，但这次写入没有提交。</translation>
     </message>
     <message>
-        <source>%1 has not applied write %3, which changed %2.</source>
-        <translation>写入 %3 修改了 %2，但 %1 还没有应用这次写入。</translation>
+        <source>%1&apos;s tree lacks write %3, which changed %2.</source>
+        <translation>写入 %3 修改了 %2，但 %1 的树里没有这次写入。</translation>
     </message>
     <message>
         <source>%1 is persistent, so it stays until a client deletes it.</source>
@@ -26214,8 +26214,8 @@ Screenshots: %1, saved in %2</source>
         <translation>为什么写入 %2 没有计入 %1 的 ACK？</translation>
     </message>
     <message>
-        <source>Why hasn&apos;t %1 applied write %2?</source>
-        <translation>为什么 %1 还没有应用写入 %2？</translation>
+        <source>Why does %1&apos;s tree lack write %2?</source>
+        <translation>为什么 %1 的树里没有写入 %2 的结果？</translation>
     </message>
     <message>
         <source>Why does %2 look like this on %1?</source>
@@ -28274,19 +28274,19 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 上的 fsync 现在会真正存下数据。</translation>
     </message>
     <message>
-        <source>Messages between %2 and %1 are no longer slowed.</source>
+        <source>Messages that %2 exchanges with %1 are no longer slowed.</source>
         <translation>%2 与 %1 之间的消息不再被拖慢。</translation>
     </message>
     <message>
-        <source>Some packets between %2 and %1 now arrive twice.</source>
+        <source>Some packets that %2 exchanges with %1 now arrive twice.</source>
         <translation>%2 与 %1 之间的部分数据包现在会到达两次。</translation>
     </message>
     <message>
-        <source>Packets between %2 and %1 now get lost, and TCP has to resend them.</source>
+        <source>Packets that %2 exchanges with %1 now get lost, and TCP has to resend them.</source>
         <translation>%2 与 %1 之间现在会丢包，TCP 必须重发。</translation>
     </message>
     <message>
-        <source>A message between %2 and %1 now takes %3.</source>
+        <source>A message from %2 to %1, or back, now takes %3.</source>
         <translation>%2 与 %1 之间的一条消息现在需要 %3。</translation>
     </message>
     <message>
@@ -28307,7 +28307,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 cannot connect: every server that it can reach refuses new connections.</source>
-        <translation>%1 无法连接：它连得上的服务器都拒绝新连接。</translation>
+        <translation>%1 无法连接：它能访问到的服务器都拒绝新连接。</translation>
     </message>
     <message>
         <source>%1 accepts new client connections.</source>
@@ -28463,11 +28463,15 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>No leader has a quorum at the moment, so no write can be committed.</source>
-        <translation>此刻没有哪个 leader 拥有法定人数，所以任何写入都无法提交。</translation>
+        <translation>此刻没有哪个 leader 得到过半服务器的支持，所以任何写入都无法提交。</translation>
     </message>
     <message>
         <source>%1 counts its quorum by its own zoo.cfg (voters: %2).</source>
-        <translation>%1 按自己的 zoo.cfg 计算法定人数（投票者：%2）。</translation>
+        <translation>%1 按自己的 zoo.cfg 判断是否过半（投票者：%2）。</translation>
+    </message>
+    <message>
+        <source>%2 serves clients on its own.</source>
+        <translation>%2 独自为客户端提供服务。</translation>
     </message>
 </context>
 <context>

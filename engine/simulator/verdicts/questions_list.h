@@ -27,7 +27,7 @@ ZAB_CLAUSE(WhyCommitted, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Why is write %1 c
 ZAB_CLAUSE(WhyNotCommitted, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Why isn't write %1 committed?"))
 ZAB_CLAUSE(WhyLost, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Why was write %1 lost?"))
 ZAB_CLAUSE(WhyNoAck, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Why was no ACK from %1 counted for write %2?"))
-ZAB_CLAUSE(WhyBehind, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Why hasn't %1 applied write %2?"))
+ZAB_CLAUSE(WhyBehind, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Why does %1's tree lack write %2?"))
 ZAB_CLAUSE(WhyValue, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why does %2 look like this on %1?"))
 ZAB_CLAUSE(WhyOldValue, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why is %2 out of date on %1?"))
 ZAB_CLAUSE(WhyMissing, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "Why doesn't %2 exist on %1?"))
@@ -95,6 +95,7 @@ ZAB_CLAUSE(WillArrive, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "In %1, it re
 
 // What stayed true while a copy of the run was played ahead. The first value is how long it was played.
 ZAB_CLAUSE(KeepsLeading, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 remains the leader."))
+ZAB_CLAUSE(ServesAlone, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 serves clients on its own."))
 ZAB_CLAUSE(KeepsServing, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 serves clients, with no change of its role."))
 ZAB_CLAUSE(KeepsSession, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 keeps its connection and its session."))
 ZAB_CLAUSE(NoRoleChanges, (Time), QT_TRANSLATE_NOOP("Verdict", "No server changes its role in the next %1."))

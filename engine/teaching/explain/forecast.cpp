@@ -226,6 +226,7 @@ ServerId Forecast::leaderOfGoal() const {
 Clause Forecast::stateReached(ServerId leader, EventId since) const {
     using enum ClauseId;
     const ActorId who = m_goal.kind == Goal::Kind::AnyLeader ? ActorId(leader) : m_goal.actor;
+    if (m_world.now() == m_start && who == leader && m_world.config().members.size() == 1) return now(ServesAlone, who);
     if (m_world.now() == m_start)
         return now(who == leader ? KeepsLeading : who.isServer() ? KeepsServing : KeepsSession, who);
     const auto hasJust = [&](EventKind kind, ActorId actor) {

@@ -93,6 +93,9 @@ QString faultSentence(const Event& event, const Trace& trace, const Naming& nami
     if (event.kind == EventKind::ClientClaims && event.peer.isClient())
         return FaultText::tr("%1 says that it holds %2, but so does %3.")
             .arg(actorText(event.actor, trace), path(), actorText(event.peer, trace));
+    if (event.kind == EventKind::ClientStands && !event.peer.isServer())
+        return QCoreApplication::translate("Command", "%1 is no longer next to any server.")
+            .arg(actorText(event.actor, trace));
     if (!isExpiryOnCommand(event, trace)) return {};
     const SessionId session = fields::Session{event}.session();
     return FaultText::tr("An injected fault made %1 expire the session of %2.")

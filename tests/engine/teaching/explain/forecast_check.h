@@ -81,6 +81,7 @@ private:
     bool holdsThatLong() const {
         const auto isLeader = [this](const ServerView& s) { return isWorkingLeader(s); };
         switch (m_clause.id) {
+            case ServesAlone: return m_view.servers.size() == 1 && isInService(server(2));
             case KeepsLeading: return isWorkingLeader(server(2)) && !comes(K::StateChanged, actor(2));
             case KeepsServing: return isInService(server(2)) && !comes(K::StateChanged, actor(2));
             case KeepsSession: return isServed(client(2)) && !comes(K::ClientDisconnected, actor(2));
