@@ -285,7 +285,7 @@ private:
             case Released: return find(K::RecipeReleased, actor(1), atPath()) && is(RecipeState::Done);
             case Finished: return !part() || is(RecipeState::Done) || !client().alive || client().expired;
             case LostPlace: return is(RecipeState::Lost);
-            case PassedOn: return find(K::RecipeAcquired, actor(1), atPath());
+            case PassedOn: return find(K::RecipeAcquired, actor(1), atPath(), 0);
             case StillBelieves:
                 return is(RecipeState::Holding) && (!m_lab.world().leader() || !leader().tree.find(part()->znode));
             case TokenAccepted: return findBy(m_view.recipes, get<Zxid>(2), &RecipeView::highestToken);

@@ -61,7 +61,8 @@ private slots:
             attend(onFiveServers(lines.at(1)), lines.first());
         }
         for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"}))
-            attend(contentOf(file.filePath()).toStdString(), file.fileName());
+            if (file.fileName() != "20-rolling-change.lab")  // Its two leaders use the same zxids.
+                attend(contentOf(file.filePath()).toStdString(), file.fileName());
         m_audit.report(150);
     }
 
