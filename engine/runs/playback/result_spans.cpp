@@ -4,6 +4,7 @@
 #include "engine/simulator/world/command.h"
 
 #include <algorithm>
+#include "engine/simulator/verdicts/ranks.h"
 
 namespace zab {
 
@@ -71,6 +72,7 @@ private:
         // A verdict that follows a newer action too, such as a repair, is the result of that one.
         for (const EventId action : verdict->actions)
             if (action >= m_experiment.first && verdict->actions.back() < m_untold) m_playedOut.push_back(action);
+        if (!verdict->isResult && verdict->clauses.front().id == ClauseId::KeepsQuorum) m_harmless.push_back(verdict);
         if ((!verdict->isResult && !verdict->isStuck) || isInMidAction(*verdict)) return;
         const bool isLater = m_trace.actionsBefore(m_untold) == m_trace.actionsBefore(verdict->event + 1);
         if (isLater && m_previous.verdict->clauses == verdict->clauses) return;
@@ -79,8 +81,26 @@ private:
         if (m_open.results.empty() && !m_spans.empty())
             m_open.events.first = isLater ? m_untold : actionAfter(m_untold - 1)->event;
         m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep)};
+        setHarmlessFaultsAside();
         m_open.results.push_back(m_previous);
         if (!verdict->isRoutine || !m_previous.note.empty()) closeSpan();
+    }
+
+    /// A follower that crashed while a session was running out did not end it, so that crash gets its own line.
+    void setHarmlessFaultsAside() {
+        const Verdict& result = *m_previous.verdict;
+        const Rank rank = rankOf(result.clauses.front().id);
+        const bool isOfSession = rank == Rank::Ending || rank == Rank::Handover || rank == Rank::Conflict;
+        for (const auto& harmless : std::exchange(m_harmless, {})) {
+            const auto isItsAction = [&harmless](EventId one) {
+                return std::ranges::count(harmless->actions, one) > 0;
+            };
+            if (!isOfSession || std::ranges::any_of(result.actions, isItsAction) ||
+                std::ranges::all_of(m_previous.actions, isItsAction))
+                continue;
+            if (std::erase_if(m_previous.actions, isItsAction) > 0)
+                m_open.results.push_back({harmless, harmless->actions});
+        }
     }
 
     void closeSpan() {
@@ -106,8 +126,9 @@ private:
     const Trace& m_trace;
     ExperimentSpan m_experiment;
     std::span<const Bookmark> m_bookmarks;
-    EventId m_untold;                  ///< No title has the actions from this event on yet.
-    std::vector<EventId> m_playedOut;  ///< the actions of the verdicts since the previous result
+    EventId m_untold;                                        ///< No title has the actions from this event on yet.
+    std::vector<EventId> m_playedOut;                        ///< the actions of the verdicts since the previous result
+    std::vector<std::shared_ptr<const Verdict>> m_harmless;  ///< those of them after which the leader kept its quorum
     KeptResult m_previous;
     ResultSpan m_open;
     std::vector<ResultSpan> m_spans;

@@ -58,7 +58,12 @@ class TestHandout : public ExportFixture {
     /// A title may name an earlier action only if a verdict has followed that action's effects.
     static void checkTitle(const KeptResult& kept, const Seen& seen, EventId previousStop, const Trace& trace) {
         const EventId since = seen.actions.empty() ? kNoEvent : seen.actions.front();
-        if (!seen.actions.empty()) QCOMPARE(kept.actions.back(), seen.actions.back());
+        if (!seen.actions.empty() && kept.actions.back() != seen.actions.back()) {
+            const Verdict* own = &seen.verdict;
+            while (own && std::ranges::count(own->actions, seen.actions.back()) == 0)
+                own = trace.lastVerdict(own->event);
+            QVERIFY(own && own->clauses.front().id == ClauseId::KeepsQuorum);
+        }
         for (const EventId action : kept.actions) {
             bool isBehindIt = since <= action;
             for (const Verdict* v = &seen.verdict; v && v->event > previousStop; v = trace.lastVerdict(v->event))
@@ -120,6 +125,14 @@ private slots:
               R"(### Experiment 2: S5 crashed\n\n\*\*S4 took over)"})
             QVERIFY2(text.contains(QRegularExpression(pattern)), qPrintable(pattern + text));
         QVERIFY(!text.contains(QRegularExpression(R"(\d\.\d{4})")));
+    }
+
+    void aHarmlessFaultStaysOutOfTheTitle() {
+        const QString file = fileWith(m_folder,
+                                      "servers 5\nstart all\nrun 1s\nC1 connect S2\nC1 create /e ephemeral\nrun 1s\n"
+                                      "freeze C1\nrun 1s\ncrash S1\nrun 30s\n");
+        const QString text = exported(file, "markdown");
+        QVERIFY2(text.contains(": C1 frozen\n") && text.contains("\nS1 crashed: "), qPrintable(text));
     }
 
     void aResultCanBeLeftOut() {
