@@ -94,7 +94,10 @@ inBrowsers((test) => {
             assert.ok(taps < 400, state.caption);
             if (!titles.has(state.title) && titles.add(state.title).size === 3) {
                 const before = await tap("run.next");
-                await until(() => tab.page.evaluate(() => localStorage.keys().some((key) => key.includes("first-hour"))));
+                // A reload resumes from the journal, which is written only a few times a second.
+                const isJournaled = (step) => localStorage.keys().some((key) =>
+                    new RegExp(`played \\S+ after ${step}\\b`).test(localStorage.getItem(key)));
+                await until(() => tab.page.evaluate(isJournaled, before.step), "the journal");
                 state = await tab.reload();
                 assert.equal(state.caption, before.caption);
                 await tab.app("trigger", "speed.16×");
