@@ -132,6 +132,18 @@ private slots:
         QVERIFY(isDashed(2) && !isDashed(1) && !isDashed(3));
     }
 
+    void aRefusedWriteIsLabeledAsRefused() {
+        QVERIFY(!textOf(sceneAfter(settled(3) + "C1 create /a\nrun until commit\n")).contains("refused"));
+        QVERIFY(textOf(sceneAfter(settled(3) + "C1 create /a/b\nrun until commit\n")).contains("refused"));
+    }
+
+    void aViolationIsToldOnlyWhileItMatters() {
+        const std::string script = settled(3) + "C2 connect\nC1 lock /l like kazoo\nrun 1s\nC2 lock /l\nrun 1s\n";
+        const QString words = "Two clients both thought";
+        QVERIFY(textOf(sceneAfter(script)).contains(words));
+        QVERIFY(!textOf(sceneAfter(script + "C1 close\nrun 1s\n")).contains(words));
+    }
+
     void cuttingALinkKeepsTheCounters() {
         const StageScene scene = sceneAfter(settled(3) + "C1 create /a\nrun until commit\ncut S1-S2\n");
         QVERIFY(shows(scene, HitKind::Proposal, Zxid::make(1, 2)));
@@ -214,7 +226,7 @@ private slots:
                            thing.target.server == lamp->target.server;
                 }));
                 const QRegularExpression wanted(isOpen ? R"(ACKs|\d/\d)"
-                                                       : "committed|done");  // A narrow counter is brief.
+                                                       : "committed|done|refused");  // A narrow counter is brief.
                 QVERIFY2(counter.contains(wanted), whereIs(moment) + " " + counter.toUtf8());
                 if (!isOpen) continue;
                 QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0),
