@@ -207,7 +207,8 @@ void Experiment::demoteFiller(std::vector<ResultLine>& lines) const {
 void Experiment::leadWithNews(std::vector<ResultLine>& lines, const Reach& reach) const {
     std::ranges::stable_sort(lines, {}, &ResultLine::rank);
     auto lead = std::ranges::find_if(lines, [](const ResultLine& line) {
-        return line.isNews && line.rank <= Rank::Obvious && line.rank != Rank::Aside;
+        return line.isNews && line.rank <= Rank::Obvious && line.rank != Rank::Aside &&
+               line.clause.id != ClauseId::CommittedBy;
     });
     if (lead == lines.end()) {
         const std::optional<Clause> state = stateLeftBy(m_last, reach);
@@ -277,6 +278,8 @@ bool Experiment::isRoutine(std::span<const ResultLine> result, const Reach& reac
     // A setting only prepares what comes next.
     const ClauseId first = usualWordingOf(result.front().clause.id);
     if (isAboutSetting(first) || first == ClauseId::DiskReplaced) return true;
+    // A server that is not a member is started in order to be added.
+    if (first == ClauseId::RejoinedEmpty && result.back().clause.id == ClauseId::NotMembers) return true;
     // A request that succeeds in spite of a fault is the answer to that fault.
     const bool defiesFault =
         m_last.isPlainRequest() && m_last.kind != CommandTraits::Kind::Connect &&
