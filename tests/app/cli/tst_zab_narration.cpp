@@ -79,7 +79,7 @@ private slots:
                      turns.contains("C1 began to release the lock on /l."),
                  turns);
         QVERIFY(told("C1 create /c\nC1 configure /c\nrun 1s\ncrash S1\nrun 1s\n")
-                    .contains("is using its last known copy of /c, which may be stale."));
+                    .contains("kept its last known copy of /c, which could go stale."));
         QVERIFY(told("C1 create /c\nC1 configure /c\nrun 1s\nC1 set /c \"a\"\nC1 set /c \"b\"\nrun 1s\n")
                     .contains("C1 saw a change at /c: “b”."));
         QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
@@ -133,7 +133,7 @@ private slots:
         QVERIFY2(told.contains("C2 used its cached Eureka list for /s") && !told.contains("Eureka sent") &&
                      !told.contains("Eureka told"),
                  told);
-        QVERIFY2(told.contains("had been out of date") &&
+        QVERIFY2(told.contains("list was out of date") &&
                      told.count("not reach any of the instances that ZooKeeper listed") == 1,
                  told);
     }

@@ -281,8 +281,9 @@ private slots:
         row("servers 3\nstart all\nseed 4", "3:1: setup lines must come before the first command");
         row("servers 1\nobservers S1\nstart S1", "2:1: at least one server must be a voter");
         row("servers 3\nset maxSessionTimeout 1s\nseed 4\nstart S1", "2:1: minSessionTimeout must not be greater than maxSessionTimeout");
-        for (const char* bad : {"server.1=a:2888", "server.1=a:2888:3888:observr", "server.1=a:2888:3888;2181:observer", "server.1=a:2888:2888"})
+        for (const char* bad : {"server.1=a:2888", "server.1=a:2888:3888:observr", "server.1=a:2888:3888;2181:observer"})
             row(bad, "1:10: ZooKeeper rejects this line: specify a server as host:port:port, optionally followed by :observer or :participant");
+        row("server.1=a:2888:2888", "1:10: ZooKeeper rejects this line: the quorum port and the election port must differ");
         row("servers 3\nweights S1=2\nstart S1", "2:1: weights apply only within groups, and there is no 'group' line for S1");
         row("servers 3\ngroup 1 S1 S2\nstart S1", "2:1: S3 is not in a group: when groups are used, every voter must be in one");
         row("servers 3\ntitle \"abc", "2:7: this string has no closing quote");

@@ -192,8 +192,9 @@ private slots:
                    std::get<ServerSet>(fact.clause.values.front()).has(ServerId{2});
         };
         QVERIFY(std::ranges::none_of(progress().attempt->win->answers.front().facts, namesS2));
-        QTRY_VERIFY2_WITH_TIMEOUT(explanation().contains(QRegularExpression("S2 crashed[^.]*\\. S3 crashed")),
-                                  qPrintable(explanation()), 5000);
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            explanation().contains(QRegularExpression("S2 crashed[^.]*\\. [^.]*because S3 crashed")),
+            qPrintable(explanation()), 5000);
     }
 
     void aWinNamesEachCutLinkOnce() {

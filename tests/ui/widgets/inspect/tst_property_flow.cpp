@@ -19,6 +19,7 @@
 #include <QTableView>
 #include <QTextBrowser>
 #include <QtTest>
+#include "ui/words/text/verdict_words.h"
 
 using namespace zab;
 
@@ -32,7 +33,7 @@ private slots:
     void aRowTellsWhyAndLeadsThere();
     void theArrowsWalkAlongTheList();
     void everyColumnIsSeen();
-    void theNameOfAFallenPropertyIsRead();
+    void aViolationIsToldInWords();
     void equalZxidsWithOtherTreesAreToldApart();
     void brokenSealsAreSeenAndTellWhatTheyGuard();
 
@@ -166,14 +167,14 @@ void TestPropertyFlow::everyColumnIsSeen() {
 }
 
 /// In one line there is not always room for the sentence: the name comes before it.
-void TestPropertyFlow::theNameOfAFallenPropertyIsRead() {
+void TestPropertyFlow::aViolationIsToldInWords() {
     open();
     trigger("run.toViolation");
     QTRY_VERIFY(std::any_of(model().lamps().begin(), model().lamps().end(), [](const PropertyLamp& l) { return !l.holds(); }));
-    const QString lead = QStringLiteral("The property ");
-    QTRY_VERIFY2(caption().startsWith(lead) && caption().contains(QStringLiteral(" is violated.")), qPrintable(caption()));
+    const QString lead = QStringLiteral("A guarantee is violated. ");
+    QTRY_VERIFY2(caption().startsWith(lead), qPrintable(caption()));
     const QString told = caption().mid(lead.size());
-    QVERIFY2(std::any_of(model().lamps().begin(), model().lamps().end(), [&](const PropertyLamp& l) { return !l.holds() && told.startsWith(propertyName(l.property)); }), qPrintable(told));
+    QVERIFY2(std::any_of(model().lamps().begin(), model().lamps().end(), [&](const PropertyLamp& l) { return !l.holds() && told == violationText(l.property); }), qPrintable(told));
     // Every view has the alert, which leads to the reason.
     const auto alert = [this] {
         const auto found = std::ranges::find(stage().scene().things, HitKind::Property, [](const ShapeGroup& g) { return g.target.kind; });
@@ -182,7 +183,7 @@ void TestPropertyFlow::theNameOfAFallenPropertyIsRead() {
     trigger("show.tree");
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, alert().center().toPoint());
     rest();
-    QVERIFY(details().isVisible() && told.startsWith(details().inspection().badge));
+    QVERIFY(details().isVisible() && std::ranges::any_of(model().lamps(), [&](const PropertyLamp& l) { return told == violationText(l.property) && details().inspection().badge == propertyName(l.property); }));
     trigger("run.back");
     QVERIFY(alert().isNull());
 }

@@ -18,7 +18,7 @@ class TestWhyFlow : public LectureFixture {
     void clickWords(const QString& text) {
         expect(text);
         QTextCursor cursor = page().document()->find(text);
-        cursor.setPosition(cursor.selectionStart() + 2);
+        cursor.setPosition(cursor.selectionStart() + 1);  // The line may break after the first word.
         page().setTextCursor(cursor);
         page().ensureCursorVisible();
         QTest::mouseClick(page().viewport(), Qt::LeftButton, {}, page().cursorRect(cursor).center());

@@ -185,7 +185,7 @@ private slots:
         QVERIFY2(reason().startsWith("Why was write 1.3 lost?"), qPrintable(reason()));
         for (const char* line : {"crash S1", "wipe S1", "start S1", "run 5s"}) type(line);
         clickFirst(HitKind::Snapshot, [](const ShapeGroup& one) { return one.target.server == ServerId{1}; });
-        QVERIFY2(reason().startsWith("Why did S1 get a SNAP from S4? S1 crashed, but has been restarted since."),
+        QVERIFY2(reason().startsWith("Why did S1 get a SNAP from S4? S1 crashed (it has been restarted since)."),
                  qPrintable(reason()));
     }
 

@@ -16,8 +16,7 @@ private slots:
         QTest::addColumn<QString>("actions");
         QTest::addColumn<QString>("words");
         const auto row = [](const char* actions, const char* words) { QTest::newRow(actions) << actions << words; };
-        row("crash S1",
-            "S3 keeps leading, because it still has a quorum (voters: 2 working, 2 needed). C1 kept its session and is connected to S3.");
+        row("crash S1", "C1 kept its session and is connected to S3. S1 is down.");
         row("freeze S3",
             "S2 took over from S3, winning a tie with S1 by its larger id. /a is still there, because S2 had that committed write when it won.");
         row("freeze S3;run 2s;thaw S3",
@@ -38,7 +37,7 @@ private slots:
         row("C1 create /w1 ephemeral;run 1s;C1 crash",
             "C1's session expired, so /w1 was deleted. The leader, S3, heard nothing from C1 for the session timeout of 10 s, so it expired the session.");
         row("C1 create /w1 ephemeral;run 1s;partition S1 C1 | S2 S3",
-            "C1's session expired, so /w1 was deleted. S3 keeps leading, because it still has a quorum (voters: 2 working, 2 needed).");
+            "C1's session expired, so /w1 was deleted. S1 cannot reach S3, so it serves no clients.");
         row("freeze C1;run 2s;thaw C1", "C1 kept its session and is connected to S1.");
         row("C1 connect S2", "C1 kept its session and is connected to S2.");
         row("C1 set /a \"x\" version 7", "C1 got BADVERSION, because /a did not have the expected version.");
@@ -48,9 +47,9 @@ private slots:
         row("C1 get /a watch;run 1s;C1 create /a/b", "* C1's data watch on /a did not fire: *");
         row("C1 children / watch;C1 get /a watch;run 1s;C1 delete /a",
             "* C1's watches fired: NodeDeleted and NodeChildrenChanged.");
-        row("crash S2;wipe S2;start S2", "S2 joined S3 without any write to build on, and got a full snapshot. *");
+        row("crash S2;wipe S2;start S2", "S2 joined S3 without any write to build on, and got a full snapshot.");
         row("fsync S2 1s",
-            "Writes are no slower, because the leader waits only for the fastest quorum. An fsync on S2 now takes 1 s, and the fastest quorum of disks needs 5 ms.");
+            "Commits will be no slower, because the leader waits only for the fastest quorum. An fsync on S2 now takes 1 s, and the fastest quorum of disks needs 5 ms.");
         row("fill S2;C1 delete /a;run 13s",
             "S2's disk was full, so it stopped logging and acknowledging writes. C1 deleted /a through S1.");
         row("C1 provide /s \"a:80\";C2 connect S2;run 1s;C2 lookup /s",
