@@ -223,6 +223,16 @@ private:
                 return find(K::ClientReply, actor(1), [&](const Event& e) {
                     return isAtPath(e) && fields::Call{e}.error() == ErrorCode::ConnectionLoss;
                 });
+            case ReconfigIsOff: return !m_world.config().reconfigEnabled;
+            case VersionOvertaken: {
+                const Event* write =
+                    find(K::ProposalMade, {}, [this](const Event& e) { return fields::Write{e}.zxid() == zxid(4); });
+                const auto isOfWriter = [write](const Event& e) {
+                    return fields::Session{e}.session() == fields::Proposal{{*write}}.session();
+                };
+                return write && find(K::ClientConnected, actor(3), isOfWriter) && number(2) != number(5) &&
+                       hasReplied(ErrorCode::BadVersion);
+            }
             case ErrorInjected: return find(K::FaultInjected, {}) && hasReplied(get<ErrorCode>(1));
             case PersistentWatchMissed: {
                 const Event *left = find(K::ClientDisconnected, actor(1)),
