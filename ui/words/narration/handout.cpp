@@ -68,7 +68,7 @@ QString subjectOfWrite(const Event& write, const Trace& trace) {
         const fields::Call call{e};
         if (e.kind == EventKind::RequestReceived && call.session() == proposed.session() &&
             call.xid() == proposed.xid())
-            return (opTextOf(e) + QLatin1Char(' ') + shortNames(QString::fromStdString(trace.text(e.text)))).trimmed();
+            return (opTextOf(e) + QLatin1Char(' ') + spokenPath(trace.text(e.text))).trimmed();
     }
     return {};
 }

@@ -73,7 +73,8 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
         case EventKind::TxnApplied: return tr("%1 applied write %2.").arg(who, writtenZxid(e));
         case EventKind::WatchFired:
             return tr("A watch fired, and %1 sent %2 to %3.")
-                .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + shortNames(path)).trimmed(), actorText(e.peer, ids));
+                .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + spokenPath(path.toStdString())).trimmed(),
+                     actorText(e.peer, ids));
         default: return {};
     }
 }
@@ -127,7 +128,7 @@ QString MilestoneText::ofClient(const Event& e, const QString& path, const MyIds
         case EventKind::ClientSessionExpired: return tr("%1 learned that its session had expired.").arg(who);
         case EventKind::ClientWatchEvent:
             return tr("%1 got a watch notification: %2.")
-                .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + shortNames(path)).trimmed());
+                .arg(who, (watchTypeOf(e) + QLatin1Char(' ') + spokenPath(path.toStdString())).trimmed());
         case EventKind::RecipeAcquired:
             if (!fields::Acquired{e}.isAgain() || e.rule == RuleId::LockSafeAgain) return {};
             return tr("%1 confirmed that it still holds %2.").arg(who, path);
