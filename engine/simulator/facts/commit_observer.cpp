@@ -58,6 +58,7 @@ void CommitObserver::committed(const Event& e, const World& world) {
         if (m_open.front().zxid == zxid) commit.latencies += e.time - m_open.front().time;
     addToBuckets(buckets, commit, CommitBucket::kLength);
     addToWholeRun(m_history, commit);
+    m_isUnproven = false;
     if (!isOut()) return;
     checkQuorum(e, world);
     if (isOut()) m_history.outages.back().from = e.time;  // its last ACK was in flight when the quorum was lost
@@ -66,10 +67,16 @@ void CommitObserver::committed(const Event& e, const World& world) {
 void CommitObserver::checkQuorum(const Event& e, const World& world) {
     std::vector<Outage>& outages = m_history.outages;
     const ServerId before = std::exchange(m_leader, Reach(world).workingLeader);
+    if (m_isUnproven && e.kind == EventKind::Command) m_isUnproven = m_leader && e.time == outages.back().to;
     if (!isOut() && before && !m_leader) {
-        outages.push_back({.from = e.time, .before = before});
+        // A thaw or a heal that comes too late only seems to end the outage: the timeouts still end the leader's role.
+        const bool wasTooLate =
+            std::exchange(m_isUnproven, false) && e.time - outages.back().to < world.config().syncTimeout();
+        if (wasTooLate) outages.back() = {.from = outages.back().from, .before = outages.back().before};
+        else outages.push_back({.from = e.time, .before = before});
     } else if (isOut() && m_leader && (e.kind == EventKind::Committed || !hasRunningTraffic(world))) {
         outages.back() = {outages.back().from, e.time, outages.back().before, m_leader, e.id};
+        m_isUnproven = e.kind == EventKind::Command;
     }
 }
 

@@ -41,8 +41,9 @@ private:
     bool isOut() const { return !m_history.outages.empty() && !m_history.outages.back().isOver(); }
 
     CommitHistory m_history;
-    Fifo<Proposed> m_open;  ///< the uncommitted proposals, in zxid order
-    ServerId m_leader;      ///< the leader that can commit, or 0
+    Fifo<Proposed> m_open;      ///< the uncommitted proposals, in zxid order
+    ServerId m_leader;          ///< the leader that can commit, or 0
+    bool m_isUnproven = false;  ///< A repair has ended the last outage, and there has been no commit or action since.
 };
 
 }  // namespace zab
