@@ -36,7 +36,7 @@ Facts lastDecisionAt(const Explainer& q, ClientId c, const std::string& path) {
     const Event* end = q.trace.newest({{K::RecipeEnded}, c, INT64_MAX, decision->id},
                                       [&](const Event& e) { return q.textOf(e) == path; });
     if (end && end->rule != RuleId::None) return decided(end);
-    return end && endsWaiting(q, *end) ? fact(end, LeftLine, c, path) : decided(decision);
+    return decided(decision) + (end && endsWaiting(q, *end) ? fact(end, LeftLine, c, path).attached() : Facts());
 }
 
 Facts whyRecipeWaits(const Explainer& q, ClientId c) {

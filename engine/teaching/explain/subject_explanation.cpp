@@ -90,10 +90,12 @@ namespace zab {
 
 std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& explanation) {
     std::vector<StoryLine> story = explanation.story;
-    const auto former = std::ranges::find(explanation.changes, true, &ChangeLine::ledInRelease1);
-    if (former == explanation.changes.end() || former->subject == explanation.subject) return story;
-    for (const StoryLine& line : storyOf(lab, former->subject))
-        if (std::ranges::count(story, line.fact, &StoryLine::fact) == 0) story.push_back(line);
+    for (const ChangeLine& former : explanation.changes) {
+        if (!former.ledInRelease1 || former.subject == explanation.subject) continue;
+        for (const StoryLine& line : storyOf(lab, former.subject))
+            if (std::ranges::count(story, line.fact, &StoryLine::fact) == 0) story.push_back(line);
+    }
+    if (story.size() == explanation.story.size()) return story;
     std::ranges::stable_sort(story, {}, [](const StoryLine& line) { return line.fact.event; });
     return story;
 }
