@@ -37032,8 +37032,8 @@ S%1 多一次写入</translation>
         <translation>关于</translation>
     </message>
     <message>
-        <source>violated: %1</source>
-        <translation>被违反：%1</translation>
+        <source>%1 of %2 properties violated</source>
+        <translation>%2 条性质中有 %1 条被违反</translation>
     </message>
 </context>
 <context>

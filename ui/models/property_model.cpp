@@ -37,12 +37,9 @@ std::vector<PropertyLamp> propertyLamps(const ClusterView& view, const Trace& tr
 }
 
 QString lampsSummary(const std::vector<PropertyLamp>& lamps) {
-    QStringList violated;
-    for (const PropertyLamp& lamp : lamps)
-        if (!lamp.holds()) violated << propertyName(lamp.property);
-    if (violated.isEmpty()) return PropertyModel::tr("%1 properties hold").arg(lamps.size());
-    constexpr qsizetype kMostNamed = 2;   // more would make the window wider than the screen
-    return PropertyModel::tr("violated: %1").arg(listText(violated.mid(0, kMostNamed))) + (violated.size() > kMostNamed ? QStringLiteral(" +%1").arg(violated.size() - kMostNamed) : QString());
+    const auto violated = std::ranges::count(lamps, false, &PropertyLamp::holds);
+    if (violated == 0) return PropertyModel::tr("%1 properties hold").arg(lamps.size());
+    return PropertyModel::tr("%1 of %2 properties violated").arg(violated).arg(lamps.size());
 }
 
 bool PropertyModel::show(std::vector<PropertyLamp> lamps) {

@@ -13,6 +13,7 @@
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
+#include "ui/words/text/path_words.h"
 
 namespace zab {
 namespace {
@@ -37,7 +38,7 @@ QString writtenZxid(const Event& e) { return operandText(fields::Write{e}.zxid()
 QString watchTypeOf(const Event& e) { return codeText(fields::Watch{e}.type(), OperandType::Watch); }
 
 QString pathOfEvent(const Event& e, const Trace& trace, const Naming& naming) {
-    return naming.isShort ? spokenPath(trace.text(e.text)) : QString::fromStdString(trace.text(e.text));
+    return naming.isShort ? spokenPath(trace.text(e.text)) : withoutRecipeId(trace.text(e.text));
 }
 
 QString MilestoneText::ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids) {

@@ -15,6 +15,7 @@
 
 #include <QCoreApplication>
 #include <QStringList>
+#include "ui/words/text/path_words.h"
 
 namespace zab {
 namespace {
@@ -48,7 +49,7 @@ std::int32_t expectedVersion(const Request& r) {
 
 /// Of a create, with its data and an ACL of its own.
 QString znodeOf(const Request& r) {
-    QString words = QString::fromStdString(r.path());
+    QString words = withoutRecipeId(r.path());
     const auto* create = r.as<ops::Create>();
     if (create && !create->data.empty()) words += QStringLiteral(" = “%1”").arg(QString::fromStdString(create->data));
     if (create && !create->acl.isOpen())

@@ -20,6 +20,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include "ui/words/text/path_words.h"
 
 namespace zab {
 namespace {
@@ -305,8 +306,7 @@ QString shortNames(const QString& text) {
 }
 
 QString spokenPath(const std::string& path) {
-    static const QRegularExpression id(QStringLiteral("_c_[0-9a-f-]{36}-|\\b[0-9a-f]{32}(?=__)"));
-    return shortNames(QString::fromStdString(path).replace(id, QStringLiteral("…")));
+    return shortNames(withoutRecipeId(path));
 }
 
 QString describe(const Event& event, const Trace& trace) {

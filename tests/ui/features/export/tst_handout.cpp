@@ -135,6 +135,14 @@ private slots:
         QVERIFY2(text.contains(": C1 frozen\n") && text.contains("\nS1 crashed: "), qPrintable(text));
     }
 
+    void aRequestForALocksZnodeLacksItsRandomId() {
+        const QString file = fileWith(m_folder,
+                                      "servers 3\nstart all\nrun 1s\nC1 connect S2\nrun 1s\n"
+                                      "C1 delete /_c_0a1b2c3d-0a1b-0a1b-0a1b-0a1b2c3d4e5f-lock-0000000000\nrun 1s\n");
+        const QString text = exported(file, "markdown");
+        QVERIFY2(text.contains("asks to delete /…lock-0000000000") && !text.contains("0a1b"), qPrintable(text));
+    }
+
     void aResultCanBeLeftOut() {
         const QString page = exported(lecture(), "html", {"--omit", "1B"});
         QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
