@@ -10,6 +10,12 @@ namespace zab {
 
 namespace {
 
+bool isServiceRestored(const Verdict& verdict) {
+    using enum ClauseId;
+    constexpr std::array kIds{KeepsQuorum, TookOver, ElectedAgain, BackInTime, Resumed, Rejoined, RejoinedByDiff};
+    return std::ranges::count(kIds, verdict.clauses.front().id) > 0;
+}
+
 class ResultReader {
 public:
     ResultReader(const Trace& trace, const ExperimentSpan& experiment, std::span<const Bookmark> bookmarks)
@@ -72,7 +78,7 @@ private:
         // A verdict that follows a newer action too, such as a repair, is the result of that one.
         for (const EventId action : verdict->actions)
             if (action >= m_experiment.first && verdict->actions.back() < m_untold) m_playedOut.push_back(action);
-        if (!verdict->isResult && verdict->clauses.front().id == ClauseId::KeepsQuorum) m_harmless.push_back(verdict);
+        if (!verdict->isResult && isServiceRestored(*verdict)) m_harmless.push_back(verdict);
         if ((!verdict->isResult && !verdict->isStuck) || isInMidAction(*verdict)) return;
         const bool isLater = m_trace.actionsBefore(m_untold) == m_trace.actionsBefore(verdict->event + 1);
         if (isLater && m_previous.verdict->clauses == verdict->clauses) return;
@@ -86,17 +92,33 @@ private:
         if (!verdict->isRoutine || !m_previous.note.empty()) closeSpan();
     }
 
-    /// A follower that crashed while a session was running out did not end it, so that crash gets its own line.
+    bool hasStoppedClient(const std::vector<EventId>& actions) const {
+        return std::ranges::any_of(actions, [this](EventId action) {
+            const Event* e = m_trace.find(action);
+            const Command* command = e ? m_trace.command(*e) : nullptr;
+            const auto* freeze = std::get_if<FreezeClient>(command);
+            const auto* cut = std::get_if<CutLink>(command);
+            return std::get_if<CrashClient>(command) || (freeze && freeze->frozen) ||
+                   (cut && cut->a.isClient() && cut->b == ActorId());
+        });
+    }
+
+    /// A server that crashed while a session was running out did not end it, so that crash gets its own line.
     void setHarmlessFaultsAside() {
         const Verdict& result = *m_previous.verdict;
         const Rank rank = rankOf(result.clauses.front().id);
-        const bool isOfSession = rank == Rank::Ending || rank == Rank::Handover || rank == Rank::Conflict;
+        const bool isOfSession =
+            rank == Rank::Ending || rank == Rank::Handover || rank == Rank::Conflict ||
+            (result.clauses.back().id == ClauseId::NotHeard && hasStoppedClient(m_previous.actions));
         for (const auto& harmless : std::exchange(m_harmless, {})) {
             const auto isItsAction = [&harmless](EventId one) {
                 return std::ranges::count(harmless->actions, one) > 0;
             };
             if (!isOfSession || std::ranges::any_of(result.actions, isItsAction) ||
                 std::ranges::all_of(m_previous.actions, isItsAction))
+                continue;
+            // An outage can end a session too, unless its client had stopped anyway.
+            if (harmless->clauses.front().id != ClauseId::KeepsQuorum && !hasStoppedClient(m_previous.actions))
                 continue;
             if (std::erase_if(m_previous.actions, isItsAction) > 0)
                 m_open.results.push_back({harmless, harmless->actions});
@@ -128,7 +150,7 @@ private:
     std::span<const Bookmark> m_bookmarks;
     EventId m_untold;                                        ///< No title has the actions from this event on yet.
     std::vector<EventId> m_playedOut;                        ///< the actions of the verdicts since the previous result
-    std::vector<std::shared_ptr<const Verdict>> m_harmless;  ///< those of them after which the leader kept its quorum
+    std::vector<std::shared_ptr<const Verdict>> m_harmless;  ///< those of them after which the ensemble worked
     KeptResult m_previous;
     ResultSpan m_open;
     std::vector<ResultSpan> m_spans;

@@ -143,6 +143,14 @@ private slots:
         QVERIFY2(text.contains("asks to delete /…lock-0000000000") && !text.contains("0a1b"), qPrintable(text));
     }
 
+    void aFailoverStaysOutOfTheTitleOfAStoppedClient() {
+        const QString file = fileWith(m_folder,
+                                      "servers 5\nstart all\nrun 1s\nC1 connect S2\nC1 create /e ephemeral\nrun 1s\n"
+                                      "C1 crash\nrun 1s\ncrash S5\nrun 30s\n");
+        const QString text = exported(file, "markdown");
+        QVERIFY2(text.contains(": C1 crashed\n") && text.contains("\nS5 crashed: S4 took over"), qPrintable(text));
+    }
+
     void aResultCanBeLeftOut() {
         const QString page = exported(lecture(), "html", {"--omit", "1B"});
         QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
