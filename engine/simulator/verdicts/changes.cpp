@@ -97,7 +97,7 @@ private:
                 add(Topic::Lock, clauseOf(GaveUpTurn, before.owner, path()));
             if (!hasLeader) add(Topic::Lock, clauseOf(LineIsStuck, path()));
         }
-        if (const std::optional<Clause> stopped = stoppedHolderOf(path(), m_reach)) add(Topic::Lock, *stopped);
+        if (const std::optional<Clause> stopped = blockerOfLine(path(), m_reach)) add(Topic::Lock, *stopped);
         if (!part || !m_reach.client(before.owner).isAlive()) return;
         const Client& client = m_reach.client(before.owner);
         const ClauseId unsure = part->kind == RecipeKind::Election ? JobUnsureHolder : LockUnsureHolder;

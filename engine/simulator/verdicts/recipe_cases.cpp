@@ -80,7 +80,7 @@ CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) co
     }
     CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wordingOfWait(part, h), m_client, m_path));
     if (m_hasMissedElement) result.clauses.push_back(clauseOf(MissedElement, m_client, m_path));
-    if (const std::optional<Clause> stopped = isChain(part.kind) ? stoppedHolderOf(m_path, h) : std::nullopt)
+    if (const std::optional<Clause> stopped = isChain(part.kind) ? blockerOfLine(m_path, h) : std::nullopt)
         result.clauses.push_back(*stopped);
     for (const auto& host : h.world.clients()) {
         const RecipePart* other = host->client.recipes().find(m_path);

@@ -157,7 +157,7 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
         clause, eureka->kind == LookupKind::CutOff ? AndUnsureList : pick(*eureka, AndList, AndOldList, AndNoList));
 }
 
-std::optional<Clause> stoppedHolderOf(const std::string& path, const Reach& reach) {
+std::optional<Clause> blockerOfLine(const std::string& path, const Reach& reach) {
     const auto hasStopped = [](const auto& host) {
         return host->frozen || host->client.state() == Client::State::Dead;
     };

@@ -109,8 +109,8 @@ std::optional<Clause> lookupsOf(ClientId client, const ServiceObserver& services
 inline const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
     return bodyOf(close).as<ops::CloseSessionTxn>()->paths;
 }
-/// Returns a clause if the first znode in the line belongs to a client that has crashed or is frozen.
-std::optional<Clause> stoppedHolderOf(const std::string& path, const Reach& reach);
+/// Returns a clause if the first znode in the line is an orphan, or its client has crashed or is frozen.
+std::optional<Clause> blockerOfLine(const std::string& path, const Reach& reach);
 /// The client holds the lock now. It was next in line only if it had its present znode by the write `lineAt`.
 Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt);
 /// Says how the transaction ended the client's session, and which znodes it deleted.

@@ -53,7 +53,7 @@ Facts whyBehindInLine(const Explainer& q, ClientId c, const RecipePart& part, co
     if (q.client(holder).lastSession() != session) return behind + fact(BelongsToOldSession, ahead.front(), holder);
     const Facts trouble = troubleOf(q, holder).first(), left = q.sessionTimeoutOf(holder);
     const Client& other = q.client(holder);
-    const std::optional<Clause> blocker = stoppedHolderOf(part.path, q);
+    const std::optional<Clause> blocker = blockerOfLine(part.path, q);
     const ClauseId stays = blocker == clauseOf(OrphanIsFirst, holder, part.path) ? HasOrphan : HasNotLeft;
     if (!isSessionDoomed(q, holder))
         return behind + (other.outstanding() > 0 && other.lastCall().op() == OpCode::Delete
