@@ -20196,8 +20196,8 @@ Screenshots: %1, saved in %2</source>
         <translation>新的服务器不知道任何监听：客户端重新发送自己的监听（%1 个），并附上自己见过的最后一个 zxid %2。</translation>
     </message>
     <message>
-        <source>The client last saw zxid %1, so any watch whose znode has changed since then fires now. Watches fired: %2. Watches restored: %3.</source>
-        <translation>客户端已见到 %1：它的监听中有 %2 个因 znode 此后已变化而立即触发，%3 个重新设置。</translation>
+        <source>The client last saw zxid %1, so any one-time watch whose znode has changed since then fires now. Watches fired: %2. Watches restored: %3.</source>
+        <translation>客户端最后见到的 zxid 是 %1，所以 znode 在那之后有变化的一次性 watch 现在都会触发。已触发：%2 个。已恢复：%3 个。</translation>
     </message>
     <message>
         <source>The packet was sent to a process that has exited, and the new process knows nothing about this connection.</source>
@@ -21839,8 +21839,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%A 确认 %1 有这个监听，并保留了它。</translation>
     </message>
     <message>
-        <source>%A restored a client&apos;s watches, and fired those whose znodes had changed since zxid %1.</source>
-        <translation>%A 恢复了客户端的监听，并触发了其中在 zxid %1 之后有变化的那些。</translation>
+        <source>%A restored a client&apos;s watches, and fired the one-time ones whose znodes had changed since zxid %1.</source>
+        <translation>%A 恢复了客户端的 watch，并触发了 znode 在 zxid %1 之后有变化的一次性 watch。</translation>
     </message>
     <message>
         <source>%A sent its watches to its new server.</source>
@@ -28002,8 +28002,8 @@ Screenshots: %1, saved in %2</source>
         <translation>编号 %2 来自 %1 的计数器，它统计在该节点下创建过的所有子节点，不论是否为顺序节点。</translation>
     </message>
     <message>
-        <source>ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again.</source>
-        <translation>ZooKeeper 保证：监听随会话迁移，通知先于新数据到达。但客户端断开期间被创建又删除的节点，它不会得知。</translation>
+        <source>ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again, and a persistent watch misses every change during the gap.</source>
+        <translation>ZooKeeper 保证 watch 随会话迁移，并且通知先于较新的数据到达。但断开连接的客户端会错过先创建又删除的 znode，持久 watch 则会错过断开期间的所有变化。</translation>
     </message>
     <message>
         <source>%1 was not notified again: its watch fired at write %2, and a watch fires only once.</source>

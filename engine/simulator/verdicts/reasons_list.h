@@ -316,7 +316,7 @@ ZAB_CLAUSE(PromisesDurability, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promi
 ZAB_CLAUSE(PromisesNoReturn, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that a write which an established leader lacks never returns."))
 ZAB_CLAUSE(PromisesOneOrder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that all servers apply writes in one order, and that a session's requests keep theirs."))
 ZAB_CLAUSE(PromisesNoGoingBack, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that within one session, a client never goes back in time."))
-ZAB_CLAUSE(PromisesWatchOrder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again."))
+ZAB_CLAUSE(PromisesWatchOrder, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again, and a persistent watch misses every change during the gap."))
 ZAB_CLAUSE(PromisesEphemerals, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper promises that an ephemeral znode is deleted when its session ends, and not when its connection is lost."))
 ZAB_CLAUSE(NoPromiseOfFailure, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a write without a reply has failed, or that it has succeeded."))
 ZAB_CLAUSE(NoPromiseOfFreshRead, (), QT_TRANSLATE_NOOP("Verdict", "ZooKeeper does not promise that a read is fresh. A sync before it helps, unless a deposed leader replies to that sync."))

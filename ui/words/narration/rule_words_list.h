@@ -180,7 +180,7 @@ ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A replaced %1's persistent watch
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A removed %1's watches on the znode."), WatchesRemoved)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A had no such watch of %1 to remove."), NoWatchToRemove)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A confirmed that %1 had the watch, and kept it."), WatchChecked)
-ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A restored a client's watches, and fired those whose znodes had changed since zxid %1."), WatchesSetAgain)
+ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A restored a client's watches, and fired the one-time ones whose znodes had changed since zxid %1."), WatchesSetAgain)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A sent its watches to its new server."), ClientSendsWatches)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A removed its watchers, and sent them a %2 event."), ClientRemovesWatches)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A had no such watcher to remove."), ClientHasNoWatcher)
