@@ -6917,8 +6917,8 @@
         <translation>zxid 共 64 位：高 32 位是 epoch，低 32 位是计数器，每写入一次加 1。</translation>
     </message>
     <message>
-        <source>An elected leader that fails before it serves also takes its 1, so the logs can skip an epoch. The first write gets the counter 1.</source>
-        <translation>当选后还没提供服务就失败的 leader 也会加 1，所以日志里的 epoch 可能不连续。新 epoch 的第一次写入，计数器为 1。</translation>
+        <source>An elected leader that fails before it serves may also use up an epoch, so the logs can skip an epoch. The first write gets the counter 1.</source>
+        <translation>当选的 leader 如果在提供服务之前就失败，也可能用掉一个 epoch，所以日志中的 epoch 可能跳号。第一次写入的计数器是 1。</translation>
     </message>
     <message>
         <source>An old leader that restarts is not elected, because its zxid is certain to be smaller than the current leader&apos;s.</source>
@@ -7085,8 +7085,8 @@
         <translation>日志里的 epoch 会跳号吗？</translation>
     </message>
     <message>
-        <source>Yes. Each elected leader takes the highest accepted epoch plus 1. If it fails before its first write, no zxid has that epoch.</source>
-        <translation>会。每个当选的 leader 都取已接受的最大 epoch 再加 1。如果它在第一次写入之前就失败了，就没有哪个 zxid 带有这个 epoch。</translation>
+        <source>Yes. Once a quorum has reported to it, an elected leader takes the highest accepted epoch plus 1. If it then fails before its first write, no zxid has that epoch.</source>
+        <translation>会。过半服务器上报之后，当选的 leader 取已接受的最大 epoch 加 1。如果它随后在第一次写入之前失败，就没有 zxid 带有这个 epoch。</translation>
     </message>
     <message>
         <source>With the ZooKeeper 3.8 client, not until it reaches a server again. Until then, all it knows is that it is disconnected. Curator gives up on a session by its own timer, and so does ZooKeeper&apos;s client since 3.9.3.</source>

@@ -122,7 +122,7 @@ constexpr GuideEntry kGuideClaims[] = {
      {.truth = Truth::Right, .revision = 2}),
     guideClaim("epoch-plus-one", GuideTopic::Recovery,
      QT_TRANSLATE_NOOP("Guide", "With each new leader, the epoch goes up by 1, and the counter is reset to 0."),
-     QT_TRANSLATE_NOOP("Guide", "An elected leader that fails before it serves also takes its 1, so the logs can skip an epoch. The first write gets the counter 1."),
+     QT_TRANSLATE_NOOP("Guide", "An elected leader that fails before it serves may also use up an epoch, so the logs can skip an epoch. The first write gets the counter 1."),
      "epoch+1, 重置 0, 新的 leader",
      {.truth = Truth::Right, .alsoAccepted = Truth::HalfRight}),
     guideClaim("old-leader-never", GuideTopic::Recovery,

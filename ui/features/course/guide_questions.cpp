@@ -105,7 +105,7 @@ constexpr GuideEntry kGuideQuestions[] = {
      UsualAnswer::HalfTrue, QT_TRANSLATE_NOOP("Guide", "“The epoch goes up by one, and the counter resets to 0.” An epoch may be skipped, and no write ever has a counter of 0.")},
     {"epoch-skipped", GuideTopic::Recovery, "questions/epoch-skipped", "reveal1",
      QT_TRANSLATE_NOOP("Guide", "Can the logs skip an epoch?"),
-     QT_TRANSLATE_NOOP("Guide", "Yes. Each elected leader takes the highest accepted epoch plus 1. If it fails before its first write, no zxid has that epoch."),
+     QT_TRANSLATE_NOOP("Guide", "Yes. Once a quorum has reported to it, an elected leader takes the highest accepted epoch plus 1. If it then fails before its first write, no zxid has that epoch."),
      "epoch gap, acceptedEpoch; epoch 不连续, epoch 跳过"},
     {"two-writers", GuideTopic::ReadsAndWrites, "questions/two-writers", "reveal1",
      QT_TRANSLATE_NOOP("Guide", "If two clients update the same znode at once, whose change wins?"),
