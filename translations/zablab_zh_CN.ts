@@ -7009,8 +7009,8 @@
         <translation>传给客户端构造方法的 Watcher 是整个会话期间的默认 Watcher，保存在 ZKWatchManager 中。</translation>
     </message>
     <message>
-        <source>Its field is named defaultWatcher. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
-        <translation>对应的字段是 defaultWatcher。连接状态的变化会通知它，用 watch=true 注册的监听也由它处理。</translation>
+        <source>Its field is named defaultWatcher, and register() can replace it. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
+        <translation>这个字段名为 defaultWatcher，可以用 register() 替换。它接收连接状态的变化，以及未单独指定 watcher 的 watch 的事件。</translation>
     </message>
     <message>
         <source>That holds for the watches that reads set. Since 3.6, addWatch can also set a persistent watch, which keeps firing.</source>
