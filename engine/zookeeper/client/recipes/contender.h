@@ -20,7 +20,7 @@ public:
     void leave(RecipeContext& c);
 
     SimTime deadline() const { return m_deadline; }   ///< when timer() is wanted; kNever
-    /// A new one may begin at its path. Curator's release() forgets the lock at once, kazoo's with the answer to its delete.
+    /// A new one may begin at its path. Only the simulated kazoo waits for its delete first, although the real Curator does too.
     bool over() const { return m_step == Step::Over ? !m_wants : m_step == Step::Deleting && m_turnsLeft <= 1 && !kazoo(); }
 
 private:
