@@ -28473,6 +28473,10 @@ Screenshots: %1, saved in %2</source>
         <source>%2 serves clients on its own.</source>
         <translation>%2 独自为客户端提供服务。</translation>
     </message>
+    <message>
+        <source>ZabLab put %1 back into its own configuration file, because a removed server would refuse to start.</source>
+        <translation>ZabLab 已把 %1 写回它自己的配置文件，因为被移出的服务器会拒绝启动。</translation>
+    </message>
 </context>
 <context>
     <name>VerdictText</name>

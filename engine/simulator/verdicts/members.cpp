@@ -47,6 +47,14 @@ bool wasNamed(const Event& established, const Reach& reach, const Trace& trace) 
     return e && e->rule == RuleId::DesignatedWithoutElection;
 }
 
+bool startsWithoutOwnId(const Event& started, const Reach& reach, const Trace& trace) {
+    const ServerId server = started.actor.server();
+    const Durable& disk = reach.replica(server).disk();
+    const bool lacksOwnId =
+        disk.activeList && !disk.activeList->members.contains(reach.world.config().myIds.of(server));
+    return lacksOwnId && disk.currentEpoch > 0 && trace.newest({{EventKind::ServerStarted}, server, started.id});
+}
+
 ClauseId withoutElection(ClauseId fate) {
     if (fate == ClauseId::Lost) return ClauseId::LostInHandover;
     return fate == ClauseId::Survived ? ClauseId::SurvivedHandover : fate;

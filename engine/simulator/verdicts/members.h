@@ -26,4 +26,7 @@ ClauseId withoutElection(ClauseId fate);
 /// this quorum needed. With time between the starts, that quorum would have elected another leader.
 std::optional<Clause> startedAtOnce(const Reach& reach, const Trace& trace, ServerId winner);
 
+/// Whether a server restarts with a saved configuration that lacks it. A real one exits then (QuorumPeer.start).
+bool startsWithoutOwnId(const Event& started, const Reach& reach, const Trace& trace);
+
 }  // namespace zab

@@ -76,7 +76,7 @@ bool isOfRelease1(ClauseId id) {
     // clang-format off
     constexpr std::array kNewer{
         WriteTook, WriteWasQuick, HoldsUntilExpiry, BarrierBroke, JoinedAgain, BothHold, MissedElement, ZnodeIsGone,
-        FrozenButAlive, CutButAlive, FrozenReplaced, RefusesClients, DisksAreFull};
+        FrozenButAlive, CutButAlive, FrozenReplaced, RefusesClients, DisksAreFull, RestartedAfterRemoval};
     // clang-format on
     return std::ranges::count(kNewer, id) == 0 && (id < AcceptsClients || id > IsConnecting);
 }

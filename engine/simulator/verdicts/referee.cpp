@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include "engine/simulator/verdicts/members.h"
 
 namespace zab {
 
@@ -180,6 +181,8 @@ void remember(const Event& e, const CaseInput& h) {
         record.epoch = fields::Established{e}.epoch();
         record.committed = fields::Established{e}.lastZxid();
     }
+    if (e.kind == EventKind::ServerStarted && startsWithoutOwnId(e, h, h.trace))
+        record.experiment.report({-1, true, {{{clauseOf(RestartedAfterRemoval, e.actor)}, Rank::Handover, e.id}}}, h);
     if (e.kind == EventKind::DiskFull) record.unnoticedFullDisks.insert(e.actor);
     if (e.rule == RuleId::SyncThreadEnds && record.unnoticedFullDisks.erase(e.actor) > 0)
         record.experiment.report({-1, true, {{{clauseOf(StoppedLogging, e.actor)}, Rank::Ending, e.id}}}, h);

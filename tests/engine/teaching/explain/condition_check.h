@@ -183,6 +183,7 @@ private:
             case GotOldList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Stale);
             case GotNoList: return gotFrom(Registry::ZooKeeper, LookupOutcome::Refused);
             case TrafficStopped: return !m_view.traffic.isOn;
+            case RestartedAfterRemoval: return find(K::ServerStarted, actor(1)) && m_world.config().reconfigEnabled;
             case LeftLine: return find(K::RecipeWaits, actor(1), isAtPath) && find(K::RecipeEnded, actor(1), isAtPath);
             case Offered: return decided(RuleId::QueueOffered, actor(1));
             case TookElement: return decided(RuleId::QueueTaken, actor(1));
@@ -222,6 +223,11 @@ private:
             case CreatedUntold:
                 return find(K::ClientReply, actor(1), [&](const Event& e) {
                     return isAtPath(e) && fields::Call{e}.error() == ErrorCode::ConnectionLoss;
+                });
+            case MembershipIsInvalid:
+                return find(K::ClientReply, {}, [](const Event& e) {
+                    return fields::Call{e}.op() == OpCode::Reconfig &&
+                           fields::Call{e}.error() == ErrorCode::BadArguments;
                 });
             case ReconfigIsOff: return !m_world.config().reconfigEnabled;
             case VersionOvertaken: {

@@ -61,6 +61,15 @@ private slots:
         QVERIFY(message("members").contains("reconfigEnabled"));
         QCOMPARE(view().servers.size(), 3U);
     }
+
+    void aRemovedServerDoesNotSimplyRestart() {
+        chooseFromMenu(serverCard(2), "Remove S2");
+        clickPower(2);
+        trigger("run.play");
+        clickPower(2);
+        trigger("run.play");
+        expectCaption("ZabLab put S2 back into its own configuration file");
+    }
 };
 
 QTEST_MAIN(TestMembersFlow)
