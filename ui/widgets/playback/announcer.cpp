@@ -12,6 +12,7 @@
 #include <QAccessibleWidget>
 
 #include <algorithm>
+#include "ui/words/text/shown_event.h"
 
 namespace zab {
 namespace {
@@ -54,8 +55,9 @@ void Announcer::explain(EventId event) {
     m_unexplained = event >= trace.size() ? std::optional(event) : std::nullopt;
     if (m_unexplained || event < trace.firstKept()) return;
     const Event& e = trace.at(event);
-    say(e.rule == RuleId::None ? narrate(e, trace)
-                               : tr("%1: %2").arg(actorText(e.actor, trace), ruleSentence(e, m_bench.feed.myIds())));
+    say(e.rule == RuleId::None
+            ? narrate(e, trace)
+            : tr("%1: %2").arg(actorText(e.actor, trace), ruleSentence(shownEvent(e, trace), m_bench.feed.myIds())));
 }
 
 /// Speech is slower than play: while the run moves, only violations and the lesson's texts are told.
@@ -103,7 +105,8 @@ QString Announcer::newDecision() const {
     for (EventId id = trace.size() - 1; id >= std::max({m_heard, trace.firstKept(), trace.size() - kAnnouncedEvents});
          --id)
         if (const Event& e = trace.at(id); e.rule != RuleId::None && !isNoise(e))
-            return tr("%1: %2").arg(actorText(e.actor, trace), ruleSentence(e, m_bench.feed.myIds()));
+            return tr("%1: %2").arg(actorText(e.actor, trace),
+                                    ruleSentence(shownEvent(e, trace), m_bench.feed.myIds()));
     return {};
 }
 

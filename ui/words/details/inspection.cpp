@@ -16,6 +16,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include "ui/words/text/shown_event.h"
 
 namespace zab {
 namespace {
@@ -88,7 +89,7 @@ void addEvent(Inspection& i, EventId id, const Trace& trace) {
     i.why = narrate(e, trace);
     i.operands = operandTexts(e, trace.myIds()).join(QStringLiteral("   "));
     if (e.rule != RuleId::None) {
-        i.why = ruleSentence(e, trace.myIds());
+        i.why = ruleSentence(shownEvent(e, trace), trace.myIds());
         setRule(i, e.rule);
     }
     addCauses(i, e.cause, trace);

@@ -21,6 +21,7 @@
 
 #include <algorithm>
 #include "ui/words/text/path_words.h"
+#include "ui/words/text/shown_event.h"
 
 namespace zab {
 namespace {
@@ -291,7 +292,8 @@ QString paragraphText(const QStringList& sentences) {
 
 QString kindName(EventKind kind) { return QCoreApplication::translate("EventKind", kindTexts(kind).name); }
 
-QString narrate(const Event& event, const Trace& trace, const Naming& naming) {
+QString narrate(const Event& traced, const Trace& trace, const Naming& naming) {
+    const Event event = shownEvent(traced, trace);
     if (trace.observedSince()) return QString::fromStdString(trace.text(event.text));
     if (const QString sentence = commandSentence(trace.command(event), trace.myIds()); !sentence.isEmpty()) return sentence;
     if (isToldByRule(event)) return toldByRule(event, trace, naming);
@@ -309,7 +311,8 @@ QString spokenPath(const std::string& path) {
     return shortNames(withoutRecipeId(path));
 }
 
-QString describe(const Event& event, const Trace& trace) {
+QString describe(const Event& traced, const Trace& trace) {
+    const Event event = shownEvent(traced, trace);
     if (trace.observedSince()) return narrate(event, trace);
     if (isToldByRule(event)) {
         if (event.kind == EventKind::Ignored || kindTexts(event.kind).beforeRule) return joined(kindName(event.kind), ruleSentence(event, trace.myIds()));

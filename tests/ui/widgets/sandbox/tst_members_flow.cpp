@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Growing and shrinking the sandbox's ensemble with the mouse.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/words/text/event_text.h"
 
 using namespace zab;
 
@@ -69,6 +70,14 @@ private slots:
         clickPower(2);
         trigger("run.play");
         expectCaption("ZabLab put S2 back into its own configuration file");
+    }
+
+    void aRemovedLeaderDoesNotCountItself() {
+        chooseFromMenu(serverCard(5), "Remove S5");
+        const Trace& trace = m_window->feed().trace();
+        const Event* loss = trace.newest({{EventKind::QuorumLost}});
+        QVERIFY(loss);
+        QCOMPARE(narrate(*loss, trace), "S5 loses its quorum (voters: 0 left, 3 needed).");
     }
 };
 
