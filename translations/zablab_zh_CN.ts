@@ -27566,8 +27566,8 @@ Screenshots: %1, saved in %2</source>
         <translation>到目前为止，%1 的会话及其临时节点（如果有）都还在。</translation>
     </message>
     <message>
-        <source>The new configuration must keep enough voters. ZabLab also rejects unknown servers and port changes.</source>
-        <translation>新配置必须保留足够的投票者。另外，ZabLab 不接受未知的服务器，也不允许改动端口。</translation>
+        <source>An ensemble needs a voter, or two with standaloneEnabled. ZabLab also rejects unknown servers and port changes.</source>
+        <translation>集群至少需要一个投票者，开启 standaloneEnabled 时需要两个。ZabLab 还会拒绝未知的服务器和端口变更。</translation>
     </message>
     <message>
         <source>%1&apos;s sequence number is %2. There are %3 znodes ahead of it, and the first is %4&apos;s.</source>

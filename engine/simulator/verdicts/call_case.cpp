@@ -224,6 +224,8 @@ CaseResult CallCase::judge(const CaseInput& h) {
                               clauseOf(ReconfigNeedsQuorum));
     } else if (m_error == ErrorCode::ReconfigDisabled) {
         result.clauses.push_back(clauseOf(ReconfigIsOff));
+    } else if (m_error == ErrorCode::BadArguments) {
+        result.clauses.push_back(clauseOf(MembershipIsInvalid));
     }
     return result;
 }

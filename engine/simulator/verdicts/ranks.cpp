@@ -26,7 +26,7 @@ Rank rankOf(ClauseId id) {
                         CutOffUnnoticed, NotJoined, Discarded, Exited, RefusedToStart, RejoinedByDiff, RejoinedBySnap,
                         RejoinedEmpty, SlowerByDisk, SlowerByLink,  Alone, DiskFull, CutOffReadOnly, NotMembers,
                         ReconfigNeedsQuorum, ReconfigIsOff, WriteWasQuick, HoldsUntilExpiry, ZnodeIsGone,
-                        PassedBarrier, Finished, OrphanIsFirst, CountsOwnVoters}},
+                        PassedBarrier, Finished, OrphanIsFirst, CountsOwnVoters, MembershipIsInvalid}},
         {Rank::Survival, {KeptTurn, ZnodeStays, ValueStays, WatchSurvived, DeadClientZnode}},
         {Rank::Reason, {CommittedBy, NotHeard, HeardNothing, StartedAtOnce}},
         {Rank::Session, {KeptSession, SessionSurvived}},

@@ -244,7 +244,7 @@ ZAB_CLAUSE(QuotaIsHard, (), QT_TRANSLATE_NOOP("Verdict", "With enforceQuota on, 
 ZAB_CLAUSE(PathIsInvalid, (Path), QT_TRANSLATE_NOOP("Verdict", "“%1” is not a valid path for this request."))
 ZAB_CLAUSE(TtlIsInvalid, (), QT_TRANSLATE_NOOP("Verdict", "A TTL znode needs a positive time to live, of at most about 34 years."))
 ZAB_CLAUSE(Undeletable, (Path), QT_TRANSLATE_NOOP("Verdict", "%1 belongs to ZooKeeper itself, and cannot be deleted."))
-ZAB_CLAUSE(MembershipIsInvalid, (), QT_TRANSLATE_NOOP("Verdict", "The new configuration must keep enough voters. ZabLab also rejects unknown servers and port changes."))
+ZAB_CLAUSE(MembershipIsInvalid, (), QT_TRANSLATE_NOOP("Verdict", "An ensemble needs a voter, or two with standaloneEnabled. ZabLab also rejects unknown servers and port changes."))
 ZAB_CLAUSE(TtlIsOff, (), QT_TRANSLATE_NOOP("Verdict", "TTL znodes need extendedTypesEnabled, which is off."))
 ZAB_CLAUSE(IsStandalone, (), QT_TRANSLATE_NOOP("Verdict", "A standalone server cannot be reconfigured."))
 ZAB_CLAUSE(UnknownOperation, (), QT_TRANSLATE_NOOP("Verdict", "The server does not implement this kind of request."))

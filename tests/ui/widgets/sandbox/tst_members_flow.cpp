@@ -79,6 +79,11 @@ private slots:
         QVERIFY(loss);
         QCOMPARE(narrate(*loss, trace), "S5 loses its quorum (voters: 0 left, 3 needed).");
     }
+
+    void theLastVoterCannotBeRemoved() {
+        for (int id = 1; id <= 5; ++id) chooseFromMenu(serverCard(id), QString("Remove S%1").arg(id));
+        expectCaption("An ensemble needs a voter");
+    }
 };
 
 QTEST_MAIN(TestMembersFlow)
