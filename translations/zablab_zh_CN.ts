@@ -26430,8 +26430,8 @@ Screenshots: %1, saved in %2</source>
         <translation>接下来 %1 内，%2 收不到应答。</translation>
     </message>
     <message>
-        <source>%2 does not read the newer %3 in the next %1.</source>
-        <translation>接下来 %1 内，%2 不会读到较新的 %3。</translation>
+        <source>%2 sees the newer %3 only if it reads again.</source>
+        <translation>%2 只有再次读取，才会看到较新的 %3。</translation>
     </message>
     <message>
         <source>%2 does not find out in the next %1.</source>

@@ -108,7 +108,7 @@ ZAB_CLAUSE(WontKeepSession, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "Even af
 ZAB_CLAUSE(WontCommit, (Time, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 is not committed in the next %1."))
 ZAB_CLAUSE(WontApply, (Time, Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%2 does not get write %3 in the next %1."))
 ZAB_CLAUSE(WontReply, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 gets no reply in the next %1."))
-ZAB_CLAUSE(WontReadNew, (Time, Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%2 does not read the newer %3 in the next %1."))
+ZAB_CLAUSE(WontReadNew, (Time, Actor, Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "%2 sees the newer %3 only if it reads again."))
 ZAB_CLAUSE(WontLearn, (Time, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 does not find out in the next %1."))
 ZAB_CLAUSE(WontAcquire, (Time, Actor, Path), QT_TRANSLATE_NOOP("Verdict", "It is not %2's turn at %3 in the next %1."))
 ZAB_CLAUSE(WontDelete, (Time, Path), QT_TRANSLATE_NOOP("Verdict", "%2 is not deleted in the next %1."))

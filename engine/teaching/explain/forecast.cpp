@@ -138,6 +138,10 @@ void Forecast::noteNews(const Event& e) {
         if (const ServerId leader = m_world.host(e.actor.server()).server.replica().leader();
             leader && leader != e.actor)
             note(now(WillServe, e.actor, leader));
+    const bool isReadersServer =
+        m_goal.kind == Goal::Kind::ReadNew && e.actor == ActorId(clientOf(m_goal.actor).server());
+    if (isReadersServer && e.kind == EventKind::TxnApplied && fields::Write{e}.zxid() == m_goal.zxid)
+        note(now(WillApply, e.actor, m_goal.zxid));
     // A deposed leader expires sessions too, but cannot commit that.
     if (e.kind != EventKind::SessionExpired || e.actor != Reach(m_world).workingLeader) return;
     for (const auto& host : m_world.clients())

@@ -68,7 +68,7 @@ private slots:
 
     // This must come last. Another sample reaches other ids, so only the usual one is held against the list.
     void everyIdHasBeenAudited() {
-        constexpr qsizetype kMostUnaudited = 111;  // Lower this number when the list shrinks, and never raise it.
+        constexpr qsizetype kMostUnaudited = 110;  // Lower this number when the list shrinks, and never raise it.
         const QStringList listed = contentOf(ZAB_SOURCE_DIR "/tests/engine/teaching/explain/unaudited_ids.txt")
                                        .section('\n', 1)
                                        .split('\n', Qt::SkipEmptyParts);
