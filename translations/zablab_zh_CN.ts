@@ -4812,6 +4812,10 @@
         <source>violated: %1</source>
         <translation>被违反：%1</translation>
     </message>
+    <message>
+        <source>This run adds a server to the ensemble, so you cannot change the number of voters.</source>
+        <translation>这次运行向集群添加了服务器，所以不能更改投票者的数量。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>

@@ -315,6 +315,7 @@ ZAB_PHRASE(treesDifferAt, 1, QT_TRANSLATE_NOOP("Engine", "the trees differ at %1
 ZAB_PHRASE(noFaultToMove, 0, QT_TRANSLATE_NOOP("Engine", "This run has no fault to delay. Crash a server or cut a link first."))
 ZAB_PHRASE(changesNothing, 0, QT_TRANSLATE_NOOP("Engine", "That would not change anything in this run."))
 ZAB_PHRASE(serversFromTo, 1, QT_TRANSLATE_NOOP("Engine", "An ensemble must have at least one voter and at most %1 servers."))
+ZAB_PHRASE(serverIsAdded, 0, QT_TRANSLATE_NOOP("Engine", "This run adds a server to the ensemble, so you cannot change the number of voters."))
 ZAB_PHRASE(votersAreNamed, 0, QT_TRANSLATE_NOOP("Engine", "This run lists its voters in groups or in a modified zoo.cfg, so you cannot change the number of voters."))
 ZAB_PHRASE(tooLongToVary, 0, QT_TRANSLATE_NOOP("Engine", "This script has too much left to play. Play more of it, then try again."))
 ZAB_PHRASE(takesPartOf, 2, QT_TRANSLATE_NOOP("Engine", "In the new branch, %1 takes over %2's role."))

@@ -125,11 +125,15 @@ void completeBlackout(std::vector<Statement>& statements, const Recasting& parti
         }
 }
 
+bool addsServer(const Statement& statement) {
+    return std::get_if<AddServer>(std::get_if<Command>(&statement.what)) != nullptr;
+}
+
 bool namesVoters(const Script& script) {
     const auto inFile = [](const Statement& s) {
         const auto* command = std::get_if<Command>(&s.what);
         const auto* change = std::get_if<ChangeZooCfg>(command);
-        return std::get_if<AddServer>(command) || (change && !(change->voters.empty() && change->observers.empty()));
+        return change && !(change->voters.empty() && change->observers.empty());
     };
     return std::ranges::any_of(script.scenario.ensemble.members, [](const MemberConfig& m) { return m.group != 0; }) ||
            std::ranges::any_of(script.statements, inFile);
@@ -142,6 +146,7 @@ Phrase recast(Script& script, std::int64_t voters, ServerId firstLeader) {
     const std::int64_t observers = scenario.ensemble.serverCount() - scenario.ensemble.voterCount();
     if (voters < 1 || voters > kMaxServers - observers) return say::serversFromTo(kMaxServers);
     if (voters == scenario.ensemble.voterCount()) return say::changesNothing;
+    if (std::ranges::any_of(script.statements, addsServer)) return say::serverIsAdded;
     if (namesVoters(script)) return say::votersAreNamed;
 
     const Recasting participants = castOf(scenario.ensemble, static_cast<int>(voters), firstLeader);
