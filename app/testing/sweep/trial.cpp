@@ -53,6 +53,13 @@ qsizetype startOfUncaught(const QByteArray& lines) {
     return frame < 0 ? -1 : lines.lastIndexOf("Exception in thread ", frame);
 }
 
+/// Returns the last exception of the Python chain below a heading, because kazoo's own may precede the program's.
+QString lastOfChain(const QString& text) {
+    static const QRegularExpression chain(QStringLiteral(
+        R"(\A.*\n(?:(?:\s*(?:During handling of|The above exception).*\s+)?Traceback .*\n(?:\h.*\n)++(.+)\n)+)"));
+    return chain.match(text).captured(1).trimmed();
+}
+
 /// Java names the exception in its heading, and Python after the stack. Until then, the heading stands for it.
 QString uncaughtExceptionIn(const QByteArray& lines) {
     constexpr qsizetype kLongest = 200, kMostRead = 16'000;
@@ -61,6 +68,7 @@ QString uncaughtExceptionIn(const QByteArray& lines) {
     static const QRegularExpression exception(QStringLiteral(
         R"((?m)(?:^Exception in thread "[^"\n]*" |^)([\w.$]+(?:Exception|Error)\b.*|kazoo\.exceptions\..*))"));
     const QString text = decodedOutput(lines.mid(start, kMostRead));
+    if (const QString last = lastOfChain(text); exception.match(last).hasMatch()) return last.left(kLongest);
     const QRegularExpressionMatch match = exception.match(text);
     return (match.hasMatch() ? match.captured(1) : text.section(u'\n', 0, 0)).trimmed().left(kLongest);
 }
@@ -68,12 +76,11 @@ QString uncaughtExceptionIn(const QByteArray& lines) {
 /// Empty until the line that names the exception is complete.
 QString callbackExceptionIn(const QByteArray& output) {
     constexpr qsizetype kLongest = 200, kMostRead = 16'000;
-    static const QRegularExpression exception(QStringLiteral(R"(\A.*\nTraceback .*\n(?:\h.*\n)++(.+)\n)"));
     for (const char* heading : {"Exception in worker queue thread", "Error in connection state listener"}) {
         const qsizetype start = output.indexOf(heading);
         if (start < 0) continue;
-        const QRegularExpressionMatch match = exception.match(decodedOutput(output.mid(start, kMostRead)));
-        if (match.hasMatch()) return match.captured(1).trimmed().left(kLongest);
+        const QString last = lastOfChain(decodedOutput(output.mid(start, kMostRead)));
+        if (!last.isEmpty()) return last.left(kLongest);
     }
     return {};
 }
@@ -194,11 +201,10 @@ void Trial::takeOutput() {
         m_result.reason = reason->left(kLongestReason);
     }
     // The name of the exception may come with a later piece of the output.
-    if (m_result.uncaught.isEmpty() ? lines.contains(kUncaughtStart) || lines.contains(kPythonThreadFrame)
-                                    : m_result.uncaught.startsWith(QLatin1String(kUncaughtStart)))
+    if (!m_result.uncaught.isEmpty() || lines.contains(kUncaughtStart) || lines.contains(kPythonThreadFrame))
         if (QString named = uncaughtExceptionIn(m_output.left(m_output.lastIndexOf('\n') + 1)); !named.isEmpty())
             m_result.uncaught = std::move(named);
-    if (m_result.inCallback.isEmpty()) m_result.inCallback = callbackExceptionIn(m_output);
+    if (QString named = callbackExceptionIn(m_output); !named.isEmpty()) m_result.inCallback = std::move(named);
     if (m_output.size() > 2 * kKept) m_output = m_output.right(kKept);
 }
 

@@ -273,10 +273,17 @@ def thread_fails():
     in_threads(lambda: int("x"))
 
 
+def fail_in_a_chain(event):
+    try:
+        event + 1
+    except TypeError:
+        int("x")
+
+
 def callback_fails():
     logging.disable(logging.NOTSET)
     done = Queue()
-    zk.retry(zk.exists, "/a", lambda event: int("x"))
+    zk.retry(zk.exists, "/a", fail_in_a_chain)
     zk.retry(zk.exists, "/b", done.put)
     for path in "/a", "/b":
         zk.retry(zk.ensure_path, path)
