@@ -100,6 +100,22 @@ QByteArray pagedPdf(const FillDocument& fill, const QString& title) {
     return bytes.data();
 }
 
+/// A link without an address leads nowhere from a PDF, so it becomes text that can be copied.
+void unlinkFragments(QTextDocument& document) {
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        for (QTextLayout::FormatRange range : block.textFormats()) {
+            if (!range.format.anchorHref().startsWith(u'#')) continue;
+            for (const auto property :
+                 {QTextFormat::IsAnchor, QTextFormat::AnchorHref, QTextFormat::TextUnderlineStyle})
+                range.format.clearProperty(property);
+            QTextCursor link(block);
+            link.setPosition(block.position() + range.start);
+            link.setPosition(link.position() + range.length, QTextCursor::KeepAnchor);
+            link.setCharFormat(range.format);
+        }
+    }
+}
+
 }  // namespace
 
 QByteArray pagedPdfOfHtml(const QString& html, const QString& title) {
@@ -125,6 +141,7 @@ QByteArray pagedPdfOfMarkdown(const QString& markdown, const QString& title) {
         heading.setTopMargin(10);
         for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
             if (block.blockFormat().headingLevel() > 1) QTextCursor(block).mergeBlockFormat(heading);
+        unlinkFragments(document);
     };
     return pagedPdf(fill, title);
 }
