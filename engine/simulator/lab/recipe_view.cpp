@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include "engine/simulator/lab/logged_deletions.h"
 
 namespace zab {
 namespace {
@@ -161,6 +162,9 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
     std::map<SessionId, ClientId> sessions;
     for (const auto& host : world.clients())
         if (host->client.lastSession()) sessions.emplace(host->client.lastSession(), host->client.id());
+    const ServerId shown = mostAdvancedServer(world);
+    const bool isServed = shown && world.host(shown).server.replica().serving();
+    const std::set<std::string> deleted = isServed ? std::set<std::string>() : loggedDeletions(world, trace);
     for (auto& [path, v] : byPath) {
         std::sort(v.parts.begin(), v.parts.end(), before);
         std::map<std::string, ClientId> owners;
@@ -170,6 +174,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
             if (const auto owner = owners.find(p.watches); owner != owners.end()) p.waitsFor = owner->second;
             else if (isChain(v.kind)) p.waitsFor = formerOwnerOf(p.watches, observer.find(path));
         addZnodes(v, world, sessions, owners);
+        std::erase_if(v.znodes, [&deleted](const RecipeZnodeView& z) { return deleted.contains(z.path); });
         addTally(v, observer.find(path));
         if (const auto r = world.resources().find(path); r != world.resources().end()) {
             v.highestToken = r->second.highest;

@@ -105,11 +105,20 @@ QStringList remarksOnValue(const ViewInput& in, const ServerView& server, const 
     return remarks;
 }
 
+/// A stopped server has no tree, and its log's entry for a deleted znode would look as if it still had that znode.
+bool mayBeDeleted(const ViewInput& in, const ServerView& stopped, const std::string& path) {
+    const auto entry = std::ranges::find(stopped.log.rbegin(), stopped.log.rend(), path, &LogCell::path);
+    if (entry == stopped.log.rend() || !entry->committed) return false;
+    if (const ServerView* leader = in.server(in.cluster.leader)) return !leader->tree.find(path);
+    return entry->op == OpCode::Delete ||
+           std::ranges::count(stopped.log.rbegin(), entry, OpCode::CloseSession, &LogCell::op) > 0;
+}
+
 void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, const std::string& path,
                const QRectF& row) {
     const Znode* znode = isRunning(server) ? server.tree.find(path) : nullptr;
     const QStringList remarks = remarksOnValue(in, server, path, znode);
-    if (!isRunning(server) && remarks.isEmpty()) return;
+    if (!isRunning(server) && (remarks.isEmpty() || mayBeDeleted(in, server, path))) return;
     const QString name = QString::fromStdString(path);
     const QString text = znode               ? holdingWord(path, znode->data)
                          : isRunning(server) ? StageText::tr("no %1", "a znode").arg(name)

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sandbox collects no state behind the lecturer's back.
+#include "tests/ui/widgets/lecture/lecture_fixture.h"
+
+using namespace zab;
+
+class TestCalmSandbox : public LectureFixture {
+    Q_OBJECT
+
+    void expectCaption(const QString& text) { QVERIFY2(caption().contains(text), qPrintable(caption())); }
+
+private slots:
+    void init() { openSandbox(); }
+    void cleanup() { dropWindow(); }
+
+    void aDeletedLockStaysDeletedWhenAllServersAreDown() {
+        click("lock");
+        shell().bench.client.execute(FreezeClient{ClientId{1}, true});
+        trigger("run.play");
+        clickOn({HitKind::AllPower});
+        QVERIFY(std::ranges::none_of(view().servers, isRunning));
+        QCOMPARE(view().recipes.front().znodes.size(), 2U);
+        QCOMPARE(view().recipes.front().znodes.front().owner, ClientId{2});
+    }
+};
+
+QTEST_MAIN(TestCalmSandbox)
+#include "tst_calm_sandbox.moc"
