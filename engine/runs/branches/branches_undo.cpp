@@ -36,6 +36,13 @@ std::span<const LoggedCommand> commandsFromStep(const Lab& lab, std::int64_t ste
     return {std::ranges::lower_bound(lab.commands(), step, {}, &LoggedCommand::step), lab.commands().end()};
 }
 
+/// The referee does not count it as an action when the administrator's client leaves.
+bool endsLastAction(const LoggedCommand& logged, const Lab& lab) {
+    const auto& marks = lab.trace().actions();
+    const std::size_t upToIt = marks.partitionPoint([&](const ActionMark& mark) { return mark.step <= logged.step; });
+    return std::holds_alternative<CloseClient>(logged.command) && upToIt > 0 && marks[upToIt - 1].step < logged.step;
+}
+
 /// Older files do not group commands, so each one is an action.
 std::vector<TakenAction> actionsOfOlderFile(const Lab& lab, const BranchInfo& info) {
     std::vector<TakenAction> actions;
@@ -71,9 +78,15 @@ void Branches::leaveActionsAhead() {
 void Branches::noteCommand() {
     Branch& branch = m_all.at(m_shownId);
     const LoggedCommand& logged = shown().lab.commands().back();
+    m_undone.clear();
+    if (endsLastAction(logged, shown().lab) && !branch.actions->empty()) {
+        std::vector<TakenAction> longer = *branch.actions;
+        std::tie(longer.back().last.step, longer.back().last.time) = std::pair(logged.step, logged.time);
+        branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(longer));
+        return;
+    }
     notePath(branch.info, &logged.command);
     addToName(branch.info, withPacketNamed(logged, shown().lab));
-    m_undone.clear();
     if (logged.command.isOfRealClient()) return;
     std::vector<TakenAction> all = *branch.actions;
     const RunPlace given{logged.step, logged.time};

@@ -183,6 +183,7 @@ void Experiment::add(const Action& action, const Reach& reach, const ServiceObse
     if (!isNewcomer) m_newcomers = {};
     if (next.disturbs() && std::ssize(m_faults) < kMaxServers) m_faults.push_back(next);
     if (!next.isPlainRequest()) m_sinceFault = {};
+    m_dismissed.erase(next.client);
     m_last = next;
     m_lastTime = now;
 }

@@ -2,6 +2,7 @@
 // What the user is trying out: the set-up, the actions, the participants, the baseline and the result.
 #pragma once
 
+#include <set>
 #include "engine/simulator/verdicts/outline.h"
 #include "engine/simulator/verdicts/ranks.h"
 #include "engine/simulator/verdicts/tracked_items.h"
@@ -43,6 +44,8 @@ public:
     void withdraw(int source) {
         std::erase_if(m_outcomes, [source](const CaseLine& one) { return one.source == source; });
     }
+    /// The client has left after its work, so the end of its session is no news until it acts again.
+    void dismiss(ClientId client) { m_dismissed.insert(client); }
     /// Tracks the item and adds its path to the participants. See Baseline::touch() for `isChanged`.
     void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
 
@@ -93,6 +96,7 @@ private:
     Participants m_sinceFault;  ///< The participants since the last fault also belong to the set-up of the next fault.
     ExperimentOutline m_newcomers;  ///< Clients that have only just connected belong to whatever comes next.
     EventId m_opening = kNoEvent;   ///< the first of the last actions, or of the newcomers just before them
+    std::set<ClientId> m_dismissed;
     CommandTraits m_last;
     SimTime m_lastTime, m_lastFaultOrRepair = kNever;
     ServerSet m_inService;

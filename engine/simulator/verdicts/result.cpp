@@ -154,7 +154,8 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
     const bool isBuiltIn =
         hasSurvived && line.item && line.item->kind == TrackedItem::Kind::Znode && line.clause.tail.empty() && !client;
     const bool wasNotAtRisk = line.clause.id == ClauseId::ZnodeStays && !m_outline.hasFault();
-    if (line.since < m_outline.first || isBuiltIn || wasNotAtRisk) return Rank::Hidden;
+    const bool hasLeft = m_dismissed.contains(client) && (!line.isOfRequest || isPassing(line.clause.id));
+    if (line.since < m_outline.first || isBuiltIn || wasNotAtRisk || hasLeft) return Rank::Hidden;
 
     const bool isParticipant =
         path.empty() ? !client || m_outline.participants.has(client) : m_outline.participants.has(path);
