@@ -24092,6 +24092,14 @@ Screenshots: %1, saved in %2</source>
         <source>Getting started</source>
         <translation>入门</translation>
     </message>
+    <message>
+        <source>An administrator asked for this through %1.</source>
+        <translation>这是管理员通过 %1 发起的。</translation>
+    </message>
+    <message>
+        <source>ZabLab added %1 for this.</source>
+        <translation>ZabLab 为此添加了 %1。</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -35032,10 +35040,6 @@ S%1 多一次写入</translation>
     <message>
         <source>New ensemble…</source>
         <translation>新建集群…</translation>
-    </message>
-    <message>
-        <source>%1 is the administrator&apos;s client. It logs in as the superuser, and sends the reconfig.</source>
-        <translation>%1 是管理员的客户端。它以超级用户身份登录，并发送 reconfig。</translation>
     </message>
 </context>
 <context>

@@ -96,11 +96,18 @@ void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
     });
 }
 
+/// The administrator's client leaves by itself, and keeps no row.
+bool wasClosedByUser(const ViewInput& in, const ClientView& client) {
+    const ExperimentOutline& experiment = in.cluster.experiment;
+    const auto isReconfig = [](const Event& e) { return fields::Call{e}.op() == OpCode::Reconfig; };
+    return client.closes && experiment.participants.has(client.id) &&
+           !in.trace.newest({.kinds = {EventKind::ClientRequest}, .actor = client.id}, isReconfig);
+}
+
 void placeClients(Roster& roster, const ViewInput& in, const QRectF& column) {
     std::vector<const ClientView*> clients;
     for (const ClientView& client : in.cluster.clients)
-        if (isOnStage(client) || (client.closes && in.cluster.experiment.participants.has(client.id)))
-            clients.push_back(&client);
+        if (isOnStage(client) || wasClosedByUser(in, client)) clients.push_back(&client);
     const auto rows =
         std::min(clients.size(), static_cast<std::size_t>(std::max(0.0, (column.height() + 0.1) / kLowestClientPitch)));
     if (rows < clients.size()) rankClients(in, clients);

@@ -124,6 +124,10 @@ void CaptionBar::setLead(Lead lead) {
     refresh();
 }
 
+void CaptionBar::setRemark(const QString& remark) {
+    if (std::exchange(m_remark, remark) != remark) fitCaption();
+}
+
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
     const bool isResized = std::tie(m_textPixels, m_controlPixels, m_presents, m_isUpright) !=
@@ -203,7 +207,8 @@ void CaptionBar::showClock() {
 void CaptionBar::fitCaption() {
     constexpr qsizetype kLongestShown = 600;
     constexpr QChar kWordJoiner(0x2060);  // keeps a path with its slash
-    QString shown = m_text.left(kLongestShown).replace(QLatin1String(" /"), QStringLiteral(" /") + kWordJoiner);
+    const QString whole = m_remark.isEmpty() || !m_prompt.isEmpty() ? m_text : paragraphText({m_text, m_remark});
+    QString shown = whole.left(kLongestShown).replace(QLatin1String(" /"), QStringLiteral(" /") + kWordJoiner);
     shown.replace(QLatin1String("0x"), QStringLiteral("0\u200cx"));  // or the font draws 0×
     QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
     font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
@@ -212,7 +217,7 @@ void CaptionBar::fitCaption() {
         return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, shown).height() > m_caption->maximumHeight();
     };
     while (font.pixelSize() > std::max(1, m_textPixels) && overflows()) font.setPixelSize(font.pixelSize() - 1);
-    m_caption->setToolTip(overflows() ? m_text : QString());
+    m_caption->setToolTip(overflows() ? whole : QString());
     while (shown.size() > 10 && overflows()) shown = shown.left(shown.size() * 19 / 20 - 1) + QChar(0x2026);
     m_captionPixels = font.pixelSize();
     m_caption->setFont(font);

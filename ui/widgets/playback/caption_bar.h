@@ -32,6 +32,8 @@ public:
     /// Says how to finish a gesture, in place of the caption. Empty: none.
     void setPrompt(const QString& prompt);
     void setLead(Lead lead);
+    /// This sentence about the last click follows the caption on the screen, and is no part of the result.
+    void setRemark(const QString& remark);
 
 signals:
     void captionChanged(const QString& caption);
@@ -56,7 +58,7 @@ private:
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
     FrameButton *m_play, *m_speed, *m_drawer;
-    QString m_prompt;
+    QString m_prompt, m_remark;
     Lead m_lead;
     int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
     bool m_presents = false, m_isUpright = false, m_marksTerms = false;

@@ -15,23 +15,19 @@
 #include <QMenu>
 
 #include <algorithm>
+#include "ui/widgets/sandbox/added_clients.h"
 
 namespace zab {
 namespace {
 
-/// The event of the command that has added the server; nullptr if there is none.
-const Event* additionOf(ServerId server, const Trace& trace) {
-    const Event* e = trace.lastMoment(EventKind::Command, trace.size());
-    while (e && !(trace.command(*e) && *trace.command(*e) == Command(AddServer{server})))
-        e = trace.lastMoment(EventKind::Command, e->id);
-    return e;
-}
-
-bool hasVerdictOnAddition(const Event& addition, const Trace& trace) {
-    for (const Verdict* v = trace.lastVerdict(trace.size()); v && v->event >= addition.id;
-         v = trace.lastVerdict(v->event))
-        if (std::ranges::count(v->actions, addition.id) > 0) return true;
-    return false;
+/// Only this menu logs in and reconfigures in one action. A user who types both commands keeps the client.
+bool wasSentByMenu(ClientId client, const Progress& progress, const Trace& trace) {
+    const auto isReconfig = [client](const TakenAction& action) {
+        const auto* call = std::get_if<ClientCall>(action.last.command.get());
+        return call && call->client == client && call->request.op() == OpCode::Reconfig;
+    };
+    const auto action = std::ranges::find_if(*progress.actions, isReconfig);
+    return action != progress.actions->end() && std::ranges::count(clientsAddedBy(*action, trace), client) > 0;
 }
 
 }  // namespace
@@ -41,8 +37,7 @@ EnsembleMembers::EnsembleMembers(Shell& shell, SetUp setUp)
     addActions();
     const Workbench& bench = shell.bench;
     connect(&shell.part<TwinStages>().stage(), &StageView::menuBegun, this, &EnsembleMembers::fillFor);
-    connect(&bench.client, &LabClient::runOpened, this, [this] { m_joiner.reset(); });
-    connect(&bench.feed, &TraceFeed::batchArrived, this, &EnsembleMembers::followJoiner);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &EnsembleMembers::dismissAdmin);
     connect(&bench.feed, &TraceFeed::viewChanged, this, [&bench] {
         const ServerId selected = bench.lens.selection().server;
         if (selected && !serverIn(*bench.feed.view(), selected)) bench.lens.select({});
@@ -50,7 +45,7 @@ EnsembleMembers::EnsembleMembers(Shell& shell, SetUp setUp)
 }
 
 void EnsembleMembers::addActions() {
-    const auto isFree = [this] { return !m_shell.progress().attempt && !m_joiner; };
+    const auto isFree = [this] { return !m_shell.progress().attempt; };
     const auto removals = [this] {
         std::vector<MenuEntry> entries;
         for (const ServerView& server : m_shell.bench.feed.view()->servers)
@@ -95,7 +90,7 @@ void EnsembleMembers::fillFor(QMenu* menu, ActorId of) {
     }
     if (!m_shell.bench.client.scenario().ensemble.reconfigEnabled) return;
     const auto [label, role] = choicesFor(*server).front();
-    menu->addAction(label, this, [this, id = server->id, role = role] { change(id, role); })->setEnabled(!m_joiner);
+    menu->addAction(label, this, [this, id = server->id, role = role] { change(id, role); });
 }
 
 bool EnsembleMembers::allowsChange(int EnsemblePlan::*kind) {
@@ -120,55 +115,53 @@ bool EnsembleMembers::allowsChange(int EnsemblePlan::*kind) {
 ClientId EnsembleMembers::prepareAdmin(ServerId avoided) {
     const ClusterView& view = *m_shell.bench.feed.view();
     const ops::Auth login{.scheme = "digest", .data = kSuperLogin};
-    const auto admin = std::ranges::find_if(view.clients, [](const ClientView& client) {
-        return RequestPlanner::takesCalls(client) && !client.frozen && client.cutFrom.empty() &&
-               RequestPlanner::isAdministrator(client);
-    });
     const auto cost = [avoided](const ServerView& server) {
         return std::tuple(!server.canCommit, !server.serving, server.life != ServerLife::Up, !server.member,
                           server.id == avoided);
     };
     const ServerView& best = *std::ranges::min_element(view.servers, {}, cost);
-    const bool isNew = admin == view.clients.end();
-    if (!isNew && admin->connected && cost(*serverIn(view, admin->server)) == cost(best)) return admin->id;
-
     // Another client would lose its ACL checks by this login.
-    const ClientId client = isNew ? RequestPlanner::newClient(view) : admin->id;
-    std::vector<Command> commands{connectionTo(view, client, best.id)};
-    if (isNew) commands.emplace_back(ClientCall{client, login});
-    m_shell.part<Requests>().prepare(commands);
-    if (isNew)
-        m_shell.messages.confirm(
-            tr("%1 is the administrator's client. It logs in as the superuser, and sends the reconfig.")
-                .arg(clientWord(client)));
+    const ClientId client = RequestPlanner::newClient(view);
+    m_shell.part<Requests>().prepare({connectionTo(view, client, best.id), ClientCall{client, login}});
     return client;
 }
 
 // As ZooKeeper's guide advises, the server first starts and synchronizes, and becomes a member only then.
+// The reconfig is recorded by the same click, so Back, Undo and the journal cannot separate the two.
+void EnsembleMembers::startFirst(const Command& start) {
+    RunUntil synchronized;
+    synchronized.time = msec(500);
+    m_shell.bench.client.execute(start);
+    m_shell.bench.client.runAtOnce({0, {}, synchronized});
+}
+
 void EnsembleMembers::add(Role role) {
     int EnsemblePlan::*kind = role == Role::Voter ? &EnsemblePlan::voters : &EnsemblePlan::observers;
     if (m_setUp(kind, false) || !m_shell.progress().can.takesCommands || !allowsChange(kind)) return;
     const ServerId server{static_cast<std::int32_t>(m_shell.bench.feed.view()->servers.size()) + 1};
-    prepareAdmin({});
-    m_shell.part<Requests>().send({AddServer{server}});
-    m_joiner = Joiner{server, role, m_shell.bench.client.currentAction()};
+    startFirst(AddServer{server});
+    change(server, role);
 }
 
-void EnsembleMembers::followJoiner() {
-    const Workbench& bench = m_shell.bench;
-    if (!m_joiner || bench.feed.waits()) return;
-    const Event* addition = additionOf(m_joiner->server, bench.feed.trace());
-    if (addition && !hasVerdictOnAddition(*addition, bench.feed.trace())) return;
-    const Joiner joiner = *std::exchange(m_joiner, {});
-    if (addition) {
-        bench.client.resumeAction(joiner.action);
-        change(joiner.server, joiner.role);
+// This depends only on the run, so the client also leaves after Redo, or in a recovered document.
+void EnsembleMembers::dismissAdmin() {
+    const TraceFeed& feed = m_shell.bench.feed;
+    const Progress& progress = feed.progress();
+    const bool isAtEnd = !progress.actsLater && !progress.redoable && feed.view()->now >= progress.branch.end;
+    if (feed.waits() || !progress.actions || progress.comparison || !isAtEnd) return;
+    const Verdict* verdict = feed.trace().lastVerdict(feed.trace().size());
+    if (!verdict || !verdict->isResult || verdict->event < feed.view()->experiment.lastActions) return;
+    for (const ClientView& client : feed.view()->clients) {
+        const bool isIdle = RequestPlanner::canAct(client) && client.outstanding == 0;
+        if (isIdle && RequestPlanner::isAdministrator(client) && wasSentByMenu(client.id, progress, feed.trace()))
+            return m_shell.part<Requests>().send({CloseClient{client.id}});
     }
-    m_shell.refresh();
 }
 
 void EnsembleMembers::change(ServerId server, Role role) {
     if (!allowsChange(nullptr)) return;
+    const ServerView* known = serverIn(*m_shell.bench.feed.view(), server);
+    if (role != Role::None && known && !isRunning(*known)) startFirst(StartServers{{server}});
     ops::Reconfig reconfig{.byNumbers = true};
     const std::string number = std::to_string(server.value);
     if (role == Role::None) reconfig.leaving = number;

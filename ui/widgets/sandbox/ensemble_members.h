@@ -8,7 +8,6 @@
 #include <QObject>
 
 #include <functional>
-#include <optional>
 
 class QMenu;
 
@@ -28,12 +27,6 @@ public:
 
 private:
     enum class Role : std::uint8_t { Voter, Observer, None };
-    /// A new server that is still synchronizing.
-    struct Joiner {
-        ServerId server;
-        Role role = Role::Voter;
-        std::uint64_t action = 0;  ///< Its start and its reconfig are one action for Undo.
-    };
 
     void addActions();
     void fillFor(QMenu* menu, ActorId of);
@@ -43,13 +36,14 @@ private:
     bool allowsChange(int EnsemblePlan::*kind);
     void add(Role role);
     void change(ServerId server, Role role);
-    /// A client that is logged in as the superuser, on a server other than `avoided`. It is connected if need be.
+    /// Starts a server, and skips the time in which it synchronizes.
+    void startFirst(const Command& start);
+    /// Connects a client that logs in as the superuser, on a server other than `avoided`.
     ClientId prepareAdmin(ServerId avoided);
-    void followJoiner();
+    void dismissAdmin();
 
     Shell& m_shell;
     SetUp m_setUp;
-    std::optional<Joiner> m_joiner;
 };
 
 }  // namespace zab

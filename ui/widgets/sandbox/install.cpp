@@ -18,6 +18,7 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 #include <QMenu>
+#include "ui/widgets/sandbox/added_clients.h"
 
 namespace zab {
 namespace {
@@ -88,6 +89,7 @@ void installSandbox(Shell& shell) {
     new QuickActions(shell, *requests, *sender, *calls);
     new FaultActions(shell);
     addTrafficAction(shell);
+    nameAddedClientsInCaption(shell);
     offerStartsInOrder(shell);
     addNewExperiment(shell);
 

@@ -40,7 +40,7 @@ private slots:
         chooseFromMenu(serverCard(5), "Add S5 as a voter");
         expectCaption("S5 became a voter");
         QVERIFY(view().experiment.first > removal);
-        QCOMPARE(view().clients.size(), 1U);
+        QVERIFY(std::ranges::none_of(view().clients, &ClientView::alive) && !drawn({HitKind::Client}));
     }
     void theAdministratorsClientDoesNotWrite() {
         trigger("sandbox.addObserver");
@@ -83,6 +83,36 @@ private slots:
     void theLastVoterCannotBeRemoved() {
         for (int id = 1; id <= 5; ++id) chooseFromMenu(serverCard(id), QString("Remove S%1").arg(id));
         expectCaption("An ensemble needs a voter");
+    }
+
+    void anAdditionSurvivesBackUndoRedoAndRecovery_data() {
+        QTest::addColumn<QString>("detour");
+        for (const char* detour : {"back", "undo", "recover"}) QTest::newRow(detour) << detour;
+    }
+    void anAdditionSurvivesBackUndoRedoAndRecovery() {
+        QFETCH(QString, detour);
+        click("client.plays");
+        trigger("sandbox.addServer");
+        QVERIFY(!server(6).member);
+        if (detour == "back") QVERIFY(clickUntil("run.back", [this] { return view().servers.size() == 5; }));
+        if (detour == "undo") {
+            trigger("undo");
+            trigger("redo");
+        }
+        if (detour == "recover") {
+            Document journal;
+            shell().bench.client.post(FetchDocument{[&journal](const Document& document) {
+                journal = std::get<Document>(parseDocument(formatDocument(document), "journal.lab"));
+            }});
+            rest();
+            shell().documents.recover(journal, {}, {});
+            rest();
+        }
+        const auto isDone = [this] { return view().servers.size() == 6 && server(6).member && !client(1).alive; };
+        QVERIFY(clickUntil("run.play", isDone, 4));
+        expectCaption("S6 became a voter");
+        trigger("undo");
+        QCOMPARE(view().servers.size(), 5U);
     }
 };
 

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/sandbox/added_clients.h"
+
+#include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/verdict_words.h"
+
+namespace zab {
+namespace {
+
+QString remarkOnAddedClients(const TraceFeed& feed) {
+    const Progress& progress = feed.progress();
+    const ClusterView& view = *feed.view();
+    if (!progress.actions || progress.actions->empty() || progress.comparison || progress.branch.tells) return {};
+    const TakenAction& action = progress.actions->back();
+    if (view.subject.verdict == kNoEvent || view.step <= action.last.step) return {};
+    const std::vector<ClientId> added = clientsAddedBy(action, feed.trace());
+    if (added.empty()) return {};
+    const QString names = actorsText({added.begin(), added.end()}, view.myIds, 3);
+    const auto* call = std::get_if<ClientCall>(action.last.command.get());
+    if (call && call->request.op() == OpCode::Reconfig)
+        return QCoreApplication::translate("Shell", "An administrator asked for this through %1.").arg(names);
+    return QCoreApplication::translate("Shell", "ZabLab added %1 for this.").arg(names);
+}
+
+}  // namespace
+
+std::vector<ClientId> clientsAddedBy(const TakenAction& action, const Trace& trace) {
+    std::vector<ClientId> clients;
+    const auto& marks = trace.actions();
+    const auto isEarlier = [&action](const ActionMark& mark) { return mark.step < action.before.step; };
+    for (std::size_t i = marks.partitionPoint(isEarlier); i < marks.end() && marks[i].step < action.last.step; ++i) {
+        const Event* e = trace.find(marks[i].event);
+        const auto* connect = e ? std::get_if<ConnectClient>(trace.command(*e)) : nullptr;
+        if (connect && !trace.newest({{EventKind::ClientConnecting}, connect->client, e->id}))
+            clients.push_back(connect->client);
+    }
+    return clients;
+}
+
+void nameAddedClientsInCaption(Shell& shell) {
+    auto& caption = shell.part<CaptionBar>();
+    QObject::connect(&shell, &Shell::refreshed, &caption,
+                     [&shell, &caption] { caption.setRemark(remarkOnAddedClients(shell.bench.feed)); });
+}
+
+}  // namespace zab
