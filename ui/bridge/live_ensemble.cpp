@@ -5,6 +5,7 @@
 #include "ui/bridge/sandbox_setup.h"
 
 #include <algorithm>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {
@@ -23,7 +24,7 @@ LiveEnsemble::LiveEnsemble() { reset(); }
 
 void LiveEnsemble::reset() {
     m_waitedUs = 0;
-    m_lines = std::string("title \"") + kTitle + "\"\nservers 5\nextendedTypesEnabled true\n" + kReconfigSetup +
+    m_lines = std::string("title \"") + kSandboxTitle + "\"\nservers 5\nextendedTypesEnabled true\n" + kReconfigSetup +
               "start all\n" + runToLine(kStartUp);
     const Script script = sandboxScript(m_lines);
     m_lab = std::make_unique<Lab>(script.scenario, false);

@@ -16,7 +16,6 @@ class Lab;
 class LiveEnsemble {
 public:
     static constexpr const char* kFile = "sandbox.lab";
-    static constexpr const char* kTitle = QT_TRANSLATE_NOOP("Lesson", "Sandbox");
 
     LiveEnsemble();
     ~LiveEnsemble();

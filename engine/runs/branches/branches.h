@@ -111,7 +111,7 @@ public:
     struct Replay {
         std::optional<RunPlace> lessonWasAt;
         std::vector<std::pair<int, RunPlace>> places;  ///< of the runs that are done, with their ids
-        bool isSame = true;
+        bool isSame = true, isSandbox = false;
         std::size_t legs = 0;       ///< begun in the present run: its script, each action, and the way to its cursor
         std::int64_t legStart = 0;  ///< a step
     };
@@ -175,6 +175,8 @@ private:
     void beginReplayOf(const ToldRun& told);
     /// False if it was given up.
     bool continueReplayOf(const ToldRun& told, Replay& replay, const std::function<bool()>& givesUp);
+    /// The commands that follow the setup become the actions of the shown run, which is a sandbox from then on.
+    void adoptAsSandbox();
     void noteReplayed(const ToldRun& told, Replay& replay);
     static std::unique_ptr<PlayedRun> runOf(Script script);
     /// A branch of a file, as the file has it.

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <set>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {
@@ -263,7 +264,9 @@ bool Branches::continueReplayOf(const ToldRun& told, Replay& replay, const std::
         answerQuestions(givesUp);
         if (givesUp()) return false;
         if (!goToStep(shown(), told.leftAt.value_or(0), givesUp)) return false;
-        if (told.leftAt) {
+        if (replay.isSandbox && m_shownId != BranchInfo::kLesson) {
+            adoptAsSandbox();
+        } else if (told.leftAt) {
             fork();
             shown().player.leave();
         }
@@ -291,6 +294,7 @@ void Branches::continueReplay(const SharedMoment& moment, Replay& replay, const 
     if (!replay.lessonWasAt) {
         endComparison();
         replay.lessonWasAt = placeOf(run(BranchInfo::kLesson));
+        replay.isSandbox = isOfSandbox(moment);
     }
     for (const ToldRun& told : std::span(moment.runs).subspan(replay.places.size())) {
         if (!continueReplayOf(told, replay, givesUp)) return;

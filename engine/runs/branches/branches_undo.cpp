@@ -5,6 +5,7 @@
 #include "engine/runs/document/run_place.h"
 
 #include <algorithm>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {
@@ -134,6 +135,24 @@ void Branches::loadActions(Branch& branch, const SavedFuture& saved) {
     }
     branch.hasActionsInScript = !found.empty();
     branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(found));
+}
+
+// The setup is the start of the servers or, for a custom ensemble, everything up to its only caption.
+void Branches::adoptAsSandbox() {
+    Branch& branch = m_all.at(m_shownId);
+    shown().player.leave();
+    const Lab& lab = shown().lab;
+    std::int64_t firstStep = 1;
+    for (const LoggedCommand& logged : lab.commands())
+        if (firstStep == 1 && branch.info.script->title == kCustomEnsembleTitle &&
+            std::holds_alternative<Say>(logged.command))
+            firstStep = logged.step + 1;
+    for (const LoggedCommand& logged : commandsFromStep(lab, firstStep)) {
+        notePath(branch.info, &logged.command);
+        addToName(branch.info, withPacketNamed(logged, lab));
+    }
+    branch.actions = std::make_shared<const std::vector<TakenAction>>(actionsOfOlderFile(lab, branch.info));
+    branch.start = branch.actions->empty() ? placeOf(shown()) : branch.actions->front().before;
 }
 
 /// The branch ends where its run is now, and its script goes on without the undone action.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the host does with documents, moments, marks and the journal.
 #include "engine/core/base/phrases.h"
+#include "engine/runs/document/sandbox.h"
 #include "engine/runtime/host/lab_host.h"
 
 namespace zab {
@@ -25,8 +26,10 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
     const ToldRun& first = r.moment.runs.at(0);
     m_loads = true;
     if (!m_isResumed) {
-        if (r.alone) m_branches.load(documentOf(*first.file, first.text));
-        else if (m_branches.empty() || !isSameScript(*m_branches.infos().front().script, *first.file))
+        const bool isSandbox = isOfSandbox(r.moment);
+        if (isSandbox && (r.alone || m_branches.empty())) m_branches.load(documentOf(emptyRun(), {}));
+        else if (r.alone) m_branches.load(documentOf(*first.file, first.text));
+        else if (!isSandbox && (m_branches.empty() || !isSameScript(*m_branches.infos().front().script, *first.file)))
             m_branches.open(*first.file, first.text);
         m_playback.setAlignment(Alignment::Time);
         begin(r.run);

@@ -7,6 +7,7 @@
 #include <QTextStream>
 
 #include <algorithm>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 
@@ -31,7 +32,7 @@ Script EnsemblePlan::script() const {
     const int servers = voters + observers;
     QString text;
     QTextStream out(&text);
-    out << "title \"" << QT_TRANSLATE_NOOP("Lesson", "Custom ensemble") << "\"\nservers " << servers;
+    out << "title \"" << kCustomEnsembleTitle << "\"\nservers " << servers;
     out << '\n' << (voters > 1 ? kReconfigSetup : "") << "extendedTypesEnabled true";  // for TTL znodes
     if (observers > 0) out << "\nobservers";
     for (int s = voters + 1; s <= servers; ++s) out << " S" << s;

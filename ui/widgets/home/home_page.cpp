@@ -14,6 +14,7 @@
 #include <QMenu>
 
 #include <algorithm>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {
@@ -25,7 +26,7 @@ QLabel* homeLabel(const char* name, QLabel* label = new QLabel) {
 
 /// A question that was asked in the sandbox is a branch with the same title, but one with captions.
 bool isSandbox(const BranchInfo& branch) {
-    return branch.script && branch.script->title == LiveEnsemble::kTitle && !branch.tells;
+    return branch.script && branch.script->title == kSandboxTitle && !branch.tells;
 }
 
 }  // namespace

@@ -25,6 +25,7 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {
@@ -193,6 +194,7 @@ void Documents::recover(Document document, const QString& path, const QDateTime&
 bool Documents::hasChangedOnDisk() const { return QFileInfo::exists(m_path) && QFileInfo(m_path).lastModified() != m_knownAt; }
 
 void Documents::open(SharedMoment moment) {
+    if (isOfSandbox(moment)) dropUnusedTour();
     const std::string view = moment.view;
     m_name = QString::fromStdString(moment.runs.front().file->file);
     for (const ToldRun& run : moment.runs) addOwnTranslations(*run.file);
@@ -221,8 +223,7 @@ bool Documents::isUnused() const {
 
 std::shared_ptr<const Script> Documents::dropUnusedTour() {
     if (!isUnused()) return nullptr;
-    const std::string title = QT_TRANSLATE_NOOP("Lesson", "Empty run");
-    const Script empty = std::get<Script>(parseScript("title \"" + title + "\"\nservers 5\n", "sandbox.lab"));
+    const Script empty = emptyRun();
     open(empty);
     return std::make_shared<const Script>(empty);
 }

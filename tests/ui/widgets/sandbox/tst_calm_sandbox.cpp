@@ -22,6 +22,23 @@ private slots:
         QCOMPARE(view().recipes.front().znodes.size(), 2U);
         QCOMPARE(view().recipes.front().znodes.front().owner, ClientId{2});
     }
+
+    void itsShareCodeOpensAsASandbox() {
+        click("write");
+        clickPower(5);
+        trigger("run.play");
+        const QString result = caption();
+        trigger("share.copy");
+        dropWindow();
+        makeWindow();
+        trigger("share.paste");
+        QCOMPARE(caption(), result);
+        QVERIFY(button("race") && button("console") && !button("branch.back") && !button("branch.compare"));
+        click("undo");
+        QCOMPARE(view().leader, ServerId{5});
+        click("sandbox.newExperiment");
+        QVERIFY(view().leader && view().clients.empty());
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How a sandbox is recognized where only its script is known, and the run that stands in for its lesson.
+#pragma once
+
+#include "engine/runs/document/moment.h"
+
+namespace zab {
+
+extern const char* const kSandboxTitle;
+extern const char* const kCustomEnsembleTitle;
+
+/// Whether the share code holds a sandbox, with all its actions in its script.
+bool isOfSandbox(const SharedMoment& moment);
+
+/// Every document has a lesson. One that has only sandboxes has this placeholder.
+Script emptyRun();
+bool isEmptyRun(const Script& script);
+
+}  // namespace zab
