@@ -16,6 +16,7 @@
 #include <QPushButton>
 
 #include <algorithm>
+#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 
@@ -54,7 +55,7 @@ void BranchActions::addWays() {
                                             m_shell.progress().branch.parent == BranchInfo::kLesson);
                                 },
                             .leadsAway = true},
-                 .isEnabled = hasOne},
+                 .isEnabled = [this] { return hasWayBack(); }},
                 [this] { showAlone(wayBack()); });
     const auto isInLesson = [this] {
         return !m_shell.isOpening() && m_shell.progress().branch.id == BranchInfo::kLesson;
@@ -182,6 +183,11 @@ int BranchActions::wayBack() const {
     const bool isSandbox = progress.start != RunPlace() && !progress.attempt;
     if (at == &progress.branch && isSandbox && parent && !parent->deeds.empty()) at = parent;
     return at->id == progress.branch.id || progress.comparison ? BranchInfo::kLesson : at->id;
+}
+
+bool BranchActions::hasWayBack() const {
+    const BranchInfo* back = hasSubject() ? find(wayBack()) : nullptr;
+    return back && !isEmptyRun(*back->script);
 }
 
 void BranchActions::showAlone(int id) {

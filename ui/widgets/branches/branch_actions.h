@@ -44,6 +44,7 @@ private:
     int lastOwn() const;
     /// From a question or a trial, the user's run that it has left; else the lesson.
     int wayBack() const;
+    bool hasWayBack() const;
 
     Shell& m_shell;
     int m_lastOwn = 0;

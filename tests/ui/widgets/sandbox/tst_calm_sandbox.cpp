@@ -39,6 +39,16 @@ private slots:
         click("sandbox.newExperiment");
         QVERIFY(view().leader && view().clients.empty());
     }
+
+    void theKeyLStaysInASandboxWithoutALesson() {
+        dropWindow();
+        makeWindow();
+        QVERIFY(m_window->start({}, true));
+        rest();
+        trigger("sandbox.open");
+        press(Qt::Key_L);
+        QCOMPARE(view().leader, ServerId{5});
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
