@@ -140,7 +140,7 @@ void showWindow(MainWindow& window, const PictureOptions& options) {
     for (const ClientId client : options.opened) window.part<TwinStages>().stage().openClient(client);
     window.show();
     if (!options.opened.empty()) window.shell().show("tree");
-    for (const QString& id : {options.panel, options.view}) window.shell().show(id.toStdString());
+    for (const QString& id : {options.panel, options.view}) window.shell().showInstead(id.toStdString());
     window.shell().mode.set(&WindowState::presents, options.projector);
 }
 

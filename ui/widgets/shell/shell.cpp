@@ -69,6 +69,7 @@ void Shell::connectRun() {
 void Shell::connectDocuments() {
     connect(&documents, &Documents::opened, this, [this](const QString& name) {
         m_wantedView.reset();
+        m_shownInstead.clear();
         if (std::exchange(m_openedName, name) != name) mode.set(&WindowState::chosenView, {});
         frame.focusView();
     });
@@ -92,6 +93,7 @@ void Shell::finish() {
         if (!m_wantedView || bench.feed.waits()) return;
         const std::string words = std::exchange(m_wantedView, std::nullopt).value_or(std::string());
         showViewState(parseView(words, static_cast<int>(bench.feed.view()->servers.size())));
+        for (const std::string& id : std::exchange(m_shownInstead, {})) show(id);
     });
     connect(&mode, &WindowMode::changed, this, &Shell::refresh);
     connect(&bench.lens, &Lens::changed, this, &Shell::refresh);
@@ -194,6 +196,10 @@ bool Shell::show(const std::string& id) {
     mode.set(fieldOf(panel->area), panel->id);
     mode.set(&WindowState::isHome, false);
     return true;
+}
+
+void Shell::showInstead(const std::string& id) {
+    if (show(id) && m_wantedView) m_shownInstead.push_back(id);
 }
 
 void Shell::hide(const std::string& id) {

@@ -48,6 +48,8 @@ public:
     void addPanel(PanelSpec spec);
     /// A view or a panel of a drawer. False for an unknown id.
     bool show(const std::string& id);
+    /// The same, but it also wins over the stored view of the document that is being opened.
+    void showInstead(const std::string& id);
     /// Closes the drawer that shows this panel.
     void hide(const std::string& id);
     bool isShown(const std::string& id) const;
@@ -93,6 +95,7 @@ private:
     std::vector<QuitGuard> m_quitGuards;
     std::size_t m_agreedGuards = 0;           ///< while the window closes again after a guard's question
     std::optional<std::string> m_wantedView;  ///< until the opened document has been played
+    std::vector<std::string> m_shownInstead;
     QString m_openedName;
     bool m_isOpening = false, m_isReady = false;
 };

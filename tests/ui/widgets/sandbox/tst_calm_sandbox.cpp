@@ -49,6 +49,15 @@ private slots:
         press(Qt::Key_L);
         QCOMPARE(view().leader, ServerId{5});
     }
+
+    void aRequestedViewWinsOverAStoredOne() {
+        showView("sequence");
+        trigger("share.copy");
+        action("share.paste").trigger();
+        shell().showInstead("logs");
+        rest();
+        QVERIFY(shell().isShown("logs"));
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
