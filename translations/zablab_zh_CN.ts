@@ -1238,6 +1238,14 @@
         <source>The server closed the connection without a reply. Try stat, srvr, ruok, mntr, conf or cons.</source>
         <translation>服务器没有应答就关闭了连接。请试试 stat、srvr、ruok、mntr、conf 或 cons。</translation>
     </message>
+    <message>
+        <source>%1 is not a member. A removed server would refuse to start, so ZabLab has put it into its own configuration file.</source>
+        <translation>%1 不是集群成员。被移出的服务器会拒绝启动，所以 ZabLab 已把它写入它自己的配置文件。</translation>
+    </message>
+    <message>
+        <source>Skipped, because the console cannot run it: %1</source>
+        <translation>控制台无法执行，已跳过：%1</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>

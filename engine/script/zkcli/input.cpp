@@ -37,8 +37,13 @@ bool startsComment(std::string_view text) {
 std::size_t promptLength(std::string_view text) {
     const std::string_view prompt =
         withoutIndent(text.substr(std::min(text.find_first_not_of("0123456789."), text.size())));
-    const std::size_t end = prompt.starts_with("[zk:") || prompt.starts_with("[zkshell:") ? text.find(']') : text.npos;
-    return end == text.npos ? 0 : end + 1;
+    const auto isPrompt = [&prompt](std::string_view open) {
+        const std::string_view rest = prompt.starts_with(open) ? prompt.substr(open.size()) : std::string_view();
+        return rest.starts_with("zk:") || rest.starts_with("zk：") || rest.starts_with("zkshell:");
+    };
+    if (!isPrompt("[") && !isPrompt("［") && !isPrompt("【")) return 0;
+    const std::size_t end = std::min({text.find(']'), text.find("］"), text.find("】")});
+    return end == text.npos ? 0 : end + utf8Length(text.substr(end));
 }
 
 /// `names` are sorted.
@@ -121,6 +126,23 @@ std::vector<std::string> commandLines(std::string_view text) {
             commands.emplace_back(lines[i]);
     }
     return commands;
+}
+
+std::vector<std::string> skippedLines(std::string_view text) {
+    const std::vector<std::string> commands = commandLines(text);
+    std::vector<std::string> skipped;
+    auto next = commands.begin();
+    for (const std::string_view line : splitAt('\n', text)) {
+        const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+        const Words words = splitWords(line);
+        const bool followsPrompt =
+            words.size() > 1 && (words[0] == "$" || words[0] == "➜" || (has("@") && (has("$ ") || has("# "))));
+        const bool namesCommand =
+            has("zkServer") || has("| nc") || has("|nc") || (has("(CONNECTED)") && !hasPrompt(line));
+        if (next != commands.end() && *next == line) ++next;
+        else if (followsPrompt || namesCommand) skipped.emplace_back(line);
+    }
+    return skipped;
 }
 
 Completion completeCommand(std::string_view beforeCursor) {

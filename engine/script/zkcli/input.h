@@ -23,6 +23,8 @@ std::string_view addressInPrompt(std::string_view line);
 bool startsZkCli(const Words& words);
 /// The lines to run, with their prompts. If any line has a prompt, those without one are output or prose.
 std::vector<std::string> commandLines(std::string_view text);
+/// The lines that commandLines() leaves out, although they look like commands.
+std::vector<std::string> skippedLines(std::string_view text);
 
 struct Completion {
     std::string addition;  ///< the text to insert at the cursor

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include "engine/core/base/utf8.h"
 
 namespace zab::zkcli {
 namespace {
@@ -27,12 +28,58 @@ MaybeNumber lastNumberIn(std::string_view name) {
     return found;
 }
 
-/// The words before a command are a prompt such as "[root@zk2 bin]#", or "sudo" or "sh". A sentence is neither.
+/// Docker names a container with at least twelve hexadecimal digits, which say nothing about its server.
+std::string withoutContainerIds(std::string text) {
+    constexpr std::string_view kHexDigits = "0123456789abcdef";
+    constexpr std::size_t kShortestId = 12;
+    for (std::size_t at = text.find_first_of(kHexDigits); at != text.npos; at = text.find_first_of(kHexDigits, at)) {
+        const std::size_t length = std::min(text.find_first_not_of(kHexDigits, at), text.size()) - at;
+        if (length >= kShortestId) text.replace(at, length, length, 'x');
+        at += length;
+    }
+    return text;
+}
+
+bool isRemoteShell(const std::string& word) {
+    constexpr std::array<std::string_view, 5> kPrograms{"docker", "docker-compose", "podman", "kubectl", "ssh"};
+    return std::ranges::count(kPrograms, programNameIn(word)) > 0;
+}
+
+/// A command may follow a prompt such as "[root@zk2 bin]#", a "docker exec", a "sudo" or an "sh", but not a sentence.
 bool isShellPrompt(Words::const_iterator first, Words::const_iterator program) {
-    constexpr std::array<std::string_view, 4> kRunners{"sh", "bash", "sudo", "nohup"};
+    constexpr std::array<std::string_view, 5> kRunners{"sh", "bash", "-c", "sudo", "nohup"};
+    constexpr std::array<std::string_view, 13> kSigns{"$", "#", ">", "%", "]", "】", "➜", "❯", "→", "»", "λ", "▶", "✗"};
+    program = std::find_if(first, program, isRemoteShell);
     while (program != first && std::ranges::count(kRunners, program[-1]) > 0) --program;
-    return program == first ||
-           (!program[-1].empty() && std::string_view("$#>%").find(program[-1].back()) != std::string_view::npos);
+    if (program == first || *first == "➜") return true;
+    const bool isJoinedToPrompt = program->find_first_of("$#") != std::string::npos && !program->starts_with('$');
+    return isJoinedToPrompt ||
+           std::ranges::any_of(kSigns, [&](std::string_view sign) { return program[-1].ends_with(sign); });
+}
+
+/// Full-width signs get their ASCII forms, and quotes, as around the command of "bash -c", group nothing.
+Words shellWordsOf(std::string_view line) {
+    constexpr char32_t kFullWidthOffset = 0xFEE0;
+    std::string plain;
+    while (!line.empty()) {
+        const std::size_t length = std::max<std::size_t>(1, utf8Length(line));
+        const char32_t narrow = length > 1 ? utf8Character(line, length) - kFullWidthOffset : 0;
+        plain += narrow > ' ' && narrow <= '~' ? std::string(1, static_cast<char>(narrow)) : line.substr(0, length);
+        line.remove_prefix(length);
+    }
+    // A "#" before the command is root's prompt, and not a comment.
+    const std::string lower = lowered(plain);
+    const std::size_t command = std::min({lower.find("zkserver"), lower.find("echo "), lower.find("jps")});
+    const bool hasQuotedCommand = lower.find(" -c ") < command || lower.find("ssh ") < command;
+    std::string spaced;
+    for (std::size_t i = 0; i < plain.size(); ++i) {
+        const bool endsPrompt = plain[i] == '#' && i < command &&
+                                (i == 0 || plain.find_first_of("@~") < i || plain.find_first_not_of("# \t/") > i);
+        if (plain[i] == '|') spaced += " | ";
+        else if (endsPrompt) spaced += "$ ";
+        else if (!hasQuotedCommand || (plain[i] != '"' && plain[i] != '\'')) spaced += plain[i];
+    }
+    return splitWords(spaced);
 }
 
 std::string joinedWords(Words::const_iterator first, Words::const_iterator end) {
@@ -45,10 +92,14 @@ bool readServerScript(const Words& words, ShellLine& line) {
     using enum ShellLine::Kind;
     const std::string name = programNameIn(words.front());
     if (name != "zkserver.sh" && name != "zkserver.cmd" && name != "zkserver") return false;
-    constexpr std::array<std::pair<std::string_view, ShellLine::Kind>, 5> kVerbs{
-        {{"start", Start}, {"start-foreground", Start}, {"stop", Stop}, {"restart", Restart}, {"status", Status}}};
+    constexpr std::array<std::pair<std::string_view, ShellLine::Kind>, 6> kVerbs{{{"start", Start},
+                                                                                  {"start-foreground", Start},
+                                                                                  {"stop", Stop},
+                                                                                  {"restart", Restart},
+                                                                                  {"status", Status},
+                                                                                  {"version", Version}}};
     bool hasVerb = false, hasOtherWord = false;
-    line.number = lastNumberIn(words.front());
+    line.number = lastNumberIn(withoutContainerIds(words.front()));
     for (auto word = words.begin() + 1; word != words.end() && *word != "|"; ++word) {
         const auto* verb = std::ranges::find(kVerbs, *word, [](const auto& one) { return one.first; });
         if (verb != kVerbs.end() && !std::exchange(hasVerb, true)) line.kind = verb->second;
@@ -91,14 +142,10 @@ bool readFourLetterWord(const Words& words, ShellLine& line) {
 
 std::optional<ShellLine> parseShellLine(std::string_view line) {
     if (hasPrompt(line)) return std::nullopt;
-    // A leading "#" is root's prompt here, and not a comment.
-    std::string spaced;
-    for (const char c : line.substr(std::min(line.find_first_not_of("# \t"), line.size())))
-        spaced += c == '|' ? std::string(" | ") : std::string(1, c);
-    Words words = splitWords(spaced);
+    const Words words = shellWordsOf(line);
     // The answer to "Which server?" is added at the end.
     const MaybeNumber answer = words.empty() ? std::nullopt : MyIds::idIn(words.back());
-    constexpr std::ptrdiff_t kLongestPrompt = 8;
+    constexpr std::ptrdiff_t kLongestPrompt = 16;
     for (auto program = words.cbegin(); program != words.cend() && program - words.cbegin() < kLongestPrompt;
          ++program) {
         ShellLine result;
@@ -108,8 +155,13 @@ std::optional<ShellLine> parseShellLine(std::string_view line) {
         else if (!readServerScript(command, result) && !readFourLetterWord(command, result)) continue;
         result.text = joinedWords(program, words.cend());
         if (answer) result.number = answer;
-        const bool isByPrompt = !result.number && result.kind != ShellLine::Kind::Word;
-        if (isByPrompt) result.number = lastNumberIn(joinedWords(words.cbegin(), program));
+        // Only the container or the host counts after "docker exec". Kubernetes numbers its pods from 0, so they don't.
+        const auto remote = std::find_if(words.cbegin(), program, isRemoteShell);
+        const bool isRemote = remote != program;
+        const bool isByPrompt =
+            result.kind == ShellLine::Kind::Word ? isRemote && result.number == kFirstClientPort : !result.number;
+        const std::string place = withoutContainerIds(joinedWords(isRemote ? remote : words.cbegin(), program));
+        if (isByPrompt) result.number = place.starts_with("kubectl") ? std::nullopt : lastNumberIn(place);
         return result;
     }
     return std::nullopt;

@@ -11,7 +11,7 @@
 namespace zab::zkcli {
 
 struct ShellLine {
-    enum class Kind : std::uint8_t { Usage, Start, Stop, Restart, Status, Word, Processes };
+    enum class Kind : std::uint8_t { Usage, Start, Stop, Restart, Status, Word, Processes, Version };
     Kind kind = Kind::Usage;
     std::string text = {};      ///< the line without its prompt
     std::string argument = {};  ///< the four-letter word, or the zoo.cfg as it is written
@@ -19,6 +19,8 @@ struct ShellLine {
     bool ignoresCase = false;
     /// What the line offers for its server: an id, or a client port. The most telling one is chosen.
     std::optional<std::int64_t> number = {};
+
+    bool needsServer() const { return kind != Kind::Processes && kind != Kind::Version; }
 };
 
 constexpr int kFirstClientPort = 2181;

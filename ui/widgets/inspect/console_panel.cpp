@@ -167,6 +167,7 @@ void ConsolePanel::enter(const QString& text) {
     // It stands once: below the line while that is mended, in the log from then on.
     if (const QString before = reason(); !before.isEmpty()) print(before, Tone::Problem);
     m_reason->hide();
+    for (const zkcli::Printed& note : notesOnSkippedLines(text)) printZkCli(note);
     m_waiting << consoleLinesOf(text);
     m_hurries = m_waiting.size() > 1;
     if (m_zkCli.isBusy()) m_zkCli.hurry();
@@ -177,6 +178,7 @@ void ConsolePanel::enter(const QString& text) {
 void ConsolePanel::enterNextLine() {
     QStringList lines = consoleLinesOf(m_input->text());
     if (lines.isEmpty()) return;
+    for (const zkcli::Printed& note : notesOnSkippedLines(m_input->text())) printZkCli(note);
     enter(lines.takeFirst());
     // A line that is refused has come back into the input.
     if (!m_input->text().isEmpty()) lines.prepend(m_input->text());
@@ -294,14 +296,14 @@ bool ConsolePanel::enterShell(const zkcli::ShellLine& shell, const QString& line
     QString problem;
     if (!progress.can.takesCommands || progress.broken || servers == 0) problem = tr("This command needs a simulated run. Open the sandbox first.");
     else if (shell.kind == Kind::Usage) problem = QStringLiteral("Usage: zkServer.sh {start|stop|restart|status} [zoo2.cfg|S2]");
-    else if (!server && shell.kind != Kind::Processes) problem = tr("Which server? Click one, or add its name to the line.");
+    else if (!server && shell.needsServer()) problem = tr("Which server? Click one, or add its name to the line.");
     if (!problem.isEmpty()) {
         m_asksForServer = !server && shell.kind != Kind::Usage && progress.can.takesCommands && m_input->text().isEmpty();
         explain(problem, line);
         return false;
     }
-    print(QString::fromStdString((shell.kind == Kind::Processes ? "" : view.myIds.name(server)) + "$ " + shell.text), Tone::Input);
-    const ShellPlan plan = planOfShellLine(shell, server, view);
+    print(QString::fromStdString((shell.needsServer() ? view.myIds.name(server) : "") + "$ " + shell.text), Tone::Input);
+    const ShellPlan plan = planOfShellLine(shell, server, m_bench.feed);
     for (const zkcli::Printed& printed : plan.output) printZkCli(printed);
     m_bench.client.endAction();
     for (const StatementBody& step : plan.steps) {

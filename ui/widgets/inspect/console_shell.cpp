@@ -2,6 +2,8 @@
 #include "ui/widgets/inspect/console_shell.h"
 
 #include <QCoreApplication>
+#include "engine/script/zkcli/input.h"
+#include "ui/bridge/trace_feed.h"
 
 namespace zab {
 namespace {
@@ -16,8 +18,9 @@ class ShellPlanner {
     Q_DECLARE_TR_FUNCTIONS(ConsoleShell)
 
 public:
-    ShellPlanner(const zkcli::ShellLine& line, ServerId server, const ClusterView& view)
+    ShellPlanner(const zkcli::ShellLine& line, ServerId server, const ClusterView& view, const Trace& trace)
         : m_line(line),
+          m_trace(trace),
           m_id(server),
           m_server(serverIn(view, server)),
           m_name(QString::fromStdString(view.myIds.name(server))),
@@ -45,12 +48,23 @@ private:
         m_plan.steps.emplace_back(run);
     }
 
+    /// Only the script removes that file, so it outlives a crash.
+    bool hasPidFile() const {
+        using enum EventKind;
+        const Event* end = m_trace.newest({{ServerCrashed, ServerExited, ServerRefused}, m_id});
+        const Event* cause = end ? m_trace.find(end->cause) : nullptr;
+        const zab::Command* command = cause ? m_trace.command(*cause) : nullptr;
+        return m_runs || (end && !(command && *command == kill()));
+    }
     // The script kills only the process, so what the kernel has not written yet survives.
+    Command kill() const { return CrashServer{.server = m_id, .keepUnsynced = true}; }
+
     void stop() {
-        if (!std::exchange(m_runs, false))
+        if (!hasPidFile())
             return print("Stopping zookeeper ... no zookeeper to stop (could not find file zookeeper_server.pid)");
         print("Stopping zookeeper ... STOPPED");
-        m_plan.steps.emplace_back(Command(CrashServer{.server = m_id, .keepUnsynced = true}));
+        if (!std::exchange(m_runs, false)) return;
+        m_plan.steps.emplace_back(kill());
         // A leader counts its quorum only once per tick, and a reader takes longer than that to type the next line.
         sleep(sec(m_line.kind == ShellKind::Restart ? 4 : 3));
     }
@@ -68,6 +82,9 @@ private:
         m_plan.steps.emplace_back(m_server ? Command(StartServers{{m_id}}) : Command(AddServer{m_id}));
         sleep(sec(1));
         if (!m_server) note(tr("%1 is a new server. It becomes a member only through a reconfig."));
+        else if (!m_server->member)
+            note(tr(
+                "%1 is not a member. A removed server would refuse to start, so ZabLab has put it into its own configuration file."));
     }
 
     void askForStatus() {
@@ -90,6 +107,7 @@ private:
     }
 
     const zkcli::ShellLine& m_line;
+    const Trace& m_trace;
     ServerId m_id;
     const ServerView* m_server;
     QString m_name;
@@ -99,13 +117,26 @@ private:
 
 }  // namespace
 
-ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const ClusterView& view) {
-    if (line.kind != ShellKind::Processes) return ShellPlanner(line, server, view).plan();
+ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const TraceFeed& feed) {
+    const ClusterView& view = *feed.view();
+    if (line.needsServer()) return ShellPlanner(line, server, view, feed.trace()).plan();
     ShellPlan plan;
+    if (line.kind == ShellKind::Version) {
+        plan.output.push_back({"Apache ZooKeeper, version " + versionText(view.variants.answersAsIn)});
+        return plan;
+    }
     for (const ServerView& one : view.servers)
         if (isRunning(one)) plan.output.push_back({std::to_string(kFirstProcess + one.id.value) + " QuorumPeerMain"});
     plan.output.push_back({std::to_string(kFirstProcess) + " Jps"});
     return plan;
+}
+
+zkcli::Output notesOnSkippedLines(QString text) {
+    zkcli::Output notes;
+    const QString form = QCoreApplication::translate("ConsoleShell", "Skipped, because the console cannot run it: %1");
+    for (const std::string& line : zkcli::skippedLines(text.replace(u'\r', u'\n').toStdString()))
+        notes.push_back({form.arg(QString::fromStdString(line).trimmed()).toStdString(), PrintedKind::Note});
+    return notes;
 }
 
 Scenario withAddedServers(Scenario scenario, const ClusterView& view) {

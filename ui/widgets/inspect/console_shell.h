@@ -2,12 +2,15 @@
 // What zkServer.sh and nc do to a simulated server, and what they print.
 #pragma once
 
+#include <QString>
 #include "engine/script/language/script.h"
 #include "engine/script/zkcli/output.h"
 #include "engine/script/zkcli/shell_line.h"
 #include "engine/simulator/lab/cluster_view.h"
 
 namespace zab {
+
+class TraceFeed;
 
 struct ShellPlan {
     zkcli::Output output;
@@ -16,7 +19,9 @@ struct ShellPlan {
 };
 
 /// `server` may be the next one that the run has room for.
-ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const ClusterView& view);
+ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const TraceFeed& feed);
+/// One note for each pasted line that looks like a command, but will not run.
+zkcli::Output notesOnSkippedLines(QString text);
 /// For parsing a typed line, in which "all" means the servers that were added, too.
 Scenario withAddedServers(Scenario scenario, const ClusterView& view);
 /// What the line prints once that reply to its word has come.

@@ -223,6 +223,33 @@ private slots:
         QVERIFY(enter("ls /", 2).endsWith("[a, zookeeper]"));
     }
     void aFailedReconfigSaysWhatItNeeds() { QVERIFY(enter("reconfig -remove 3").contains("has reconfigEnabled off")); }
+
+    void aServerCommandRunsBehindAnyPrompt() {
+        const std::pair<const char*, int> lines[] = {
+            {"$ docker exec zoo5 zkServer.sh stop", 5},
+            {"me@host1:~$ sudo docker compose exec -T zoo2 bash -c \"bin/zkServer.sh stop\"", 2},
+            {"docker exec -it zoo3 sh -c 'echo srvr | nc localhost 2181'", 3},
+            {"➜  bin git:(main) ./zkServer.sh stop ../conf/zoo4.cfg", 4},
+            {"［root@zk2 bin］＃ ./zkServer.sh stop", 2},
+            {"root@zk3：/opt＃./zkServer.sh stop", 3},
+            {"root@zk1 ~ # zkServer.sh stop", 1},
+            {"root@3f9a1c27d4b6:/opt/zookeeper# zkServer.sh start", 0},
+            {"kubectl exec zk-1 -- zkServer.sh stop", 0}};
+        for (const auto& [line, server] : lines) {
+            const std::optional<zkcli::ShellLine> parsed = zkcli::parseShellLine(line);
+            QVERIFY2(parsed && parsed->number.value_or(0) == server, line);
+        }
+        for (const char* line :
+             {"Then run zkServer.sh stop", "create /a 1 # zkServer.sh stop", "set /a docker zkServer.sh"})
+            QVERIFY2(!zkcli::parseShellLine(line), line);
+    }
+
+    void skippedCommandsAreNamedButOutputIsNot() {
+        const char* text =
+            "$ kill -9 4205\n【zk：localhost:2181(CONNECTED) 0】 ls /\n[zookeeper]\nNow zkServer.sh stop\n";
+        QCOMPARE(zkcli::commandLines(text).size(), 1U);
+        QVERIFY(zkcli::skippedLines(text) == zkcli::Words({"$ kill -9 4205", "Now zkServer.sh stop"}));
+    }
 };
 
 QTEST_APPLESS_MAIN(TestZkCliCommands)
