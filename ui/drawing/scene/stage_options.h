@@ -67,6 +67,7 @@ struct StageOptions {
     std::set<std::string> toggled;         ///< see HitKind::Toggle
     HitTarget selected;
     HitTarget hovered;
+    HitTarget inMenu;                      ///< It looks selected while its context menu is open.
 };
 
 }  // namespace zab

@@ -219,9 +219,10 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
     }
     for (ShapeGroup& thing : scene.things) {
         const HitTarget& t = thing.target;
-        if (t && (t == options.selected || (t == options.hovered && t.kind != HitKind::Link)))
-            rings.push_back(ringAround(
-                thing, "selected ", theme.color(t == options.selected ? Ink::Accent : Ink::LineStrong), scene.scale));
+        const bool isSelected = t == options.selected || t == options.inMenu;
+        if (t && (isSelected || (t == options.hovered && t.kind != HitKind::Link)))
+            rings.push_back(
+                ringAround(thing, "selected ", theme.color(isSelected ? Ink::Accent : Ink::LineStrong), scene.scale));
         if (!options.differences) continue;
         const bool differs = thingDiffers(t, *options.differences);
         if (differs) rings.push_back(differenceSignOn(thing, theme, scene.scale));
@@ -231,11 +232,12 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         else if (differs) addToState(thing, ViewText::tr("This differs in the other branch."));
     }
     for (ShapeGroup& ring : rings) {
-        // The tags on a znode's edge stay on top of its ring.
-        const auto znode = std::ranges::find_if(scene.things, [&ring](const ShapeGroup& thing) {
-            return thing.target.kind == HitKind::Value && thing.bounds == ring.bounds;
+        // The tags on a znode's edge stay on top of its ring, and so do the packets on a link.
+        const auto below = std::ranges::find_if(scene.things, [&ring](const ShapeGroup& thing) {
+            return (thing.target.kind == HitKind::Value || thing.target.kind == HitKind::Link) &&
+                   thing.bounds == ring.bounds;
         });
-        scene.things.insert(znode == scene.things.end() ? znode : std::next(znode), std::move(ring));
+        scene.things.insert(below == scene.things.end() ? below : std::next(below), std::move(ring));
     }
 }
 

@@ -10,6 +10,7 @@
 
 #include <QComboBox>
 #include <QContextMenuEvent>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -128,6 +129,7 @@ void TreePanel::build() {
     connect(m_tree, &QTreeView::clicked, this, &TreePanel::choose);
     connect(m_tree, &QTreeView::activated, this, &TreePanel::choose);
     connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {   // the marked row is the one that keys act on
+        if (QGuiApplication::mouseButtons() & Qt::RightButton) return;
         if (m_tree->hasFocus() && m_tree->selectionModel()->hasSelection()) choose(m_tree->selectionModel()->selectedIndexes().constFirst());
     });
 }
@@ -140,11 +142,15 @@ void TreePanel::choose(const QModelIndex& index) {
 void TreePanel::openMenu(const QModelIndex& index) {
     const QModelIndex row = index.isValid() ? index.siblingAtColumn(ZnodeTreeModel::Name) : m_model.indexOf("/");
     if (!row.isValid() || !m_tree->isEnabled() || !m_bench.feed.progress().can.takesCommands) return;
-    choose(row);
-    m_tree->expand(row);   // a new child is to be seen
+    const std::string path = znodeOfRow(m_bench.lens, row).path;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    emit menuBegun(menu, m_bench.lens.selection().path);
+    emit menuBegun(menu, path);
+    connect(menu, &QMenu::triggered, this, [this, path] { m_tree->expand(m_model.indexOf(path)); });   // a new child is to be seen
+    connect(menu, &QMenu::aboutToHide, this, [this] {
+        m_tree->clearSelection();
+        showSelection();
+    });
     menu->popup(m_tree->viewport()->mapToGlobal(m_tree->visualRect(row).bottomLeft()));
 }
 

@@ -206,8 +206,9 @@ void StageView::contextMenuEvent(QContextMenuEvent* e) {
     d->pressAt = byMouse || !thing ? e->pos() : thing->middle();
     const ShapeGroup* card = thing && thing->target.kind == HitKind::Server ? thing : nullptr;
     const QRect around = card ? card->bounds.toRect().translated(mapToGlobal(QPoint())) : QRect();
-    d->choose(target);
+    set(&StageOptions::inMenu, target);
     QMenu* menu = menuFor(target);
+    connect(menu, &QMenu::aboutToHide, this, [this] { set(&StageOptions::inMenu, {}); });
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->popup(around.isNull() ? mapToGlobal(d->pressAt.toPoint())
                                 : besideCard(around, menu->sizeHint().width(), window()->geometry()));

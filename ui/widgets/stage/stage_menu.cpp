@@ -32,10 +32,7 @@ QString msText(std::int64_t us) { return StageView::tr("%1 ms").arg(static_cast<
 
 QAction* StageView::Private::add(QMenu* menu, const char* icon, const QString& text, const Command& command) {
     QAction* action = menu->addAction(themedIcon(QString::fromLatin1(icon), theme), text);
-    QObject::connect(action, &QAction::triggered, q, [this, command] {
-        emit q->commandRequested(command);
-        if (const auto* freeze = std::get_if<FreezeClient>(&command); freeze && freeze->frozen) choose({});   // or it would get the next Write
-    });
+    QObject::connect(action, &QAction::triggered, q, [this, command] { emit q->commandRequested(command); });
     return withCommand(action, command);
 }
 

@@ -9,6 +9,15 @@ class TestCalmSandbox : public LectureFixture {
 
     void expectCaption(const QString& text) { QVERIFY2(caption().contains(text), qPrintable(caption())); }
 
+    QImage picture() const { return m_window->grab().toImage(); }
+    void openAndCloseMenuAt(QPoint at) {
+        QContextMenuEvent event(QContextMenuEvent::Mouse, at, stage().mapToGlobal(at));
+        QApplication::sendEvent(&stage(), &event);
+        rest();
+        if (QWidget* menu = QApplication::activePopupWidget()) menu->close();
+        rest();
+    }
+
 private slots:
     void init() { openSandbox(); }
     void cleanup() { dropWindow(); }
@@ -57,6 +66,31 @@ private slots:
         shell().showInstead("logs");
         rest();
         QVERIFY(shell().isShown("logs"));
+    }
+
+    void everyContextMenuLeavesTheWindowAsItWas() {
+        for (const char* name : {"write", "watch", "lock", "client.plays", "write", "run.next", "run.next"})
+            click(name);
+        std::set<HitKind> kinds;
+        for (const ViewKind kind : kAllViews) {
+            showView(std::string(viewName(kind)));
+            const QImage before = picture();
+            const ViewState state = shell().viewState();
+            std::map<HitKind, QPoint> points{{HitKind::None, {1, 1}}};
+            for (const ShapeGroup& thing : stage().scene().things)
+                if (stage().scene().at(thing.middle().toPoint()) == &thing)
+                    points[thing.target.kind] = thing.middle().toPoint();
+            for (const auto& [hit, at] : points) {
+                openAndCloseMenuAt(at);
+                kinds.insert(hit);
+                const QString place =
+                    QString("%1 at %2, %3").arg(QString::fromUtf8(viewName(kind))).arg(at.x()).arg(at.y());
+                QVERIFY2(shell().viewState() == state && picture() == before, qPrintable(place));
+            }
+        }
+        using enum HitKind;
+        for (const HitKind kind : {Server, Client, Link, Packet, Value, RecipeZnode, LogCell})
+            QVERIFY(kinds.contains(kind));
     }
 };
 
