@@ -35447,10 +35447,6 @@ S%1 多一次写入</translation>
         <translation>%1 的链路</translation>
     </message>
     <message>
-        <source>Cut all</source>
-        <translation>全部切断</translation>
-    </message>
-    <message>
         <source>Heal all</source>
         <translation>全部恢复</translation>
     </message>
@@ -35481,6 +35477,14 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 (leader)</source>
         <translation>%1（leader）</translation>
+    </message>
+    <message>
+        <source>Cut off from the other servers</source>
+        <translation>与其他服务器断开</translation>
+    </message>
+    <message>
+        <source>Cut off together with its clients</source>
+        <translation>连同它的客户端一起隔离</translation>
     </message>
 </context>
 <context>
@@ -37842,10 +37846,6 @@ S%1 多一次写入</translation>
         <translation>%1&#xa0;ms</translation>
     </message>
     <message>
-        <source>Cut %1 off from all others</source>
-        <translation>把 %1 与其他服务器隔开</translation>
-    </message>
-    <message>
         <source>Heal all of %1&apos;s links</source>
         <translation>恢复 %1 的所有链路</translation>
     </message>
@@ -38112,6 +38112,30 @@ S%1 多一次写入</translation>
     <message>
         <source>Appearance</source>
         <translation>外观</translation>
+    </message>
+    <message>
+        <source>Cut %1 off from the other servers</source>
+        <translation>断开 %1 与其他服务器的链路</translation>
+    </message>
+    <message>
+        <source>Cut %1 off</source>
+        <translation>隔离 %1</translation>
+    </message>
+    <message>
+        <source>From the other servers (its clients can move)</source>
+        <translation>只与其他服务器断开（它的客户端可以转移）</translation>
+    </message>
+    <message>
+        <source>Together with its clients</source>
+        <translation>连同它的客户端</translation>
+    </message>
+    <message>
+        <source>Slow %1 down</source>
+        <translation>让 %1 变慢</translation>
+    </message>
+    <message>
+        <source>Latency to the other servers</source>
+        <translation>到其他服务器的延迟</translation>
     </message>
 </context>
 <context>

@@ -58,10 +58,11 @@ std::optional<Partition> partitionFor(const ClusterView& view, const SplitOff& s
     return partition;
 }
 
-Command isolationOf(const ClusterView& view, ServerId server) {
-    const std::optional<Partition> partition = partitionFor(view, {{server, true}});
-    if (partition && !partition->clients.empty()) return *partition;
-    return CutLink{server, {}, false};
+std::optional<Partition> isolationWithClients(const ClusterView& view, ServerId server) {
+    const auto isItsClient = [server](const ClientView& client) {
+        return client.alive && !isRealClient(client.id) && homeServer(client) == server;
+    };
+    return std::ranges::any_of(view.clients, isItsClient) ? partitionFor(view, {{server, true}}) : std::nullopt;
 }
 
 }  // namespace zab

@@ -27,7 +27,7 @@ using SplitOff = std::map<ActorId, bool>;
 SplitOff completeSplit(const ClusterView& view, SplitOff split);
 /// Nothing if all are on one side.
 std::optional<Partition> partitionFor(const ClusterView& view, const SplitOff& split);
-/// Cuts the server off from all others, together with its clients.
-Command isolationOf(const ClusterView& view, ServerId server);
+/// Cuts the server off together with its clients. Nothing if it has none.
+std::optional<Partition> isolationWithClients(const ClusterView& view, ServerId server);
 
 }  // namespace zab

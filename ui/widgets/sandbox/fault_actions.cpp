@@ -197,7 +197,9 @@ void FaultActions::askForLink() {
         const auto add = [this, links](const QString& text, const Command& command) {
             links->addAction(text, this, [this, command] { m_shell.bench.client.execute(command); });
         };
-        add(tr("Cut all"), isolationOf(view, server.id));
+        add(tr("Cut off from the other servers"), CutLink{server.id, {}, false});
+        if (const auto together = isolationWithClients(view, server.id))
+            add(tr("Cut off together with its clients"), *together);
         add(tr("Heal all"), HealLink{server.id, ServerId{}});
         links->addSeparator();
         for (const LinkView& link : view.links) {

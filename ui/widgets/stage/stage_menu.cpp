@@ -123,7 +123,9 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
         add(menu, "restart", StageView::tr("Restart %1 from disk").arg(id), StartServers{{s.id}});
     }
     menu->addSeparator();
-    QMenu* disk = menu->addMenu(themedIcon(QStringLiteral("disk"), theme), StageView::tr("Disk fsync time"));
+    QMenu* slow = menu->addMenu(themedIcon(QStringLiteral("delay"), theme), StageView::tr("Slow %1 down").arg(id));
+    addLatencies(slow, s.id);
+    QMenu* disk = slow->addMenu(themedIcon(QStringLiteral("disk"), theme), StageView::tr("Disk fsync time"));
     for (const std::int64_t us : withPresent({1000, 5000, 20000, 100000, 500000}, s.fsyncLatency.us))
         addTick(disk, msText(us), SetFsync{s.id, usec(us), {}}, s.fsyncLatency.us == us);
     QMenu* processors = more->addMenu(StageView::tr("Slow request processing"));
@@ -133,14 +135,13 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     }
     fillFilesMenu(up ? more : menu, s);
     fillZooCfgMenu(more, s);
-    QAction* isolate = add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), isolationOf(*view, s.id));
-    QObject::connect(isolate, &QAction::triggered, q, [this] { choose({}); });   // the right click did not choose it for the next Write
+    addIsolation(menu, s.id);
     const auto isCutAtIt = [&s](const LinkView& l) { return (l.a == s.id || l.b == s.id) && (l.cutAB || l.cutBA); };
     add(std::ranges::any_of(view->links, isCutAtIt) || options.attempt ? menu : more, "heal", StageView::tr("Heal all of %1's links").arg(id), HealLink{s.id, {}});
     menu->addMenu(more);
     if (std::ranges::count_if(menu->actions(), std::not_fn(&QAction::isSeparator)) >= kMostMenuEntries) {   // Inspect is still to come
-        menu->removeAction(disk->menuAction());
-        more->addMenu(disk);
+        menu->removeAction(slow->menuAction());
+        more->addMenu(slow);
     }
     if (options.moved.count(s.id.value)) {
         QAction* back = more->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset position"));

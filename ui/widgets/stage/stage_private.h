@@ -100,6 +100,10 @@ struct StageView::Private {
     /// One that is so, or could be so.
     QAction* addTick(QMenu* menu, const QString& text, const Command& command, bool ticked);
     void addInspect(QMenu* menu, const HitTarget& target);
+
+    // The entries for all links of one server (server_link_menu.cpp)
+    void addIsolation(QMenu* menu, ServerId server);
+    void addLatencies(QMenu* menu, ServerId server);
 };
 
 /// Lets the accessibility tree read the picture.

@@ -94,17 +94,17 @@ private slots:
             {"next-master", "power C1, power C2, play"},
             {"dead-instance", "power C1, play"},
             {"two-leaders", "S3: Freeze, play"},
-            {"old-value", "S1: Cut S1 off, write, select C2, read"},
-            {"leaders-disk", "S3: Disk fsync time > 500, write"},
+            {"old-value", "S1: Cut S1 off > From, write, select C2, read"},
+            {"leaders-disk", "S3: Slow S3 down > Disk fsync time > 500, write"},
             {"two-holders", "C1: Freeze, play"},
             {"missed-value", "C2: Freeze, write, write, C2: Thaw, play"},
             {"back-in-time", "write, read, drag C1 S3, read"},
             {"snap", "power S1, S1: Files on disk > Delete all, power S1, play"},
             {"smallest-id", "power S2, write, power S3, power S2, play"},
             {"error-but-done", "S1: Freeze, S2: Freeze, select C1, write, play, S1: Thaw, S2: Thaw, play"},
-            {"vanishing-write", "S3: Cut S3 off, write, play"},
+            {"vanishing-write", "S3: Cut S3 off > From, write, play"},
             {"acknowledged-write", "write, power S1, power S2, power S3, power S1, power S2, play"},
-            {"trunc", "S3: Cut S3 off, write, play, fault.heal, play"},
+            {"trunc", "S3: Cut S3 off > From, write, play, fault.heal, play"},
         };
         QCOMPARE(clicks.size(), std::ssize(courseChallenges()));
         for (auto each = clicks.begin(); each != clicks.end(); ++each) QTest::newRow(qPrintable(each.key())) << *each;
@@ -134,7 +134,7 @@ private slots:
         QStringList entries;
         for (const QAction* entry : menu->actions())
             if (entry->isVisible() && !entry->isSeparator()) entries << entry->text();
-        QCOMPARE(entries, QStringList({"Cut S1 off from all others", "Heal all of S1's links", "Inspect"}));
+        QCOMPARE(entries, QStringList({"Cut S1 off from the other servers", "Heal all of S1's links", "Inspect"}));
         QVERIFY(!drawn({HitKind::Power}));
         shell().bench.client.execute(powerOff(ServerId{1}));
         rest();
@@ -217,7 +217,7 @@ private slots:
 
     void theResultTellsTheLastOfTwoWrites() {
         open("leaders-disk");
-        perform("S3: Disk fsync time > 500, write, write");
+        perform("S3: Slow S3 down > Disk fsync time > 500, write, write");
         QVERIFY2(caption().startsWith("C1 wrote “12”") && !caption().contains("“11”"), qPrintable(caption()));
         open("next-master");
         perform("power C2, power C1, play");

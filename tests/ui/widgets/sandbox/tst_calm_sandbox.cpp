@@ -92,6 +92,21 @@ private slots:
         for (const HitKind kind : {Server, Client, Link, Packet, Value, RecipeZnode, LogCell})
             QVERIFY(kinds.contains(kind));
     }
+
+    void aServerIsCutOffWithOrWithoutItsClients() {
+        click("write");
+        chooseFromMenu(serverCard(1), "Cut S1 off > Together");
+        QCOMPARE(client(1).at, ServerId{1});
+        click("undo");
+        chooseFromMenu(serverCard(1), "Cut S1 off > From the other servers");
+        QVERIFY(!client(1).at && !server(1).canCommit);
+    }
+    void aServerCanBeMadeToLag() {
+        click("write");
+        chooseFromMenu(serverCard(1), "Slow S1 down > Latency > 1000");
+        click("write");
+        expectCaption("took 2 s");
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
