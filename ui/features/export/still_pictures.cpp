@@ -15,6 +15,7 @@
 
 #include <cmath>
 #include "ui/features/export/word_band.h"
+#include "ui/views/kit/leftovers.h"
 
 namespace zab {
 namespace {
@@ -28,7 +29,9 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     StageOptions options;
     options.opened = look.view ? look.view->opened : scenario.shown.clients;
     const bool isChosen = look.view && look.view->followed != branch.path;
-    options.paths = stagePaths(scenario, isChosen ? look.view->followed : calledPath(branch, still.trace));
+    const std::string followed = isChosen ? look.view->followed : calledPath(branch, still.trace);
+    const bool isSelected = look.view && look.view->selection.path == followed;
+    options.paths = stagePaths(scenario, pathForCards(*still.view, still.trace, followed, isSelected));
     options.variants = stageVariants(scenario);
     options.reasons = stageReasons(*still.view, still.trace);
     options.badge = badgeOf(still.progress, still.progress.asks || (still.beside && still.beside->progress.asks));

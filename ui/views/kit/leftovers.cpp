@@ -40,10 +40,29 @@ void dropEarlierReplies(ClusterView& cluster, const Trace& trace) {
 
 }  // namespace
 
+bool isNarrated(const Trace& trace) {
+    const Event* text = trace.newest({{EventKind::Say, EventKind::Ask}});
+    return text && (text->kind == EventKind::Ask || trace.newest({{EventKind::Say, EventKind::Ask}, {}, text->id}));
+}
+
+bool isUsersZnode(const ClusterView& cluster, std::string_view path) {
+    const auto isWithin = [path](const std::string& top) { return path == top || path.starts_with(top + '/'); };
+    const auto ownsIt = [&](const RecipeView& recipe) {
+        return isChain(recipe.kind) ? isWithin(recipe.path) : path.starts_with(recipe.path + '/');
+    };
+    return path.size() > 1 && !isWithin("/zookeeper") && path.find("/_c_") == path.npos &&
+           std::ranges::none_of(cluster.recipes, ownsIt);
+}
+
+std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected) {
+    if (cluster.isReal()) return followed;
+    const bool isLeftOver = hasEarlierExperiments(cluster, trace) && !cluster.experiment.participants.has(followed);
+    return isUsersZnode(cluster, followed) && (isSelected || !isLeftOver) ? followed : std::string();
+}
+
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace) {
     const std::size_t before = trace.actionsBefore(cluster.experiment.first);
-    return before > 0 && trace.actions()[before - 1].experiment != kNoEvent &&
-           !trace.newest({{EventKind::Say, EventKind::Ask}});
+    return before > 0 && trace.actions()[before - 1].experiment != kNoEvent && !isNarrated(trace);
 }
 
 ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace) {

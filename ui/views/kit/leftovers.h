@@ -6,6 +6,9 @@
 
 namespace zab {
 
+/// Whether the run has had a question, or more than the one caption that a custom ensemble begins with.
+bool isNarrated(const Trace& trace);
+
 /// False in the first experiment, and in a lesson, whose captions may speak of anything that has happened in it.
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);
 
@@ -19,5 +22,11 @@ bool changesHands(const Event& e, bool isLine);
 /// Whether the znode is not among the experiment's participants, and no lock on it has changed hands in this
 /// experiment. It is always false without earlier experiments, and under traffic.
 bool isLeftOver(const ViewInput& in, std::string_view path);
+
+/// The root, ZooKeeper's own znodes and those of recipes are never adopted by the toolbar or the cards.
+bool isUsersZnode(const ClusterView& cluster, std::string_view path);
+
+/// Returns the followed path if the server cards should have a line for it, and otherwise an empty one.
+std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected);
 
 }  // namespace zab

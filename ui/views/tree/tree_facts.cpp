@@ -41,6 +41,10 @@ const ServerView* treeServerOf(const ViewInput& in) {
     const auto showsTree = [&in](const ServerView& server) {
         return server.known.hasTree && (isRunning(server) || in.cluster.source == ViewSource::Live);
     };
+    // The tree stays on a server that gets no writes only while that server is selected, or a lesson is about it.
+    const ServerView *usual = in.server(in.options.treeServer), *leader = in.server(in.cluster.leader);
+    const bool isLeftBehind = usual && !usual->canCommit && leader && leader->canCommit;
+    if (isLeftBehind && in.options.selected.server != usual->id && !isNarrated(in.trace)) return leader;
     for (const ServerId id : {in.options.treeServer, in.cluster.leader})
         if (const ServerView* server = in.server(id); server && showsTree(*server)) return server;
     const auto found = std::ranges::find_if(in.cluster.servers, showsTree);

@@ -57,6 +57,8 @@ void connectStage(Shell& shell, TwinStages& stages) {
         shell.bench.lens.select({});  // the drawer then explains the ensemble
         shell.show("details");
     });
+    QObject::connect(&shell.bench.client, &LabClient::startedOver, &shell,
+                     [&shell] { shell.bench.lens.setTreeServer(ServerId{1}); });
     QObject::connect(&stage, &StageView::threadsRequested, &shell, [&shell] { shell.show("tree"); });
     QObject::connect(&stage, &StageView::buttonPressed, &stage, [&stage](const HitTarget& target) {
         if (target.path == kShowThreads) stage.openClient(target.client);

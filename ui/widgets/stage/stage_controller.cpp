@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <map>
 #include <vector>
+#include "ui/views/kit/leftovers.h"
 
 namespace zab {
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
@@ -119,7 +120,8 @@ void StageController::follow(std::string path) {
 
 void StageController::showPaths() {
     if (m_isBeside) return;   // it has the rows of the shown one
-    std::vector<std::string> paths = stagePaths(scenario(), m_followed);
+    const bool isSelected = m_bench.lens.selection().path == m_followed;
+    std::vector<std::string> paths = stagePaths(scenario(), pathForCards(*m_bench.feed.view(), m_bench.feed.trace(), m_followed, isSelected));
     if (other()) other()->m_stage.set(&StageOptions::paths, paths);
     m_stage.set(&StageOptions::paths, std::move(paths));
 }

@@ -107,6 +107,24 @@ private slots:
         click("write");
         expectCaption("took 2 s");
     }
+
+    void theTreeLeavesAFrozenServerUnlessItIsSelected() {
+        const auto isTreeOn = [this](int id) {
+            return drawn({.kind = HitKind::Value, .server = ServerId{id}, .path = "/"}) != nullptr;
+        };
+        showView("tree");
+        QVERIFY(isTreeOn(1));
+        chooseFromMenu(serverCard(1), "Freeze S1");
+        QVERIFY(isTreeOn(5));
+        clickOn(serverCard(1));
+        QVERIFY(isTreeOn(1));
+    }
+    void theCardsDropAZnodeThatTheExperimentIsNotAbout() {
+        click("write");
+        QCOMPARE(stage().options().paths.size(), 1U);
+        click("lock");
+        QVERIFY(stage().options().paths.empty());
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
