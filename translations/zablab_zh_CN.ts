@@ -31437,6 +31437,14 @@ Screenshots: %1, saved in %2</source>
         <source>counted so far</source>
         <translation>目前的计数</translation>
     </message>
+    <message>
+        <source>%1 of %2 members up</source>
+        <translation>%2 个成员中 %1 个在线</translation>
+    </message>
+    <message>
+        <source>%1 members</source>
+        <translation>%1 个成员</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -35048,6 +35056,10 @@ S%1 多一次写入</translation>
     <message>
         <source>New ensemble…</source>
         <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>Clear %1 away</source>
+        <translation>从视图中清除 %1</translation>
     </message>
 </context>
 <context>

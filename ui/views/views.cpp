@@ -183,7 +183,11 @@ QString viewChoices() {
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {
     std::optional<ClusterView> tidied;
-    if (hasEarlierExperiments(cluster, trace)) tidied = withoutLeftovers(cluster, trace);
+    const bool hasLeftovers = hasEarlierExperiments(cluster, trace);
+    if (hasLeftovers) tidied = withoutLeftovers(cluster, trace);
+    // The Sequence view shows the past, in which a cleared server may have taken part.
+    if (!options.cleared.empty() && kind != ViewKind::Sequence)
+        tidied = withoutCleared(std::move(tidied).value_or(cluster), options.cleared);
     const bool isPlain = !options.details.isEverything();
     if (isPlain && showsAllDetails(kind)) {
         StageOptions everything = options;
@@ -192,7 +196,7 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
     }
     // In a motion, a focus that jumps at every step would only flicker.
     const Event* focus = isPlain && cluster.playing ? nullptr : focusOf(cluster, trace, kind);
-    const ViewInput in{tidied ? *tidied : cluster, trace, options, focus, tidied.has_value()};
+    const ViewInput in{tidied ? *tidied : cluster, trace, options, focus, hasLeftovers};
     StageScene scene = sceneOfView(kind, in, theme, size, isPlain ? zoomOfPlainView(kind, in, theme, size) : 1);
     if (!in.shows(Detail::Power))
         std::erase_if(scene.things, [](const ShapeGroup& thing) { return thing.target.kind == HitKind::Power; });

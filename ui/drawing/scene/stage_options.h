@@ -61,6 +61,7 @@ struct StageOptions {
     std::vector<Evidence::Spot> named;     ///< what the explanation in the details drawer speaks of
     ConditionBadge badge;
     bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
+    std::set<ServerId> cleared;            ///< These are left out while they are off and not members.
     ServerId treeServer{1};                ///< whose tree the Tree view shows
     std::optional<QPointF> treePan;        ///< pixels of a large tree that are left of and above the view; none: it follows the run
     int treeZoom = 0;                      ///< 0: as much detail as fits; -1: all of it; 1 and 2: less

@@ -49,6 +49,7 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.hidePings = !look.view->pings;
     options.treeServer = look.view->treeServer;
     options.moved = look.view->moved;
+    options.cleared = look.view->cleared;
     options.selected = targetOf(look.view->selection);
     return options;
 }

@@ -45,6 +45,7 @@ public:
             s.kind == Selection::Kind::Server || s.kind == Selection::Kind::Link || s.kind == Selection::Kind::Proposal;
         if ((needsServer && !s.server) || (s.kind == Selection::Kind::Link && !s.other)) view.selection = {};
         view.moved.erase(0);
+        view.cleared.erase(ServerId());
         std::erase(view.opened, ClientId());
         if (!view.treeServer) view.treeServer = ServerId{1};
         // Earlier releases had one picture, which is the Overview now, and three panels that are views now.
@@ -83,6 +84,7 @@ private:
 
     void readOther(const QByteArray& word, ViewState& view) {
         if (word == "tree") view.treeServer = server();
+        if (word == "cleared") view.cleared.insert(server());
         if (word == "pings") view.pings = true;
         if (word == "open") view.opened.push_back(client());
         if (word == "follows") view.followed = text();
@@ -124,6 +126,7 @@ std::string formatView(const ViewState& view) {
     for (const ClientId client : view.opened) add("open", 'C' + number(client.value));
     for (const auto& [server, at] : view.moved)
         words << "moved" << 'S' + number(server) << number(qRound(at.x() * 1000)) << number(qRound(at.y() * 1000));
+    for (const ServerId server : view.cleared) add("cleared", 'S' + number(server.value));
     if (!view.followed.empty()) add("follows", asOneWord(view.followed));
     if (view.view.empty()) words << "auto";
     else add("shows", asOneWord(view.view));

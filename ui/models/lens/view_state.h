@@ -31,6 +31,7 @@ struct ViewState {
     bool details = false;          ///< the details drawer is open
     bool showsEverything = false;  ///< also the details that the lesson leaves out
     std::optional<Axis> axis;
+    std::set<ServerId> cleared;  ///< see StageOptions::cleared
 
     bool operator==(const ViewState&) const = default;
 };

@@ -16,6 +16,11 @@ bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);
 /// and the packets on connections that ended during them.
 ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace);
 
+/// Whether the server is off and not a member, so that nothing depends on it.
+bool canBeCleared(const ClusterView& cluster, const ServerView& server);
+/// Returns the cluster without those of the servers that can be cleared, and without all that points to them.
+ClusterView withoutCleared(ClusterView cluster, const std::set<ServerId>& servers);
+
 /// Whether the event makes a client lose its part in a recipe or, if `isLine` is set, reach the front of the line.
 bool changesHands(const Event& e, bool isLine);
 

@@ -19,7 +19,7 @@ std::vector<PingPulse> pingPulsesOf(const ViewInput& in) {
         if (e.kind == EventKind::PacketDelivered && e.message == MessageType::Ping)
             ages.try_emplace(linkBetween(in.cluster, e.actor.server(), e.peer.server()), in.cluster.now - e.time);
     }
-    const auto isUp = [&in](ServerId server) { return in.server(server)->life == ServerLife::Up; };
+    const auto isUp = [&in](ServerId server) { return in.server(server) && in.server(server)->life == ServerLife::Up; };
     std::vector<PingPulse> pulses;
     for (const auto& [link, age] : ages)
         if (link && link->connected && !link->cutAB && !link->cutBA && isUp(link->a) && isUp(link->b))

@@ -87,7 +87,11 @@ void drawUpSummary(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     const QString brief = QStringLiteral("%1/%2").arg(up).arg(members);
     canvas.begin(keyOf("servers up"));
     if (quorumOfSide(in.cluster, all).exists) {
-        canvas.text(line, {count, brief}, softType(canvas, TextSize::Body));
+        const bool hasOthers = members < std::ssize(servers);
+        canvas.text(line,
+                    {hasOthers ? ViewText::tr("%1 of %2 members up").arg(up).arg(members) : count,
+                     hasOthers ? ViewText::tr("%1 members").arg(brief) : count, brief},
+                    softType(canvas, TextSize::Body));
         return;
     }
     canvas.text(line, {ViewText::tr("%1: no quorum").arg(count), ViewText::tr("no quorum"), brief},

@@ -15,6 +15,7 @@
 #include <QMenu>
 
 #include <algorithm>
+#include "ui/views/kit/leftovers.h"
 #include "ui/widgets/sandbox/added_clients.h"
 
 namespace zab {
@@ -89,8 +90,19 @@ void EnsembleMembers::fillFor(QMenu* menu, ActorId of) {
         return;
     }
     if (!m_shell.bench.client.scenario().ensemble.reconfigEnabled) return;
+    if (canBeCleared(*m_shell.bench.feed.view(), *server))
+        menu->addAction(tr("Clear %1 away").arg(serverWord(server->id, m_shell.bench.feed.myIds())), this,
+                        [this, id = server->id] { setCleared(id, true); });
     const auto [label, role] = choicesFor(*server).front();
     menu->addAction(label, this, [this, id = server->id, role = role] { change(id, role); });
+}
+
+void EnsembleMembers::setCleared(ServerId server, bool isCleared) {
+    StageView& stage = m_shell.part<TwinStages>().stage();
+    std::set<ServerId> cleared = stage.options().cleared;
+    if (isCleared) cleared.insert(server);
+    else cleared.erase(server);
+    stage.set(&StageOptions::cleared, std::move(cleared));
 }
 
 bool EnsembleMembers::allowsChange(int EnsemblePlan::*kind) {
@@ -160,6 +172,7 @@ void EnsembleMembers::dismissAdmin() {
 
 void EnsembleMembers::change(ServerId server, Role role) {
     if (!allowsChange(nullptr)) return;
+    setCleared(server, false);
     const ServerView* known = serverIn(*m_shell.bench.feed.view(), server);
     if (role != Role::None && known && !isRunning(*known)) startFirst(StartServers{{server}});
     ops::Reconfig reconfig{.byNumbers = true};

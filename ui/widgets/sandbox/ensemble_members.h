@@ -34,6 +34,7 @@ private:
     std::vector<std::pair<QString, Role>> choicesFor(const ServerView& server) const;
     /// Says why if the run does not allow it.
     bool allowsChange(int EnsemblePlan::*kind);
+    void setCleared(ServerId server, bool isCleared);
     void add(Role role);
     void change(ServerId server, Role role);
     /// Starts a server, and skips the time in which it synchronizes.

@@ -69,6 +69,7 @@ void connectStage(Shell& shell, TwinStages& stages) {
     QObject::connect(&shell.documents, &Documents::opened, &stage, [&stage] {
         stage.set(&StageOptions::opened, {});
         stage.set(&StageOptions::toggled, {});
+        stage.set(&StageOptions::cleared, {});
         stage.set(&StageOptions::treePan, {});
         stage.set(&StageOptions::treeZoom, 0);
     });
@@ -86,6 +87,7 @@ void keepStageState(Shell& shell, TwinStages& stages) {
         view.pings = !options.hidePings;
         view.opened = options.opened;
         view.moved = options.moved;
+        view.cleared = options.cleared;
         view.followed = stages.controller().followed();
     };
     shell.addViewState(save, [&stages](const ViewState& view) {
@@ -94,6 +96,7 @@ void keepStageState(Shell& shell, TwinStages& stages) {
         stage.set(&StageOptions::opened, {});
         for (const ClientId client : view.opened) stage.openClient(client);
         stage.set(&StageOptions::moved, view.moved);
+        stage.set(&StageOptions::cleared, view.cleared);
         emit stage.serversMoved();
         stages.controller().follow(view.followed);
     });

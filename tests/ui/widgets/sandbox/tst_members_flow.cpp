@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Growing and shrinking the sandbox's ensemble with the mouse.
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/views/views.h"
 #include "ui/words/text/event_text.h"
 
 using namespace zab;
@@ -113,6 +114,25 @@ private slots:
         expectCaption("S6 became a voter");
         trigger("undo");
         QCOMPARE(view().servers.size(), 5U);
+    }
+
+    void aRemovedServerThatIsOffCanBeClearedAway() {
+        click("lock");
+        chooseFromMenu(serverCard(1), "Remove S1");
+        clickPower(1);
+        chooseFromMenu(serverCard(1), "Clear S1 away");
+        QCOMPARE(parseView(formatView(shell().viewState()), 5).cleared, std::set{ServerId{1}});
+        clickPower(5);
+        for (int step = 0; step < 25; ++step) {
+            for (const ViewKind kind : kAllViews) {
+                const StageScene scene = buildView(kind, view(), m_window->feed().trace(), stage().options(),
+                                                   Theme::light(), stage().size());
+                QVERIFY(kind == ViewKind::Sequence || !scene.find(serverCard(1)));
+            }
+            click("run.next");
+        }
+        for (int undone = 0; undone < 2; ++undone) click("undo");
+        QVERIFY(drawn(serverCard(1)));
     }
 };
 
