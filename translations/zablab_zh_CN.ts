@@ -24001,10 +24001,6 @@ Screenshots: %1, saved in %2</source>
         <translation>新建 %1</translation>
     </message>
     <message>
-        <source>new %1</source>
-        <translation>新建 %1</translation>
-    </message>
-    <message>
         <source>set by %1</source>
         <translation>%1 写的值</translation>
     </message>
@@ -24029,8 +24025,8 @@ Screenshots: %1, saved in %2</source>
         <translation>添加 observer</translation>
     </message>
     <message>
-        <source>Writes a new value. To choose the client, click it first.</source>
-        <translation>写入一个新值。要指定客户端，请先单击它。</translation>
+        <source>Writes a new value</source>
+        <translation>写入一个新值</translation>
     </message>
     <message>
         <source>Race</source>
@@ -24107,6 +24103,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>ZabLab added %1 for this.</source>
         <translation>ZabLab 为此添加了 %1。</translation>
+    </message>
+    <message>
+        <source>By %1 on %2.</source>
+        <translation>由 %1 操作 %2。</translation>
+    </message>
+    <message>
+        <source>By %1 on %2. This request %3.</source>
+        <translation>由 %1 操作 %2。此请求会%3。</translation>
+    </message>
+    <message>
+        <source>by a new client</source>
+        <translation>由新客户端</translation>
+    </message>
+    <message>
+        <source>by %1</source>
+        <translation>由 %1</translation>
+    </message>
+    <message>
+        <source>Choose the client and the znode</source>
+        <translation>选择客户端和 znode</translation>
     </message>
 </context>
 <context>
@@ -34237,10 +34253,6 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <translation>申请锁 %1</translation>
     </message>
     <message>
-        <source>value %1</source>
-        <translation>值 %1</translation>
-    </message>
-    <message>
         <source>Add a child to %1…</source>
         <translation>为 %1 添加子节点…</translation>
     </message>
@@ -37497,14 +37509,6 @@ S%1 多一次写入</translation>
         <source>That znode does not exist yet.</source>
         <translation>这个节点还不存在。</translation>
     </message>
-    <message>
-        <source>on: they wait</source>
-        <translation>开：请求等待</translation>
-    </message>
-    <message>
-        <source>off: they play</source>
-        <translation>关：立即播放</translation>
-    </message>
 </context>
 <context>
     <name>zab::RunActions</name>
@@ -38656,6 +38660,25 @@ version %3，由 %4 创建，由 %5 修改</translation>
     <message>
         <source>Value</source>
         <translation>值</translation>
+    </message>
+</context>
+<context>
+    <name>zab::RequestTarget</name>
+    <message>
+        <source>value %1</source>
+        <translation>值 %1</translation>
+    </message>
+    <message>
+        <source>by %1 on %2</source>
+        <translation>%1 操作 %2</translation>
+    </message>
+    <message>
+        <source>Create a znode…</source>
+        <translation>创建 znode…</translation>
+    </message>
+    <message>
+        <source>%1, connected to %2</source>
+        <translation>%1（连接到 %2）</translation>
     </message>
 </context>
 </TS>

@@ -81,13 +81,17 @@ QString additionsOf(const RequestPlan& plan, const ClusterView& view) {
     return QCoreApplication::translate("Shell", "adds %1").arg(added.join(QLatin1String(", ")));
 }
 
-QString noteOf(const RequestPlan& plan, const ClusterView& view) {
+QString tipOf(const RequestPlan& plan, const ClusterView& view) {
     const PlanParts parts = partsOfPlan(plan, view);
-    const auto asNew = [](const QString& name) { return QCoreApplication::translate("Shell", "new %1").arg(name); };
-    // A button has no room for the known clients beside new ones, and the new ones matter more.
-    const QString clients =
-        parts.newClients.isEmpty() ? parts.knownClients.join(QLatin1String(", ")) : asNew(parts.newClients.front());
-    return clients + QStringLiteral(" · ") + (parts.isZnodeNew ? asNew(parts.znode) : parts.znode);
+    const QString clients = listText(parts.knownClients + parts.newClients), added = additionsOf(plan, view);
+    if (added.isEmpty()) return QCoreApplication::translate("Shell", "By %1 on %2.").arg(clients, parts.znode);
+    return QCoreApplication::translate("Shell", "By %1 on %2. This request %3.").arg(clients, parts.znode, added);
+}
+
+QString senderOf(const RequestPlan& plan, const ClusterView& view) {
+    const ClientId client = std::get<ClientCall>(plan.request).client;
+    if (!clientIn(view, client)) return QCoreApplication::translate("Shell", "by a new client");
+    return QCoreApplication::translate("Shell", "by %1").arg(actorText(client));
 }
 
 ClientId RequestPlanner::newClient(const ClusterView& view) {

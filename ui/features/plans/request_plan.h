@@ -18,8 +18,10 @@ struct RequestPlan {
 
 /// The clients and the znode that a plan creates, such as "adds C2, /a"; empty if it creates neither.
 QString additionsOf(const RequestPlan& plan, const ClusterView& view);
-/// What a button says about its plan: who acts on which znode, and which of them are new: "C1 · new /a".
-QString noteOf(const RequestPlan& plan, const ClusterView& view);
+/// Says who acts on which znode, and which of them are new: "By C1 on /a. This request adds /a."
+QString tipOf(const RequestPlan& plan, const ClusterView& view);
+/// Names the client of a call in a menu: "by C1", or "by a new client".
+QString senderOf(const RequestPlan& plan, const ClusterView& view);
 
 /// `at` is the client that must act, or the server that the request must go through. Without either, `usual` acts for
 /// as long as it can.
@@ -43,6 +45,9 @@ public:
     /// Sends the request without creating missing parents. It may connect a client.
     RequestPlan call(const Request& request);
     RequestPlan callByNewClient(const Request& request);
+
+    /// The newest tree that a running server has.
+    const DataTree& tree() const;
 
     /// The holder of the newest lock releases it; nothing if no lock is held.
     static std::optional<Command> release(const ClusterView& view);
@@ -69,7 +74,6 @@ private:
     ConnectClient connectNew(ServerId server, ServerId avoided = {});
     /// The write sets the value, or creates the znode if it is missing.
     ClientCall writeBy(ClientId by, const std::string& path, const std::string& data) const;
-    const DataTree& tree() const;
     /// Creates the missing ones of `path` and its parents.
     void ensure(ClientId by, std::string_view path);
 

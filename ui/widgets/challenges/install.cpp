@@ -42,12 +42,17 @@ constexpr std::pair<const char*, std::optional<ChallengeMove>> kMovesOfActions[]
     {"question.ask", {}},
 };
 
+// After the win, everything is allowed, but only from the menus, so that the buttons stay as they were.
 void forbidOtherMoves(Shell& shell) {
     std::set<std::string> ids;
-    if (const std::optional<Attempt>& attempt = shell.progress().attempt; attempt && !attempt->win)
-        for (const auto& [id, kind] : kMovesOfActions)
-            if (!kind || !attempt->allows(*kind)) ids.insert(id);
-    shell.actions.setForbidden(std::move(ids));
+    const std::optional<Attempt>& attempt = shell.progress().attempt;
+    for (const auto& [id, kind] : kMovesOfActions)
+        if (attempt && (!kind || !attempt->challenge->allowed.has(*kind))) ids.insert(id);
+    shell.actions.setForbidden(attempt && attempt->win ? std::set<std::string>() : ids);
+    const auto isUnneeded = [&ids](const char* id) { return ids.contains(id); };
+    if (std::ranges::all_of(std::array{"write", "read", "watch", "lock", "client.add"}, isUnneeded))
+        ids.insert({"client.target", "client.plays"});
+    shell.frame.setUnneededButtons(std::move(ids));
 }
 
 }  // namespace

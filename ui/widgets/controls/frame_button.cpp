@@ -2,17 +2,20 @@
 #include "ui/widgets/controls/frame_button.h"
 
 #include <QAction>
-#include <QActionEvent>
 #include <QEvent>
-#include <QRegularExpression>
 #include <QStyle>
 #include <QStyleOptionToolButton>
 #include <QStylePainter>
 
 #include <algorithm>
-#include <utility>
 
 namespace zab {
+
+namespace {
+
+constexpr double kSwitchEms = 2.3;
+
+}  // namespace
 
 FrameButton::FrameButton() {
     setToolButtonStyle(Qt::ToolButtonTextOnly);
@@ -45,60 +48,61 @@ FrameButton* FrameButton::withWidth(double ems) {
     return this;
 }
 
+FrameButton* FrameButton::withLook(Look look) {
+    m_look = look;
+    return this;
+}
+
+int FrameButton::contentWidth() const {
+    constexpr double kChoiceEms = 8;
+    const int em = fontInfo().pixelSize();
+    if (m_look == Look::Choice) return qRound(kChoiceEms * em);
+    return fontMetrics().size(Qt::TextShowMnemonic, text()).width() +
+           (m_look == Look::Switch ? qRound(kSwitchEms * em) : 0);
+}
+
 QSize FrameButton::sizeHint() const {
     ensurePolished();
     const int em = fontInfo().pixelSize(), height = em * 12 / 5;
     if (m_closes) return {height, height};
-    const int text = fontMetrics().size(Qt::TextShowMnemonic, this->text()).width();
-    return {std::max(text + 2 * em, qRound(std::max(m_ems, m_noteEms) * em)), height};
+    return {std::max(contentWidth() + 2 * em, qRound(m_ems * em)), height};
 }
 
 QSize FrameButton::minimumSizeHint() const {
     if (m_closes || m_ems > 0) return sizeHint();
-    return {fontMetrics().size(Qt::TextShowMnemonic, text()).width() + fontInfo().pixelSize(), sizeHint().height()};
-}
-
-QFont FrameButton::noteFont() const {
-    QFont small = font();
-    small.setPixelSize(std::max(1, fontInfo().pixelSize() * 6 / 7));
-    small.setWeight(QFont::Normal);
-    return small;
-}
-
-void FrameButton::actionEvent(QActionEvent* event) {
-    constexpr double kWidestNoteEms = 10;
-    QToolButton::actionEvent(event);
-    const QString note = event->type() == QEvent::ActionRemoved ? QString() : event->action()->data().toString();
-    if (std::exchange(m_note, note) == note) return;
-    setAccessibleDescription(note);
-    const QString widest = QString(note).replace(QRegularExpression(QStringLiteral("\\d")), QStringLiteral("4"));
-    const double ems = QFontMetricsF(noteFont()).horizontalAdvance(widest) / std::max(1, fontInfo().pixelSize()) + 0.8;
-    m_noteEms = std::clamp(ems, m_noteEms, kWidestNoteEms);
-    updateGeometry();
-    update();
+    return {contentWidth() + fontInfo().pixelSize(), sizeHint().height()};
 }
 
 void FrameButton::paintEvent(QPaintEvent* event) {
-    if (m_note.isEmpty()) return QToolButton::paintEvent(event);
+    if (m_look == Look::Plain) return QToolButton::paintEvent(event);
     QStylePainter painter(this);
     QStyleOptionToolButton option;
     initStyleOption(&option);
     option.text.clear();
     painter.drawComplexControl(QStyle::CC_ToolButton, option);
-    const QRect upper(0, 1, width(), height() / 2), lower(2, height() / 2 - 1, width() - 4, height() / 2);
-    painter.setPen(palette().color(isChecked() ? QPalette::HighlightedText : QPalette::ButtonText));
-    painter.drawText(upper, Qt::AlignCenter | Qt::TextDontClip, text());
-    painter.setFont(noteFont());
-    painter.drawText(lower, Qt::AlignCenter | Qt::TextDontClip,
-                     painter.fontMetrics().elidedText(m_note, Qt::ElideRight, lower.width()));
+    painter.setRenderHint(QPainter::Antialiasing);
+    const double em = fontInfo().pixelSize(), middle = height() / 2.0;
+    const QColor ink = palette().color(isChecked() ? QPalette::HighlightedText : QPalette::ButtonText);
+    painter.setPen(QPen(ink, em / 10));
+    QRectF label = QRectF(rect()).adjusted(0.6 * em, 0, 0, 0);
+    if (m_look == Look::Switch) {
+        const QRectF track(std::max(2.0, (width() - contentWidth()) / 2.0), middle - 0.5 * em, 1.8 * em, em);
+        painter.drawRoundedRect(track, em / 2, em / 2);
+        painter.setBrush(ink);
+        painter.drawEllipse(track.center() + QPointF((isChecked() ? 0.4 : -0.4) * em, 0), em / 4, em / 4);
+        label.setLeft(track.left() + kSwitchEms * em);
+    } else {
+        const QPointF tip(width() - 0.9 * em, middle + 0.2 * em);
+        painter.drawPolyline(QPolygonF{tip + QPointF(-0.3, -0.3) * em, tip, tip + QPointF(0.3, -0.3) * em});
+        label.setRight(tip.x() - 0.5 * em);
+    }
+    painter.drawText(label, Qt::AlignVCenter, fontMetrics().elidedText(text(), Qt::ElideRight, qRound(label.width())));
 }
 
 void FrameButton::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange && m_closes) setAccessibleName(tr("Close"));
     QToolButton::changeEvent(event);
 }
-
-void setButtonNote(QAction& action, const QString& note) { action.setData(note); }
 
 void setStyleProperty(QWidget& widget, const char* name, const QVariant& value) {
     if (widget.property(name) == value) return;

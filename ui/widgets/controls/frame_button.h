@@ -9,6 +9,12 @@ namespace zab {
 class FrameButton : public QToolButton {
     Q_OBJECT
 public:
+    enum class Look : std::uint8_t {
+        Plain,
+        Switch,  ///< A slider before the label shows whether it is on.
+        Choice,  ///< Its width does not depend on its label, and an arrow shows that it opens a list.
+    };
+
     FrameButton();
     /// Shows the action's short label, and has the action's id as its object name.
     explicit FrameButton(QAction& action);
@@ -19,6 +25,7 @@ public:
     FrameButton* asPrimary();
     /// At least this many times as wide as its text is high, so that another label moves no neighbor.
     FrameButton* withWidth(double ems);
+    FrameButton* withLook(Look look);
 
     QSize sizeHint() const override;
     /// With less padding, for a crowded bar.
@@ -26,20 +33,15 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
-    void actionEvent(QActionEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QFont noteFont() const;
+    int contentWidth() const;
 
-    QString m_note;
-    double m_noteEms = 0;  ///< It only grows, so that a shorter note moves no neighbor.
+    Look m_look = Look::Plain;
     double m_ems = 0;
     bool m_closes = false;
 };
-
-/// The action's buttons show the note in a second, smaller line.
-void setButtonNote(QAction& action, const QString& note);
 
 /// Sets a property that the style sheet selects by.
 void setStyleProperty(QWidget& widget, const char* name, const QVariant& value);

@@ -20,6 +20,7 @@
 #include <QShortcut>
 
 #include <algorithm>
+#include "ui/widgets/sandbox/request_target.h"
 
 namespace zab {
 namespace {
@@ -61,16 +62,6 @@ bool setsWatch(OpCode op) { return op == OpCode::Exists || op == OpCode::GetChil
 
 Command anyCallOf(OpCode op) { return ClientCall{{}, Request(op, "/", setsWatch(op))}; }
 
-/// The newest request that a client was told to make and that fits; nullptr if there is no recent one.
-const Request* lastRequest(const Trace& trace, const std::function<bool(const Request&)>& fits) {
-    constexpr int kMostCommands = 1000;
-    const Event* e = trace.lastMoment(EventKind::Command, trace.size());
-    for (int left = kMostCommands; e && left > 0; --left, e = trace.lastMoment(e->kind, e->id))
-        if (const auto* call = std::get_if<ClientCall>(trace.command(*e)); call && fits(call->request))
-            return &call->request;
-    return nullptr;
-}
-
 /// That of the actor's server, or else the newest one.
 const DataTree& treeSeenBy(const ClusterView& view, ActorId actor) {
     const ClientView* client = clientIn(view, actor);
@@ -79,9 +70,11 @@ const DataTree& treeSeenBy(const ClusterView& view, ActorId actor) {
     return std::ranges::max_element(view.servers, {}, rank)->tree;
 }
 
-QString pathInMenu(const std::string& path) {
-    return shortNames(QString::fromStdString(path)).replace(QLatin1Char('&'), QLatin1String("&&"));
+bool hasCutLink(const ClusterView& view) {
+    return std::ranges::any_of(view.links, [](const LinkView& link) { return link.cutAB || link.cutBA; });
 }
+
+QString pathInMenu(const std::string& path) { return spokenPath(path).replace(QLatin1Char('&'), QLatin1String("&&")); }
 
 bool takesCalls(const ClusterView& view, ActorId actor) {
     if (actor.isServer()) return isRunning(view.servers[actor.value - 1]);
@@ -106,8 +99,8 @@ std::string freeChildOf(const DataTree& tree, std::string_view parent) {
 
 }  // namespace
 
-CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender)
-    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests), m_sender(sender) {
+CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target)
+    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests), m_sender(sender), m_target(target) {
     for (const CallEntry& entry : kCallEntries)
         shell.actions.add({.id = "client." + std::string(opName(entry.op)),
                            .label = [&entry] { return tr(entry.text); },
@@ -116,69 +109,12 @@ CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender)
                            .menu = {"client"}},
                           [this, op = entry.op] {
                               if (m_bench.feed.view()->servers.empty()) return;
-                              ActorId actor = selected();
-                              if (actor == ActorId()) actor = planner().actingClient();
+                              ActorId actor = m_target.selected();
+                              if (actor == ActorId()) actor = m_target.planner().actingClient();
                               if (actor.isClient() && !clientIn(*m_bench.feed.view(), actor))
                                   actor = m_bench.lens.treeServer();
-                              ask(actor, op, op == OpCode::Delete ? "" : selectedZnode());
+                              ask(actor, op, op == OpCode::Delete ? "" : m_target.selectedZnode());
                           });
-    connect(&shell.documents, &Documents::opened, this, [this] { m_acting = m_picked = {}; });
-    connect(&shell, &Shell::refreshed, this, &CallActions::followActingClient);
-}
-
-// Going back to before a client existed does not undo its choice.
-void CallActions::followActingClient() {
-    const ClusterView& view = *m_bench.feed.view();
-    if (view.servers.empty() || view.isReal() || m_shell.isOpening() || m_bench.feed.waits()) return;
-    if (m_acting && !clientIn(view, m_acting) && !selected().isClient()) return;
-    const ClientView* acting = clientIn(view, planner().actingClient());
-    if (!acting || !RequestPlanner::canAct(*acting)) return;
-    m_acting = acting->id;
-    if (selected() == ActorId(m_acting)) m_picked = m_acting;
-}
-
-// A selected server only says where the first client connects. Cutting a client off or freezing it may select it, so
-// that selection says nothing about who should act.
-RequestPlanner CallActions::planner() const {
-    const ClusterView& view = *m_bench.feed.view();
-    const ClientView* client = clientIn(view, selected());
-    const bool followsSelection = client ? !client->cut && !client->frozen : view.clients.empty();
-    if (followsSelection) return {view, selected(), m_acting};
-    const ClientView* picked = m_picked == m_acting ? clientIn(view, m_picked) : nullptr;
-    return {view, picked && RequestPlanner::canAct(*picked) ? ActorId(m_picked) : ActorId(), m_acting};
-}
-
-ActorId CallActions::selected() const {
-    const Selection& s = m_bench.lens.selection();
-    if (s.client) return s.client;
-    return s.kind == Selection::Kind::Link ? ServerId() : s.server;
-}
-
-std::string CallActions::selectedZnode() const {
-    const Selection& s = m_bench.lens.selection();
-    return s.kind == Selection::Kind::Znode ? s.path : std::string();
-}
-
-// The path and the value come from the run, so that they are the same after Undo and in a reopened file.
-std::string CallActions::path() const {
-    if (!selectedZnode().empty()) return selectedZnode();
-    const auto namesZnode = [](const Request& r) { return r.path().size() > 1 && !isSequential(r.mode()); };
-    if (const Request* last = lastRequest(m_bench.feed.trace(), namesZnode)) return last->path();
-    const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
-    return shown.empty() ? "/a" : shown.front();
-}
-
-std::string CallActions::offeredValue() const {
-    // A price stays a number.
-    const auto writesThere = [there = path()](const Request& r) { return r.path() == there && !r.data().empty(); };
-    if (const Request* written = lastRequest(m_bench.feed.trace(), writesThere))
-        if (const qint64 number = QString::fromStdString(written->data()).toInt(); number > 0)
-            return std::to_string(number + 1);
-    const auto numberIn = [](const Request& r) -> qint64 {
-        return QString::fromStdString(r.data()).section(QLatin1Char(' '), 1).toInt();
-    };
-    const Request* last = lastRequest(m_bench.feed.trace(), [&](const Request& r) { return numberIn(r) > 0; });
-    return tr("value %1").arg(last ? numberIn(*last) + 1 : 1).toStdString();
 }
 
 void CallActions::fillFor(QMenu* menu, ActorId actor) {
@@ -219,7 +155,7 @@ void CallActions::edit(ServerId server, const std::string& path) {
     constexpr std::size_t kLongestEdited = 4096;  // a line edit would cut a long value without saying so
     const Znode* znode = treeSeenBy(*m_bench.feed.view(), server).find(path);
     const bool isEditable = znode && !znode->data.empty() && znode->data.size() <= kLongestEdited;
-    const std::string data = isEditable ? znode->data : offeredValue();
+    const std::string data = isEditable ? znode->data : m_target.offeredValue();
     openEditor(server, Request(znode ? OpCode::SetData : OpCode::Create, path, false, data), path);
 }
 
@@ -240,15 +176,14 @@ CardPopover* CallActions::makeButtonBox(const HitTarget& card) {
 void CallActions::showServerButtons(const HitTarget& card) {
     const ClusterView& view = *m_bench.feed.view();
     const ServerView* server = serverIn(view, card.server);
-    const auto isCut = [](const LinkView& link) { return link.cutAB || link.cutBA; };
-    if (!server || !server->serving || m_shell.progress().attempt || std::ranges::none_of(view.links, isCut)) return;
+    if (!server || !server->serving || m_shell.progress().attempt || !hasCutLink(view)) return;
     CardPopover* box = makeButtonBox(card);
     const QString name = actorText(server->id, view.myIds);
     for (const OpCode op : {OpCode::SetData, OpCode::GetData}) {
-        const Request request(op, path(), false, offeredValue());
+        const Request request(op, m_target.path(), false, m_target.offeredValue());
         auto* action = new QAction((isWrite(op) ? tr("Write through %1") : tr("Read from %1")).arg(name), box);
         action->setObjectName(QString::fromStdString("card." + std::string(opName(op))));
-        setButtonNote(*action, noteOf(planFor(server->id, request), view));
+        action->setToolTip(tipOf(planFor(server->id, request), view));
         connect(action, &QAction::triggered, this, [this, id = server->id, request] { call(id, request); });
         box->layout()->addWidget(new FrameButton(*action));
     }
@@ -269,13 +204,12 @@ void CallActions::showButtons(const HitTarget& card) {
         auto* action = new QAction(box);
         action->setObjectName(QString::fromStdString("card." + std::string(opName(op))));
         action->setIconText(text.isEmpty() ? tr(znode.empty() ? callEntry(op).text : callEntry(op).verb) : text);
-        action->setToolTip(tr(callEntry(op).tip));
-        setButtonNote(*action, additionsFor(actor, op, znode));
+        action->setToolTip(withSender(tr(callEntry(op).tip), actor, op, znode));
         connect(action, &QAction::triggered, this, [this, actor, op, znode] { ask(actor, op, znode); });
         row->addWidget(new FrameButton(*action));
     };
     if (client) {
-        add(OpCode::GetData, path());
+        add(OpCode::GetData, m_target.path());
         for (const OpCode op : {OpCode::Sync, OpCode::SetData, OpCode::Create}) add(op, {});
     } else {
         add(OpCode::Create, card.path, tr("Add child"));
@@ -308,9 +242,8 @@ void CallActions::fillForServer(QMenu* menu, ServerId server) {
 
 void CallActions::addCalls(QMenu* menu, ActorId actor, const std::string& znode) {
     for (const CallEntry& entry : kCallEntries) {
-        QString text = znode.empty() ? tr(entry.text) : tr(entry.atZnode).arg(pathInMenu(znode));
-        if (const QString added = additionsFor(actor, entry.op, znode); !added.isEmpty())
-            text = tr("%1 (%2)").arg(text, added);
+        const QString text = withSender(znode.empty() ? tr(entry.text) : tr(entry.atZnode).arg(pathInMenu(znode)),
+                                        actor, entry.op, znode);
         QAction* action = menu->addAction(themedIcon(QLatin1String(entry.icon), m_bench.appearance.theme()), text, this,
                                           [this, actor, op = entry.op, znode] { ask(actor, op, znode); });
         withCommand(action, anyCallOf(entry.op));
@@ -347,15 +280,15 @@ void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     if (view.servers.empty()) return;
     if (op == OpCode::SetData && !znode.empty()) return edit(actor.server(), znode);
     const DataTree& tree = treeSeenBy(view, actor);
-    std::string there = znode.empty() ? path() : znode;
+    std::string there = znode.empty() ? m_target.path() : znode;
     if (op == OpCode::Create) there = freeChildOf(tree, znode.empty() ? "/" : znode);
     if (op == OpCode::GetChildren && znode.empty() && there != "/" && tree.children(there).empty())
         there = std::string(parentPath(there));
-    const Request request(op, there, setsWatch(op), offeredValue());
+    const Request request(op, there, setsWatch(op), m_target.offeredValue());
     // A sync is about the whole server, whatever its path is.
     if (op == OpCode::Create || (znode.empty() && op != OpCode::Sync)) return openEditor(actor, request, znode);
     if (actor.isServer() && !znode.empty()) stayInTree();
-    call(actor, request);
+    call(senderAt(actor, znode), request);
 }
 
 void CallActions::openEditor(ActorId actor, const Request& request, const std::string& znode) {
@@ -365,6 +298,7 @@ void CallActions::openEditor(ActorId actor, const Request& request, const std::s
     const ClusterView& view = *m_bench.feed.view();
     HitTarget card{.kind = HitKind::Value, .server = actor.server(), .client = actor.client(), .path = znode};
     if (znode.empty()) card.kind = actor.isClient() ? HitKind::Client : HitKind::Server;
+    actor = senderAt(actor, znode);
     const auto additions = [this, actor](const Request& typed) {
         return additionsOf(planFor(actor, typed), *m_bench.feed.view());
     };
@@ -384,14 +318,23 @@ void CallActions::openEditor(ActorId actor, const Request& request, const std::s
 }
 
 RequestPlan CallActions::planFor(ActorId actor, const Request& request) const {
-    RequestPlanner there(*m_bench.feed.view(), actor, m_acting);
+    RequestPlanner there =
+        actor == ActorId() ? m_target.planner() : RequestPlanner(*m_bench.feed.view(), actor, m_target.usualClient());
     return request.op() == OpCode::SetData ? there.write(request.path(), request.data()) : there.call(request);
 }
 
-QString CallActions::additionsFor(ActorId actor, OpCode op, const std::string& znode) const {
+QString CallActions::withSender(const QString& text, ActorId actor, OpCode op, const std::string& znode) const {
     const ClusterView& view = *m_bench.feed.view();
-    if (znode.empty() || op == OpCode::Create || op == OpCode::SetData || view.servers.empty()) return {};
-    return additionsOf(planFor(actor, Request(op, znode, setsWatch(op))), view);
+    if (znode.empty() || actor.isClient() || view.servers.empty()) return text;
+    return tr("%1 (%2)").arg(text, senderOf(planFor(senderAt(actor, znode), Request(op, znode, setsWatch(op))), view));
+}
+
+// It matters which server's copy was clicked only if that server is cut off or behind.
+ActorId CallActions::senderAt(ActorId actor, const std::string& znode) const {
+    const ClusterView& view = *m_bench.feed.view();
+    const ServerView* server = znode.empty() ? nullptr : serverIn(view, actor);
+    const bool isLikeAnyOther = server && server->lastProcessed >= view.committed && !hasCutLink(view);
+    return isLikeAnyOther ? ActorId() : actor;
 }
 
 void CallActions::call(ActorId actor, const Request& request) { m_sender.send(planFor(actor, request)); }

@@ -16,6 +16,7 @@ namespace zab {
 
 class CardPopover;
 class Requests;
+class RequestTarget;
 class SecondTry;
 class Shell;
 
@@ -24,7 +25,7 @@ class Shell;
 class CallActions : public QObject {
     Q_OBJECT
 public:
-    CallActions(Shell& shell, Requests& requests, SecondTry& sender);
+    CallActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target);
 
     /// Adds the requests of that server or client.
     void fillFor(QMenu* menu, ActorId actor);
@@ -37,24 +38,14 @@ public:
     /// Shows the usual requests of a znode or a client as buttons at its card. A server has them while a link is cut.
     void showButtons(const HitTarget& card);
 
-    /// The selected client, or the server that is selected or has the selected thing; else none.
-    ActorId selected() const;
-    /// The plans of the acting client, which a click on a server does not change.
-    RequestPlanner planner() const;
-    /// The selected znode, or that of the last request.
-    std::string path() const;
-    /// Each write is offered its own data, so that a mouse is enough.
-    std::string offeredValue() const;
-
 private:
-    /// Empty if none is selected.
-    std::string selectedZnode() const;
-    void followActingClient();
     void showServerButtons(const HitTarget& card);
     /// The box is empty, and closes when the selection changes.
     CardPopover* makeButtonBox(const HitTarget& card);
-    /// What ask() would add without opening the editor.
-    QString additionsFor(ActorId actor, OpCode op, const std::string& znode) const;
+    /// Adds the client that a request at a znode would use.
+    QString withSender(const QString& text, ActorId actor, OpCode op, const std::string& znode) const;
+    /// Returns `actor`, or none if the acting client should make a request at that server's znode.
+    ActorId senderAt(ActorId actor, const std::string& znode) const;
     RequestPlan planFor(ActorId actor, const Request& request) const;
     void fillForServer(QMenu* menu, ServerId server);
     void addCalls(QMenu* menu, ActorId actor, const std::string& znode);
@@ -70,8 +61,7 @@ private:
     Workbench m_bench;
     Requests& m_requests;
     SecondTry& m_sender;
-    ClientId m_acting;
-    ClientId m_picked;  ///< If the user has picked the acting client, it also sets the watches.
+    RequestTarget& m_target;
     QPointer<CardPopover> m_buttons, m_editor;
 };
 

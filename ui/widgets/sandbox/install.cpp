@@ -19,6 +19,7 @@
 
 #include <QMenu>
 #include "ui/widgets/sandbox/added_clients.h"
+#include "ui/widgets/sandbox/request_target.h"
 
 namespace zab {
 namespace {
@@ -83,10 +84,11 @@ void installSandbox(Shell& shell) {
     shell.actions.addMenu({"client", QT_TRANSLATE_NOOP("Shell", "Choose a request"), {"simulate", 16}});
     auto* requests = new Requests(shell);
     auto* sender = new SecondTry(shell, *requests);
-    auto* calls = new CallActions(shell, *requests, *sender);
+    auto* target = new RequestTarget(shell);
+    auto* calls = new CallActions(shell, *requests, *sender, *target);
     connectView(shell, *requests, *calls);
     QObject::connect(&shell.part<TreePanel>(), &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
-    new QuickActions(shell, *requests, *sender, *calls);
+    new QuickActions(shell, *requests, *sender, *target);
     new FaultActions(shell);
     addTrafficAction(shell);
     nameAddedClientsInCaption(shell);

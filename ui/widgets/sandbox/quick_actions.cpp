@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/quick_actions.h"
 
-#include "ui/widgets/controls/frame_button.h"
-#include "ui/widgets/sandbox/call_actions.h"
+#include "ui/widgets/sandbox/request_target.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
@@ -21,28 +20,28 @@ void skipAhead(LabClient& client, SimTime duration) {
 
 }  // namespace
 
-QuickActions::QuickActions(Shell& shell, Requests& requests, SecondTry& sender, CallActions& calls)
-    : QObject(&shell), m_shell(shell), m_requests(requests), m_sender(sender), m_calls(calls) {
+QuickActions::QuickActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target)
+    : QObject(&shell), m_shell(shell), m_requests(requests), m_sender(sender), m_target(target) {
     addPlanned({.id = "write",
                 .label = QT_TRANSLATE_NOOP("Shell", "Write"),
-                .tip = QT_TRANSLATE_NOOP("Shell", "Writes a new value. To choose the client, click it first."),
+                .tip = QT_TRANSLATE_NOOP("Shell", "Writes a new value"),
                 .keys = "Shift+W",
                 .menu = {"clients", 10},
                 .button = stripButton(1)},
-               [this](RequestPlanner planner) { return planner.write(m_calls.path(), m_calls.offeredValue()); });
+               [this](RequestPlanner planner) { return planner.write(m_target.path(), m_target.offeredValue()); });
     addPlanned({.id = "read",
                 .label = QT_TRANSLATE_NOOP("Shell", "Read"),
                 .tip = QT_TRANSLATE_NOOP("Shell", "A client reads from the server it is connected to"),
                 .keys = "Shift+R",
                 .menu = {"clients", 11},
                 .button = stripButton(2)},
-               [this](RequestPlanner planner) { return planner.read(m_calls.path()); });
+               [this](RequestPlanner planner) { return planner.read(m_target.path()); });
     addPlanned({.id = "watch",
                 .label = QT_TRANSLATE_NOOP("Shell", "Watch"),
                 .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to trigger it."),
                 .menu = {"clients", 12},
                 .button = stripButton(3)},
-               [this](RequestPlanner planner) { return planner.watch(m_calls.path()); });
+               [this](RequestPlanner planner) { return planner.watch(m_target.path()); });
     addLockActions();
     // A branch of a lesson has two more buttons in its top bar, so there Race is only in the menu.
     const auto hasRoom = [&shell] {
@@ -54,33 +53,29 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, SecondTry& sender, 
                 .label = QT_TRANSLATE_NOOP("Shell", "Race"),
                 .tip = QT_TRANSLATE_NOOP("Shell", "Two clients on different servers write at the same moment"),
                 .menu = {"clients", 15},
-                .button = {ButtonPlace::Bar::Strip, 5, {}, hasRoom}},
-               [this](RequestPlanner planner) { return planner.race(m_calls.path()); });
+                .button = {ButtonPlace::Bar::Strip, 6, {}, hasRoom}},
+               [this](RequestPlanner planner) { return planner.race(m_target.path()); });
     shell.actions.add({.id = "client.add",
                        .label = QT_TRANSLATE_NOOP("Shell", "Add client"),
                        .tip = QT_TRANSLATE_NOOP("Shell", "Connects another client"),
                        .keys = "C",
-                       .menu = {"clients", 16},
-                       .button = stripButton(6)},
+                       .menu = {"clients", 16}},
                       [this] {
                           run([this](const RequestPlanner&) {
-                              return RequestPlanner(*m_shell.bench.feed.view(), m_calls.selected()).addClient();
+                              return RequestPlanner(*m_shell.bench.feed.view(), m_target.selected()).addClient();
                           });
                       });
-    connect(&shell, &Shell::refreshed, this, &QuickActions::showNotes);
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] { m_waiting = nullptr; });
     connect(&shell.bench.feed, &TraceFeed::batchArrived, this, &QuickActions::proceed, Qt::QueuedConnection);
 }
 
 void QuickActions::addPlanned(ActionSpec spec, const Plan& plan) {
-    m_planned.emplace_back(m_shell.actions.add(std::move(spec), [this, plan] { run(plan); }), plan);
-}
-
-void QuickActions::showNotes() {
-    const ClusterView& view = *m_shell.bench.feed.view();
-    if (view.servers.empty() || view.isReal() || !m_shell.mode.layout().actionStrip) return;
-    if (m_shell.isOpening() || m_shell.bench.feed.waits()) return;  // A passing note would widen its button for good.
-    for (const auto& [action, plan] : m_planned) setButtonNote(*action, noteOf(plan(m_calls.planner()), view));
+    spec.tip = [this, plan, general = spec.tip]() -> QString {
+        const ClusterView& view = *m_shell.bench.feed.view();
+        if (view.servers.empty() || view.isReal() || !m_shell.mode.layout().actionStrip) return general();
+        return tipOf(plan(m_target.planner()), view) + u'\n' + general();
+    };
+    m_shell.actions.add(std::move(spec), [this, plan] { run(plan); });
 }
 
 void QuickActions::addLockActions() {
@@ -98,7 +93,10 @@ void QuickActions::addLockActions() {
                          .label = QT_TRANSLATE_NOOP("Shell", "Release"),
                          .tip = QT_TRANSLATE_NOOP("Shell", "The holder releases the lock"),
                          .menu = {"clients", 14},
-                         .button = {ButtonPlace::Bar::Strip, 20, {}, [release] { return release().has_value(); }},
+                         .button = {ButtonPlace::Bar::Strip,
+                                    5,
+                                    {},
+                                    [this, release] { return m_shell.mode.layout().hasWideStrip || release(); }},
                          .isEnabled = [release] { return release().has_value(); }},
                         [this, release] {
                             if (const std::optional<Command> command = release()) m_sender.send({{}, *command});
@@ -123,10 +121,10 @@ void QuickActions::proceed() {
     if (!m_waiting || m_shell.bench.feed.waits()) return;
     m_shell.bench.client.resumeAction(m_action);
     const ClusterView& view = *m_shell.bench.feed.view();
-    const ClientView* client = clientIn(view, m_calls.planner().actingClient());
+    const ClientView* client = clientIn(view, m_target.planner().actingClient());
     const bool reconnects = view.leader && client && !client->connected && RequestPlanner::canAct(*client);
     if (reconnects && m_skipsLeft-- > 0) return skipAhead(m_shell.bench.client, msec(200));
-    m_sender.send(std::exchange(m_waiting, nullptr)(m_calls.planner()));
+    m_sender.send(std::exchange(m_waiting, nullptr)(m_target.planner()));
 }
 
 }  // namespace zab

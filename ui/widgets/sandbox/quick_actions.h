@@ -7,14 +7,10 @@
 #include <QObject>
 
 #include <functional>
-#include <utility>
-#include <vector>
-
-class QAction;
 
 namespace zab {
 
-class CallActions;
+class RequestTarget;
 class Requests;
 class SecondTry;
 class Shell;
@@ -23,22 +19,20 @@ struct ActionSpec;
 class QuickActions : public QObject {
     Q_OBJECT
 public:
-    QuickActions(Shell& shell, Requests& requests, SecondTry& sender, CallActions& calls);
+    QuickActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target);
 
 private:
     using Plan = std::function<RequestPlan(RequestPlanner)>;
-    /// The button says who will act, and what the plan adds.
+    /// The tooltip says who will act, and what the plan adds.
     void addPlanned(ActionSpec spec, const Plan& plan);
     void addLockActions();
-    void showNotes();
     void run(const Plan& plan);
     void proceed();
 
     Shell& m_shell;
     Requests& m_requests;
     SecondTry& m_sender;
-    CallActions& m_calls;
-    std::vector<std::pair<QAction*, Plan>> m_planned;
+    RequestTarget& m_target;
     int m_skipsLeft = 0;         ///< while that click waits for its client to reconnect
     Plan m_waiting;              ///< until the engine has caught up with earlier clicks
     std::uint64_t m_action = 0;  ///< of that click, for Undo

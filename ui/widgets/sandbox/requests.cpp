@@ -39,20 +39,14 @@ Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
         m_plays = true;
         m_shell.bench.client.post(Play{});
     };
-    const auto hasRoom = [&shell] { return !shell.mode.layout().isPhone; };
+    const auto hasRoom = [this] { return m_shell.mode.layout().hasWideStrip || areHeld(); };
     const ActionSpec hold{
         .id = "client.plays",
         .label = QT_TRANSLATE_NOOP("Shell", "Hold requests"),
         .tip = QT_TRANSLATE_NOOP("Shell", "Requests wait for Next or Play, so that you can put several in flight"),
         .menu = {"clients", 20},
-        .button = {ButtonPlace::Bar::Strip, 7, {}, hasRoom}};
-    QAction* holds = shell.actions.add(hold, playHeld);
-    holds->setCheckable(true);
-    const auto showState = [this, holds] {
-        setButtonNote(*holds, areHeld() ? tr("on: they wait") : tr("off: they play"));
-    };
-    connect(holds, &QAction::toggled, this, showState);
-    connect(&shell, &Shell::refreshed, this, showState);
+        .button = {.bar = ButtonPlace::Bar::Strip, .rank = 8, .isShown = hasRoom, .look = FrameButton::Look::Switch}};
+    shell.actions.add(hold, playHeld)->setCheckable(true);
     const Workbench& bench = shell.bench;
     connect(&bench.client, &LabClient::runOpened, this, &Requests::dismiss);
     connect(&bench.client, &LabClient::asked, this, [this] {

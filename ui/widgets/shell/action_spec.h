@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include "ui/widgets/controls/frame_button.h"
 
 namespace zab {
 
@@ -24,6 +25,8 @@ struct ButtonPlace {
         Top,
         Strip,
     };
+    /// Up to this rank, a button of the strip keeps its size and place when others need room.
+    static constexpr int kLastFixed = 7;
     /// From this rank on, a button of the strip is at its right end.
     static constexpr int kFarEnd = 90;
     Bar bar = Bar::None;
@@ -32,6 +35,7 @@ struct ButtonPlace {
     Predicate isShown = {};
     bool leadsAway = false;    ///< to another run: it is beside the title, and also in the controls while presenting
     bool isEssential = false;  ///< The quiet window keeps it, as it does those that lead away.
+    FrameButton::Look look = FrameButton::Look::Plain;
 };
 
 struct ActionSpec {

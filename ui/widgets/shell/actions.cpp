@@ -184,7 +184,7 @@ void Actions::refresh() {
         if (isOff(spec)) continue;
         if (spec.isEnabled) action(spec.id).setEnabled(spec.isEnabled());
         if (spec.isChecked) action(spec.id).setChecked(spec.isChecked());
-        if (spec.label.changes() || spec.button.label.changes()) showTexts(spec);
+        if (spec.label.changes() || spec.tip.changes() || spec.button.label.changes()) showTexts(spec);
     }
     for (const MenuSpec& spec : m_menuSpecs)
         if (spec.isEnabled && !(m_isReadOnly && spec.needsSimulator))

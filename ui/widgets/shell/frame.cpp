@@ -224,7 +224,7 @@ void Frame::addButtons() {
     int beforeStretch = 0;
     for (Button& button : m_buttons) {
         const ButtonPlace& place = button.spec->button;
-        button.widget = new FrameButton(m_actions.action(button.spec->id));
+        button.widget = (new FrameButton(m_actions.action(button.spec->id)))->withLook(place.look);
         if (place.bar == ButtonPlace::Bar::Top) (place.leadsAway ? m_waysOut : m_topButtons)->addWidget(button.widget);
         else m_stripButtons->insertWidget(place.rank < ButtonPlace::kFarEnd ? beforeStretch++ : -1, button.widget);
     }
@@ -261,7 +261,11 @@ void Frame::refresh() {
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
         const bool hasRoom = (!layout.isPhone || spec->id != "present") && (layout.hasRun || place.leadsAway);
-        const bool isWanted = !layout.isQuiet || place.isEssential || place.leadsAway;
+        const bool isWanted =
+            (!layout.isQuiet || place.isEssential || place.leadsAway) && !m_unneeded.contains(spec->id);
+        const bool isFixed =
+            layout.hasWideStrip && place.bar == ButtonPlace::Bar::Strip && place.rank <= ButtonPlace::kLastFixed;
+        widget->setSizePolicy(isFixed ? QSizePolicy::Fixed : QSizePolicy::Maximum, QSizePolicy::Fixed);
         widget->setVisible(hasRoom && isWanted && !m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
     }
 }

@@ -6,6 +6,7 @@
 #include "ui/widgets/shell/window_state.h"
 
 #include <QMainWindow>
+#include <set>
 
 class QBoxLayout;
 class QLabel;
@@ -43,6 +44,8 @@ public:
     void setPlace(const QString& place);
     /// Adds the buttons that actions have declared. Call once, after all features are installed.
     void addButtons();
+    /// These actions have no button, but stay in the menus.
+    void setUnneededButtons(std::set<std::string> ids) { m_unneeded = std::move(ids); }
 
     /// Holds the view and nothing else.
     QWidget& viewArea() const;
@@ -78,6 +81,7 @@ private:
     Actions& m_actions;
     Panels m_panels;
     std::vector<Button> m_buttons;
+    std::set<std::string> m_unneeded;
     std::vector<PanelTabs*> m_tabs;
     std::optional<WindowLayout> m_applied;
     Qt::WindowStates m_statesBeforePresenting;

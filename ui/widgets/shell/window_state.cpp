@@ -52,7 +52,9 @@ WindowLayout layoutFor(const WindowState& state) {
     const int spare = state.size.width() - 46 * layout.textPixels;
     layout.sideWidth = std::min(layout.sideWidth, std::max(spare, 20 * layout.textPixels));
     if (layout.isUpright) layout.sideWidth = state.size.height() / 3;
-    layout.stripTextPixels = std::clamp(state.size.width() / 84, 12, layout.controlTextPixels);
+    constexpr int kLettersOfStrip = 84;
+    layout.stripTextPixels = std::clamp(state.size.width() / kLettersOfStrip, 12, layout.controlTextPixels);
+    layout.hasWideStrip = state.size.width() >= kLettersOfStrip * layout.stripTextPixels;
     layout.bottomHeight = state.size.height() * 36 / 100;
     // A real ensemble's timeline has no packets between its lanes, and no lanes for clients.
     if (state.realServers > 0)

@@ -57,6 +57,7 @@ struct WindowLayout {
     bool isUpright = false;      ///< what is usually side by side is stacked
     bool isPhone = false;        ///< controls that are not needed for a lesson are left out
     bool hasRun = true;          ///< the views and the caption bar; without them, the side drawer fills the window
+    bool hasWideStrip = false;   ///< The request buttons need not shrink, whichever others appear.
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;

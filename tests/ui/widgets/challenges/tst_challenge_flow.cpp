@@ -72,6 +72,7 @@ private slots:
         QCOMPARE(shown("moves"), "Moves: 1");
         QVERIFY(!hasWon());
         perform("play");
+        QVERIFY(!button("write") && !button("client.plays") && action("write").isEnabled());
         QVERIFY(shown("goal").contains("You won"));
         QCOMPARE(progress().attempt->win->step, view().step);
         QVERIFY(shown("goalText").startsWith("Remember:") && shell().isShown(WinDrawer::kId));
@@ -166,11 +167,11 @@ private slots:
 
     void theButtonsNameTheirClient() {
         open("old-value");
-        QVERIFY(button("read")->accessibleDescription().startsWith("C1 · /"));
+        QVERIFY(button("client.target")->text().startsWith("by C1 on /"));
         perform("select C2");
-        QVERIFY(button("read")->accessibleDescription().startsWith("C2 · /"));
+        QVERIFY(button("client.target")->text().startsWith("by C2 on /"));
         perform("select S2");
-        QVERIFY(button("read")->accessibleDescription().startsWith("C2 · /"));
+        QVERIFY(button("client.target")->text().startsWith("by C2 on /"));
     }
 
     void aWinNamesTheFaultThatDecidedIt() {

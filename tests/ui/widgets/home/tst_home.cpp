@@ -92,7 +92,7 @@ private slots:
     void homeAndTheSandboxShowTheSameEnsemble() {
         playAtFullSpeed();
         click("sandbox.open");
-        click("client.add");
+        trigger("client.add");
         clickPower(5);
         click("home");
         QCOMPARE(running(live()), 4);
@@ -107,7 +107,7 @@ private slots:
         trigger("home");
         click("sandbox.open");
         const int sandbox = progress().branch.id;
-        click("client.add");
+        trigger("client.add");
         QCOMPARE(progress().branch.id, sandbox);
         for (const BranchInfo& branch : progress().branches) QVERIFY(!branch.tells);
     }

@@ -70,6 +70,14 @@ protected:
         const QPoint at = pointOn(like);
         QContextMenuEvent event(QContextMenuEvent::Mouse, at, stage().mapToGlobal(at));
         QApplication::sendEvent(&stage(), &event);
+        chooseFromOpenMenu(text);
+    }
+    /// Chooses from the button that says which client acts on which znode.
+    void chooseTarget(const QString& text) {
+        click("client.target");
+        chooseFromOpenMenu(text);
+    }
+    void chooseFromOpenMenu(const QString& text) {
         for (const QString& part : text.split(" > ")) {
             auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
             if (!menu) QFAIL("no menu has opened");
@@ -83,6 +91,7 @@ protected:
             if ((*entry)->menu()) menu->setActiveAction(*entry);
             else clickInMenu(*menu, *entry);
         }
+        QVERIFY2(!qobject_cast<QMenu*>(QApplication::activePopupWidget()), qPrintable(text + " only opens a submenu"));
         rest();
     }
     void drag(QPoint from, QPoint to) { dragAlong({from, (from + to) / 2, to}); }

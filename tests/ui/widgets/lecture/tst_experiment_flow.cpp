@@ -44,8 +44,8 @@ private slots:
     void cleanup() { dropWindow(); }
 
     void twoClientsRace() {
-        click("client.add");
-        click("client.add");
+        trigger("client.add");
+        trigger("client.add");
         const SimTime paused = view().now;
         click("client.plays");
         createAs(1);
@@ -58,14 +58,14 @@ private slots:
     }
 
     void writeNamesItsClientAndSkipsOneThatIsCutOffOrClosing() {
-        QCOMPARE(button("write")->accessibleDescription(), "new C1 · new /a");
-        click("client.add");
-        click("client.add");
+        QCOMPARE(button("client.target")->text(), "by C1 on /a");
+        trigger("client.add");
+        trigger("client.add");
         shell().bench.lens.select(Selection::ofClient(ClientId{1}));
         type("cut C1");
-        QCOMPARE(button("read")->accessibleDescription(), "C2 · /a");
+        QCOMPARE(button("client.target")->text(), "by C2 on /a");
         type("C2 close");
-        QCOMPARE(button("write")->accessibleDescription(), "new C3 · new /a");
+        QCOMPARE(button("client.target")->text(), "by C3 on /a");
     }
 
     void serversThatStartedTogetherCanStartInOrder_data() {
@@ -139,7 +139,7 @@ private slots:
     }
 
     void electionsThatKeepFailingComeToAnEnd() {
-        click("client.add");
+        trigger("client.add");
         for (const char* line : {"fill S1", "fill S2", "fill S3", "C1 create /a"}) type(line);
         for (int i = 0; i < 90 && message("run").isEmpty(); ++i) click("run.next");
         QVERIFY2(caption().contains("disk was full") && !message("run").isEmpty(), qPrintable(caption()));

@@ -90,7 +90,7 @@ private slots:
 
     void theSelectedClientReadsSyncsAndLocks() {
         click("write");
-        click("client.add");
+        trigger("client.add");
         clickOn(clientCard(2));
         click("card.getData");
         QCOMPARE(client(2).read.value, "value 1");

@@ -125,6 +125,43 @@ private slots:
         click("lock");
         QVERIFY(stage().options().paths.empty());
     }
+
+    void theRequestButtonsNeverMove() {
+        const auto places = [this] {
+            QList<QRect> all;
+            for (const char* name : {"write", "read", "watch", "lock", "release", "race", "client.target"})
+                all << button(name)->geometry();
+            return all;
+        };
+        for (const int width : {1366, 1024}) {
+            m_window->resize(width, 768);
+            rest();
+            const QList<QRect> before = places();
+            click("lock");
+            shell().bench.client.execute(ClientCall{ClientId{1}, createRequest("/a-long-name-for-a-znode")});
+            chooseFromMenu(serverCard(4), "Cut S4 off");
+            click("write");
+            click("undo");
+            QVERIFY(button("fault.heal") && button("redo"));
+            QCOMPARE(places(), before);
+            click("sandbox.newExperiment");
+        }
+    }
+    void onePlaceChoosesTheClientAndTheZnode() {
+        click("write");
+        chooseTarget("Add client");
+        chooseTarget("Create a znode");
+        click("request.send");
+        QCOMPARE(button("client.target")->text(), "by C1 on /b");
+        chooseTarget("C2");
+        chooseTarget("/a");
+        click("read");
+        expectCaption("C2 read /a");
+        chooseTarget("/b");
+        showView("tree");
+        chooseFromMenu(znodeCard("/b"), "Delete /b (by C2)");
+        QCOMPARE(button("client.target")->text(), "by C2 on /a");
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)

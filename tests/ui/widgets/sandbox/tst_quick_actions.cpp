@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The action strip of a fresh sandbox: each button succeeds with one click, also right after the leader has crashed.
+#include <QLabel>
 #include "tests/ui/widgets/window_fixture.h"
 
 using namespace zab;
@@ -89,22 +90,20 @@ private slots:
     }
 
     void theButtonsSayWhatTheyAdd() {
-        const auto note = [this](const char* name) { return button(name)->accessibleDescription(); };
-        QCOMPARE(note("write"), "new C1 · new /a");
-        QCOMPARE(note("read"), "new C1 · /a");
-        QCOMPARE(note("lock"), "new C1–C3 · new /lock");
-        const QRect place = button("client.add")->geometry();
+        const auto tip = [this](const char* name) { return button(name)->toolTip().section('\n', 0, 0); };
+        QCOMPARE(tip("write"), "By C1 on /a. This request adds C1, /a.");
+        QCOMPARE(tip("lock"), "By C1–C3 on /lock. This request adds C1–C3, /lock.");
         click("read");
-        QCOMPARE(note("write"), "C1 · new /a");
+        QVERIFY(m_window->findChild<QLabel*>("caption")->text().endsWith("ZabLab added C1 for this."));
+        QCOMPARE(tip("write"), "By C1 on /a. This request adds /a.");
         click("write");
-        QCOMPARE(note("write"), "C1 · /a");
-        QCOMPARE(note("race"), "new C2 · /a");
-        QCOMPARE(button("client.add")->geometry(), place);
+        QCOMPARE(tip("write"), "By C1 on /a.");
+        QCOMPARE(tip("race"), "By C1, C2 on /a. This request adds C2.");
     }
 
     void theActingClientStaysUntilAnotherIsPicked() {
         click("write");
-        click("client.add");
+        trigger("client.add");
         shell().bench.lens.select(Selection::ofClient(ClientId{2}));
         rest();
         shell().bench.lens.select(Selection::ofServer(ServerId{4}));
@@ -113,7 +112,7 @@ private slots:
         click("write");
         QVERIFY2(caption().contains("C2 wrote"), qPrintable(caption()));
         QCOMPARE(view().clients.size(), 2U);
-        QCOMPARE(button("watch")->accessibleDescription(), "C2 · /a");
+        QVERIFY(button("watch")->toolTip().startsWith("By C2 on /a."));
     }
 
     void aRaceSaysWhoWonAndWhy() {
@@ -183,7 +182,7 @@ private slots:
 
     void addClientConnectsOne() {
         crashLeaderIfAsked();
-        click("client.add");
+        trigger("client.add");
         expectAnswer("C1 is connected to S\\d\\.");
         QVERIFY(view().clients.size() == 1 && view().clients[0].connected);
     }
