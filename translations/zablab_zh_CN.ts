@@ -31461,6 +31461,18 @@ Screenshots: %1, saved in %2</source>
         <source>%1 members</source>
         <translation>%1 个成员</translation>
     </message>
+    <message>
+        <source>if version %1</source>
+        <translation>期望版本 %1</translation>
+    </message>
+    <message>
+        <source>version was %1</source>
+        <translation>实际版本 %1</translation>
+    </message>
+    <message>
+        <source>now version %1</source>
+        <translation>现为版本 %1</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -34355,6 +34367,22 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Expect a version</source>
+        <translation>指定期望版本</translation>
+    </message>
+    <message>
+        <source>Delete only if the version is…</source>
+        <translation>仅当版本相符时删除…</translation>
+    </message>
+    <message>
+        <source>Write only if the version is…</source>
+        <translation>仅当版本相符时写入…</translation>
+    </message>
+    <message>
+        <source>Race, both expecting version %1</source>
+        <translation>竞争，双方都期望版本 %1</translation>
     </message>
 </context>
 <context>
@@ -37493,6 +37521,14 @@ S%1 多一次写入</translation>
     <message>
         <source>This request %1.</source>
         <translation>这个请求会%1。</translation>
+    </message>
+    <message>
+        <source>Only if the version is</source>
+        <translation>仅当版本为</translation>
+    </message>
+    <message>
+        <source>It is %1 now.</source>
+        <translation>当前版本为 %1。</translation>
     </message>
 </context>
 <context>

@@ -11,6 +11,8 @@
 #include <QStringList>
 
 #include <algorithm>
+#include "engine/zookeeper/ops/delete.h"
+#include "engine/zookeeper/ops/set_data.h"
 
 namespace zab {
 namespace {
@@ -92,6 +94,12 @@ QString senderOf(const RequestPlan& plan, const ClusterView& view) {
     const ClientId client = std::get<ClientCall>(plan.request).client;
     if (!clientIn(view, client)) return QCoreApplication::translate("Shell", "by a new client");
     return QCoreApplication::translate("Shell", "by %1").arg(actorText(client));
+}
+
+Request expecting(const Request& request, std::int32_t version) {
+    if (request.op() == OpCode::Delete) return ops::Delete{.path = request.path(), .version = version};
+    if (request.op() != OpCode::SetData) return request;
+    return ops::SetData{.path = request.path(), .data = request.data(), .version = version};
 }
 
 ClientId RequestPlanner::newClient(const ClusterView& view) {
@@ -208,11 +216,12 @@ RequestPlan RequestPlanner::write(const std::string& path, const std::string& da
     return {{m_connects, m_creates}, writeBy(by, path, data)};
 }
 
-RequestPlan RequestPlanner::race(const std::string& path) {
+RequestPlan RequestPlanner::race(const std::string& path, std::int32_t version) {
     const ClientId first = actingClient(), second = rivalOf(first);
     ensure(first, parentPath(path));
     const auto signedWrite = [&](ClientId by) {
-        return writeBy(by, path, QCoreApplication::translate("Shell", "set by %1").arg(actorText(by)).toStdString());
+        const QString data = QCoreApplication::translate("Shell", "set by %1").arg(actorText(by));
+        return ClientCall{by, expecting(writeBy(by, path, data.toStdString()).request, version)};
     };
     return {{m_connects, m_creates}, signedWrite(first), signedWrite(second)};
 }

@@ -23,6 +23,9 @@ QString tipOf(const RequestPlan& plan, const ClusterView& view);
 /// Names the client of a call in a menu: "by C1", or "by a new client".
 QString senderOf(const RequestPlan& plan, const ClusterView& view);
 
+/// Makes a setData or a delete expect that version, where -1 means any. Other requests stay as they are.
+Request expecting(const Request& request, std::int32_t version);
+
 /// `at` is the client that must act, or the server that the request must go through. Without either, `usual` acts for
 /// as long as it can.
 class RequestPlanner {
@@ -34,7 +37,7 @@ public:
     /// Creates the znode and its parents if they are missing.
     RequestPlan write(const std::string& path, const std::string& data);
     /// The acting client and one on another server write at the same moment.
-    RequestPlan race(const std::string& path);
+    RequestPlan race(const std::string& path, std::int32_t version = -1);
     RequestPlan read(const std::string& path);
     /// The selected client watches. Without a selection, a client other than the writer does, so that the user sees the
     /// notification travel.

@@ -5,6 +5,7 @@
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/command_words.h"
 #include "ui/words/text/recipe_words.h"
 #include "ui/words/text/stage_words.h"
 
@@ -104,6 +105,7 @@ QString requestWords(const Request& request) {
     QStringList words{callWords(opName(opFamily(request.op())), request.path())};
     if (!request.data().empty()) words << quotedData(request.data(), kMostLetters);
     if (isEphemeral(request.mode())) words << ViewText::tr("ephemeral");
+    if (expectedVersion(request) >= 0) words << ViewText::tr("if version %1").arg(expectedVersion(request));
     if (request.watch()) words << ViewText::tr("+ watch");
     return words.join(QLatin1Char(' '));
 }

@@ -7,6 +7,7 @@
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/queue_cells.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/command_words.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -91,6 +92,15 @@ QString wordsWithServer(const ViewInput& in, const PacketView& packet) {
     return isChinese ? sentenceWith(form, {name, server}) : form.arg(name, server);
 }
 
+/// The version that a conditional write has met or made. It is empty if a later write has changed that.
+QString actualVersionWords(const ViewInput& in, const ClientView& client, const RequestWay& way) {
+    const ServerView* server = way.request && expectedVersion(*way.request) >= 0 ? in.server(way.server) : nullptr;
+    const Znode* znode = server && client.outstanding == 0 ? server->tree.find(way.request->path()) : nullptr;
+    if (!znode || znode->mzxid > way.zxid) return {};
+    if (client.answer.error == ErrorCode::BadVersion) return ViewText::tr("version was %1").arg(znode->version);
+    return client.answer.error == ErrorCode::Ok ? ViewText::tr("now version %1").arg(znode->version) : QString();
+}
+
 /// Returns the width of the words, with a gap after each part.
 double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& line) {
     LastCall last = lastCallOf(in, client);
@@ -99,6 +109,7 @@ double drawCallAndOutcome(Canvas& canvas, const ViewInput& in, const ClientView&
     const RequestWay way = isSingle ? requestWayOf(in, client.id) : RequestWay();
     if (client.outstanding > 1 && last.isOpen)
         last.outcome = ViewText::tr("%n calls waiting", nullptr, client.outstanding);
+    last.outcome = joinedByDot(last.outcome, actualVersionWords(in, client, way));
     const TextSize size = line.width() >= 36 ? TextSize::Body : TextSize::Small;
     Type outcome{size, FontRole::Strong};
     if (last.hasFailed) outcome.color = canvas.color(Ink::DownText);

@@ -21,6 +21,7 @@
 
 #include <algorithm>
 #include "ui/widgets/sandbox/request_target.h"
+#include "ui/words/text/command_words.h"
 
 namespace zab {
 namespace {
@@ -101,6 +102,8 @@ std::string freeChildOf(const DataTree& tree, std::string_view parent) {
 
 CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target)
     : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests), m_sender(sender), m_target(target) {
+    connect(&target, &RequestTarget::menuFilled, this,
+            [this](QMenu* menu) { addConditionalCalls(menu, {}, m_target.path()); });
     for (const CallEntry& entry : kCallEntries)
         shell.actions.add({.id = "client." + std::string(opName(entry.op)),
                            .label = [&entry] { return tr(entry.text); },
@@ -248,6 +251,23 @@ void CallActions::addCalls(QMenu* menu, ActorId actor, const std::string& znode)
                                           [this, actor, op = entry.op, znode] { ask(actor, op, znode); });
         withCommand(action, anyCallOf(entry.op));
     }
+    if (!znode.empty()) addConditionalCalls(menu->addMenu(tr("Expect a version")), actor, znode);
+}
+
+void CallActions::addConditionalCalls(QMenu* menu, ActorId actor, const std::string& znode) {
+    const Znode* found = treeSeenBy(*m_bench.feed.view(), actor).find(znode);
+    const std::int32_t version = found ? found->version : 0;
+    for (const OpCode op : {OpCode::SetData, OpCode::Delete}) {
+        const Request request = expecting({op, znode, false, m_target.offeredValue()}, version);
+        const QString text =
+            op == OpCode::Delete ? tr("Delete only if the version is…") : tr("Write only if the version is…");
+        QAction* entry =
+            menu->addAction(text, this, [this, actor, request] { openEditor(actor, request, request.path()); });
+        entry->setEnabled(found && m_shell.actions.action("write").isEnabled());
+    }
+    QAction* race = menu->addAction(tr("Race, both expecting version %1").arg(version), this,
+                                    [this, znode, version] { m_sender.send(m_target.planner().race(znode, version)); });
+    race->setEnabled(found && m_shell.actions.action("race").isEnabled());
 }
 
 /// The locks of the run, each in the manner of those who use it already; a new one if there is none.
@@ -308,7 +328,7 @@ void CallActions::openEditor(ActorId actor, const Request& request, const std::s
     auto* editor = new RequestEditor(m_shell, card, draft, treeSeenBy(view, actor));
     m_editor = editor;
     connect(editor, &RequestEditor::accepted, this, [this, editor, actor, znode](const Request& chosen) {
-        if (!znode.empty()) stayInTree();
+        if (!znode.empty() && expectedVersion(chosen) < 0) stayInTree();
         if (!isCreate(chosen.op())) return call(actor, chosen);
         if (editor->creator()) call(editor->creator(), chosen);
         else m_sender.send(RequestPlanner(*m_bench.feed.view(), actor).callByNewClient(chosen));
@@ -320,7 +340,8 @@ void CallActions::openEditor(ActorId actor, const Request& request, const std::s
 RequestPlan CallActions::planFor(ActorId actor, const Request& request) const {
     RequestPlanner there =
         actor == ActorId() ? m_target.planner() : RequestPlanner(*m_bench.feed.view(), actor, m_target.usualClient());
-    return request.op() == OpCode::SetData ? there.write(request.path(), request.data()) : there.call(request);
+    const bool createsIfMissing = request.op() == OpCode::SetData && expectedVersion(request) < 0;
+    return createsIfMissing ? there.write(request.path(), request.data()) : there.call(request);
 }
 
 QString CallActions::withSender(const QString& text, ActorId actor, OpCode op, const std::string& znode) const {

@@ -49,6 +49,8 @@ private:
     RequestPlan planFor(ActorId actor, const Request& request) const;
     void fillForServer(QMenu* menu, ServerId server);
     void addCalls(QMenu* menu, ActorId actor, const std::string& znode);
+    /// Adds the requests that expect a version, if the znode exists.
+    void addConditionalCalls(QMenu* menu, ActorId actor, const std::string& znode);
     void addLocks(QMenu* menu, ClientId client);
     /// Asks for what `znode`, which may be empty, does not tell.
     void ask(ActorId actor, OpCode op, const std::string& znode);

@@ -22,6 +22,7 @@
 #include <QSpinBox>
 
 #include <algorithm>
+#include "ui/words/text/command_words.h"
 
 namespace zab {
 
@@ -51,6 +52,7 @@ RequestEditor::RequestEditor(Shell& shell, const HitTarget& card, const Draft& d
         addCreators(*fields, *shell.bench.feed.view(), draft.creator);
         addKinds(*addRow());
     }
+    if (m_first.op() == OpCode::SetData || m_first.op() == OpCode::Delete) addVersion(*addRow(), tree);
     FrameButton* cancel = FrameButton::closer();
     m_send->setObjectName(QStringLiteral("request.send"));
     m_send->setText(draft.verb);
@@ -142,6 +144,33 @@ void RequestEditor::addKinds(QBoxLayout& row) {
     connect(m_sequential, &QAbstractButton::toggled, this, &RequestEditor::check);
 }
 
+void RequestEditor::addVersion(QBoxLayout& row, const DataTree& tree) {
+    auto* expects = new QCheckBox(tr("Only if the version is"));
+    expects->setObjectName(QStringLiteral("request.expects"));
+    expects->setChecked(expectedVersion(m_first) >= 0);
+    m_version = new QSpinBox;
+    m_version->setObjectName(QStringLiteral("request.version"));
+    m_version->setAccessibleName(expects->text());
+    m_version->setRange(0, INT32_MAX);
+    m_version->setMaximumWidth(6 * fontInfo().pixelSize());
+    m_version->setEnabled(expects->isChecked());
+    auto* present = new QLabel;
+    present->setObjectName(QStringLiteral("soft"));
+    row.addWidget(expects);
+    row.addWidget(m_version);
+    row.addWidget(present, 1);
+    const auto showPresent = [this, present, tree] {
+        const std::string path = request().path();
+        const Znode* znode = isValidPath(path) ? tree.find(path) : nullptr;
+        m_version->setValue(znode ? znode->version : 0);
+        present->setText(znode ? tr("It is %1 now.").arg(znode->version) : QString());
+    };
+    showPresent();
+    connect(m_path, &QLineEdit::textChanged, this, showPresent);
+    connect(expects, &QAbstractButton::toggled, m_version, &QWidget::setEnabled);
+    connect(expects, &QAbstractButton::toggled, this, &RequestEditor::check);
+}
+
 void RequestEditor::offerPaths(const DataTree& tree) {
     constexpr std::size_t kMostPaths = 24;  // those nearest to the root
     std::vector<std::string> paths{"/"};
@@ -184,7 +213,8 @@ CreateMode RequestEditor::mode() const {
 Request RequestEditor::request() const {
     const std::string path = m_path->isHidden() ? m_first.path() : typedPath(m_path->text().toStdString());
     const std::string data = m_data->text().toStdString();
-    if (!m_kinds) return {m_first.op(), path, m_first.watch(), data};
+    const std::int32_t version = m_version && m_version->isEnabled() ? m_version->value() : -1;
+    if (!m_kinds) return expecting({m_first.op(), path, m_first.watch(), data}, version);
     const std::int64_t ttlMs = hasTtl(mode()) ? std::int64_t{1000} * m_ttlSeconds->value() : -1;
     return ops::Create{.op = createOp(mode()), .path = path, .data = data, .mode = mode(), .ttlMs = ttlMs};
 }

@@ -48,6 +48,7 @@ protected:
 private:
     void addFields(QBoxLayout& row, const Draft& draft);
     void addKinds(QBoxLayout& row);
+    void addVersion(QBoxLayout& row, const DataTree& tree);
     void addCreators(QBoxLayout& row, const ClusterView& view, ClientId chosen);
     void offerPaths(const DataTree& tree);
     CreateMode mode() const;
@@ -61,7 +62,8 @@ private:
     QLineEdit *m_path, *m_data;
     QAbstractButton* m_send;
     QLabel *m_hint, *m_problem;
-    // Only for a create
+    QSpinBox* m_version = nullptr;  ///< A write or a delete expects this version while it is enabled.
+                                    // Only for a create
     QButtonGroup* m_kinds = nullptr;
     QAbstractButton* m_sequential = nullptr;
     QSpinBox* m_ttlSeconds = nullptr;

@@ -42,11 +42,6 @@ QString partText(DiskPart part) {
     return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
 }
 
-std::int32_t expectedVersion(const Request& r) {
-    if (const auto* set = r.as<ops::SetData>()) return set->version;
-    return r.as<ops::Delete>() ? r.as<ops::Delete>()->version : -1;
-}
-
 /// Of a create, with its data and an ACL of its own.
 QString znodeOf(const Request& r) {
     QString words = withoutRecipeId(r.path());
@@ -412,6 +407,11 @@ QString partitionWords(const Partition& partition, const MyIds& ids) {
 
 QString commandSentence(const Command* command, const MyIds& ids) {
     return command ? std::visit(Sentence{ids}, *command) : QString();
+}
+
+std::int32_t expectedVersion(const Request& request) {
+    if (const auto* set = request.as<ops::SetData>()) return set->version;
+    return request.as<ops::Delete>() ? request.as<ops::Delete>()->version : -1;
 }
 
 }  // namespace zab

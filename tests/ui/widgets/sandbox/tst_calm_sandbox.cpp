@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox collects no state behind the lecturer's back.
+#include <QSpinBox>
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 
 using namespace zab;
@@ -161,6 +162,26 @@ private slots:
         showView("tree");
         chooseFromMenu(znodeCard("/b"), "Delete /b (by C2)");
         QCOMPARE(button("client.target")->text(), "by C2 on /a");
+    }
+
+    void aWriteADeleteAndARaceCanExpectAVersion() {
+        const auto answerOf = [this](int id) {
+            const ShapeGroup* answer = drawn({.kind = HitKind::Answer, .client = ClientId{id}});
+            return answer ? answer->state : QString();
+        };
+        click("write");
+        chooseTarget("Race, both expecting version 0");
+        const QString answers = answerOf(1) + answerOf(2);
+        QVERIFY2(answers.contains("if version 0\nOK · now version 1") &&
+                     answers.contains("if version 0\nBADVERSION · version was 1"),
+                 qPrintable(answers));
+        chooseTarget("Write only if");
+        click("request.send");
+        QVERIFY(answerOf(1).endsWith("if version 1\nOK · now version 2"));
+        chooseTarget("Delete only if");
+        m_window->findChildren<QSpinBox*>("request.version").last()->stepDown();
+        click("request.send");
+        QCOMPARE(answerOf(1), "delete /a if version 1\nBADVERSION · version was 2");
     }
 };
 
