@@ -102,6 +102,7 @@ std::string freeChildOf(const DataTree& tree, std::string_view parent) {
 
 CallActions::CallActions(Shell& shell, Requests& requests, SecondTry& sender, RequestTarget& target)
     : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests), m_sender(sender), m_target(target) {
+    connect(&m_bench.feed, &TraceFeed::batchArrived, this, &CallActions::leaveTreeAfterItsAction);
     connect(&target, &RequestTarget::menuFilled, this,
             [this](QMenu* menu) { addConditionalCalls(menu, {}, m_target.path()); });
     for (const CallEntry& entry : kCallEntries)
@@ -363,7 +364,18 @@ void CallActions::call(ActorId actor, const Request& request) { m_sender.send(pl
 // Auto would follow the write to the Writes view, away from the znode that the user is editing.
 void CallActions::stayInTree() {
     const std::string tree(viewName(ViewKind::Tree));
-    if (m_shell.mode.layout().view == tree) m_shell.mode.set(&WindowState::chosenView, tree);
+    if (m_shell.mode.layout().view != tree) return;
+    m_actionInTree.reset();
+    m_shell.mode.set(&WindowState::heldView, tree);
+}
+
+void CallActions::leaveTreeAfterItsAction() {
+    const TakenActions& actions = m_shell.progress().actions;
+    if (m_shell.mode.state().heldView.empty() || m_bench.feed.waits()) return;
+    const bool hasAction = actions && !actions->empty();
+    if (hasAction && !m_actionInTree) m_actionInTree = actions->back().before.step;
+    if (!hasAction || actions->back().before.step != m_actionInTree || m_bench.feed.view()->step < m_actionInTree)
+        m_shell.mode.set(&WindowState::heldView, {});
 }
 
 }  // namespace zab

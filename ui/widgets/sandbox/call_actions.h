@@ -58,12 +58,14 @@ private:
     void openEditor(ActorId actor, const Request& request, const std::string& znode);
     void call(ActorId actor, const Request& request);
     void stayInTree();
+    void leaveTreeAfterItsAction();
 
     Shell& m_shell;
     Workbench m_bench;
     Requests& m_requests;
     SecondTry& m_sender;
     RequestTarget& m_target;
+    std::optional<std::int64_t> m_actionInTree;  ///< the step at which the action that holds the Tree view began
     QPointer<CardPopover> m_buttons, m_editor;
 };
 

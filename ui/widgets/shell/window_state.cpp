@@ -38,7 +38,8 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.actionStrip = !state.followsLesson;
     layout.options = state.hasQuestion;
     layout.presenterStrip = state.presenter == WindowState::Presenter::Strip;
-    layout.view = !state.chosenView.empty() ? state.chosenView : state.neededView;
+    layout.view = !state.chosenView.empty() ? state.chosenView : state.heldView;
+    if (layout.view.empty()) layout.view = state.neededView;
     if (layout.view.empty()) layout.view = kDefaultView;
     layout.sideDrawer = state.sideDrawer;
     layout.bottomDrawer = state.bottomDrawer;

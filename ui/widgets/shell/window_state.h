@@ -34,6 +34,7 @@ struct WindowState {
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.
     std::string chosenView = {}, neededView = {};  ///< by the user; by the run
+    std::string heldView = {};                     ///< Auto stays there for the action that was made in it.
     std::string sideDrawer = {}, bottomDrawer = {};
     QSize size{1366, 768};
     int textPercent = 100;

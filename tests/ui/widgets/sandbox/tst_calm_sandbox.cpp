@@ -183,6 +183,15 @@ private slots:
         click("request.send");
         QCOMPARE(answerOf(1), "delete /a if version 1\nBADVERSION · version was 2");
     }
+
+    void editingInTheTreeLeavesAutoOn() {
+        click("watch");
+        chooseFromMenu(znodeCard("/"), "Add a child");
+        click("request.send");
+        QVERIFY(shell().isShown("tree") && action("view.auto").isChecked());
+        click("lock");
+        QVERIFY(shell().isShown("locks"));
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
