@@ -243,6 +243,13 @@ RequestPlan RequestPlanner::callByNewClient(const Request& request) {
     return {{m_connects}, ClientCall{by, request}};
 }
 
+RequestPlan RequestPlanner::callByOutsider(const Request& request) {
+    const Znode* znode = tree().find(request.path());
+    const ClientView* owner = znode ? findBy(m_view.clients, znode->ephemeralOwner, &ClientView::session) : nullptr;
+    const ClientId by = client({owner ? owner->id : ClientId()}, false);
+    return {{m_connects}, ClientCall{by, request}};
+}
+
 RequestPlan RequestPlanner::lock() {
     constexpr std::size_t kFirstLine = 3;
     RecipeOptions options;

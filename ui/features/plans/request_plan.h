@@ -48,6 +48,8 @@ public:
     /// Sends the request without creating missing parents. It may connect a client.
     RequestPlan call(const Request& request);
     RequestPlan callByNewClient(const Request& request);
+    /// The request is made by a client that does not own its znode.
+    RequestPlan callByOutsider(const Request& request);
 
     /// The newest tree that a running server has.
     const DataTree& tree() const;

@@ -155,6 +155,16 @@ void CallActions::fillForZnodeOn(QMenu* menu, ServerId server, const std::string
                     [this, server, path] { ask(server, OpCode::Exists, path); });
 }
 
+void CallActions::fillForRecipeZnode(QMenu* menu, const std::string& path) {
+    if (!treeSeenBy(*m_bench.feed.view(), {}).find(path)) return;
+    // The owner would know that its znode is gone, so the deletion is made by somebody else.
+    const auto remove = [this, path] {
+        m_sender.send(m_target.planner().callByOutsider(Request(OpCode::Delete, path)));
+    };
+    const QIcon icon = themedIcon(QStringLiteral("drop"), m_bench.appearance.theme());
+    withCommand(menu->addAction(icon, tr("Delete %1").arg(pathInMenu(path)), this, remove), anyCallOf(OpCode::Delete));
+}
+
 void CallActions::edit(ServerId server, const std::string& path) {
     constexpr std::size_t kLongestEdited = 4096;  // a line edit would cut a long value without saying so
     const Znode* znode = treeSeenBy(*m_bench.feed.view(), server).find(path);

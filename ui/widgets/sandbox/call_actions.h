@@ -33,6 +33,8 @@ public:
     void fillForZnode(QMenu* menu, const std::string& path);
     /// The same for a znode that a view draws, as `server` has it.
     void fillForZnodeOn(QMenu* menu, ServerId server, const std::string& path);
+    /// A recipe's znode can only be deleted.
+    void fillForRecipeZnode(QMenu* menu, const std::string& path);
     /// Asks for a new value, beginning with the present one. A missing znode is created.
     void edit(ServerId server, const std::string& path);
     /// Shows the usual requests of a znode or a client as buttons at its card. A server has them while a link is cut.

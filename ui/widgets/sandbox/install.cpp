@@ -30,6 +30,7 @@ void connectView(Shell& shell, Requests& requests, CallActions& calls) {
     QObject::connect(&stage, &StageView::menuBegun, &calls, &CallActions::fillFor);
     QObject::connect(&stage, &StageView::partMenuBegun, &calls, [&calls](QMenu* menu, const HitTarget& target) {
         if (target.kind == HitKind::Value) calls.fillForZnodeOn(menu, target.server, target.path);
+        if (target.kind == HitKind::RecipeZnode) calls.fillForRecipeZnode(menu, target.path);
     });
     QObject::connect(&stage, &StageView::inspectRequested, &calls, [&shell, &calls](const HitTarget& target) {
         if (!shell.progress().can.takesCommands || !shell.mode.layout().actionStrip) return;

@@ -192,6 +192,14 @@ private slots:
         click("lock");
         QVERIFY(shell().isShown("locks"));
     }
+
+    void aLocksZnodeIsDeletedButNotAdopted() {
+        click("lock");
+        chooseFromMenu({.kind = HitKind::RecipeZnode, .client = ClientId{1}}, "Delete /lock/…lock-0000000000");
+        QCOMPARE(view().recipes.front().znodes.size(), 2U);
+        QCOMPARE(button("client.target")->text(), "by C1 on /a");
+        QVERIFY(stage().options().paths.empty());
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
