@@ -34384,6 +34384,10 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
         <source>Race, both expecting version %1</source>
         <translation>竞争，双方都期望版本 %1</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
 </context>
 <context>
     <name>zab::CapMenu</name>

@@ -44,6 +44,7 @@ struct StageOptions {
     ShownDetails details;                  ///< Views ask ViewInput::shows().
     bool isQuiet = false;                  ///< The picture has no controls besides its power buttons.
     std::shared_ptr<const Command> invited;   ///< The button with this command glows.
+    bool picksSenders = false;             ///< A click on an idle client offers its requests, and opens no drawer.
     bool stepByVote = false;               ///< Next stops at each vote
     bool isFile = false;                   ///< nobody can scroll it
     double lostWidth = 0;                  ///< pixels that a drawer has taken; sizes go by the width without it

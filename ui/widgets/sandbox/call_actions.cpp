@@ -225,6 +225,10 @@ void CallActions::showButtons(const HitTarget& card) {
     if (client) {
         add(OpCode::GetData, m_target.path());
         for (const OpCode op : {OpCode::Sync, OpCode::SetData, OpCode::Create}) add(op, {});
+        auto* why = new QAction(tr("Why?"), box);
+        why->setObjectName(QStringLiteral("card.why"));
+        connect(why, &QAction::triggered, this, [this] { m_shell.show("details"); });
+        if (!m_shell.isShown("details")) row->addWidget(new FrameButton(*why));
     } else {
         add(OpCode::Create, card.path, tr("Add child"));
         add(OpCode::SetData, card.path, tr("Edit"));

@@ -37,6 +37,10 @@ void connectView(Shell& shell, Requests& requests, CallActions& calls) {
         calls.showButtons(target.kind == HitKind::Answer ? HitTarget{.kind = HitKind::Client, .client = target.client}
                                                          : target);
     });
+    QObject::connect(&stage, &StageView::senderPicked, &calls, &CallActions::showButtons);
+    QObject::connect(&shell, &Shell::refreshed, &stage, [&shell, &stage] {
+        stage.set(&StageOptions::picksSenders, shell.progress().start != RunPlace());
+    });
     QObject::connect(&stage, &StageView::targetDoubleClicked, &calls,
                      [&shell, &stage, &calls](const HitTarget& target) {
                          if (!shell.progress().can.takesCommands) return;

@@ -13,6 +13,7 @@
 #include <QWheelEvent>
 
 #include <algorithm>
+#include "ui/features/plans/request_plan.h"
 
 namespace zab {
 namespace {
@@ -119,8 +120,12 @@ void StageView::Private::press(ShapeGroup thing) {
     // A click on the tab of another recipe only shows it.
     const RecipeView* recipe = shownRecipe(*view, options.selected);
     const bool isOtherRecipe = thing.target.kind == HitKind::RecipeTitle && recipe && recipe->path != thing.target.path;
+    const ClientView* client = thing.target.kind == HitKind::Client ? clientIn(*view, thing.target.client) : nullptr;
+    const bool isIdleClient =
+        client && client->connected && client->outstanding == 0 && RequestPlanner::canAct(*client);
     choose(thing.target);
-    if (!isOtherRecipe) emit q->inspectRequested(thing.target);
+    if (options.picksSenders && isIdleClient) emit q->senderPicked(thing.target);
+    else if (!isOtherRecipe) emit q->inspectRequested(thing.target);
 }
 
 void StageView::mousePressEvent(QMouseEvent* e) {

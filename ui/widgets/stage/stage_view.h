@@ -79,6 +79,8 @@ signals:
     void targetClicked(const zab::HitTarget& target);
     /// A button that has no command for the engine.
     void buttonPressed(const zab::HitTarget& target);
+    /// See StageOptions::picksSenders.
+    void senderPicked(const zab::HitTarget& target);
     void targetDoubleClicked(const zab::HitTarget& target);
     void partitionModeChanged(bool on);
     void sidesPicked();

@@ -200,6 +200,15 @@ private slots:
         QCOMPARE(button("client.target")->text(), "by C1 on /a");
         QVERIFY(stage().options().paths.empty());
     }
+
+    void pickingAClientOpensNoDrawer() {
+        click("watch");
+        clickOn(clientCard(2));
+        QVERIFY(!shell().isShown("details"));
+        QCOMPARE(button("client.target")->text(), "by C2 on /a");
+        click("card.why");
+        QVERIFY(shell().isShown("details"));
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
