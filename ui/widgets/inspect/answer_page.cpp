@@ -256,7 +256,7 @@ void AnswerPage::follow(const QUrl& link) {
     if (link.scheme() == QLatin1String("view")) m_shell.show(link.path().toStdString());
     if (link.scheme() == QLatin1String("button") && outlook() && index < outlook()->repairs.size())
         for (const Command& command : std::vector(outlook()->repairs[index].commands))
-            m_shell.bench.client.execute(command);
+            emit m_shell.part<TwinStages>().stage().commandRequested(command);
     if (const CourseLesson* lesson = link.scheme() == QLatin1String("lesson") ? courseLessonBehind(shown()) : nullptr)
         m_shell.documents.open(lesson->path);
 }
