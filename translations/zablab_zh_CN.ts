@@ -7022,7 +7022,7 @@
     </message>
     <message>
         <source>Its field is named defaultWatcher, and register() can replace it. It gets the changes of the connection&apos;s state, and the events of each watch that was set without a watcher of its own.</source>
-        <translation>这个字段名为 defaultWatcher，可以用 register() 替换。它接收连接状态的变化，以及未单独指定 watcher 的 watch 的事件。</translation>
+        <translation>这个字段名为 defaultWatcher，可以用 register() 替换。它接收连接状态的变化，以及未单独指定 Watcher 的监听的事件。</translation>
     </message>
     <message>
         <source>That holds for the watches that reads set. Since 3.6, addWatch can also set a persistent watch, which keeps firing.</source>
@@ -20209,7 +20209,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>The client last saw zxid %1, so any one-time watch whose znode has changed since then fires now. Watches fired: %2. Watches restored: %3.</source>
-        <translation>客户端最后见到的 zxid 是 %1，所以 znode 在那之后有变化的一次性 watch 现在都会触发。已触发：%2 个。已恢复：%3 个。</translation>
+        <translation>客户端最后见到的 zxid 是 %1，所以 znode 在那之后有变化的一次性监听现在都会触发。已触发：%2 个。已恢复：%3 个。</translation>
     </message>
     <message>
         <source>The packet was sent to a process that has exited, and the new process knows nothing about this connection.</source>
@@ -21852,7 +21852,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%A restored a client&apos;s watches, and fired the one-time ones whose znodes had changed since zxid %1.</source>
-        <translation>%A 恢复了客户端的 watch，并触发了 znode 在 zxid %1 之后有变化的一次性 watch。</translation>
+        <translation>%A 恢复了客户端的监听，并触发了 znode 在 zxid %1 之后有变化的一次性监听。</translation>
     </message>
     <message>
         <source>%A sent its watches to its new server.</source>
@@ -23993,8 +23993,8 @@ Screenshots: %1, saved in %2</source>
         <translation>新实验</translation>
     </message>
     <message>
-        <source>Starts a clean ensemble with the same setup. Earlier experiments stay on the slider.</source>
-        <translation>启动一个配置相同的全新集群。之前的实验保留在滑块上。</translation>
+        <source>Starts a clean ensemble with the same setup. The last 100 ensembles stay on the slider.</source>
+        <translation>用相同的设置启动一个干净的集群。最近 100 个集群会保留在滑块上。</translation>
     </message>
     <message>
         <source>adds %1</source>
@@ -28039,7 +28039,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>ZooKeeper promises that watches move with the session, and that a notification comes before the newer data. But a disconnected client misses a znode that is created and deleted again, and a persistent watch misses every change during the gap.</source>
-        <translation>ZooKeeper 保证 watch 随会话迁移，并且通知先于较新的数据到达。但断开连接的客户端会错过先创建又删除的 znode，持久 watch 则会错过断开期间的所有变化。</translation>
+        <translation>ZooKeeper 保证监听随会话迁移，并且通知先于较新的数据到达。但断开连接的客户端会错过先创建又删除的 znode，持久监听则会错过断开期间的所有变化。</translation>
     </message>
     <message>
         <source>%1 was not notified again: its watch fired at write %2, and a watch fires only once.</source>

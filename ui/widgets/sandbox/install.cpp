@@ -75,7 +75,7 @@ void addNewExperiment(Shell& shell) {
         {.id = "sandbox.newExperiment",
          .label = label,
          .tip = QT_TRANSLATE_NOOP(
-             "Shell", "Starts a clean ensemble with the same setup. Earlier experiments stay on the slider."),
+             "Shell", "Starts a clean ensemble with the same setup. The last 100 ensembles stay on the slider."),
          .menu = {"simulate", 4},
          .button = {ButtonPlace::Bar::Strip, ButtonPlace::kFarEnd, onButton, isShown},
          .isEnabled = isUsed},
