@@ -12,7 +12,7 @@
 #include <QAccessibleWidget>
 
 #include <algorithm>
-#include "ui/words/text/shown_event.h"
+#include "ui/words/text/fault_words.h"
 
 namespace zab {
 namespace {

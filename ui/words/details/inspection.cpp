@@ -16,7 +16,7 @@
 #include <QStringList>
 
 #include <algorithm>
-#include "ui/words/text/shown_event.h"
+#include "ui/words/text/fault_words.h"
 
 namespace zab {
 namespace {

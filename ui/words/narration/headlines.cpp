@@ -13,7 +13,6 @@
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
-#include "ui/words/text/path_words.h"
 
 namespace zab {
 namespace {

@@ -14,8 +14,8 @@
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QStringList>
-#include "ui/words/text/path_words.h"
 
 namespace zab {
 namespace {
@@ -412,6 +412,11 @@ QString commandSentence(const Command* command, const MyIds& ids) {
 std::int32_t expectedVersion(const Request& request) {
     if (const auto* set = request.as<ops::SetData>()) return set->version;
     return request.as<ops::Delete>() ? request.as<ops::Delete>()->version : -1;
+}
+
+QString withoutRecipeId(const std::string& path) {
+    static const QRegularExpression id(QStringLiteral("_c_[0-9a-f-]{36}-|\\b[0-9a-f]{32}(?=__)"));
+    return QString::fromStdString(path).replace(id, QStringLiteral("…"));
 }
 
 }  // namespace zab

@@ -30,4 +30,7 @@ QString lineWords(const std::string& line);
 /// The version that a setData or a delete expects; -1 for any, and for other requests.
 std::int32_t expectedVersion(const Request& request);
 
+/// Curator and kazoo begin a znode's name with a random id, which tells a reader nothing. It becomes an ellipsis.
+QString withoutRecipeId(const std::string& path);
+
 }  // namespace zab

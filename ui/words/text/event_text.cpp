@@ -20,8 +20,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include "ui/words/text/path_words.h"
-#include "ui/words/text/shown_event.h"
 
 namespace zab {
 namespace {

@@ -119,4 +119,18 @@ QString faultLabel(const Event& event) {
     return {};
 }
 
+Event shownEvent(Event event, const Trace& trace) {
+    const bool isLoss = event.kind == EventKind::QuorumLost;
+    if (!isLoss && event.rule != RuleId::QuorumLostStepsDown) return event;
+    const Event* term = trace.newest({{EventKind::LeaderEstablished}, event.actor, event.id});
+    const auto handsOver = [](const Event& e) { return e.rule == RuleId::LeaderHandsOver; };
+    if (!trace.newest({{EventKind::Decided}, event.actor, event.id, term ? term->id : 0}, handsOver)) return event;
+    const Event* loss = isLoss ? &event : trace.newest({{EventKind::QuorumLost}, event.actor, event.id});
+    if (!loss) return event;
+    const fields::Tally tally{*loss};
+    if (isLoss) event.args = {tally.candidate().value, tally.votes() - 1, tally.needed()};
+    else event.args = {tally.votes() - 1, tally.needed()};
+    return event;
+}
+
 }  // namespace zab

@@ -16,4 +16,8 @@ QString faultSentence(const Event& event, const Trace& trace, const Naming& nami
 /// "reply lost"; empty unless the event is an injected fault.
 QString faultLabel(const Event& event);
 
+/// Returns the event as people should read it. The trace counts a removed leader among its own voters when it loses its
+/// quorum, and has to stay that way, because share codes hash it.
+Event shownEvent(Event event, const Trace& trace);
+
 }  // namespace zab
