@@ -14,7 +14,7 @@ class TestLectureVerdicts : public LectureFixture {
     void leaveAReaderBehind() {
         click("write");
         chooseFromMenu(serverCard(2), "Connect a client here");
-        chooseFromMenu(serverCard(2), "Cut S2 off");
+        chooseFromMenu(serverCard(2), "Cut S2 off > Together");
         clickOn(clientCard(1));
         click("write");
         clickOn(clientCard(2));

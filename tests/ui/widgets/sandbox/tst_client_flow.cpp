@@ -299,7 +299,7 @@ void TestClientFlow::theMenuOfAZnodeActsOnIt() {
     beats(3);
     const std::unique_ptr<QMenu> menu(stage().menuFor(znode("/b")->target));
     QMap<QString, QAction*> entries;
-    for (QAction* action : menu->actions()) entries[action->text().section(" (adds ", 0, 0)] = action;
+    for (QAction* action : menu->actions()) entries[action->text().section(" (by ", 0, 0)] = action;
     for (const char* text : {"Edit /b…", "Add a child to /b…", "Watch the data of /b", "Watch the children of /b", "Delete /b"})
         QVERIFY2(entries.contains(QString::fromUtf8(text)), text);
     entries[QStringLiteral("Delete /b")]->trigger();

@@ -63,6 +63,8 @@ private slots:
     }
 
     void spaceStartsAPausedOneAndTheLessonWaits() {
+        m_window->client().nextBeat();
+        rest();
         press(Qt::Key_N, Qt::ControlModifier);
         for (const Qt::Key key : {Qt::Key_3, Qt::Key_P, Qt::Key_Return}) press(key);
         QCOMPARE(view().servers[0].life, ServerLife::Down);
@@ -139,7 +141,7 @@ private slots:
         QVERIFY(caption().contains("still had children"));
         atZnode("/t-1-1/a", "Watch");
         atZnode("/t-1-1/a", "Delete");
-        QCOMPARE(caption(), "C1 deleted /t-1-1/a through S1. C3's watch fired: NodeDeleted.");
+        QCOMPARE(caption(), "C1 deleted /t-1-1/a through S1. C2's watch fired: NodeDeleted.");
     }
 
     void aTypedRunEndsBeforeTheNextLine() {
