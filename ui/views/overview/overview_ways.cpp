@@ -188,6 +188,11 @@ std::optional<QRectF> FreeRoom::placeBeside(ServerId server, std::span<const QSi
         addSpotsAround(spots, card, size, side.room, outward, extraCost);
         extraCost += 2;
     }
+    // A card that touches another server would seem to belong to that one.
+    constexpr double kClearOfOthers = 1.5, kCostOfNeighbor = 6;
+    for (Spot& spot : spots)
+        for (const auto& [other, place] : m_floor.cards)
+            if (other != server && grown(place, kClearOfOthers).intersects(spot.place)) spot.cost += kCostOfNeighbor;
     std::ranges::stable_sort(spots, {}, &Spot::cost);
     for (const Spot& spot : spots) {
         const QRectF around = grown(spot.place, 0.4) & side.room;
