@@ -21,6 +21,18 @@ void dropPacketsOfEndedConnections(ClusterView& cluster, const Trace& trace) {
     });
 }
 
+// Once its session is over, a crashed client is as gone as one that has closed.
+void dropCrashedClients(ClusterView& cluster) {
+    for (ClientView& client : cluster.clients) {
+        const auto knowsSession = [&client](const ServerView& s) {
+            return isRunning(s) && s.tree.sessionTimeout(client.lastSession);
+        };
+        if (!client.alive && !cluster.experiment.participants.has(client.id) &&
+            std::ranges::none_of(cluster.servers, knowsSession))
+            client.closes = true;
+    }
+}
+
 void dropEarlierReplies(ClusterView& cluster, const Trace& trace) {
     const ExperimentOutline& experiment = cluster.experiment;
     const auto isToCall = [](const Event& e) { return fields::Call{e}.xid() > 0; };
@@ -69,6 +81,7 @@ ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace) {
     const EventId start = cluster.experiment.first;
     dropPacketsOfEndedConnections(cluster, trace);
     dropEarlierReplies(cluster, trace);
+    dropCrashedClients(cluster);
     const Event* fired = trace.newest({.kinds = {EventKind::WatchFired}, .from = start});
     for (RecipeView& recipe : cluster.recipes) {
         if (!fired) recipe.wake = {};

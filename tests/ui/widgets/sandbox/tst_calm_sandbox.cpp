@@ -209,6 +209,15 @@ private slots:
         click("card.why");
         QVERIFY(shell().isShown("details"));
     }
+
+    void aCrashedClientIsGoneInTheNextExperiment() {
+        click("write");
+        clickClientPower(1);
+        trigger("run.play");
+        QVERIFY(drawn(clientCard(1)));
+        click("lock");
+        QVERIFY(!drawn(clientCard(1)));
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
