@@ -273,6 +273,8 @@ ViewKind StepTracker::viewOf(const Group& group, const Input& in) const {
         return hasLoggedWrite(in.world) ? ViewKind::Logs : shown;
     if (topic == Serve && shown == ViewKind::Logs) return shown;
     if (electionStageOf(topic)) return ViewKind::Election;
+    // The administrator's client leaves after a change of the members, which is no reason to show the tree.
+    if (topic == SessionEnd && in.experiment && in.experiment->lastAction().changesMembers()) return shown;
     if (topic == Alarm || (topic == Reply && !in.world.leader())) return shown;
     switch (topic) {
         case Recipe: return ViewKind::Locks;

@@ -20,9 +20,6 @@ void moveToFront(std::vector<T>& list, const T& one) {
     if (std::ssize(list) > kMostParticipants) list.pop_back();
 }
 
-/// A new server or a reconfig. No other update is aimed at servers.
-bool changesMembers(const CommandTraits& traits) { return traits.kind == CommandKind::Update && any(traits.servers); }
-
 std::string_view topLevelOf(std::string_view path) { return path.substr(0, path.find('/', 1)); }
 
 }  // namespace
@@ -55,8 +52,8 @@ bool Experiment::beginsAnother(const Action& action, const Reach& reach) const {
     const bool hadOwnResult = std::ranges::any_of(m_outcomes, [this](const CaseLine& one) {
         return one.line.since >= m_outline.lastActions && one.line.rank < Rank::Outcome;
     });
-    if (!m_outline.hasFault() && changesMembers(next)) {
-        const bool followsNewServer = changesMembers(m_last) && !m_last.client;
+    if (!m_outline.hasFault() && next.changesMembers()) {
+        const bool followsNewServer = m_last.changesMembers() && !m_last.client;
         return !followsNewServer &&
                (!participants.paths.empty() || std::ranges::any_of(m_outcomes, [this](const CaseLine& one) {
                    return one.line.since >= m_outline.first && one.line.rank < Rank::Outcome;

@@ -46,6 +46,8 @@ struct CommandTraits {
     bool disturbs() const { return role == CommandRole::Fault || kind == Kind::Close; }
     bool isPlainRequest() const { return role == CommandRole::Request && !disturbs(); }
     bool isFaultOrRepair() const { return role == CommandRole::Fault || role == CommandRole::Repair; }
+    /// This is true for a new server and for a reconfig. No other update is aimed at servers.
+    bool changesMembers() const { return kind == Kind::Update && servers.count() > 0; }
 
     CommandRole role = CommandRole::None;
     Kind kind = Kind::Other;

@@ -38,6 +38,7 @@ EnsembleMembers::EnsembleMembers(Shell& shell, SetUp setUp)
     addActions();
     const Workbench& bench = shell.bench;
     connect(&shell.part<TwinStages>().stage(), &StageView::menuBegun, this, &EnsembleMembers::fillFor);
+    connect(&shell.documents, &Documents::opened, this, [this] { m_openedAt.reset(); });
     connect(&bench.feed, &TraceFeed::batchArrived, this, &EnsembleMembers::dismissAdmin);
     connect(&bench.feed, &TraceFeed::viewChanged, this, [&bench] {
         const ServerId selected = bench.lens.selection().server;
@@ -151,7 +152,6 @@ void EnsembleMembers::add(Role role) {
     int EnsemblePlan::*kind = role == Role::Voter ? &EnsemblePlan::voters : &EnsemblePlan::observers;
     if (m_setUp(kind, false) || !m_shell.progress().can.takesCommands || !allowsChange(kind)) return;
     const ServerId server{static_cast<std::int32_t>(m_shell.bench.feed.view()->servers.size()) + 1};
-    startFirst(AddServer{server});
     change(server, role);
 }
 
@@ -160,7 +160,9 @@ void EnsembleMembers::dismissAdmin() {
     const TraceFeed& feed = m_shell.bench.feed;
     const Progress& progress = feed.progress();
     const bool isAtEnd = !progress.actsLater && !progress.redoable && feed.view()->now >= progress.branch.end;
-    if (feed.waits() || !progress.actions || progress.comparison || !isAtEnd) return;
+    if (feed.waits()) return;
+    if (!m_openedAt) m_openedAt = feed.view()->step;
+    if (m_openedAt == feed.view()->step || !progress.actions || progress.comparison || !isAtEnd) return;
     const Verdict* verdict = feed.trace().lastVerdict(feed.trace().size());
     if (!verdict || !verdict->isResult || verdict->event < feed.view()->experiment.lastActions) return;
     for (const ClientView& client : feed.view()->clients) {
@@ -173,13 +175,14 @@ void EnsembleMembers::dismissAdmin() {
 void EnsembleMembers::change(ServerId server, Role role) {
     if (!allowsChange(nullptr)) return;
     setCleared(server, false);
+    const ClientId admin = prepareAdmin(server);
     const ServerView* known = serverIn(*m_shell.bench.feed.view(), server);
-    if (role != Role::None && known && !isRunning(*known)) startFirst(StartServers{{server}});
+    if (!known) startFirst(AddServer{server});
+    else if (role != Role::None && !isRunning(*known)) startFirst(StartServers{{server}});
     ops::Reconfig reconfig{.byNumbers = true};
     const std::string number = std::to_string(server.value);
     if (role == Role::None) reconfig.leaving = number;
     else reconfig.joining = role == Role::Observer ? number + ":observer" : number;
-    const ClientId admin = prepareAdmin(server);
     m_shell.part<Requests>().send({ClientCall{admin, reconfig}});
 }
 

@@ -8,6 +8,7 @@
 #include <QObject>
 
 #include <functional>
+#include <optional>
 
 class QMenu;
 
@@ -45,6 +46,8 @@ private:
 
     Shell& m_shell;
     SetUp m_setUp;
+    /// A stored run stays as it is while it is still at this step. It is unknown while the run is being opened.
+    std::optional<std::int64_t> m_openedAt;
 };
 
 }  // namespace zab

@@ -18,6 +18,7 @@ private slots:
     void aVoterJoinsAndOneUndoTakesItBack() {
         trigger("sandbox.addServer");
         expectCaption("S6 became a voter, making the quorum 4 of 6.");
+        QVERIFY(!shell().isShown("tree"));
         for (const char* name : {"overview", "election", "writes", "logs", "tree", "locks", "sequence", "all", "cap"})
             showView(name);
         shell().bench.lens.select(Selection::ofServer(ServerId{6}));
