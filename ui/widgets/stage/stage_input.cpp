@@ -205,6 +205,11 @@ void StageView::contextMenuEvent(QContextMenuEvent* e) {
     if (!d->view) return;
     const bool byMouse = e->reason() == QContextMenuEvent::Mouse;
     const ShapeGroup* thing = byMouse ? scene().at(e->pos()) : scene().find(d->options.selected);
+    // A znode's line fills half of a server's card, and whoever aims at that card means the server.
+    if (byMouse && thing && thing->target.kind == HitKind::Value)
+        if (const ShapeGroup* server = scene().find({HitKind::Server, thing->target.server});
+            server && server->bounds.contains(e->pos()))
+            thing = server;
     HitTarget target = thing ? thing->target : HitTarget{};
     if (target.kind == HitKind::Power) target.kind = target.client ? HitKind::Client : HitKind::Server;
     if (target.kind == HitKind::Scissors) target.kind = HitKind::Link;
