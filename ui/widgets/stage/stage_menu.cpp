@@ -56,6 +56,7 @@ void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
     switch (target.kind) {
         case HitKind::RecipePart:
         case HitKind::RecipeTitle:
+        case HitKind::RecipeZnode:
         case HitKind::Server:
         case HitKind::Link:
         case HitKind::Tally:
