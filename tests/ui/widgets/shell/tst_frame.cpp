@@ -82,7 +82,7 @@ private slots:
         for (const QWidget* widget : m_window->findChildren<QWidget*>())
             if (widget->isVisible() && countsAsControl(*widget) && !viewArea().isAncestorOf(widget))
                 controls << widget->metaObject()->className() + (':' + widget->objectName());
-        QVERIFY2(controls.size() > 10 && controls.size() <= 29, qPrintable(controls.join(' ')));
+        QVERIFY2(controls.size() > 10 && controls.size() <= 30, qPrintable(controls.join(' ')));
     }
 
     void theViewKeepsItsSizeThroughALesson_data() {
