@@ -108,6 +108,17 @@ QString markdownOfMoments(const Stop& stop) {
     return out.isEmpty() ? out : out + QLatin1Char('\n');
 }
 
+/// The steps of a clean-up lead to the next stop, but belong above its title.
+QString takeStepsBefore(EventId end, Stop& stop) {
+    const auto isEarlier = [end](const KeyMoment& moment) {
+        return !moment.events.empty() && moment.events.back() < end;
+    };
+    const auto rest = std::ranges::find_if_not(stop.moments, isEarlier);
+    QString steps = markdownOfMoments({{stop.still}, {stop.moments.begin(), rest}});
+    stop.moments.erase(stop.moments.begin(), rest);
+    return steps;
+}
+
 QString markdownOfOptions(const Batch& still, const Asking& asking) {
     const Question& question = *asking.question;
     const bool isRevealed = asking.stage == Asking::Stage::Revealed;
@@ -227,7 +238,13 @@ QByteArray markdownOf(const Lecture& lecture) {
             out += QStringLiteral("## %1\n\n").arg(asMarkdownText(heading));
         if (!branch.note.empty())
             out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
-        for (const Stop& stop : chapter.stops) {
+        EventId toldUntil = 0;
+        for (Stop stop : chapter.stops) {
+            out += takeStepsBefore(toldUntil, stop);
+            if (stop.number == 0 && toldUntil > 0 && stop.still.trace.size() == toldUntil &&
+                noteOf(stop.still).isEmpty())
+                continue;
+            if (!stop.after.empty()) toldUntil = stop.after.back().still.trace.size();
             if (stop.number > 0) {
                 out += markdownOfResult(stop);
                 continue;

@@ -151,6 +151,14 @@ private slots:
         QVERIFY2(text.contains(": C1 crashed\n") && text.contains("\nS5 crashed: S4 took over"), qPrintable(text));
     }
 
+    void theStepsOfACleanUpStayAboveTheNextTitle() {
+        const QString file =
+            fileWith(m_folder, "servers 5\nstart all\nrun 1s\ncrash S1\nrun 1s\nstart S1\nrun 1s\ncrash S5\nrun 1s\n");
+        const QString text = exported(file, "markdown");
+        const qsizetype restart = text.indexOf("`2.000 s` S1");
+        QVERIFY2(restart > 0 && restart < text.indexOf("Experiment 2: S5 crashed"), qPrintable(text));
+    }
+
     void aResultCanBeLeftOut() {
         const QString page = exported(lecture(), "html", {"--omit", "1B"});
         QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
