@@ -26042,8 +26042,8 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 在自己应用写入 %2 之后才应答。</translation>
     </message>
     <message>
-        <source>%1 replied from its own tree, at zxid %2, without asking any other server.</source>
-        <translation>%1 用自己的数据树（zxid %2）应答，没有询问其他服务器。</translation>
+        <source>%1 replied from its own tree, without asking any other server.</source>
+        <translation>%1 直接用自己的树应答，没有询问其他服务器。</translation>
     </message>
     <message>
         <source>%1 replied from its own tree, which lacked the committed write %2.</source>
@@ -28512,6 +28512,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>ZabLab put %1 back into its own configuration file, because a removed server would refuse to start.</source>
         <translation>ZabLab 已把 %1 写回它自己的配置文件，因为被移出的服务器会拒绝启动。</translation>
+    </message>
+    <message>
+        <source>%2, because its zxid marked the start of a newer epoch, although %1 had the same writes.</source>
+        <translation>%2，因为它的 zxid 标记着一个较新 epoch 的开始，尽管 %1 拥有相同的写入。</translation>
     </message>
 </context>
 <context>

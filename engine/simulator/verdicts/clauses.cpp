@@ -53,6 +53,7 @@ ClauseId usualWordingOf(ClauseId id) {
         if (id == ofOld) return usual;
     switch (id) {
         case WhyNewSessionLives: return WhySessionLives;
+        case BecauseEpochBegun: return BecauseNewer;
         case HasOrphan: return HasNotLeft;
         case ServesAlone: return KeepsLeading;
         case GotEmptyList: return GotList;

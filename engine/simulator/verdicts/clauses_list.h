@@ -252,6 +252,7 @@ ZAB_CLAUSE(IsConnecting, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has no connec
 
 // Tails. Each continues another sentence, which is its last placeholder.
 ZAB_CLAUSE(BecauseNewer, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2, winning with a newer history than %1's."))
+ZAB_CLAUSE(BecauseEpochBegun, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2, because its zxid marked the start of a newer epoch, although %1 had the same writes."))
 ZAB_CLAUSE(BecauseLargerId, (Actor), QT_TRANSLATE_NOOP("Verdict", "%2, winning a tie with %1 by its larger id."))
 ZAB_CLAUSE(BecauseNamed, (), QT_TRANSLATE_NOOP("Verdict", "%1 without an election, because the reconfiguration named it."))
 ZAB_CLAUSE(BecauseTooFewSynced, (Number, Number), QT_TRANSLATE_NOOP("Verdict", "%3, because too few of the new voters were with the leader (%1 there, %2 needed)."))

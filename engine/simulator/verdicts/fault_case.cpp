@@ -119,7 +119,10 @@ void FaultCase::seeVote(const Event& e) {
     const auto weightOf = [&order](const auto& one) {
         return std::tuple(one.first > order.winner(), one.second == BecauseLargerId, one.first);
     };
-    const std::pair beaten(order.loser(), isTie ? BecauseLargerId : BecauseNewer);
+    // A leader's zxid moves to its new epoch without a write, so equal logs need not tie.
+    const bool isByEpochStart = e.rule == RuleId::VoteNewerZxidWins && order.winnerZxid().counter() == 0;
+    const ClauseId newer = isByEpochStart ? BecauseEpochBegun : BecauseNewer;
+    const std::pair beaten(order.loser(), isTie ? BecauseLargerId : newer);
     if (auto& rival = m_rivals[order.winner()]; beaten.first != order.winner() && weightOf(beaten) > weightOf(rival))
         rival = beaten;
 }

@@ -215,7 +215,7 @@ ZAB_CLAUSE(AwaitsLeader, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has pa
 ZAB_CLAUSE(StillWorking, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has received the request, and has not finished it yet."))
 ZAB_CLAUSE(OutcomeUnknown, (Error), QT_TRANSLATE_NOOP("Verdict", "%1 does not tell the client whether its request took effect."))
 ZAB_CLAUSE(RepliedAfterApply, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied after it had applied write %2 itself."))
-ZAB_CLAUSE(ReadLocally, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, at zxid %2, without asking any other server."))
+ZAB_CLAUSE(ReadLocally, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, without asking any other server."))
 ZAB_CLAUSE(ReadLackedWrite, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, which lacked the committed write %2."))
 ZAB_CLAUSE(CommitCameLater, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 was committed a moment before %1 heard of it, and reads do not wait for that."))
 ZAB_CLAUSE(ChangedSince, (Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 has changed %1 since then."))

@@ -158,6 +158,7 @@ protected:
         const auto named = [&tail] { return std::get<ActorId>(tail.values.back()); };
         switch (tail.id) {
             case BecauseLargerId: return wonBy(RuleId::VoteHigherIdWins, named());
+            case BecauseEpochBegun: return wonBy(RuleId::VoteNewerZxidWins, named());
             case BecauseNewer:
                 return wonBy(RuleId::VoteNewerZxidWins, named()) || wonBy(RuleId::VoteHigherEpochWins, named());
             case BecauseNamed:

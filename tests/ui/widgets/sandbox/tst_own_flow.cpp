@@ -118,9 +118,8 @@ private slots:
         rest();
         QVERIFY2(!caption().contains("no data"), qPrintable(caption()));
         click("run.play");
-        QCOMPARE(
-            caption(),
-            "C1 read /zookeeper from S1: no data. S1 replied from its own tree, at zxid 2.2, without asking any other server.");
+        QCOMPARE(caption(),
+                 "C1 read /zookeeper from S1: no data. S1 replied from its own tree, without asking any other server.");
         m_window->client().seek(before.step + 1);
         rest();
         QVERIFY2(!caption().contains("no data"), qPrintable(caption()));  // the reply has not come yet
