@@ -24097,8 +24097,8 @@ Screenshots: %1, saved in %2</source>
         <translation>入门</translation>
     </message>
     <message>
-        <source>An administrator asked for this through %1.</source>
-        <translation>这是管理员通过 %1 发起的。</translation>
+        <source>%1 connected as the administrator just for this.</source>
+        <translation>%1 只是为此才以管理员身份连接。</translation>
     </message>
     <message>
         <source>ZabLab added %1 for this.</source>
@@ -28516,6 +28516,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%2, because its zxid marked the start of a newer epoch, although %1 had the same writes.</source>
         <translation>%2，因为它的 zxid 标记着一个较新 epoch 的开始，尽管 %1 拥有相同的写入。</translation>
+    </message>
+    <message>
+        <source>%1 has no vote until a reconfiguration adds it.</source>
+        <translation>在重新配置把 %1 加入之前，它没有投票权。</translation>
     </message>
 </context>
 <context>

@@ -263,11 +263,12 @@ CaseResult FaultCase::judge(const CaseInput& h) {
             return m_before.has(s) && (h.world.host(s).life == Life::Down || h.frozen.has(s) || !h.linked(s, leader));
         });
         addAbsent(result, h, absent - takenAway);
+        const bool isNewServer = m_touched.count() == 1 && h.record.experiment.lastAction().changesMembers();
         const EnsembleConfig& config = h.world.configOf(leader);
         const ServerSet team = votersOf(config, h.teamOf(leader));
         if (m_lostQuorum) result.clauses.push_back(clauseOf(BackInTime, leader));
         else if (hasReturned && !any(m_touched - nonmembers) && any(m_touched))
-            result.clauses.push_back(clauseOf(NotMembers, m_touched));
+            result.clauses.push_back(clauseOf(isNewServer ? NotMemberYet : NotMembers, m_touched));
         else if (hasReturned && !m_recoveries.empty()) result.clauses.push_back(clauseOf(NoElection, leader));
         else result.clauses.push_back(clauseOf(KeepsQuorum, leader, team.count(), quorumSize(config, team)));
         if (any(takenAway) && !any(takenAway - nonmembers)) result.clauses.push_back(clauseOf(NotMembers, takenAway));

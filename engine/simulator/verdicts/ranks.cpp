@@ -88,7 +88,7 @@ bool isUneventful(ClauseId id) {
         Connected, HasNewSession, Created, CreatedEmpty, Wrote, Deleted, Read, ReadEmpty, ReadChildren, SawZnode, Synced,
         Succeeded, CommittedBy, WatchesData, WatchesCreation, WatchesChildren, Holds, Elected, TakesPart, Rejoined,
         RejoinedByDiff, Resumed, OldLeaderFollows, NoElection, KeepsQuorum, ServeAgain, NotMembers, Faster, Down, Frozen,
-        WaitsBehind};
+        WaitsBehind, NotMemberYet};
     // clang-format on
     return std::ranges::count(kIds, id) > 0 || isAboutSetting(id);
 }

@@ -289,7 +289,8 @@ bool Experiment::isRoutine(std::span<const ResultLine> result, const Reach& reac
     const ClauseId first = usualWordingOf(result.front().clause.id);
     if (isAboutSetting(first) || first == ClauseId::DiskReplaced) return true;
     // A server that is not a member is started in order to be added.
-    if (first == ClauseId::RejoinedEmpty && result.back().clause.id == ClauseId::NotMembers) return true;
+    if (first == ClauseId::RejoinedEmpty && usualWordingOf(result.back().clause.id) == ClauseId::NotMembers)
+        return true;
     // A request that succeeds in spite of a fault is the answer to that fault.
     const bool defiesFault =
         m_last.isPlainRequest() && m_last.kind != CommandTraits::Kind::Connect &&

@@ -44,6 +44,7 @@ private:
             case BecameVoters: return each([](const ServerView& s) { return s.votes(); }) && hasQuorumAsSaid();
             case BecameObservers: return each([](const ServerView& s) { return s.observer; }) && hasQuorumAsSaid();
             case WereRemoved: return each([](const ServerView& s) { return !s.member; }) && hasQuorumAsSaid();
+            case NotMemberYet:
             case NotMembers: return each([](const ServerView& s) { return !s.member; });
             case ReconfigNeedsQuorum: return count([](const ServerView& s) { return s.canCommit; }) == 0;
             case StartedAtOnce: {

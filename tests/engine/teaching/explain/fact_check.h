@@ -146,6 +146,7 @@ private:
             case HeardNothing: return isRule(RuleId::LeaderReadTimeout, actor(1)) && m_event->peer == actor(2);
             case SteppedDown: return is(K::QuorumLost, actor(1)) && number(2) < number(3);
             case IsObserver: return server(1).observer || !server(1).member;
+            case NotMemberYet:
             case NotMembers: return each([](const ServerView& s) { return !s.member; });
             case StartedAtOnce:
                 return is(K::ServerStarted, actor(2)) && each([this](const ServerView& s) {
