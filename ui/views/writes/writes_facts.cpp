@@ -29,6 +29,7 @@ std::vector<Zxid> logColumns(const ClusterView& cluster, const ServerView* leade
         for (const LogCell& entry : server.log)
             if (!entry.voided) all.insert(entry.zxid);
     }
+    if (committed == Zxid()) committed = cluster.committed;  // A server that is down knows of no commit.
     const auto count = std::min(static_cast<std::ptrdiff_t>(most), std::ssize(all));
     // The last committed entry comes first, unless it would take the only column from the write in progress.
     const std::ptrdiff_t anchor = std::distance(all.begin(), all.upper_bound(committed)) - (count > 1 ? 1 : 0);

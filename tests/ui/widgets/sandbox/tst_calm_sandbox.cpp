@@ -218,6 +218,13 @@ private slots:
         click("lock");
         QVERIFY(!drawn(clientCard(1)));
     }
+
+    void theLastWriteStaysInSightAfterAPowerCut() {
+        for (const char* name : {"lock", "write"}) click(name);
+        const HitTarget last{.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = view().committed};
+        clickOn({HitKind::AllPower});
+        QVERIFY(stage().scene().find(last));
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
