@@ -30,7 +30,9 @@ QString partitionSentence(const Partition& partition, const MyIds& ids) {
         sides.emplace_back(partition.sides[side].begin(), partition.sides[side].end());
         for (const ClientId client : partition.clientsOn(side)) sides.back().emplace_back(client);
     }
-    const auto smallest = std::ranges::min_element(sides, {}, [](const auto& side) { return side.size(); });
+    const auto smallest = std::ranges::min_element(sides, {}, [](const auto& side) {
+        return std::pair(std::ranges::count_if(side, &ActorId::isServer), side.size());
+    });
     constexpr std::size_t kMostNamed = 6;
     if (sides.size() != 2 || smallest->empty() || smallest->size() > kMostNamed)
         return CommandText::tr("The network split into these sides: %1.").arg(partitionWords(partition, ids));
