@@ -29008,10 +29008,6 @@ Screenshots: %1, saved in %2</source>
         <translation>等待中</translation>
     </message>
     <message>
-        <source>waiting, #%1</source>
-        <translation>等待，第 %1 位</translation>
-    </message>
-    <message>
         <source>unsure</source>
         <translation>不确定</translation>
     </message>
@@ -31480,6 +31476,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>now version %1</source>
         <translation>现为版本 %1</translation>
+    </message>
+    <message>
+        <source>%1 ahead of it</source>
+        <translation>前面还有 %1 个</translation>
     </message>
 </context>
 <context>

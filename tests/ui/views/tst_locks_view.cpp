@@ -137,7 +137,7 @@ private slots:
         QCOMPARE(arrowsOf(last), QStringList({"C2 was notified about lock-…0000", "C3 watches lock-…0001"}));
         QCOMPARE(textOfPart(last, 1, "/l"), "done");
         QCOMPARE(textOfPart(last, 2, "/l"), "HOLDS IT");
-        QCOMPARE(textOfPart(last, 3, "/l"), "waiting, #1");
+        QCOMPARE(textOfPart(last, 3, "/l"), "1 ahead of it");
         const HitTarget second{.kind = HitKind::Client, .client = ClientId{2}};
         for (const tests::Moment& step : steps) QCOMPARE(locksOf(step).find(second)->bounds, last.find(second)->bounds);
     }
@@ -172,9 +172,9 @@ private slots:
         QVERIFY(locksOf(moment).things.size() <=
                 locksOf(tests::momentAfter(lineOfClients(10))).things.size() + kMostChips);
         QVERIFY(textOf(locksOf(moment)).contains(u"+53 clients"));
-        QCOMPARE(textOfPart(locksOf(moment), parts.back().client.value, "/l"), "waiting, #59");
+        QCOMPARE(textOfPart(locksOf(moment), parts.back().client.value, "/l"), "59 ahead of it");
         moment.options.selected = {.kind = HitKind::RecipePart, .client = parts[30].client, .path = "/l"};
-        QCOMPARE(textOfPart(locksOf(moment), parts[30].client.value, "/l"), "waiting, #30");
+        QCOMPARE(textOfPart(locksOf(moment), parts[30].client.value, "/l"), "30 ahead of it");
         expectLegible(ViewKind::Locks, {moment});
     }
 

@@ -216,7 +216,7 @@ LockStatus statusInLock(const Canvas& canvas, const RecipeView& recipe, const Lo
             if (column.place == 0)
                 return quiet(column.exists() ? ViewText::tr("first in line") : ViewText::tr("waiting"),
                              ViewText::tr("waiting"), waiting);
-            return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
+            return quiet(ViewText::tr("%1 ahead of it").arg(column.place), ViewText::tr("waiting"), waiting);
         case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
         case RecipeState::Lost:
             return quiet(ViewText::tr("session lost"), ViewText::tr("lost"), canvas.tinted(Ink::Down), "warning");

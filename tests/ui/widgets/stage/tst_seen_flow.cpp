@@ -58,7 +58,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"15-two-threads",
      {{"^C1.*last received:.NodeDataChanged /a.*busy.*NodeDataChanged /a"},
       {"^C1.*NodeDataChanged /a.NodeDataChanged /b"}}},
-    {"16-lock-chain", {{"^C1.*HOLDS", "^C4.*waiting, #3"}}},
+    {"16-lock-chain", {{"^C1.*HOLDS", "^C4.*3 ahead of it"}}},
     {"17-sleeping-holder", {{"^C1.*HOLDS"}, {"^C1.*thinks it's the holder.token 1.6", "highest token seen: 1.7"}}},
     {"18-consistent-or-available",
      {{"^C2.*Agreed list.*Agreed list"}, {"^C2.*No reply.*Possibly old.*shop1:80.shop3:80"}}},
