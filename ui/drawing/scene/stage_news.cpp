@@ -53,6 +53,7 @@ std::string calledPath(const BranchInfo& branch, const Trace& trace) {
     for (std::size_t i = end; i-- > 0;) {
         if (end - i > kMostActions) return branch.path;
         const Event* action = trace.find(trace.actions()[i].event);
+        if (action && std::get_if<StartRecipe>(trace.command(*action))) return {};
         const auto* call = action ? std::get_if<ClientCall>(trace.command(*action)) : nullptr;
         if (call && isValidPath(call->request.path()) && !isSequential(call->request.mode()))
             return call->request.path();

@@ -68,7 +68,10 @@ bool isUsersZnode(const ClusterView& cluster, std::string_view path) {
 
 std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected) {
     if (cluster.isReal()) return followed;
-    const bool isLeftOver = hasEarlierExperiments(cluster, trace) && !cluster.experiment.participants.has(followed);
+    // An existing znode keeps its line, or a crash would resize the cards under the pointer.
+    const auto hasIt = [&followed](const ServerView& s) { return isRunning(s) && s.tree.find(followed); };
+    const bool isLeftOver = hasEarlierExperiments(cluster, trace) && !cluster.experiment.participants.has(followed) &&
+                            std::ranges::none_of(cluster.servers, hasIt);
     return isUsersZnode(cluster, followed) && (isSelected || !isLeftOver) ? followed : std::string();
 }
 

@@ -5,6 +5,7 @@
 #include "engine/zookeeper/zab/rules.h"
 #include "ui/views/kit/countdown.h"
 #include "ui/views/kit/leadership.h"
+#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/server_conditions.h"
 #include "ui/views/kit/session_time.h"
@@ -44,6 +45,8 @@ std::vector<std::string> followedPathsOf(const ViewInput& in) {
         });
     };
     if (in.isPlain()) std::erase_if(paths, isUnwritten);
+    std::erase_if(paths,
+                  [&in](const std::string& path) { return isLeftOver(in, path) && path != in.options.selected.path; });
     return paths;
 }
 

@@ -103,11 +103,14 @@ std::string RequestTarget::path() const {
     };
     if (isUsersZnode(view, selectedZnode()) && exists(selectedZnode())) return selectedZnode();
     // A missing znode counts during its own experiment, in which a client may wait for it or ask what became of it.
+    const std::vector<std::string>& paths = view.experiment.participants.paths;
+    const bool isAboutRecipe = !paths.empty() && recipeIn(view, paths.front()) != nullptr;
     std::set<std::string> deleted;
     const auto namesZnode = [&](const Request& r) {
         if (r.op() == OpCode::Delete) deleted.insert(r.path());
         if (r.op() == OpCode::Delete || isSequential(r.mode()) || !isUsersZnode(view, r.path())) return false;
-        return exists(r.path()) || (view.experiment.participants.has(r.path()) && !deleted.contains(r.path()));
+        return exists(r.path()) ||
+               (!isAboutRecipe && view.experiment.participants.has(r.path()) && !deleted.contains(r.path()));
     };
     const bool isChosen = !m_chosenPath.empty() && exists(m_chosenPath);
     if (const Request* last = lastRequest(m_bench.feed.trace(), namesZnode, isChosen ? m_chosenAt : 0))
