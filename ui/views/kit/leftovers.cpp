@@ -125,6 +125,13 @@ bool changesHands(const Event& e, bool isLine) {
            (isLine && e.kind == EventKind::RecipeAcquired && !fields::Acquired{e}.isAgain());
 }
 
+std::set<std::string> leftOverRecipes(const ViewInput& in) {
+    std::set<std::string> paths;
+    for (const RecipeView& recipe : in.cluster.recipes)
+        if (isLeftOver(in, recipe.path)) paths.insert(recipe.path);
+    return paths;
+}
+
 bool isLeftOver(const ViewInput& in, std::string_view path) {
     const ExperimentOutline& experiment = in.cluster.experiment;
     if (!in.hasEarlierExperiments || in.cluster.traffic.isOn || experiment.participants.has(path)) return false;

@@ -27,6 +27,8 @@ bool changesHands(const Event& e, bool isLine);
 /// Whether the znode is not among the experiment's participants, and no lock on it has changed hands in this
 /// experiment. It is always false without earlier experiments, and under traffic.
 bool isLeftOver(const ViewInput& in, std::string_view path);
+/// The paths of the recipes that are left over.
+std::set<std::string> leftOverRecipes(const ViewInput& in);
 
 /// The root, ZooKeeper's own znodes and those of recipes are never adopted by the toolbar or the cards.
 bool isUsersZnode(const ClusterView& cluster, std::string_view path);

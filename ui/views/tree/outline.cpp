@@ -33,12 +33,14 @@ void sortSiblings(std::vector<std::string>& paths) {
 class OutlineBuilder {
 public:
     OutlineBuilder(const ClusterView& cluster, const DataTree& tree, const std::vector<std::string>& active,
-                   const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room)
+                   const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room,
+                   const std::set<std::string>& folded)
         : m_cluster(cluster),
           m_tree(tree),
           m_active(active),
           m_writes(writes),
           m_toggled(toggled),
+          m_folded(folded),
           m_columns(room.width()),
           m_freeRows(room.height() - 1) {}
 
@@ -83,7 +85,7 @@ private:
         if (count <= 0 && shown.empty()) return;
         const bool fits = item.depth < m_columns && std::min(count - 1, 3) <= m_freeRows;
         const bool isUnlisted = real::unreadAt(m_cluster, path) && m_tree.childPaths(path, 1).empty();
-        if (!opens(item, (fits && !isUnlisted) || !shown.empty())) {
+        if (!opens(item, (fits && !isUnlisted && !m_folded.contains(path)) || !shown.empty())) {
             item.hidden = count;
             return;
         }
@@ -135,6 +137,7 @@ private:
     const std::vector<std::string>& m_active;
     const std::vector<PendingWrite>& m_writes;
     const std::set<std::string>& m_toggled;
+    const std::set<std::string>& m_folded;  ///< These znodes are closed until the user opens them.
     int m_columns, m_freeRows;
     Outline m_outline;
 };
@@ -149,8 +152,9 @@ std::size_t Outline::nearest(std::string_view path) const {
 }
 
 Outline outlineOf(const ClusterView& cluster, const DataTree& tree, const std::vector<std::string>& active,
-                  const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room) {
-    return OutlineBuilder(cluster, tree, active, writes, toggled, room).build();
+                  const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room,
+                  const std::set<std::string>& folded) {
+    return OutlineBuilder(cluster, tree, active, writes, toggled, room, folded).build();
 }
 
 }  // namespace zab

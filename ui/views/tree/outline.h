@@ -30,6 +30,7 @@ struct Outline {
 /// Opens the tree at the `active` paths and where the user has opened it, and elsewhere as far as it fits in `room`,
 /// which counts columns and rows. ZooKeeper's own /zookeeper is left out unless something happens there.
 Outline outlineOf(const ClusterView& cluster, const DataTree& tree, const std::vector<std::string>& active,
-                  const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room);
+                  const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room,
+                  const std::set<std::string>& folded = {});
 
 }  // namespace zab

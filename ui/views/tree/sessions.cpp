@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/sessions.h"
 
+#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/roster/request_lines.h"
@@ -192,6 +193,15 @@ std::vector<const ClientView*> clientsAtTree(const ViewInput& in, const ServerVi
         if (isOnStage(client) && (involved.contains(client.id) || in.cluster.traffic.has(client.id) ||
                                   !client.watches.empty() || hasSessionAtTree(in, shown, client)))
             clients.push_back(&client);
+    const auto isOld = [&in](const std::string& path) { return isLeftOver(in, path); };
+    std::erase_if(clients, [&](const ClientView* client) {
+        const bool isAskedFor = in.cluster.experiment.participants.has(client->id) || client == requestedClient(in) ||
+                                client == notifiedClient(in);
+        if (!shown || isAskedFor || !involved.contains(client->id)) return false;
+        const auto& owned = shown->tree.ephemeralsOf(client->lastSession);
+        return !owned.empty() && std::ranges::all_of(owned, isOld) &&
+               std::ranges::all_of(client->watches, isOld, &ClientWatchView::path);
+    });
     return clients;
 }
 

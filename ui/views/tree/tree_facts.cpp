@@ -82,7 +82,7 @@ std::vector<std::string> activePaths(const ViewInput& in, const ServerView& show
     list.allow(1);
     for (auto entry = shown.log.rbegin(); entry != shown.log.rend(); ++entry)
         if (entry->zxid <= shown.lastProcessed && shown.tree.find(entry->path)) {
-            list.add(entry->path);
+            if (!isLeftOver(in, entry->path)) list.add(entry->path);
             break;
         }
     list.allow(5);

@@ -5,6 +5,7 @@
 
 #include <cmath>
 #include <numeric>
+#include "ui/views/kit/leftovers.h"
 
 namespace zab {
 namespace {
@@ -200,7 +201,8 @@ TreeLayout layOutTree(const Canvas& canvas, const ViewInput& in, const ServerVie
     QSizeF forRows = area.size();
     for (const std::string& path : active)
         forRows.rheight() -= static_cast<double>(watchesOn(in.cluster, spent, path).size()) * kWatchBandHeight;
-    layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows));
+    layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows),
+                               leftOverRecipes(in));
     for (const OutlineItem& item : layout.outline.items)
         layout.watches.push_back(item.isRest ? WatchesOnZnode() : watchesOn(in.cluster, spent, item.path));
     // Under traffic, the size that fits would change with every znode that comes or goes.

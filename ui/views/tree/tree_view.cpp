@@ -5,6 +5,7 @@
 #include "engine/real_ensemble/observed/seen_tree.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/client_words.h"
+#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/sessions.h"
@@ -240,9 +241,12 @@ TreeRooms treeRoomsOf(const ViewInput& in, const Roster& roster, const QRectF& b
 
 /// Returns the roster with the rows of the clients that stay in it. Their requests take height from the tree, so if
 /// that needs all of it, they go to `atTree` too.
-Roster withStayingClients(Roster roster, const ServerView* shown, std::vector<const ClientView*>& atTree) {
+Roster withStayingClients(const ViewInput& in, Roster roster, const ServerView* shown,
+                          std::vector<const ClientView*>& atTree) {
     constexpr double kSystemZnodes = 4, kHeightPerZnode = 4;
-    const double znodes = shown ? static_cast<double>(shown->tree.size()) - kSystemZnodes : 0;
+    double znodes = shown ? static_cast<double>(shown->tree.size()) - kSystemZnodes : 0;
+    for (const std::string& folded : leftOverRecipes(in))
+        znodes -= static_cast<double>(recipeIn(in.cluster, folded)->childCount);
     const double height = roster.lanes.bottom() - roster.columnHeads.top();
     if (!roster.isNarrow() && height < std::max(znodes * kHeightPerZnode, roster.below.height()))
         for (const ClientRow& row : roster.clients)
@@ -259,7 +263,7 @@ void drawTree(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     const QRectF body = roster.body().adjusted(0, 0.3, 0, in.options.badge.hasRow ? 0 : kBadgeLineHeight - 0.3);
     const SpentWatches spent = spentWatchesOf(in);
     std::vector<const ClientView*> clients = clientsAtTree(in, shown, spent);
-    const Roster staying = withStayingClients(roster, shown, clients);
+    const Roster staying = withStayingClients(in, roster, shown, clients);
     const double floor = staying.clients.empty() ? body.bottom() : staying.clients.front().card.top() - 0.3;
     const TreeRooms rooms = treeRoomsOf(in, roster, body, floor, clients.size());
     const std::vector<PendingWrite> writes = shown ? pendingWritesOn(in, *shown) : std::vector<PendingWrite>();

@@ -225,6 +225,12 @@ private slots:
         clickOn({HitKind::AllPower});
         QVERIFY(stage().scene().find(last));
     }
+
+    void anOldLockIsFoldedInTheTree() {
+        for (const char* name : {"lock", "write"}) click(name);
+        showView("tree");
+        QVERIFY(drawn(znodeCard("/lock")) && !drawn(znodeCard(view().recipes.front().znodes.front().path)));
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
