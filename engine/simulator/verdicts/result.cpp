@@ -321,7 +321,9 @@ Verdict::Topic Experiment::topicOf(std::span<const ResultLine> result) {
     const bool isOfServers = first.topic == Ensemble || first.topic == Leadership;
     const bool isOfItem =
         second.isNews && second.rank != Rank::Aside && (second.topic == Znode || second.topic == Lock);
-    return isOfServers && isOfItem ? second.topic : first.topic;
+    // The cards beside the election already show a znode that has merely outlasted it.
+    const bool hasOutlasted = std::ranges::count(second.clause.tail, ClauseId::BecauseLeaderHadIt, &Clause::id) > 0;
+    return isOfServers && isOfItem && !hasOutlasted ? second.topic : first.topic;
 }
 
 }  // namespace zab
