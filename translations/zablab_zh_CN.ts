@@ -258,6 +258,26 @@
         <source>Experiment %1: %2</source>
         <translation>实验 %1：%2</translation>
     </message>
+    <message>
+        <source>%1 (watch)</source>
+        <translation>%1（监听）</translation>
+    </message>
+    <message>
+        <source>%1 (stale read)</source>
+        <translation>%1（读到旧值）</translation>
+    </message>
+    <message>
+        <source>%1 (version check)</source>
+        <translation>%1（版本检查）</translation>
+    </message>
+    <message>
+        <source>%1 (next in line)</source>
+        <translation>%1（轮到下一个）</translation>
+    </message>
+    <message>
+        <source>%1 (two lock holders)</source>
+        <translation>%1（两个持锁者）</translation>
+    </message>
 </context>
 <context>
     <name>ChartText</name>

@@ -15,6 +15,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include "engine/simulator/verdicts/clauses.h"
 
 namespace zab {
 
@@ -78,8 +79,12 @@ QStringList linesOf(const std::vector<Panel>& routine) {
         const auto isRequest = [&one](EventId action) {
             return one.still.trace.roleOf(action) == CommandRole::Request;
         };
+        const bool isOnlyConnection =
+            one.result.verdict && one.result.verdict->clauses.front().id == ClauseId::Connected;
         // The answer to a single request already says what was asked.
-        if (one.result.actions.size() == 1 && isRequest(one.result.actions.front())) lines << sentenceOf(one.still);
+        if (one.result.actions.size() <= 2 && std::ranges::all_of(one.result.actions, isRequest) &&
+            (one.result.actions.size() == 1 || isOnlyConnection))
+            lines << sentenceOf(one.still);
         else
             lines << filled(ExportText::tr("%1: %2"),
                             {resultLabel(one.result, one.still.trace), sentenceOf(one.still)});

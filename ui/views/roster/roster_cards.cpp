@@ -175,7 +175,7 @@ void vacateRowsOfDrawnClients(Canvas& canvas, const ViewInput& in, Roster& roste
         return canvas.has({.kind = HitKind::Client, .client = client->id});
     };
     for (const ClientRow& row : roster.clients) {
-        if (!isDrawn(row.client) || in.isPlain()) continue;
+        if (!isDrawn(row.client) || in.isPlain() || in.options.isFile) continue;
         const QRectF line = row.card.adjusted(0.7, 0, -0.5, 0);
         canvas.begin(keyOf("vacant row", row.client->id.value), {}, row.card);
         canvas.box(row.card, {{}, canvas.color(Ink::Line), {}}, Edge::Thin);

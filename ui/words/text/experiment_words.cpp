@@ -131,6 +131,25 @@ QStringList labelsOf(const std::vector<SpanAction>& actions, const MyIds& ids) {
     return labels;
 }
 
+/// The actions alone often hide what a result is about, as "C2 writes to /a" hides a watch.
+const char* topicOfClause(const Clause& clause) {
+    using enum ClauseId;
+    switch (usualWordingOf(clause.id)) {
+        case Notified:
+        case ManyNotified:
+        case WatchSpent:
+        case WatchEnded:
+        case ChildWatchStays:
+        case DataWatchStays: return QT_TRANSLATE_NOOP("Branch", "%1 (watch)");
+        case ReadOldValue:
+        case Stale: return QT_TRANSLATE_NOOP("Branch", "%1 (stale read)");
+        case OtherVersion: return QT_TRANSLATE_NOOP("Branch", "%1 (version check)");
+        case PassedOn: return QT_TRANSLATE_NOOP("Branch", "%1 (next in line)");
+        case LockTwoHolders: return QT_TRANSLATE_NOOP("Branch", "%1 (two lock holders)");
+        default: return nullptr;
+    }
+}
+
 }  // namespace
 
 QString resultLabel(const KeptResult& result, const Trace& trace) {
@@ -143,8 +162,9 @@ QString resultLabel(const KeptResult& result, const Trace& trace) {
     if (const qsizetype more = labels.size() - 2 * kAtEachEnd; more > 1)
         labels = labels.first(kAtEachEnd)
                  << QCoreApplication::translate("Command", "%1 more actions").arg(more) << labels.last(kAtEachEnd);
-    return result.isLater ? QCoreApplication::translate("Command", "%1 (later)").arg(listText(labels))
-                          : listText(labels);
+    const bool hasList = std::ranges::any_of(labels, [](const QString& label) { return label.contains(u','); });
+    const QString all = hasList ? labels.join(QLatin1String("; ")) : listText(labels);
+    return result.isLater ? QCoreApplication::translate("Command", "%1 (later)").arg(all) : all;
 }
 
 QString experimentLabel(const BranchInfo& branch) {
@@ -169,7 +189,11 @@ QString resultNumber(const ResultSpan& span, const Progress& progress) {
 }
 
 QString resultTitle(const QString& number, const KeptResult& result, const Trace& trace) {
-    return QCoreApplication::translate("Branch", "Experiment %1: %2").arg(number, resultLabel(result, trace));
+    QString title = QCoreApplication::translate("Branch", "Experiment %1: %2").arg(number, resultLabel(result, trace));
+    if (!result.verdict || !result.note.empty() || result.isLater) return title;
+    for (const Clause& clause : result.verdict->clauses)
+        if (const char* form = topicOfClause(clause)) return QCoreApplication::translate("Branch", form).arg(title);
+    return title;
 }
 
 }  // namespace zab
