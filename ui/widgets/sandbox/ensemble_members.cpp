@@ -57,7 +57,7 @@ void EnsembleMembers::addActions() {
     };
     m_shell.actions.addMenu({.id = "members",
                              .title = QT_TRANSLATE_NOOP("Shell", "Add or remove a server"),
-                             .place = {"tools", 34},
+                             .place = {"simulate", 21},
                              .entries = removals,
                              .isEnabled = isFree,
                              .needsSimulator = true});
