@@ -131,7 +131,8 @@ void appendWithoutNumbers(std::string& wording, std::string_view text) {
 
 bool isRoutine(const OpenRecord& record) {
     if (!record.isWarning) return true;
-    const std::string_view message = record.parts().front().text;
+    const auto parts = record.parts();
+    const std::string_view message = parts.front().text;
     const bool isError = record.severity != QuotedError::Severity::Warning;
     bool isExcused = record.isFact ? !hasUnusualReasonInline(message) : mentionsAny(message, kRoutineWarnings);
     if (!isExcused && !record.isOnlyException &&

@@ -128,7 +128,7 @@ private slots:
 
     void whatAPersonWroteOrTranslatedStays() {
         const TextIds ids(m_later.table, m_later.scripts);
-        const std::string& lesson = shippedScripts().front().text;
+        const std::string lesson = shippedScripts().front().text;
         const std::string text = '"' + lessonTextsIn(lesson).at(1).toStdString() + '"';
         QCOMPARE(ids.withCurrentWording(lesson), lesson);
         const std::string own = "version 3\nfuture 1\ntitle \"Mine\"\nask " + text + "\nend\n";
