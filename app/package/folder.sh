@@ -11,7 +11,9 @@ own='^(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s|GL|GLX|GLdispatch|
 rm -rf "$folder"
 cmake --install "$build" --prefix "$folder" --strip >/dev/null
 plugins=$(qtpaths6 --query QT_INSTALL_PLUGINS)
-for plugin in platforms/libq{xcb,offscreen,wayland-generic,wayland-egl} xcbglintegrations/lib{qxcb-glx,qxcb-egl}-integration \
+wayland=(platforms/libqwayland)  # Qt 6.10 has replaced two plugins with this one.
+[ -f "$plugins/platforms/libqwayland.so" ] || wayland=(platforms/libqwayland-{generic,egl})
+for plugin in platforms/libq{xcb,offscreen} "${wayland[@]}" xcbglintegrations/lib{qxcb-glx,qxcb-egl}-integration \
     platforminputcontexts/lib{compose,ibus}platforminputcontextplugin \
     wayland-shell-integration/libxdg-shell wayland-graphics-integration-client/libqt-plugin-wayland-egl \
     wayland-decoration-client/libbradient; do
