@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The checks that are too slow for every change: the sanitizers, the tests with their full counts, and a
-# build without unity, in which GCC finds the includes that a source borrows from its batch.
+# The checks that are too slow for every change: the sanitizers, the tests with their full counts, the newest tools,
+# the site, and a build without unity, in which GCC finds the includes that a source borrows from its batch.
 name: Weekly
 
 on:
@@ -21,33 +21,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        check: [asan, tsan, dev, full-counts]
+        check: [asan, tsan, dev, full-counts, newest, libcxx]
     steps:
       - name: Install Git
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends git ca-certificates
+          apt-get install -q -y --no-install-recommends git ca-certificates bzip2
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Name the sample
-        run: echo "To repeat a failure, set ZAB_SAMPLE=$ZAB_SAMPLE."
-      - name: Test with the full counts
-        if: matrix.check == 'full-counts'
-        run: ZAB_ALL=1 .ci/run
-      - name: Build each source alone
-        if: matrix.check == 'dev'
-        run: |
-          ./lab test tst_tidy  # installs the packages
-          cmake --preset dev
-          cmake --build --preset dev --parallel "$(nproc)" -- -k 0
-      - name: Test under the sanitizer
-        if: endsWith(matrix.check, 'san')
-        run: |
-          ./lab test tst_tidy  # installs the packages
-          xargs .ci/install clang libclang-rt-dev llvm <.ci/test-packages
-          cmake --preset ${{ matrix.check }}
-          cmake --build --preset ${{ matrix.check }} --parallel 2
-          ctest --preset ${{ matrix.check }} --parallel "$(nproc)"
-          tests/skipped_cases.sh build-${{ matrix.check }}
+      - uses: mamba-org/setup-micromamba@v3
+      - run: .ci/weekly ${{ matrix.check }}
+
+  site:
+    uses: ./.github/workflows/site.yml
