@@ -30,9 +30,9 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: debian-12, container: "debian:12", test: .ci/run }  # the reference compiler: warnings are errors, and the lint runs
-          - { name: debian-13, container: "debian:13", test: env -u CI ./lab test }
-          - { name: ubuntu-24.04, container: "", test: env -u CI ./lab test }
+          - { name: debian-12, container: "debian:12", test: .ci/run }  # Warnings are errors, and the lint runs.
+          - { name: debian-13, container: "debian:13", test: .ci/run }
+          - { name: ubuntu-24.04, container: "", test: env -u CI CXX=g++ ./lab test }
     env:
       CCACHE_DIR: ${{ github.workspace }}/.cache/ccache
       CCACHE_MAXSIZE: 1G
@@ -41,11 +41,12 @@ jobs:
         if: matrix.container != ''
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends git ca-certificates zstd
+          apt-get install -q -y --no-install-recommends git ca-certificates zstd bzip2
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3  # for actionlint
       - uses: actions/cache@v5
         with:
           path: |
@@ -62,14 +63,7 @@ jobs:
       - name: Package
         run: ./lab package
       - name: Run the packages outside the checkout
-        run: |
-          packages=$PWD/build/packages
-          cd "$(mktemp -d)"
-          tar -xf "$packages"/*.tar.xz --strip-components 1
-          ./zablab --headless portable share/zablab/lessons/01-first-election.lab
-          root=$(command -v sudo || true)
-          ${root:+"$root"} apt-get install -q -y --no-install-recommends "$packages"/*.deb
-          zablab --headless installed /usr/share/zablab/lessons/01-first-election.lab
+        run: .ci/try-packages
       - uses: actions/upload-artifact@v7
         with:
           name: zablab-${{ matrix.name }}
