@@ -46,15 +46,10 @@ jobs:
         with:
           name: github-pages
           path: site
-      - name: Pack the site, and write the checksums
-        working-directory: files
-        run: |
-          gzip -9 <../site/artifact.tar >"zablab-${GITHUB_REF_NAME#v}-web.tar.gz"
-          sha256sum zablab* >SHA256SUMS
+      - name: Pack the site, and write the checksums and the notes
+        run: .ci/release-files "${GITHUB_REF_NAME#v}" site/artifact.tar files >notes.md
       - name: Create the draft
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          awk -v version="${GITHUB_REF_NAME#v}" '/^## / { wanted = $2 == version; next } wanted' CHANGELOG.md >notes.md
-          test -s notes.md
           gh release create "$GITHUB_REF_NAME" files/* --draft --verify-tag --title "ZabLab ${GITHUB_REF_NAME#v}" --notes-file notes.md
