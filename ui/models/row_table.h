@@ -65,16 +65,6 @@ protected:
         if (after < before) endRemoveRows();
         announceCells();
     }
-    /// Also refreshes the headers, and clears the selection if the size of the table changes.
-    void setTable(std::vector<Row> rows, qsizetype columns) {
-        const bool resizes = rows.size() != m_rows.size() || columns != m_columns;
-        if (resizes) beginResetModel();
-        m_rows = std::move(rows);
-        m_columns = static_cast<int>(columns);
-        if (resizes) return endResetModel();
-        retranslate();
-        if (!m_rows.empty()) emit headerDataChanged(Qt::Vertical, 0, rowCount() - 1);
-    }
 
 private:
     void announceCells() {

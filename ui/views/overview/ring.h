@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Cards of servers around the edge of an area, and the straight ways between them.
+// Cards of servers around the edge of an area.
 #pragma once
 
 #include "engine/simulator/lab/cluster_view.h"
@@ -15,14 +15,8 @@ class Ring {
 public:
     /// Places the cards clockwise from the top, so that they reach the edges of the area.
     Ring(const std::vector<ServerId>& servers, const QRectF& area, QSizeF card);
-    explicit Ring(std::map<ServerId, QRectF> cards) : m_cards(std::move(cards)) {}
 
     const std::map<ServerId, QRectF>& cards() const { return m_cards; }
-    QRectF cardOf(ServerId server) const;
-    QPointF center() const;
-    bool touchesCard(const QRectF& rect) const;
-    /// Returns the line between the edges of two cards, or a null line if it would pass behind another card.
-    QLineF wayBetween(ServerId from, ServerId to) const;
 
 private:
     std::map<ServerId, QRectF> m_cards;
