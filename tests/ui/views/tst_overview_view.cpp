@@ -2,8 +2,8 @@
 // The Overview over random runs and the shipped scripts: it can be read, and its servers, sides, clients and messages
 // are the engine's.
 #include "engine/simulator/world/command.h"
+#include "tests/ui/views/expected_packets.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/parts.h"
 #include "ui/words/text/stage_words.h"
 
@@ -147,7 +147,7 @@ private slots:
             const StageScene scene = overviewOf(moment);
             if (textOf(scene).contains("hidden") || sideAround(scene, {HitKind::Server, ServerId{1}})) continue;
             ClusterView shown = moment.cluster;
-            if (hasEarlierExperiments(shown, moment.trace)) shown = withoutLeftovers(shown, moment.trace);
+            shown.packets = tests::expectedPackets(moment.cluster, moment.trace);
             const std::size_t sent = std::ranges::count_if(shown.packets, std::not_fn(isPing));
             drawn += thingsOf(scene, HitKind::Packet).size();
             QVERIFY2(thingsOf(scene, HitKind::Packet).size() + counted(scene, "packet") == sent, whereIs(moment));

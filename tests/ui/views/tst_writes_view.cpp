@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Writes view over random runs: it can be read, and its queues and ACK counters are the engine's.
+#include "tests/ui/views/expected_packets.h"
 #include "tests/ui/views/view_fixture.h"
-#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/parts.h"
 #include "ui/words/text/stage_words.h"
 
@@ -196,7 +196,7 @@ private slots:
             const auto leads = [](const ServerView& s) { return s.state == ServerState::Leading; };
             if (!leader || std::ranges::count_if(moment.cluster.servers, leads) > 1) continue;
             ClusterView shown = moment.cluster;
-            if (hasEarlierExperiments(shown, moment.trace)) shown = withoutLeftovers(shown, moment.trace);
+            shown.packets = tests::expectedPackets(moment.cluster, moment.trace);
             for (const ShapeGroup* link : thingsOf(scene, HitKind::Link)) {
                 const ServerId follower = link->target.server == leader ? link->target.other : link->target.server;
                 for (const auto& [from, to] : {std::pair(leader, follower), std::pair(follower, leader)}) {
