@@ -35,7 +35,7 @@ namespace {
 /// What a row of the list stands for.
 enum RecorderRole : std::uint16_t {
     RecordedItem = Qt::UserRole,  ///< the id of an item; 0 for an action
-    RecordedAction,               ///< its place on the tape
+    RecordedAction,               ///< This is the action's index in the recorded run.
     RecordedSteps,
 };
 
@@ -169,7 +169,7 @@ void LessonRecorder::connectParts() {
     connect(m_save, &QPushButton::clicked, this, &LessonRecorder::saveByDialog);
     connect(m_try, &QPushButton::clicked, this, [this] {
         m_draft.tryOut();
-        m_window.activateWindow();  // where the keys of a lesson count
+        m_window.activateWindow();  // The lesson's keys work only in the main window.
     });
 }
 
@@ -190,7 +190,7 @@ void LessonRecorder::comeForward() {
     if (!focusWidget()) m_title->setFocus();
 }
 
-/// Where the screen has no room beside the window, it lies on its right edge.
+/// Places the recorder beside the main window, or over its right edge if the screen is too narrow.
 void LessonRecorder::placeBeside() {
     const QRect screen = m_window.screen()->availableGeometry(), frame = m_window.frameGeometry();
     const int line = fontMetrics().height(), caption = m_window.geometry().top() - frame.top();
@@ -204,8 +204,8 @@ void LessonRecorder::placeBeside() {
     move(left, top);
 }
 
-/// While it lies on the right edge of the window, all that is in the window moves aside: a server below it could not be
-/// crashed.
+/// While the recorder covers the right edge of the main window, that window's content moves aside. Otherwise the user
+/// could not click a server under the recorder.
 void LessonRecorder::makeRoom() {
     const QRect mine = frameGeometry(), its = m_window.geometry();
     const bool liesOnEdge = isVisible() && mine.intersects(its) && mine.right() + mine.width() / 4 > its.right();
@@ -222,8 +222,8 @@ bool LessonRecorder::eventFilter(QObject*, QEvent* event) {
     return false;
 }
 
-/// Words that were offered tell of their moment: unless somebody has changed them, they give way to those of the new
-/// one.
+/// A suggested caption describes one point in the run, so moving the item replaces the suggestion, unless the user has
+/// edited it.
 void LessonRecorder::moveHere() {
     const int id = m_selected;
     m_draft.moveHere(id);
@@ -293,7 +293,7 @@ void LessonRecorder::tell(const QString& sentence, bool isProblem) {
 void LessonRecorder::refresh() {
     if (const QString title = QString::fromStdString(m_draft.title()); title != m_title->text())
         m_title->setText(title), m_title->setCursorPosition(0);
-    if (m_draft.recordedRun() && !m_draft.isSettled()) m_status->hide();  // it spoke of an earlier state
+    if (m_draft.recordedRun() && !m_draft.isSettled()) m_status->hide();  // The status is out of date.
     setWindowModified(hasUnsavedWork());
     for (QWidget* part : std::initializer_list<QWidget*>{m_try, m_save})
         part->setEnabled(m_draft.recordedRun() != nullptr);
@@ -319,7 +319,7 @@ void LessonRecorder::refreshRows() {
     const auto addRow = [&](const recording::Moment& at, const QString& words, Ink ink, int id, qsizetype deed) {
         QListWidgetItem* row = rows < m_list->count() ? m_list->item(rows) : new QListWidgetItem(m_list);
         if (at.steps != last.steps || at.time > last.time)
-            last = at;  // between two steps, too, the clock does not go back
+            last = at;  // The listed times must not decrease, even between two steps.
         row->setText(QStringLiteral("%1   %2").arg(recorderClock(last.time), words.simplified()));
         row->setForeground(theme.color(ink));
         row->setData(RecordedItem, id);
@@ -386,7 +386,7 @@ void LessonRecorder::refreshVerdict() {
     const LessonDraft::Item* item = m_draft.find(m_selected);
     m_delete->setEnabled(item != nullptr);
     m_move->setEnabled(item && m_add[0]->isEnabled());
-    // A question needs room, and without a text the list has it all.
+    // The editor needs more room for a question. With no item selected, the list takes all the room.
     const int share = !item ? 0 : item->entry.kind == Say::Kind::Question ? 4 : 1;
     m_scroll->setVisible(share > 0);
     auto* column = static_cast<QVBoxLayout*>(layout());
@@ -457,8 +457,8 @@ void LessonRecorder::retranslate() {
     refresh();
 }
 
-/// The keys of the main window count in its tool windows as well. Here only a clicker's do, and Ctrl+S and Ctrl+Z are
-/// about the lesson, not the run.
+/// The main window's shortcuts also reach its tool windows. The recorder lets only a clicker's keys through, and
+/// applies Ctrl+S and Ctrl+Z to the lesson instead of the run.
 bool LessonRecorder::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide)

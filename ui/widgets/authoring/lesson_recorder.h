@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "Make a lesson of this run": a tool window in which texts and questions are added at the moment that the stage shows.
+// The lesson recorder is a tool window that adds captions and questions at the current point in the run.
 #pragma once
 
 #include "ui/widgets/authoring/lesson_recorder_draft.h"
@@ -24,19 +24,19 @@ class LessonRecorder : public QWidget {
     Q_OBJECT
 
 public:
-    /// It belongs to `window`.
+    /// The recorder is a tool window of `window`.
     LessonRecorder(const Workbench& bench, Documents& documents, WindowMode& mode, QWidget& window);
 
     /// Opens the tool window.
     void begin();
-    /// Something was typed that is in no file. Closing the tool window changes nothing about that.
+    /// Whether the draft has unsaved changes. Closing the tool window keeps them.
     bool hasUnsavedWork() const { return m_draft.hasUnsavedWork(); }
     /// Comes to the front, and asks for the name of a file.
     void saveByDialog();
     LessonDraft& draft() { return m_draft; }
 
 signals:
-    /// For a screen reader.
+    /// Carries text for a screen reader to announce.
     void said(const QString& words);
 
 protected:
@@ -67,17 +67,17 @@ private:
     LessonDraft m_draft;
     QLineEdit* m_title;
     QListWidget* m_list;
-    QListWidgetItem* m_here = nullptr;    ///< the row that says where the stage is
+    QListWidgetItem* m_here = nullptr;    ///< This row marks the current point in the run.
     std::array<QPushButton*, 3> m_add{};  ///< by Say::Kind
     LessonEntryEditor* m_editor;
     QScrollArea* m_scroll;
     QLabel *m_away, *m_verdict, *m_status;
-    QHash<int, std::string> m_offered;  ///< by the id of a text
+    QHash<int, std::string> m_offered;  ///< The suggested captions are stored by item id.
     QPushButton *m_back, *m_move, *m_delete, *m_undo, *m_anew, *m_try, *m_save;
     std::shared_ptr<const recording::RecordedRun> m_worded;
-    QStringList m_actionWords;      ///< of that tape
-    QString m_path;                 ///< where it was saved last
-    std::int64_t m_hereSteps = -1;  ///< where the stage was when the list last scrolled after it
+    QStringList m_actionWords;      ///< These labels describe the actions of m_worded.
+    QString m_path;                 ///< The lesson was last saved to this file.
+    std::int64_t m_hereSteps = -1;  ///< The list last scrolled to follow the run at this step.
     int m_selected = 0;
     bool m_isPlaced = false;
 };

@@ -21,17 +21,17 @@
 namespace zab {
 namespace {
 
-/// No file has this name, so a script that has it is the draft on trial, or a branch of that.
+/// No real file has this name, so it identifies a trial run of the draft and the branches of that run.
 constexpr const char* kDraftOnTrial = "draft/lesson.lab";
 
-/// Futures share the script of the run that they have left.
+/// A branch shares the script of its parent run.
 bool isOfOneScript(const BranchInfo& a, const BranchInfo& b) {
     if (!a.script || !b.script || a.script == b.script) return a.script && b.script;
     return a.script->file == b.script->file && a.script->scenario == b.script->scenario &&
            std::ranges::equal(a.script->statements, b.script->statements, {}, &Statement::source, &Statement::source);
 }
 
-/// The first branch of the tree that has that branch; none if it is gone.
+/// Returns the root of the tree that contains branch `id`, or nothing if that branch no longer exists.
 std::optional<int> rootOfBranch(const std::vector<BranchInfo>& all, int id) {
     const auto branch = std::ranges::find(all, id, &BranchInfo::id);
     if (branch == all.end()) return std::nullopt;
@@ -45,7 +45,7 @@ std::vector<recording::Entry> entriesOfItems(const std::vector<LessonDraft::Item
     return entries;
 }
 
-/// The texts that ship with the lab are taken over as their reader has seen them.
+/// Translates the text of a built-in lesson, so that the draft starts with the wording that the user has seen.
 recording::Entry inReadersLanguage(recording::Entry entry) {
     const auto translate = [](std::string& text) {
         if (!text.empty() && text.find('\0') == std::string::npos) text = lessonText(text).toStdString();
@@ -55,7 +55,8 @@ recording::Entry inReadersLanguage(recording::Entry entry) {
     return entry;
 }
 
-/// Options that nobody has reworded follow the run: a moved answer may have another leader. Their beliefs go with them.
+/// Updates unedited options from the run, because moving the answer may change the outcome, such as who leads. Each
+/// option keeps its misconception.
 void refillOptions(LessonDraft::Item& item) {
     const auto now = std::ranges::find(item.verdict.outcomes, item.about.key, &recording::QuestionTopic::key);
     const auto isSame = [](const recording::Choice& a, const recording::Choice& b) {
@@ -159,7 +160,8 @@ void LessonDraft::placeHere(recording::Entry& entry) const {
 
 bool LessonDraft::isBehindTheRun() const {
     BranchInfo branch = m_bench.feed.progress().branch;
-    if (m_bench.feed.progress().playing) branch.end = m_home.end;  // else it would be read again in every frame
+    // During Play, the growing end is ignored, or the run would be read again in every frame.
+    if (m_bench.feed.progress().playing) branch.end = m_home.end;
     return m_follows && branch.script && branch != m_home && shown() == Shown::ItsRun;
 }
 
@@ -193,7 +195,7 @@ void LessonDraft::takeScript(const std::string& script) {
 void LessonDraft::takeRecordedRun(std::variant<recording::RecordedRun, Phrase> read) {
     if (const auto* why = std::get_if<Phrase>(&read)) {
         m_reviewing.cancel();
-        m_reviews = m_wantsTrial = false;  // the lesson stays that of the run as it was read last, and can be saved
+        m_reviews = m_wantsTrial = false;  // The draft keeps the run that was read last, so it can still be saved.
         emit changed();
         emit failed(placedSentence(*why));
         if (!m_saveTo.isEmpty() && !m_text.empty()) write(m_saveTo);
@@ -235,10 +237,11 @@ void LessonDraft::takeLesson(recording::Lesson lesson) {
             fillOptions(item, item.verdict.outcomes.front());
             const auto next = std::find_if(reviewed.begin() + static_cast<std::ptrdiff_t>(i) + 1, reviewed.end(),
                                            [](const recording::Entry& e) { return e.kind != Say::Kind::Sentence; });
-            item.awaitsOptions = !isHers && next == reviewed.end();  // it may be asked before anything is done
+            item.awaitsOptions = !isHers && next == reviewed.end();  // A question may precede its actions.
         }
         refillOptions(item);
-        if (item.entry.choices != reviewed[i].choices) item.verdict.right.reset();  // it was one of other options
+        // The stored right answer refers to the old options.
+        if (item.entry.choices != reviewed[i].choices) item.verdict.right.reset();
     }
     m_text = std::move(lesson.text);
     m_reviews = false;
@@ -346,7 +349,7 @@ void LessonDraft::comeBack() {
     for (const BranchInfo& branch : m_bench.feed.progress().branches)
         if (branch.id == m_home.id && isOfOneScript(branch, m_home))
             return m_documents.show(branch, shown() == Shown::Trial);
-    auto parsed = parseScript(m_document, m_home.script->file);  // the lab has let it go since
+    auto parsed = parseScript(m_document, m_home.script->file);  // The branch is gone, so it is rebuilt.
     if (auto* script = std::get_if<Script>(&parsed)) {
         m_home.script = std::make_shared<const Script>(*script);
         m_home.id = BranchInfo::kNone;
@@ -359,7 +362,7 @@ void LessonDraft::goTo(const recording::Moment& moment) {
     if (!m_recordedRun || !m_recordedRun->passes(moment)) return;
     comeBack();
     m_bench.client.seek(m_recordedRun->stepOf(moment));
-    // The clock follows, but stays before what is done at that very time.
+    // The clock also moves to the target, but stops just before any action taken at that time.
     m_goingTo = moment;
     if (std::ranges::any_of(m_recordedRun->deeds, [&](const auto& deed) {
             return deed.at.steps == moment.steps && deed.at.time <= moment.time;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lesson that is being recorded: its texts, the run that it follows, and what that run says of them. Runs are
-// played in the background.
+// A draft holds the lesson being recorded: its captions and questions, its run, and the results of checking them
+// against that run. Runs are played in the background.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
@@ -23,9 +23,9 @@ public:
     struct Item {
         int id = 0;  ///< from 1, never used again
         recording::Entry entry;
-        recording::EntryCheck verdict{};   ///< the newest that is known
-        recording::QuestionTopic about{};  ///< of a question: what its options were filled in from, as they were then
-        bool awaitsOptions = false;        ///< a new question takes the first outcome, until it is touched or answered
+        recording::EntryCheck verdict{};   ///< This is the result of the latest check.
+        recording::QuestionTopic about{};  ///< A question keeps a copy of the topic that supplied its options.
+        bool awaitsOptions = false;        ///< A new question uses the first outcome until it is edited or answered.
     };
     /// What the stage shows.
     enum class Shown : std::uint8_t {
@@ -36,10 +36,10 @@ public:
 
     LessonDraft(const Workbench& bench, Documents& documents, WindowMode& mode, QObject* parent = nullptr);
 
-    /// While it follows, the shown branch of its run is the one that the lesson plays. Until somebody writes, any shown
-    /// run is, with its texts.
+    /// While following is on, the lesson uses whichever branch of its run is shown. Before the first edit, the draft
+    /// adopts any run that is shown, along with that run's captions.
     void setFollowing(bool on);
-    /// Forgets all, and takes the shown run.
+    /// Discards the draft and starts again from the shown run.
     void startAnew();
 
     /// Null until the run has been read.
@@ -48,41 +48,41 @@ public:
     const std::vector<Item>& items() const { return m_items; }
     const Item* find(int id) const;
     const std::string& title() const { return m_title; }
-    /// As a file, when it was judged last.
+    /// Returns the contents of the lesson file as of the last check.
     const std::string& text() const { return m_text; }
     Shown shown() const;
-    /// Of the stage. O(commands and key moments).
+    /// Returns the point in the run that the window shows. The cost is linear in commands and key moments.
     recording::Moment present() const;
     /// What the caption bar says at that moment, without the texts of a lesson and without advice on what to press.
     std::string suggestedText() const;
-    /// The verdicts are those of the texts and the run as they are now.
+    /// Whether the checks are up to date with both the items and the run.
     bool isSettled() const;
     bool hasUnsavedWork() const { return m_edits != m_savedEdits || (!m_savedText.empty() && m_text != m_savedText); }
     bool isSaving() const { return !m_saveTo.isEmpty(); }
     bool canUndo() const { return !m_undone.empty(); }
 
     void setTitle(std::string title);
-    /// At the present moment, and in the view that is shown; gives its id.
+    /// Adds an item at the current point in the run and in the current view, and returns its id.
     int add(Say::Kind kind, std::string text);
-    // An id that is not there changes nothing.
-    /// Kind and moment stay.
+    // The next four functions ignore an unknown id.
+    /// Replaces the item's entry, but keeps its kind and its point in the run.
     void change(int id, recording::Entry entry);
-    /// Fills in the options of one of its outcomes; none with another key.
+    /// Fills in the question's options from the outcome named `key`. An unknown key clears the options.
     void askAbout(int id, const std::string& key);
     void moveHere(int id);
     void remove(int id);
     /// Brings back the newest text that was removed, or options that were replaced; gives its id.
     int undo();
 
-    /// The stage goes there, in the lesson's own run.
+    /// Shows the lesson's own run at `moment`.
     void goTo(const recording::Moment& moment);
     void comeBack();
-    // Both as soon as it isSettled().
+    // tryOut() and save() take effect once isSettled() is true, so that they include the latest edits.
     void tryOut();
     void save(const QString& path);
 
 signals:
-    /// Anything above but present().
+    /// Reports a change in any of the draft's state except present().
     void changed();
     void saved(const QString& path);
     void failed(const QString& sentence);
@@ -109,13 +109,13 @@ private:
     std::string m_title, m_document, m_text, m_savedText;
     std::vector<Item> m_items, m_undone;
     std::shared_ptr<const recording::RecordedRun> m_recordedRun;
-    BranchInfo m_home;  ///< as it was when its document was asked for
+    BranchInfo m_home;  ///< This is the lesson's branch as it was when its document was requested.
     std::optional<recording::Moment> m_goingTo;
     QString m_saveTo;
     std::string m_viewBeforeTrial;
     int m_lastId = 0, m_edits = 0, m_savedEdits = 0;
     bool m_follows = false, m_fetches = false, m_reviews = false, m_wantsTrial = false;
-    QTimer m_pause;  ///< in the typing
+    QTimer m_pause;  ///< This timer delays review() until the user pauses typing.
     Job m_reading, m_reviewing;
 };
 

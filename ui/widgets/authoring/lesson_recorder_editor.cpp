@@ -18,7 +18,7 @@
 namespace zab {
 namespace {
 
-/// The cursor of who is typing there stays.
+/// Skips unchanged text, so that the cursor does not jump while the user types.
 void showInField(QLineEdit& field, const std::string& text) {
     if (field.text() == QString::fromStdString(text)) return;
     field.setText(QString::fromStdString(text));
@@ -132,7 +132,7 @@ void LessonEntryEditor::edit(const std::function<void(recording::Entry&)>& how) 
     m_draft.change(m_id, std::move(entry));
 }
 
-/// One option of one's own needs no condition: it is right if no other is.
+/// One custom option can do without a condition, because it is right whenever no other option is.
 void LessonEntryEditor::addOption() {
     std::size_t row = 0;
     edit([&](recording::Entry& e) {
@@ -145,7 +145,7 @@ void LessonEntryEditor::addOption() {
     m_rows.at(row).text->setFocus();
 }
 
-// The details go by their words in a `details` line, which the manual explains.
+// The menu names each detail by its keyword in a `details` line, which the manual explains.
 void LessonEntryEditor::fillDetailsMenu() {
     QMenu& menu = *m_details->menu();
     menu.clear();
@@ -173,7 +173,7 @@ void LessonEntryEditor::fillDetailsMenu() {
 void LessonEntryEditor::setItem(int id) {
     if (std::exchange(m_id, id) == id) return;
     const QSignalBlocker silent(m_text);
-    m_text->clear();  // and with it what Ctrl+Z would bring back of another text
+    m_text->clear();  // This also clears the undo history, so Ctrl+Z cannot restore another item's text.
     m_shownText.clear();
     refresh();
 }
@@ -266,7 +266,8 @@ void LessonEntryEditor::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
 }
 
-/// Enter ends a text, and Shift+Enter a line of it. The wheel scrolls, and does not replace options on its way.
+/// Enter finishes the text, and Shift+Enter adds a line. The topic box ignores the wheel, so that scrolling past it
+/// does not replace the options.
 bool LessonEntryEditor::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_about && event->type() == QEvent::Wheel) {
         event->ignore();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The fields of one text of a recorded lesson. Every key goes to the draft at once: there is nothing to confirm, and
-// nothing to lose.
+// The editor shows the fields of one item of a recorded lesson. Every keystroke updates the draft, so there is nothing
+// to confirm.
 #pragma once
 
 #include "ui/widgets/authoring/lesson_recorder_draft.h"
@@ -25,7 +25,7 @@ class LessonEntryEditor : public QWidget {
 public:
     explicit LessonEntryEditor(LessonDraft& draft, QWidget* parent = nullptr);
 
-    /// Of an item of the draft; with any other id it is empty.
+    /// Shows the draft's item with this id. An unknown id leaves the editor empty.
     void setItem(int id);
     /// What is typed next replaces the text.
     void beginTyping();
@@ -59,7 +59,7 @@ private:
     QPushButton *m_add, *m_details;
     QCheckBox* m_expert;
     QLineEdit *m_hint, *m_note;
-    std::string m_shownText;  ///< the field does not give every text back as it has got it
+    std::string m_shownText;  ///< A copy is kept because the field may alter the text that it is given.
 };
 
 }  // namespace zab

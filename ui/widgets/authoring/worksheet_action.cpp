@@ -100,7 +100,7 @@ void WorksheetAction::takeScript(const std::string& script) {
     });
 }
 
-/// Laying out a few pages takes a moment only, and here the language cannot change between the two.
+/// Writes both files in one call. Layout is fast, and this way the language cannot change between the two.
 void WorksheetAction::finish(const Worksheet& sheet) {
     const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
     QString failure;
@@ -110,7 +110,7 @@ void WorksheetAction::finish(const Worksheet& sheet) {
             failure = tr("Cannot write to %1: %2").arg(QDir::toNativeSeparators(file), reason);
     }
     m_shell.actions.action("worksheet").setEnabled(true);
-    // The lines of the document are not those of the file, so no place is told.
+    // The message omits the line number, which refers to the generated document and not to the user's file.
     const QString flaw = engineSentence(
         sheet.scenario.ensemble.myIds.in(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem));
     if (sheet.isBadInput) failure = tr("Cannot create a worksheet from this run: %1").arg(flaw);

@@ -26,8 +26,8 @@ private:
 
     Shell& m_shell;
     std::shared_ptr<const Challenge> m_shown;
-    const CourseChallenge* m_shipped = nullptr;  ///< that m_shown is
-    bool m_hasMoved = false;                     ///< since the last win; a friend's share code is not the user's win
+    const CourseChallenge* m_shipped = nullptr;  ///< This is the built-in challenge that matches m_shown, if any.
+    bool m_hasMoved = false;                     ///< A win counts only after a move, so a share code earns none.
     bool m_wasWon = false;
 };
 

@@ -7,7 +7,7 @@
 namespace zab {
 
 ClassCopy::ClassCopy(QWidget& original) : m_original(original) {
-    constexpr int kEveryMs = 200;  // a picture takes a frame from the class
+    constexpr int kEveryMs = 200;  // Each screenshot costs the main window a frame.
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     m_soon.setSingleShot(true);
     m_soon.setInterval(kEveryMs);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The class's window in small: its own picture, not a second drawing.
+// This preview shows a scaled screenshot of the window that the class sees.
 #pragma once
 
 #include <QPixmap>

@@ -14,7 +14,7 @@
 namespace zab {
 namespace {
 
-/// As large as `place` allows.
+/// Draws `text` as large as `place` allows.
 void writeOnPhoneCover(QPainter& painter, const QRect& place, const QString& text, QFont::Weight weight) {
     QFont font = painter.font();
     font.setWeight(weight);

@@ -16,8 +16,8 @@ public:
     /// `loopback`: the sheet says that no phone can open `url`.
     PhoneCover(QWidget& window, QString url, bool loopback);
 
-    /// While it covers, a click or any key without Ctrl, Alt or Meta takes it away and does nothing else: a clicker
-    /// makes no step unseen.
+    /// While the cover is shown, a click or any key without Ctrl, Alt or Meta only dismisses it, so that a clicker
+    /// cannot step the hidden run.
     void setCovering(bool on);
     void setPhones(int phones);
 

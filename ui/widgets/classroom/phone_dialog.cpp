@@ -69,7 +69,7 @@ void PhoneDialog::changeEvent(QEvent* event) {
 }
 
 void PhoneDialog::showEvent(QShowEvent* event) {
-    // Room for the longest sentence in the letters of the room, so that the buttons stay where they are.
+    // Reserve room for the longest sentence in the projector font, so that the buttons do not move.
     const int line = m_sentence->fontMetrics().lineSpacing();
     m_sentence->setMinimumSize(22 * line, 4 * line);
     adjustSize();

@@ -20,7 +20,7 @@ public:
     /// nothing to a network.
     explicit PhoneDialog(QWidget* parent);
 
-    /// Nothing can listen on the chosen address: the dialog stays, for another one.
+    /// Reports that listening on the chosen address failed. The dialog stays open so the user can pick another.
     void sayFailed();
 
 signals:

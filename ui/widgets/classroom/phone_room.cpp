@@ -131,7 +131,7 @@ void PhoneRoom::tellTally() {
 }
 
 bool PhoneRoom::eventFilter(QObject* watched, QEvent* event) {
-    // Painting tells of what no batch does: a selection, a card that is dragged, the end of an animation.
+    // Paint events reveal changes that no batch reports: a selection, a dragged card or the end of an animation.
     if (event->type() == QEvent::Resize || event->type() == QEvent::Paint) pictureChanged();
     return QObject::eventFilter(watched, event);
 }
@@ -151,7 +151,7 @@ void PhoneRoom::grabSoon() {
 void PhoneRoom::grab() {
     if (!wantsPicture()) return;
     m_server->showPicture(m_picture->grab().toImage());
-    m_stale = false;  // only now: grabbing paints, too
+    m_stale = false;  // The flag is cleared last, because grab() also causes a paint event.
     m_sinceGrab.start();
 }
 

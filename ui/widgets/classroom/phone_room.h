@@ -33,7 +33,7 @@ public:
     explicit PhoneRoom(Shell& shell);
     ~PhoneRoom() override;
 
-    // These may be called while off, and with what is set already, which costs a comparison.
+    // These setters are safe to call while the server is off, and cheap to call with an unchanged value.
     void setQuestion(const PhoneQuestion& question);
     /// The large text below the stage, as plain text.
     void setSentence(const QString& sentence);
@@ -42,7 +42,7 @@ public:
 
     /// Pages that are open now: those that were heard of within PhoneSite::kSilence.
     int phones() const { return m_told.phones; }
-    /// What the code leads to; empty while off.
+    /// Returns the address in the QR code, or an empty string while the server is off.
     QString url() const;
 
 signals:

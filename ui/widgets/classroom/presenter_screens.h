@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which window goes to which screen: the class's to the projector and the lecturer's to the own one; on one screen the
-// lecturer's is a strip below the stage.
+// Puts the main window on the projector and the presenter view on the lecturer's screen. With only one screen, the
+// presenter view is a strip in the main window.
 #pragma once
 
 #include <QAction>
@@ -23,7 +23,7 @@ public:
     PresenterScreens(Shell& shell, std::function<std::unique_ptr<PresenterWindow>()> make);
     ~PresenterScreens() override;
 
-    /// Null until it was wanted.
+    /// Returns nullptr until the presenter view is first opened.
     PresenterWindow* presenter() const { return m_presenter.get(); }
 
 private:

@@ -18,10 +18,10 @@ class PresenterVotes : public Card {
     Q_OBJECT
 
 public:
-    /// `window` has the keys while nobody counts.
+    /// `window` has the keyboard focus except while the lecturer enters a hand count.
     PresenterVotes(Poll& poll, QWidget& window);
 
-    /// `tellsRight`: the right option has a tick. `phones`: how many are there.
+    /// With `tellsRight`, the right option gets a check mark. `phones` is the number of connected phones.
     void refresh(bool tellsRight, int phones);
 
 private:

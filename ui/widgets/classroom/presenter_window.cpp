@@ -75,7 +75,7 @@ PresenterWindow::Part PresenterWindow::makePart(const char* name) {
     part.text->setTextFormat(Qt::PlainText);
     part.text->setWordWrap(true);
     part.text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    auto* scroll = new QScrollArea;  // no note makes the window larger, and none is cut
+    auto* scroll = new QScrollArea;  // A long note scrolls instead of enlarging the window.
     scroll->setWidget(part.text);
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -108,7 +108,7 @@ QWidget* PresenterWindow::makeHead() {
     auto* key = new QShortcut(QKeySequence(Qt::Key_I), m_peek);
     key->setAutoRepeat(false);
     connect(key, &QShortcut::activated, this, [this] {
-        qApp->installEventFilter(this);  // a shortcut tells nobody of its end
+        qApp->installEventFilter(this);  // QShortcut does not report the key's release.
         m_peek->setDown(true);
         emit m_peek->pressed();
     });
@@ -167,7 +167,7 @@ void PresenterWindow::setFolded(bool folded) {
     if (folded) {
         cards->insertWidget(0, m_next.card, 3);
         m_grid->addWidget(m_column, 1, 0, 1, 2);
-        m_grid->addWidget(m_buttons, 2, 0);  // below: the strip grows while one of them is held
+        m_grid->addWidget(m_buttons, 2, 0);  // The buttons go below, because holding one makes the strip grow.
         m_grid->addWidget(m_head, 2, 1);
     } else {
         m_grid->addWidget(m_head, 0, 0, 1, 2);
@@ -239,7 +239,7 @@ void PresenterWindow::showAnswer() {
         QLatin1Char('\n') + lessonText(question->reveal));
 }
 
-/// They only tell: no colour, no blinking.
+/// The clocks only inform the lecturer, so they never change color or blink.
 void PresenterWindow::showClocks() {
     const int used = m_plans.secondsUsed(), left = m_plans.minutesPlanned() * 60 - used;
     const QString words = left >= 0 ? tr("%1 elapsed · %2 left") : tr("%1 elapsed · %2 over");
@@ -257,7 +257,7 @@ void PresenterWindow::showClocks() {
     m_title->setVisible(room >= 4 * fontMetrics().height());
 }
 
-/// It is read standing, from a step away. In a low window the strip is its buttons alone.
+/// The text is large because the lecturer reads it from a step away. In a short window, the strip shrinks to one row.
 void PresenterWindow::fitLetters() {
     const QString sheet = m_folded ? QString()
                                    : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }")
@@ -272,7 +272,7 @@ void PresenterWindow::fitLetters() {
                       minimumHeight();  // the window must not outgrow its screen
     const int strip = isOneRow ? row : std::clamp(spare, row, row + lines * fontMetrics().lineSpacing() + 40);
     for (QToolButton* button : {m_reset, m_blank})
-        button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // they have keys
+        button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // Their shortcuts still work.
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lecturer's own screen: what the class sees, and all that it must not see yet. Unfolded it is no part of the
-// class's window, not even its child.
+// The presenter view shows what the class sees, and what the class must not see yet. When unfolded, it is a separate
+// window with no parent.
 #pragma once
 
 #include "ui/widgets/shell/workbench.h"
@@ -26,7 +26,7 @@ class PresenterWindow : public QWidget {
     Q_OBJECT
 
 public:
-    /// It has all the keys of `classWindow`.
+    /// The shortcuts of `classWindow` also work in the presenter view.
     PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll, PlanMenus& plans);
 
     /// Folded, the window is a strip without the preview and the votes. The class may see that screen too, so the strip
@@ -37,7 +37,7 @@ public:
 
 signals:
     void closed();
-    /// For a screen reader.
+    /// Carries text for a screen reader to announce.
     void said(const QString& words);
 
 protected:

@@ -19,7 +19,7 @@ class GuideRun;
 class Shell;
 struct GuideLink;
 
-/// It keeps its search and its entry while it is hidden. Enter opens the run, and Shift+Enter its question.
+/// The page keeps its search and entry while hidden. Enter opens the entry's run, and Shift+Enter its question.
 class GuidePage : public QFrame {
     Q_OBJECT
 
@@ -27,7 +27,8 @@ public:
     /// The parts are made when the page is first opened.
     explicit GuidePage(Shell& shell);
 
-    /// With `entry`, one of guideEntries(), at that one; else as it was left, or at the first claim that is open.
+    /// Opens the guide at `entry`, one of guideEntries(). By default, the guide opens where the user left it, or at the
+    /// first unjudged claim.
     void open(const GuideEntry* entry = nullptr);
     void follow(const GuideLink& link);
     /// Asks the missed claims again, one after the other.
@@ -47,7 +48,7 @@ private:
     void connectParts();
     /// Texts, colors and sizes, for the present language, theme and window.
     void dress();
-    /// Lists what the search finds, at `wanted` if that is among it, else at the first.
+    /// Lists the search results, and selects `wanted` if it is among them, or else the first result.
     void fill(const GuideEntry* wanted);
     void choose(const GuideEntry* entry);
     /// A claim shows its verdict only once the student has judged it.

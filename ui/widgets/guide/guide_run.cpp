@@ -50,8 +50,8 @@ void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::*caption) {
     std::optional<Script> script = guideScript(entry);
     const std::optional<GuidePlace> place = script ? guidePlaceIn(*script, entry) : std::nullopt;
     if (!script || !place || (caption == &GuidePlace::question && place->question == 0)) return;
-    // A student asks in the middle of a lesson, to which L leads back. Only a file with branches needs the place of the
-    // lesson.
+    // The run opens beside the current lesson, so that the student can return with L. Only a file with branches
+    // replaces the lesson.
     if (script->others.empty()) m_shell.documents.openBeside(std::move(*script));
     else if (!m_shell.documents.open(entry.path())) return;
     for (int i = 0; i < (*place).*caption; ++i) m_shell.bench.client.nextBeat();

@@ -36,7 +36,7 @@ QString aboutHtml() {
         .arg(QCoreApplication::applicationVersion(), purpose().toHtmlEscaped(), license().toHtmlEscaped());
 }
 
-/// As high as its text if the screen allows; otherwise it scrolls.
+/// Opens a dialog that is as tall as its text, or that scrolls if the screen is too small.
 void showHelpText(QWidget& window, const QString& title, const QString& html) {
     auto* dialog = new QDialog(&window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

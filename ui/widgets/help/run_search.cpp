@@ -21,7 +21,7 @@ std::uint64_t formOfEvent(const Event& e) {
         const bool isNumber =
             type == T::Number || type == T::Zxid || type == T::Session || type == T::Micros || type == T::Hash;
         const std::int64_t value = fields::all(e)[i];
-        form = mixHash(form, isNumber && value > 1 ? 2 : value);  // "none" and the singular are words
+        form = mixHash(form, isNumber && value > 1 ? 2 : value);  // 0 and 1 have their own wording.
     }
     return form;
 }

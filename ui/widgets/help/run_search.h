@@ -20,7 +20,7 @@ namespace zab {
 
 class RunSearch {
 public:
-    static constexpr int kMost = 50;  ///< znodes, and as many events, the newest first
+    static constexpr int kMost = 50;  ///< The limit applies separately to znodes and to events (newest first).
     struct Hit {
         Selection what;
         QString text;
@@ -30,10 +30,10 @@ public:
     /// them.
     RunSearch(SearchWords words, Trace trace, std::shared_ptr<const ClusterView> view, const Lens& lens);
 
-    /// What it finds until then.
+    /// Continues the search until the deadline, and returns the new hits.
     std::vector<Hit> goOn(QDeadlineTimer until);
     bool isDone() const { return m_paths.empty() && (m_before == 0 || m_events == kMost); }
-    /// There may be more than it has given.
+    /// Whether the search has reached kMost, so that some matches may be missing.
     bool isCut() const { return m_events == kMost || m_znodes.size() == kMost; }
 
 private:

@@ -100,7 +100,7 @@ void SearchDialog::addActors() {
         add(tr("Client"), c.id, QString::fromLatin1(clientStateName(c.state)), Selection::ofClient(c.id));
 }
 
-/// The entries that name their server: "Crash S3". Only on demand: drawing the icons of fifteen menus takes long.
+/// Adds server actions such as "Crash S3" only for servers in the query, because drawing every menu's icons is slow.
 void SearchDialog::addServerMenus() {
     const QString typed = m_input->text().normalized(QString::NormalizationForm_KC);
     for (const ServerView& s : m_bench.feed.view()->servers) {
@@ -234,7 +234,7 @@ std::vector<const SearchDialog::Entry*> SearchDialog::rankedLessons() {
     return found;
 }
 
-/// For half a frame: typing and the stage go on between two slices.
+/// Searches for half a frame at a time, so that typing and animation stay smooth.
 void SearchDialog::searchRun() {
     constexpr int kSliceMs = 8;
     for (const RunSearch::Hit& hit :

@@ -39,8 +39,8 @@ protected:
 private:
     struct Entry {
         QString kind, text, key;
-        QString more;                ///< further words that find it, after all that are found by name
-        std::function<void()> take;  ///< none: it cannot be done now
+        QString more;                ///< These extra search words rank below a match by name.
+        std::function<void()> take;  ///< This is empty if the entry is unavailable.
     };
     void build();
     void addActors();
@@ -66,8 +66,8 @@ private:
     QTreeWidget* m_list;
     QLabel* m_state;
     std::vector<Entry> m_entries;
-    std::vector<std::function<void()>> m_takes;  ///< of each row
-    int m_byName = 0;                            ///< so many of the first rows
+    std::vector<std::function<void()>> m_takes;  ///< Choosing a row calls the function at its index.
+    int m_byName = 0;                            ///< This many rows at the top matched by name.
     std::size_t m_firstLesson = 0;               ///< in m_entries
     std::optional<SearchIndex> m_lessonIndex;    ///< built at the first search
     std::optional<RunSearch> m_run;

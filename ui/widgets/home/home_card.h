@@ -18,7 +18,7 @@ public:
     void setTexts(const QString& title, const QString& line);
     /// `icon` is a name from resources/icons.
     void setPicture(const QString& icon, Ink ink);
-    /// Fills it, because it is the page's one recommended way.
+    /// A primary card is filled to mark it as the page's recommended choice.
     void setPrimary(bool isPrimary) { m_isPrimary = isPrimary; }
     QSize sizeHint() const override { return minimumSizeHint(); }
     QSize minimumSizeHint() const override;

@@ -273,7 +273,7 @@ void HomePage::showLessons() {
     m_done->setText(doneText([](const CourseLesson&) { return true; }));
     m_done->setToolTip(m_shell.actions.action("study.progress").toolTip());
     m_done->setVisible(hasBegun);
-    // While the first hour is under way, it is the one way on.
+    // Continue is hidden during the first hour, so that the student has only one next step.
     const std::optional<StudyRecord::Place> place = StudyRecord::place();
     m_continue->setVisible(next && hasBegun && (!place || place->stop >= firstHour().stops().size()));
     if (next) m_continue->setText(tr("Continue with lesson %1").arg(next->number));

@@ -33,7 +33,7 @@ public:
     void openSandbox();
 
 private:
-    /// nullptr if the document has none that Home has seen.
+    /// Returns the sandbox branch, or nullptr if Home has not seen one in this document.
     const BranchInfo* sandbox() const;
     void rememberSandbox();
     void togglePower(ServerId server);

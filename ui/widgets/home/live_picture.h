@@ -28,7 +28,7 @@ public:
     Script takeEnsemble();
     /// One or two sentences about its state, and what to try.
     QString status() const;
-    /// It never moves again, so that a screenshot does not depend on when it is taken.
+    /// Stops the animation for good, so that a screenshot does not depend on when it is taken.
     void holdStill() { m_frame.disconnect(this); }
     bool isMoving() const { return m_frame.isActive(); }
     QSize sizeHint() const override { return {400, 280}; }
@@ -36,7 +36,7 @@ public:
 signals:
     /// A server's state or the leader has changed.
     void changed();
-    /// Only while it shows the sandbox, which it cannot change itself.
+    /// Is emitted only while the picture shows the sandbox, which the picture cannot change itself.
     void powerClicked(zab::ServerId server);
 
 protected:

@@ -21,8 +21,8 @@ public:
 
     /// Opens the place at which the student left off.
     void resume();
-    /// A journal keeps a lesson, but not the plan around it. If the run that is opening is the student's stop, it is
-    /// on the path again.
+    /// The journal stores a lesson but not its plan. If the run being opened is the student's current stop, the first
+    /// hour resumes there.
     void rejoinIfAtStop() { m_mayRejoin = true; }
 
 private:

@@ -14,7 +14,8 @@ HandCount::HandCount(Poll& poll, QWidget& window, std::function<void()> focusVie
     window.installEventFilter(this);
     for (std::size_t i = 0; i < m_fields.size(); ++i) {
         m_fields[i]->installEventFilter(this);
-        m_fields[i]->setAttribute(Qt::WA_InputMethodEnabled, false);  // it would take digits for the choice of a word
+        // An input method would use the digits to choose among its candidate words.
+        m_fields[i]->setAttribute(Qt::WA_InputMethodEnabled, false);
         connect(m_fields[i], &QSpinBox::valueChanged, this, [this, i](int count) { m_poll.setHands(i, count); });
     }
     connect(&poll, &Poll::changed, this, &HandCount::showPoll);

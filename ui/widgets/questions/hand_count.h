@@ -18,15 +18,15 @@ class HandCount : public QObject {
     Q_OBJECT
 
 public:
-    /// It begins at an Enter that nothing else in `window` has taken. `fields`: one for each option, which it keeps
-    /// equal to the poll. `focusView` gives the keys back afterward.
+    /// Counting starts on an Enter that nothing else in `window` handles. `fields` has one spin box per option, kept in
+    /// sync with the poll. `focusView` returns the focus to the view afterward.
     HandCount(Poll& poll, QWidget& window, std::function<void()> focusView, std::vector<QSpinBox*> fields);
 
     bool isCounting() const { return m_counting; }
     void setAllowed(bool allowed) { m_allowed = allowed; }
 
 signals:
-    /// Before a field gets the keys, which has to be seen by then.
+    /// Is emitted before a field gets the focus, so that the receiver can show the field first.
     void countingChanged();
 
 protected:

@@ -24,14 +24,14 @@ public:
     bool isFinished(const CourseLesson& lesson) const { return m_finished.contains(&lesson); }
     /// The first unfinished lesson after this number, else the first unfinished one; nullptr if all are finished.
     const CourseLesson* nextUnfinished(int after = 0) const;
-    /// The id of the action that opens it.
+    /// Returns the id of the action that opens the lesson.
     static std::string actionOf(const CourseLesson& lesson);
-    /// Opens it by itself, at its first caption. That leaves the first hour, but no other plan.
+    /// Opens the lesson at its first caption. Doing so leaves the first hour, but keeps any other plan.
     void open(const CourseLesson& lesson);
     /// Next lesson and Previous lesson follow the plan while one of its lessons is open. nullptr: all lessons.
     void setPlan(const Plan* plan);
     const Plan* plan() const { return m_plan; }
-    /// Opens it without leaving the plan. `caption` counts from 1.
+    /// Opens the lesson without leaving the plan. `caption` counts from 1.
     void openInPlan(const CourseLesson& lesson, int caption = 1);
     /// The lesson whose own run is shown at its end; nullptr if there is none.
     const CourseLesson* endedLesson() const { return m_ended; }
@@ -58,7 +58,7 @@ private:
     std::set<const CourseLesson*> m_finished;
     const CourseLesson* m_ended = nullptr;  ///< the lesson at whose end the run is
     const Plan* m_plan = nullptr;
-    const CourseLesson* m_last = nullptr;  ///< It was open last: a scenario in between does not lose the place.
+    const CourseLesson* m_last = nullptr;  ///< The last lesson is kept so that a scenario does not lose the place.
 };
 
 }  // namespace zab

@@ -30,7 +30,7 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
         connect(tile, &OptionTile::clicked, &shell.actions.action("question.option" + std::to_string(number)),
                 &QAction::trigger);
     }
-    // Hint before the answer and Why? after it. It keeps its place while hidden, so that no option moves.
+    // The button is Hint before the answer and Why? after it. It keeps its space while hidden, so no option moves.
     QSizePolicy keepsPlace = m_help->sizePolicy();
     keepsPlace.setRetainSizeWhenHidden(true);
     m_help->setSizePolicy(keepsPlace);
@@ -117,7 +117,7 @@ int OptionRow::phoneVotes() const {
     return votes;
 }
 
-// The options once, and again with their verdicts.
+// Announces the options when they appear, and again with their verdicts.
 void OptionRow::announce() {
     QStringList lines;
     for (const OptionTile* tile : m_tiles)

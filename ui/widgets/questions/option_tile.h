@@ -21,14 +21,14 @@ public:
         };
         QString text;
         Mark verdict = Mark::None;
-        QString belief;            ///< for a screen reader; the eye gets it as a message
+        QString belief;            ///< This is for screen readers. Others see the misconception as a message.
         int votes = 0, total = 0;  ///< a plain number without a verdict, a bar with one; nothing if nobody has voted
-        int chosen = 0;            ///< by a student: first or second
+        int chosen = 0;            ///< This is 1 for a student's first choice and 2 for the second.
         bool isDiscussed = false;
         bool operator==(const Face&) const = default;
     };
 
-    /// `number`: its key.
+    /// `number` is the digit key that chooses this option.
     OptionTile(const Appearance& appearance, int number);
 
     void setFace(const Face& face);

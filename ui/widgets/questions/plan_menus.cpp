@@ -22,7 +22,7 @@ PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study)
                                return plans;
                            }});
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
-        if (std::exchange(m_opened, name) == name) return;  // one of its branches
+        if (std::exchange(m_opened, name) == name) return;  // Only another branch of the same file was opened.
         const CourseLesson* lesson = courseLessonOf(name.toStdString());
         m_lessonMinutes = lesson ? lesson->minutes : 0;
         if (!m_lessons.plan()) restartClock();

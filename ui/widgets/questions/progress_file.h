@@ -7,7 +7,7 @@ namespace zab {
 class Shell;
 class StudyMode;
 
-/// The action that saves it, the reader that opens it, and the message for progress that cannot be stored.
+/// Adds saving and opening of progress files, and a warning for when progress cannot be stored.
 void addProgressFile(Shell& shell, StudyMode& study);
 
 }  // namespace zab

@@ -151,7 +151,7 @@ void QuestionActions::showMessage() {
     else m_shell.messages.withdraw("voting");
 }
 
-// At the first question only. It stays after a vote, because that may be a student's attempt to answer.
+// The hint appears only at the first question. It stays after a vote, which may be a student's attempt to answer.
 void QuestionActions::explainVoting() {
     if (std::exchange(m_hasExplainedVoting, true)) return;
     // A phone has no Enter key, and a longer hint would take a third of its picture.

@@ -16,7 +16,7 @@
 namespace zab {
 namespace {
 
-/// The idea is the answer to the lesson's questions.
+/// A lesson's idea would give away its answers, so the tile shows the title until all questions have been asked.
 QString wordsOnTile(const CourseLesson& lesson) {
     return StudyRecord::count(lesson, StudyRecord::Result::NotAsked) > 0 ? lessonText(lesson.title)
                                                                          : courseText(lesson.idea);

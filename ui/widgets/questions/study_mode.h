@@ -19,13 +19,13 @@ class StudyMode : public QObject {
 public:
     StudyMode(Shell& shell, Poll& poll);
 
-    /// It is on, and no class is looking.
+    /// Whether study mode is on and no class is watching.
     bool isAlone() const;
     void setOn(bool on);
-    /// Turns it on, unless the user has turned it off before.
+    /// Turns study mode on, unless the user has turned it off before.
     void setOnUnlessChosen();
     void choose(std::size_t option);
-    /// At the present question.
+    /// Returns the student's first choice at the current question.
     std::optional<std::size_t> firstChoice() const;
     /// 1 for the first choice, 2 for another one after the hint, else 0.
     int choiceOf(std::size_t option) const;
@@ -33,7 +33,7 @@ public:
     bool hasRepeated() const;
     /// A hint or a reminder at the present question; usually nothing.
     QString words() const;
-    /// Turns it on, and opens the lesson at its first caption, or at that question.
+    /// Turns study mode on, and opens the lesson at its first caption or at `question`.
     void study(const CourseLesson& lesson, const CourseLesson::Asked* question = nullptr);
 
 signals:
@@ -49,7 +49,7 @@ private:
     struct Attempt {
         quint64 round = 0;
         const Question* question = nullptr;
-        bool counts = true;  ///< not after its answer was seen
+        bool counts = true;  ///< An attempt does not count once the student has seen the answer.
         std::optional<std::size_t> first{}, second{};
         bool hinted = false, reminded = false, settled = false, wasToldToWatch = false;
     };
