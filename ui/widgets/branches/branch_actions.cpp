@@ -140,7 +140,7 @@ void BranchActions::follow() {
     if (!m_shell.isOpening()) m_shell.frame.setTitle(title());
 }
 
-// Moves are the point of a challenge, so their branch is no detour from it.
+// A challenge expects the user to make moves, so the branch with those moves counts as the challenge itself.
 bool BranchActions::isOwnAttempt() const { return m_shell.progress().attempt && !m_shell.progress().branch.tells; }
 
 QString BranchActions::title() const {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The ways between the lesson and the user's branches, and pinning, renaming and deleting a branch.
+// These actions switch between the lesson and the user's branches, and pin, rename and delete a branch.
 #pragma once
 
 #include "ui/widgets/shell/action_spec.h"
@@ -16,9 +16,9 @@ class BranchActions : public QObject {
 public:
     explicit BranchActions(Shell& shell);
 
-    // By the id of a branch; one that is gone changes nothing.
+    // These functions take a branch id, and do nothing if that branch no longer exists.
     void showAlone(int id);
-    /// It becomes B, and its parent A; alone if it has no parent.
+    /// Compares the branch (side B) with its parent (side A). A branch without a parent is shown alone.
     void showAsB(int id);
     /// Asks for its name and a note.
     void rename(int id);
@@ -37,12 +37,12 @@ private:
     void toggleComparison();
     void showNextAsB();
     const BranchInfo* find(int id) const;
-    /// The shown branch; where the lesson is shown, the one beside it.
+    /// Returns the shown branch, or the other side of a comparison if the lesson is the shown side.
     int subject() const;
     bool hasSubject() const;
     /// The branch that was shown last, else the newest.
     int lastOwn() const;
-    /// From a question or a trial, the user's run that it has left; else the lesson.
+    /// Returns the branch to go back to: the user's run that the shown branch came from, or else the lesson.
     int wayBack() const;
     bool hasWayBack() const;
 

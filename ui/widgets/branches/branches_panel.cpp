@@ -22,7 +22,7 @@ namespace {
 constexpr int kBranchId = Qt::UserRole, kBranchDetail = Qt::UserRole + 1, kBranchOnStage = Qt::UserRole + 2,
               kBranchDepth = Qt::UserRole + 3;
 
-/// Also the empty run that takes its place.
+/// Whether the first branch is the untouched tour, or the empty run that can take its place.
 bool isUnopenedTour(const std::vector<BranchInfo>& branches) {
     const BranchInfo& lesson = branches.front();
     return lesson.end == SimTime() && !lesson.hasWork() &&
@@ -30,7 +30,7 @@ bool isUnopenedTour(const std::vector<BranchInfo>& branches) {
            (lesson.script->statements.empty() || lesson.script->title == shippedScripts().front().script->title);
 }
 
-/// A small card with the name, and below it where the future begins; a line leads to it from its parent.
+/// Draws a branch as a card with its name and starting point, joined to its parent by a line.
 class BranchDelegate : public QStyledItemDelegate {
 public:
     BranchDelegate(const Appearance& appearance, QTreeWidget& tree)
@@ -96,7 +96,7 @@ BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions)
     m_tree->setHeaderHidden(true);
     m_tree->setIndentation(0);
     m_tree->setItemsExpandable(false);
-    m_tree->setFocusPolicy(Qt::TabFocus);  // after a click the keys still step
+    m_tree->setFocusPolicy(Qt::TabFocus);  // A click must not take the stepping keys away from the run.
     m_tree->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -124,7 +124,7 @@ void BranchesPanel::follow() {
     if (!branches.empty() && progress.branch.id != BranchInfo::kLesson && !progress.comparison &&
         isUnopenedTour(branches))
         branches.erase(branches.begin());
-    for (BranchInfo& branch : branches) branch.end = {};  // it changes with every frame
+    for (BranchInfo& branch : branches) branch.end = {};  // The end is ignored because it changes in every frame.
     std::ranges::stable_sort(branches, {}, &BranchInfo::leftTime);
     const int beside = progress.comparison ? progress.comparison->beside : BranchInfo::kNone;
     if (branches == m_branches && m_shown == progress.branch.id && m_beside == beside) return;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tree of branches: each hangs at the run that it has left, in the order of leaving.
+// This panel shows the tree of branches. Each branch is listed under its parent, in the order of branching.
 #pragma once
 
 #include "engine/runtime/host/batch.h"

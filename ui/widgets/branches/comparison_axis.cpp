@@ -63,7 +63,7 @@ void ComparisonAxis::seek(SimTime time) {
     m_wanted = time;
     if (m_bench.feed.waits()) return;
     m_wanted.reset();
-    // The axis reaches to where they part, also before either has been played so far.
+    // The axis extends to the point where the branches diverge, even if neither has been played that far.
     if (m_tracks.parting == time && time > std::max(m_tracks.sides[0].end, m_tracks.sides[1].end))
         m_bench.client.ask(ToParting{});
     else m_bench.client.ask(SeekToTime{time});

@@ -51,7 +51,7 @@ private:
     std::vector<ShapeGroup> m_scene;
     StagePainter m_painter;
     std::optional<SimTime> m_wanted;
-    bool m_dragged = false;  ///< the scale stays as it is under the hand
+    bool m_dragged = false;  ///< The scale is frozen during a drag.
 };
 
 }  // namespace zab

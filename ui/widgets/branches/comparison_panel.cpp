@@ -22,7 +22,7 @@
 
 namespace zab {
 
-/// A sentence to a screen reader, and to the eye where no chip is to be drawn.
+/// Draws the differences as chips. The label's text serves screen readers, and is drawn if there are no chips.
 class ComparisonPanel::Row : public ElidedLabel {
 public:
     explicit Row(const Workbench& bench) : m_bench(bench) {

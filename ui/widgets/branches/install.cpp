@@ -12,7 +12,7 @@
 namespace zab {
 namespace {
 
-/// The same run with one thing changed, beside the shown one.
+/// Each entry compares the shown run with a copy in which one thing is changed.
 std::vector<MenuEntry> variationEntries(Shell& shell) {
     using enum Variation::Kind;
     // The last of each line of releases, and those that still had a well-known bug.

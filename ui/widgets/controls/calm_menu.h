@@ -8,7 +8,7 @@
 
 namespace zab {
 
-/// The click that was meant for the parent chooses nothing here: the pointer has to move first.
+/// Ignores clicks until the pointer has moved, so that a click meant for the parent menu chooses nothing here.
 class CalmMenu : public QMenu {
 public:
     using QMenu::QMenu;

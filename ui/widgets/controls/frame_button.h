@@ -21,9 +21,9 @@ public:
     /// A cross without a box.
     static FrameButton* closer();
 
-    /// Filled: the one button that most users want next.
+    /// Fills the button to mark it as the one that most users want next.
     FrameButton* asPrimary();
-    /// At least this many times as wide as its text is high, so that another label moves no neighbor.
+    /// Sets a minimum width in multiples of the text height, so that a new label does not move the neighbors.
     FrameButton* withWidth(double ems);
     FrameButton* withLook(Look look);
 

@@ -18,7 +18,7 @@
 namespace zab {
 namespace {
 
-/// Two colours, so that it is seen on a control of any colour.
+/// The ring has two colors so that it is visible on a control of any color.
 class FocusRing : public QFocusFrame {
 public:
     FocusRing(QWidget& control, const Appearance& appearance) : QFocusFrame(&control), m_appearance(appearance) {
@@ -39,25 +39,25 @@ private:
     const Appearance& m_appearance;
 };
 
-/// A click leaves the keys with the run, and Tab leaves a table.
+/// A clicked button takes no focus, so the keys still control the run. Tab leaves a table instead of visiting cells.
 void adoptControl(QWidget& control) {
     if (qobject_cast<QAbstractButton*>(&control) && control.focusPolicy() != Qt::NoFocus)
         control.setFocusPolicy(Qt::TabFocus);
     if (auto* list = qobject_cast<QAbstractItemView*>(&control)) list->setTabKeyNavigation(false);
 }
 
-/// Whether a control keeps a key that would otherwise move the run. Nothing: as the control itself says.
+/// Whether a control keeps a key that would otherwise move the run. An empty result lets the control decide.
 std::optional<bool> keepsKey(const QWidget& control, int key) {
     switch (key) {
         case Qt::Key_PageDown:
-        case Qt::Key_PageUp: return false;  // a clicker's
+        case Qt::Key_PageUp: return false;  // A clicker sends these keys.
         case Qt::Key_Space:
             if (control.inherits("QAbstractButton"))
                 return !control.inherits("zab::OptionTile");  // the line below it says what Space does
             [[fallthrough]];
         case Qt::Key_B:
         case Qt::Key_Period:
-            if (control.inherits("QSpinBox")) return false;  // no part of a whole number
+            if (control.inherits("QSpinBox")) return false;  // An integer field has no use for these keys.
             break;
         case Qt::Key_Left:
         case Qt::Key_Right:
@@ -148,7 +148,7 @@ void Keyboard::enter(QWidget* part) {
     if (inside.isEmpty()) return;
     const auto smaller = [](const QWidget* a, const QWidget* b) {
         return a->width() * a->height() * 1.1 < b->width() * b->height();
-    };  // of options the first
+    };  // Among controls of similar size, such as options, the first one wins.
     QWidget* control = *std::max_element(inside.begin(), inside.end(), smaller);
     if (control->inherits("QAbstractButton") || control->inherits("QTabBar") || control->inherits("QSlider"))
         control = inside.front();
@@ -163,7 +163,7 @@ void Keyboard::onFocusIn(QWidget& control, const QFocusEvent& event) {
     if (control.inherits("zab::StageView") || !(byKey || control.focusPolicy() == Qt::TabFocus)) return;
     m_ring = new FocusRing(control, m_appearance);
     m_ring->show();
-    // The arrows begin at the rows that are seen, not at the first of a million.
+    // The arrow keys start from a visible row, because the first row may be a million rows away.
     if (auto* list = qobject_cast<QAbstractItemView*>(&control);
         list && list->selectionModel() && !list->currentIndex().isValid())
         list->selectionModel()->setCurrentIndex(list->indexAt({1, list->viewport()->height() / 2}),
@@ -182,8 +182,8 @@ bool Keyboard::eventFilter(QObject* watched, QEvent* event) {
             if (m_ring && m_ring->parentWidget() == &control) m_ring->resize(control.size());
             break;
         case QEvent::ShortcutOverride:
-            // After a file dialog that closed with its completions open, Qt 6.4 takes no window for active, and tells
-            // nobody of the focus.
+            // After a file dialog closes with its completion list open, Qt 6.4 considers no window active and stops
+            // reporting focus changes.
             if (!QApplication::activeWindow() && QGuiApplication::focusWindow() == m_window.windowHandle()) {
                 QT_IGNORE_DEPRECATIONS(QApplication::setActiveWindow(&m_window);)
             }

@@ -22,11 +22,11 @@ public:
     /// `focusView` gives the keys back to the run. F6 stops at each widget that has the property "keyboardPart".
     Keyboard(QWidget& window, const Appearance& appearance, std::function<void()> focusView);
 
-    /// Tab: to the next control that is seen. Qt's own order is that of creation, not that of the frame.
+    /// Handles Tab by focusing the next visible control. Qt's own order follows creation instead of the layout.
     bool toNextControl(bool forward);
-    /// F6: to the next bar, panel or strip, past all that is left of this one. What is selected on the stage stays so.
+    /// Handles F6 by focusing the next bar, panel or strip. The selection in the cluster view is kept.
     void toNextPart(bool forward);
-    /// To what that bar or panel is there for: a panel's largest control, a bar's first.
+    /// Focuses the main control of `part`: the largest one in a panel, or the first one in a bar.
     void enter(QWidget* part);
 
 protected:
@@ -41,7 +41,7 @@ private:
     QWidget& m_window;
     const Appearance& m_appearance;
     std::function<void()> m_focusView;
-    QPointer<QWidget> m_ring;  ///< a child of the control that keys have led to
+    QPointer<QWidget> m_ring;  ///< The ring is a child of the control that was focused by keyboard.
 };
 
 }  // namespace zab

@@ -30,7 +30,7 @@ protected:
     }
 
 private:
-    QPointer<Lens> m_lens;  ///< the pointer also leaves a window that is half gone
+    QPointer<Lens> m_lens;  ///< A Leave event can arrive during window teardown, after the lens is destroyed.
     std::function<Selection(QPoint)> m_thingAt;
 };
 

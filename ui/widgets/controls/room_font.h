@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The letters of menus, dialogs and panels that a class sees on the projector.
+// These functions size the text of menus, dialogs and panels that a class sees on the projector.
 #pragma once
 
 #include "ui/drawing/theme/theme.h"
@@ -13,11 +13,11 @@
 
 namespace zab {
 
-/// A small screen at a large scale or with large letters: whatever can give way to the stage does.
+/// Whether the window is short for its font size, so that other widgets should give up room to the cluster view.
 inline bool isLow(const QWidget& window) { return window.height() < 46 * QFontInfo(QApplication::font()).pixelSize(); }
 
-/// In projector mode `part` and all in it get letters of a fortieth of the height of `window`. `sheet`: further style
-/// of its own.
+/// In projector mode, enlarges the text of `part` and its children to at least a fortieth of the height of `window`.
+/// `sheet` holds any other style rules for `part`.
 inline void setRoomFont(QWidget& part, const Theme& theme, const QWidget& window, QString sheet = {}) {
     const int usual = QFontInfo(QApplication::font()).pixelSize();
     sheet += QStringLiteral("* { font-size: %1px; }")

@@ -10,8 +10,8 @@ class QWidget;
 
 namespace zab {
 
-/// `proposal`: a name or a path. `then` gets a path with that ending ("lab"), also where the typed name has a dot of
-/// its own; a person has agreed if it replaces a file. Without an ending the name stays as it is typed.
+/// `proposal` is a name or a path. `then` receives a path with the extension `ending`, even if the typed name has a
+/// dot, once the user has agreed to replace any existing file. An empty `ending` leaves the name as typed.
 void askWhereToSave(QWidget& window, const QString& title, const QString& proposal, const QString& ending,
                     const std::function<void(const QString&)>& then);
 

@@ -24,10 +24,10 @@ protected:
     /// How far a button reaches beyond its paragraph. The page leaves room for that.
     static constexpr QMargins kButtonPadding{12, 7, 12, 7};
 
-    /// Between the name and the close button.
+    /// Inserts the widget between the drawer's name and its close button.
     void addToHead(QWidget* widget, int stretch = 0);
     void setName(const QString& name);
-    /// `keepsPlace`: it is about the same subject as before, so it does not scroll.
+    /// Pass `keepsPlace` to keep the scroll position when the page is about the same subject as before.
     void setPage(const QString& html, int textPixels, bool keepsPlace);
     /// Lays real buttons over the page's paragraphs with the anchors "button0", "button1" and so on. A click on one is
     /// reported as the link "button:0".

@@ -17,7 +17,7 @@
 namespace zab {
 namespace {
 
-constexpr EventId kAnnouncedEvents = 400;  ///< a decision before these is not what a step has come to
+constexpr EventId kAnnouncedEvents = 400;  ///< The search for a decision covers only this many recent events.
 
 QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
     auto* announcer = qobject_cast<Announcer*>(object);
@@ -81,7 +81,7 @@ void Announcer::tellNews() {
     news.removeAll(QString());
     if (news.isEmpty() && !progress.playing && trace.size() > m_heard)
         news << stepCaptionOf(trace, *m_bench.feed.view(), progress,
-                              StepSize::Event);  // no key is answered by silence
+                              StepSize::Event);  // A step must always announce something.
     m_heard = trace.size();
     m_text = text;
     news.removeDuplicates();
@@ -91,7 +91,7 @@ void Announcer::tellNews() {
 
 QStringList Announcer::newViolations() const {
     const Trace& trace = m_bench.feed.trace();
-    EventId first = trace.size();  // hardly any frame has one, and then no event is read
+    EventId first = trace.size();  // Violations are rare, so most frames need not read any events.
     for (const PropertyView& property : m_bench.feed.view()->properties)
         if (property.violated >= m_heard) first = std::min(first, property.violated);
     QStringList told;

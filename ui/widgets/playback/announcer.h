@@ -15,7 +15,7 @@ namespace zab {
 class CaptionBar;
 class Shell;
 
-/// Takes no room. To a screen reader it is a notification whose name is what was said last.
+/// The announcer takes no room. A screen reader sees it as a notification named after the last announcement.
 class Announcer : public QWidget {
     Q_OBJECT
 
@@ -24,7 +24,7 @@ public:
     Announcer(Shell& shell, const CaptionBar& captions);
 
     void say(const QString& words);
-    /// The rule of that event, as soon as the run has come to it.
+    /// Announces the event's rule as soon as the run reaches that event.
     void explain(EventId event);
 
 private:
@@ -34,9 +34,9 @@ private:
 
     Workbench m_bench;
     const CaptionBar& m_captions;
-    EventId m_heard = 0;  ///< events before this one are no news
+    EventId m_heard = 0;  ///< Events before this one are not announced again.
     std::optional<EventId> m_unexplained;
-    int m_text = 0;  ///< of the lesson's texts so many were told
+    int m_text = 0;  ///< This many of the lesson's captions have been announced.
     QStringList m_headlines;
     bool m_hasBatch = false;
 };

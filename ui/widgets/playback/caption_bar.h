@@ -29,7 +29,7 @@ public:
     QString caption() const { return m_text; }
     /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
-    /// Says how to finish a gesture, in place of the caption. Empty: none.
+    /// Replaces the caption with a prompt on how to finish a gesture. An empty prompt restores the caption.
     void setPrompt(const QString& prompt);
     void setLead(Lead lead);
     /// This sentence about the last click follows the caption on the screen, and is no part of the result.

@@ -16,7 +16,7 @@ public:
 
     void setCaption(const QString& caption, bool marksTerms);
     const std::vector<TermUse>& terms() const { return m_terms; }
-    /// Where its first letters are.
+    /// Returns the rectangle of the term's first letters.
     QRectF placeOf(const TermUse& use) const;
 
 signals:

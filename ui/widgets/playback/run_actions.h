@@ -47,7 +47,7 @@ public:
     explicit RunActions(Shell& shell);
 
     Step stepSize() const { return m_size; }
-    /// None: by captions.
+    /// Returns the engine's step size, or nothing when stepping by captions.
     std::optional<StepSize> engineSize() const;
     void setStepSize(Step size);
     void goToStage(ElectionStage stage);

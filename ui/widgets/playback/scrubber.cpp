@@ -81,7 +81,7 @@ void Scrubber::describe() {
         setAccessibleDescription(text);
 }
 
-/// Playing on will repeat that action of the user.
+/// Returns a warning if continuing the run would repeat one of the user's actions.
 QString Scrubber::warningOfNextAction() const {
     const Progress& progress = m_shell.progress();
     if (!progress.actions || m_stretches.empty()) return {};
@@ -118,7 +118,7 @@ void Scrubber::listMoments() {
 void Scrubber::listExperiments() {
     if (isSliderDown() && !m_stops.empty()) return;  // Nothing may move under the pointer.
     EventId end = m_shell.bench.feed.trace().known();
-    // Far back in a long run, the trace has let go of its end.
+    // After a seek far back in a long run, the trace no longer holds the last events, so the old end is kept.
     if (!m_stops.empty() && m_shell.bench.feed.view()->now < m_shell.progress().branch.end &&
         m_end == m_shell.progress().branch.end)
         end = std::max(end, m_stops.back().at);

@@ -19,7 +19,7 @@ class Shell;
 class Scrubber : public QSlider {
     Q_OBJECT
 public:
-    /// Of the slider's value, from one stop to the next.
+    /// The slider's value grows by this much from one stop to the next.
     static constexpr int kPerStop = 100;
 
     explicit Scrubber(Shell& shell);
@@ -69,7 +69,7 @@ private:
     Stretches m_stretches;
     std::optional<QPoint> m_click;  ///< where the button went down, until that turns into a drag
     int m_branch = -1;
-    SimTime m_end;                ///< of the run, when its experiments were listed
+    SimTime m_end;                ///< The run ended at this time when its experiments were listed.
     std::optional<int> m_wanted;  ///< asked for while the engine was still busy
 };
 

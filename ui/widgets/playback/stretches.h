@@ -49,7 +49,7 @@ public:
     /// Its title and its result on two lines, and a line for each routine result around it.
     QString description(const Stretch& stretch) const;
     void goTo(const Stretch& stretch);
-    /// False if there is none on that side.
+    /// Goes to the next or previous stretch. Returns false if there is none.
     bool goToNeighbor(bool forward);
 
     /// The view for Auto. A stretch begins in the view that the one before it has left, so after goTo() the view

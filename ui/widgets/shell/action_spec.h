@@ -33,7 +33,7 @@ struct ButtonPlace {
     int rank = 0;
     Text label = {};  ///< default: the action's
     Predicate isShown = {};
-    bool leadsAway = false;    ///< to another run: it is beside the title, and also in the controls while presenting
+    bool leadsAway = false;    ///< The button opens another run. It is by the title and in the presenting controls.
     bool isEssential = false;  ///< The quiet window keeps it, as it does those that lead away.
     FrameButton::Look look = FrameButton::Look::Plain;
 };
@@ -68,7 +68,7 @@ struct MenuSpec {
     /// Listed after the menu's actions each time that it opens.
     std::function<std::vector<MenuEntry>()> entries = {};
     Predicate isEnabled = {};
-    bool isSearchable = true;  ///< its entries
+    bool isSearchable = true;  ///< Search also lists the menu's entries.
     bool needsSimulator = false;
 };
 

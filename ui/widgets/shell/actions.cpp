@@ -24,7 +24,7 @@ QString withoutMnemonic(QString title) {
 QString keysOf(const QAction& action) {
     QStringList keys;
     for (const QKeySequence& key : action.shortcuts()) keys << key.toString(QKeySequence::NativeText);
-    return keys.join(QLatin1String(action.shortcut().count() > 1 ? "; " : ", "));  // two keys in a row have a comma
+    return keys.join(QLatin1String(action.shortcut().count() > 1 ? "; " : ", "));  // Two-key sequences contain commas.
 }
 
 /// Returns what it has added.

@@ -41,7 +41,7 @@ public:
     /// Call once, after all features are installed.
     void buildMenus(QMenuBar& bar);
 
-    // Both may be asked for before their feature is installed. buildMenus() checks that it has been.
+    // An action or menu may be requested before its feature is installed. buildMenus() checks that it was declared.
     QAction& action(const std::string& id);
     QMenu& menu(const std::string& id);
 

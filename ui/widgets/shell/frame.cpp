@@ -298,7 +298,7 @@ void Frame::apply(const WindowLayout& layout) {
     applyPanels(before.value_or(WindowLayout()));
     m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();
-    // Last, because a new theme and a new window size change the state again.
+    // Presenting is applied last, because a new theme and a new window size change the state again.
     if (!before || before->fullScreen != layout.fullScreen) applyPresenting(layout.fullScreen);
 }
 

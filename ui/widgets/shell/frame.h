@@ -36,11 +36,11 @@ public:
     void setGuide(QWidget* guide);
     void setPathEnd(QWidget* page);
     void setCaptionBar(QWidget* bar);
-    /// Above the view. It hides itself.
+    /// Places the bar above the view. The bar controls its own visibility.
     void setGoalBar(QWidget* bar);
     void setPresenterStrip(QWidget* strip);
     void setTitle(const QString& title);
-    /// After the title: "3 of 10". Empty: nothing.
+    /// Shows a position such as "3 of 10" after the title. An empty string removes it.
     void setPlace(const QString& place);
     /// Adds the buttons that actions have declared. Call once, after all features are installed.
     void addButtons();
@@ -54,7 +54,7 @@ public:
     /// What is left of the top bar while presenting. The caption bar gives it a place.
     QWidget& presentingControls() const { return *m_presentingControls; }
     MessageOverlay& overlay() const { return *m_overlay; }
-    /// Gives the keys back to the run.
+    /// Focuses the view, so that the keys control the run again.
     void focusView();
     /// Follows the layout, the available panels and the buttons' conditions.
     void refresh();

@@ -44,7 +44,7 @@ private:
     QPointer<QWidget> m_anchor;
     int m_textPixels = 0;
     bool m_hasRow = false;
-    int m_rowHeight = 0;  ///< It is kept free also without a message, so that none makes the view jump.
+    int m_rowHeight = 0;  ///< The row keeps this height while empty, so that a message does not move the view.
     Coverage m_coverage;
     Qt::Alignment m_corner = Qt::AlignBottom | Qt::AlignHCenter;
     bool m_takesRoom = false;  ///< No corner is free of cards.

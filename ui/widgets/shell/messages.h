@@ -38,8 +38,8 @@ struct UserMessage {
     std::vector<Offer> offers = {};   ///< the recommended one first
     std::optional<int> percent = {};  ///< shows a progress bar; below 0 if the end is unknown
     bool takesFocus = false;
-    bool takesRoom = false;   ///< it is too long to lie over the view, so the view moves down
-    bool hidesHints = false;  ///< It answers a gesture, and takes the place of the other hints while it lasts.
+    bool takesRoom = false;   ///< The message is too long to overlay the view, so the view moves down.
+    bool hidesHints = false;  ///< The message responds to a gesture, and replaces other hints while it lasts.
 };
 
 class Messages : public QObject {
@@ -53,7 +53,7 @@ public:
     /// A problem that stays until another run is shown.
     void complain(const std::string& owner, const QString& text);
     void withdraw(const std::string& owner);
-    /// By the user.
+    /// Closes the owner's message at the user's request.
     void close(const std::string& owner);
     void expire(UserMessage::Until until);
     /// For a screen reader only.

@@ -23,7 +23,7 @@ bool isLesson(const BranchInfo& branch) {
     return branch.tells && (branch.id == BranchInfo::kLesson || branch.parent != BranchInfo::kNone || branch.wasLesson);
 }
 
-/// It offers the repairs that fit.
+/// Returns the hint for a run that has gone idle, with offers for the repairs that apply.
 UserMessage hintAtRest(const Notice& notice, const Workbench& bench, const Progress& progress) {
     UserMessage hint{"run", placedSentence(notice.text), UserMessage::Level::Hint, UserMessage::Until::NextRequest};
     if (progress.attempt) {

@@ -48,7 +48,7 @@ public:
     void addPanel(PanelSpec spec);
     /// A view or a panel of a drawer. False for an unknown id.
     bool show(const std::string& id);
-    /// The same, but it also wins over the stored view of the document that is being opened.
+    /// Works like show(), but also overrides the stored view of the document that is being opened.
     void showInstead(const std::string& id);
     /// Closes the drawer that shows this panel.
     void hide(const std::string& id);

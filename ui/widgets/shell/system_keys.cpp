@@ -6,7 +6,7 @@
 namespace zab {
 namespace {
 
-/// Hide, quit, minimize, Spotlight, next app and next window.
+/// macOS reserves the shortcuts for hide, quit, minimize, Spotlight, next app and next window.
 bool isKeptByMacOS(QKeyCombination pressed) {
     static const QList<Qt::Key> kept{Qt::Key_H, Qt::Key_Q, Qt::Key_M, Qt::Key_Space, Qt::Key_Tab, Qt::Key_QuoteLeft};
     return pressed.keyboardModifiers().testFlag(Qt::ControlModifier) && kept.contains(pressed.key());

@@ -49,7 +49,7 @@ WindowLayout layoutFor(const WindowState& state) {
         layout.bottomDrawer.clear();
     }
     layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
-    // The view needs 44 of these letters. With fewer it would have to draw everything smaller.
+    // The view needs a width of 44 times the text size, or it would have to draw everything smaller.
     const int spare = state.size.width() - 46 * layout.textPixels;
     layout.sideWidth = std::min(layout.sideWidth, std::max(spare, 20 * layout.textPixels));
     if (layout.isUpright) layout.sideWidth = state.size.height() / 3;

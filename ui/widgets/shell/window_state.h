@@ -28,12 +28,12 @@ struct WindowState {
     bool followsLesson = false;
     bool isOnPath = false;           ///< The lesson is a stop of the first hour.
     bool isStory = false;            ///< The lesson is one of the two stories, on the path or not.
-    bool hasDetailsLeftOut = false;  ///< by the lesson; see showsEverything()
+    bool hasDetailsLeftOut = false;  ///< The lesson hides some details; see showsEverything().
     bool wantsEverything = false;    ///< the user's setting
     bool hasQuestion = false;
     bool hasOnlySummary = false;  ///< real logs are shown that have no history to draw or to play
     // Panel ids; empty for none.
-    std::string chosenView = {}, neededView = {};  ///< by the user; by the run
+    std::string chosenView = {}, neededView = {};  ///< The user picks the first, and the run the second.
     std::string heldView = {};                     ///< Auto stays there for the action that was made in it.
     std::string sideDrawer = {}, bottomDrawer = {};
     QSize size{1366, 768};
@@ -65,7 +65,7 @@ struct WindowLayout {
     int textPixels = 14;         ///< of the frame's buttons; its other sizes are multiples of this
     int stripTextPixels = 14;    ///< smaller while presenting, and beside a drawer
     int controlTextPixels = 14;  ///< smaller while presenting, because the controls are not for the class
-    int sideWidth = 0;           ///< or its height, where it is below the view
+    int sideWidth = 0;           ///< This is the side drawer's width, or its height when it is below the view.
     int bottomHeight = 0;
 
     bool operator==(const WindowLayout&) const = default;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A stage in its frame. Beside another one it has a head that says whose future it shows, and a sentence of its own.
+// This frame holds a cluster view. In a comparison, it adds a header that names the branch, and its own caption.
 #pragma once
 
 #include "ui/widgets/controls/card.h"
@@ -18,14 +18,14 @@ class StageFrame : public Card {
     Q_OBJECT
 
 public:
-    /// `isShown`: `feed` is that of the future which takes the commands.
+    /// `isShown` means that `feed` belongs to the branch that receives the user's commands.
     StageFrame(const TraceFeed& feed, Actions& actions, bool isShown);
 
     StageView& stage() const { return *m_stage; }
     QString sentence() const;
-    /// In which the longest text of its lesson can be read, if the frame has that width.
+    /// Returns the height that the lesson's longest caption needs in a frame of this width.
     int heightForWords(const Theme& theme, int width) const;
-    /// `asked`: either future is at a question, whose answer the other one must not give away.
+    /// `asked` means that one branch is at a question, whose answer the other branch must not give away.
     void refresh(const Theme& theme, int wordsHeight, bool asked);
 
 private:

@@ -18,7 +18,7 @@
 namespace zab {
 namespace {
 
-/// Where a menu of that width leaves the card to be read.
+/// Returns a position at which a menu of this width does not cover the card.
 QPoint besideCard(const QRect& card, int width, const QRect& window) {
     constexpr int kClear = 8;
     return {card.right() + kClear + width <= window.right() ? card.right() + kClear : card.left() - kClear - width,

@@ -17,7 +17,7 @@ std::vector<const ShapeGroup*> StageView::Private::stops() const {
     for (const ShapeGroup& thing : scene.things) {
         const HitKind kind = thing.target.kind;
         if (thing.name.isEmpty() || kind == HitKind::None || kind == HitKind::Stage || kind == HitKind::Power) continue;
-        // The chart needs a point.
+        // The chart is skipped because a click on it needs a pointer position.
         if (kind == HitKind::Chart || repeatsSequenceLabel(thing.target)) continue;
         if (partitioning && kind != HitKind::Server && kind != HitKind::Client) continue;
         if (scene.find(thing.target) == &thing) found.push_back(&thing);  // a split may show it twice

@@ -44,7 +44,7 @@ struct StageView::Private {
     int wheelTurn = 0;      ///< less than a notch
     bool keyboard = false;  ///< the selection was made with keys, so it has a frame and keeps the arrow keys
 
-    /// The words take as long as the picture, and few are ever read.
+    /// Builds the scene only up to `wanted`, because the descriptions cost as much as the picture and are rarely read.
     void build(Built wanted);
     void changed();
     void startMotion(bool isBack);
@@ -61,12 +61,12 @@ struct StageView::Private {
     std::size_t paneAt(QPointF point) const;
     QRectF paneOf(std::size_t pane) const;
     void hover(QPointF at);
-    /// A click on it is for the window to handle, and selects nothing.
+    /// Whether a click on this kind of target goes to the window instead of selecting anything.
     static bool isButton(HitKind kind);
     void scrollSequence(EventId start);
     /// Does what a click on the thing does.
     void press(ShapeGroup thing);
-    /// Selects it for the whole window.
+    /// Selects the target for the whole window.
     void choose(const HitTarget& target);
     void panTree(QPointF pan);
 
@@ -97,7 +97,7 @@ struct StageView::Private {
     void fillClientMenu(QMenu* menu, ClientId client);
     void fillStageMenu(QMenu* menu);
     QAction* add(QMenu* menu, const char* icon, const QString& text, const Command& command);
-    /// One that is so, or could be so.
+    /// Adds a checkable entry that sends `command`.
     QAction* addTick(QMenu* menu, const QString& text, const Command& command, bool ticked);
     void addInspect(QMenu* menu, const HitTarget& target);
 

@@ -25,7 +25,7 @@ public:
     explicit StageView(QWidget* parent = nullptr);
     ~StageView() override;
 
-    /// Shows that moment. `differences`: to the branch that is compared with it.
+    /// Shows one point in the run. `differences` says how it differs from the compared branch.
     void setView(std::shared_ptr<const ClusterView> view, const Trace& trace = Trace(),
                  std::shared_ptr<const Differences> differences = {});
     std::shared_ptr<const ClusterView> view() const;
@@ -73,7 +73,7 @@ public slots:
 signals:
     void commandRequested(const zab::Command& command);
     void inspectRequested(const zab::HitTarget& target);
-    /// Show the part in a recipe that it belongs to.
+    /// The user wants to see the part of a recipe that `target` belongs to.
     void recipeRequested(const zab::HitTarget& target);
     /// The mouse, the keyboard or a menu has chosen this thing; none for a click on the background.
     void targetClicked(const zab::HitTarget& target);

@@ -41,7 +41,7 @@ TwinStages::TwinStages(const Workbench& bench, Actions& actions)
     refresh();
 }
 
-TwinStages::~TwinStages() { delete m_beside; }  // before its lens
+TwinStages::~TwinStages() { delete m_beside; }  // The second frame must be destroyed before its lens.
 
 StageView& TwinStages::stage() const { return m_shown->stage(); }
 
@@ -78,14 +78,16 @@ void TwinStages::refresh() {
         const int half = (width() - m_row->spacing()) / 2;
         m_wordsHeight = std::max(m_shown->heightForWords(theme, half), m_beside->heightForWords(theme, half));
     }
-    if (m_beside->isHidden() == compares && isVisible()) m_shown->stage().setFocus();  // what has it may be about to go
+    // The view takes the focus, because the focused widget may be about to disappear.
+    if (m_beside->isHidden() == compares && isVisible()) m_shown->stage().setFocus();
     m_beside->setVisible(compares);
     m_row->setDirection(comparisonSideOf(m_bench.feed) == 0 ? QBoxLayout::LeftToRight : QBoxLayout::RightToLeft);
     m_row->activate();
     for (StageFrame* frame : {m_shown, m_beside})
         frame->refresh(theme, m_wordsHeight, m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);
     if (!compares) m_gesture.clear();
-    if (!m_gesture.empty()) QTimer::singleShot(0, this, &TwinStages::passOn);  // when all have heard of the batch
+    // The gesture is forwarded later, once every receiver has seen the batch.
+    if (!m_gesture.empty()) QTimer::singleShot(0, this, &TwinStages::passOn);
 }
 
 void TwinStages::passOn() {

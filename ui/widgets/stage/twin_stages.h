@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The stage of the window, and in a comparison a second one. A is left and B is right, whichever is shown.
+// This widget holds the cluster view, and a second one in a comparison. A is always on the left, and B on the right.
 #pragma once
 
 #include "engine/simulator/lab/view_kind.h"
@@ -22,9 +22,8 @@ class StageView;
 class Actions;
 struct Script;
 
-/// Only the stage of the shown branch is ever acted on. A hand on the other one makes that branch the shown one: the
-/// two stages change places and pictures, and what the hand has done since is passed on to the stage that is under it
-/// now.
+/// The user only ever acts on the view of the shown branch. A gesture on the other view makes its branch the shown one:
+/// the two views swap places and contents, and the gesture is forwarded to the view that is now under the pointer.
 class TwinStages : public QWidget {
     Q_OBJECT
 
@@ -34,11 +33,11 @@ public:
 
     StageFrame& shown() const { return *m_shown; }
     StageFrame& beside() const { return *m_beside; }
-    /// Of the shown branch.
+    /// Returns the cluster view of the shown branch.
     StageView& stage() const;
     StageController& controller() const { return *m_controller; }
     void setPingsVisible(bool visible) const;
-    /// So many pixels of its width have gone to a drawer, which must not change the size of anything in a view.
+    /// Tells the views how much width a drawer has taken, so that opening the drawer does not rescale their contents.
     void setLostWidth(int pixels) const;
     void setKinds(const std::vector<ViewKind>& kinds) const;
     void setAnimated(bool on) const;
@@ -58,8 +57,8 @@ private:
     StageFrame *m_shown, *m_beside;
     QHBoxLayout* m_row;
     StageController *m_controller = nullptr, *m_besideController = nullptr;
-    std::vector<std::unique_ptr<QEvent>> m_gesture;           ///< not passed on yet
-    std::array<std::shared_ptr<const Script>, 2> m_measured;  ///< whose texts have room in ...
+    std::vector<std::unique_ptr<QEvent>> m_gesture;           ///< These events are waiting to be forwarded.
+    std::array<std::shared_ptr<const Script>, 2> m_measured;  ///< m_wordsHeight fits these scripts' captions.
     int m_wordsHeight = 0;
 };
 

@@ -90,7 +90,7 @@ void TimelineView::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 void TimelineView::walk(bool forward) {
-    // A step has many lines: from the chosen one, unless the run has been moved elsewhere since.
+    // A step has many events, so navigation continues from the selected one, unless the run has moved since.
     const Event* chosen = m_options.selected == kNoEvent ? nullptr : m_line.trace().find(m_options.selected);
     const bool goesOn = chosen && (chosen->time == m_options.cursor.time || m_bench.feed.waits());
     const EventId next =
@@ -112,7 +112,7 @@ void TimelineView::setRangeEnd(bool first) {
     emit said(summary());
 }
 
-/// An event a few pixels away is what is meant: a range from a crash to a leader is exact to the microsecond.
+/// Snaps to an event within a few pixels, so that a range from a crash to a new leader is exact to the microsecond.
 RunSpot TimelineView::spotAt(double x) const {
     constexpr double kReach = 3;
     RunSpot spot = m_line.spotAt(frame().placeAt(x), m_options.measure);
@@ -156,7 +156,7 @@ void TimelineView::dragTo(QPointF point) {
     const double x = std::clamp(point.x(), frame().lanes.left(), frame().lanes.right() - 1);
     switch (m_drag) {
         case Drag::Cursor:
-            pan((point.x() - x) / 2);  // beyond an edge the picture comes along
+            pan((point.x() - x) / 2);  // Dragging past an edge scrolls the timeline.
             m_options.cursor = spotAt(x);
             seek(m_options.cursor);
             return refresh();

@@ -17,8 +17,8 @@ namespace {
 
 constexpr int kChipGap = 3, kChipGroupGap = 10;
 
-/// Lower than a button, and as narrow as it has to be. With a dot it is the legend of its lines too: filled while they
-/// are shown.
+/// A chip is a compact toggle button. Its optional dot is the legend for its lines on the timeline, and is filled while
+/// those lines are shown.
 class TimelineChip : public QAbstractButton {
 public:
     TimelineChip(const Appearance& appearance, std::optional<Ink> dot, bool on) : m_appearance(appearance), m_dot(dot) {
@@ -84,7 +84,7 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
         chips->addWidget(chip);
         connect(&bench.appearance, &Appearance::themeChanged, chip, &QWidget::updateGeometry);
     };
-    m_measures->setExclusive(false);  // Tab comes to each: the arrows belong to the run
+    m_measures->setExclusive(false);  // Tab must reach every chip, because the arrow keys step the run.
     m_kinds->setExclusive(false);
     for (const AxisMeasure measure : {AxisMeasure::Time, AxisMeasure::Events, AxisMeasure::Compressed})
         add(m_measures, {}, measure == m_view->options().measure);
@@ -121,7 +121,7 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
             [this](int id, bool on) { m_view->setShown(static_cast<TrafficKind>(id), on); });
     connect(m_lanes, &QScrollBar::valueChanged, m_view, &TimelineView::setFirstLane);
     connect(m_view, &TimelineView::changed, this, &TimelinePanel::showState,
-            Qt::QueuedConnection);  // it may come while the view paints
+            Qt::QueuedConnection);  // The signal may be emitted while the view paints.
     retranslate();
 }
 

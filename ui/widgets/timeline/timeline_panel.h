@@ -29,7 +29,7 @@ protected:
 private:
     void retranslate() final;
     void showState();
-    /// Lanes come first, and no word is cut: chips that have no room are in a menu.
+    /// Moves chips that do not fit into a menu, so that the lanes keep their room and no label is cut off.
     void fitChips();
     void showHiddenChips(const QWidget& below);
 

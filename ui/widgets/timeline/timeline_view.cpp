@@ -16,7 +16,7 @@
 namespace zab {
 namespace {
 
-/// What is in the picture, each thing once and in the order of the run.
+/// Lists the timeline's visible items for screen readers, each once and in the order of the run.
 class ReadableTimeline : public ReadableScene {
 public:
     explicit ReadableTimeline(TimelineView& view) : m_view(view) {}
@@ -93,7 +93,7 @@ void TimelineView::onBatch() {
     m_behind = true;
     if (!visibleRegion().isEmpty()) catchUp();
     else if (m_line.trace().firstKept() != m_bench.feed.trace().firstKept())
-        m_line = {};  // it would hold on to events that all others have let go
+        m_line = {};  // A hidden timeline would otherwise keep discarded events in memory.
 }
 
 void TimelineView::catchUp() {
@@ -158,7 +158,7 @@ QString TimelineView::summary() const {
 }
 
 HitTarget TimelineView::selected() const {
-    HitTarget last;  // the one that is lit lies on top
+    HitTarget last;  // The last match wins, because the highlighted item is drawn on top.
     const double top = frame().overview.bottom();
     for (const ShapeGroup& g : scene().things)
         if (g.target.event != kNoEvent && g.target.event == m_options.selected && g.bounds.top() > top) last = g.target;

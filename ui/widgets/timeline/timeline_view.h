@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The picture of the timeline, and the hands on it. Its cursor is the moment of the stage: whichever is moved, the
-// other follows.
+// This widget draws the timeline and handles its input. Its cursor and the cluster view always show the same point in
+// the run.
 #pragma once
 
 #include "ui/drawing/paint/stage_painter.h"
@@ -17,7 +17,7 @@ class TimelineView : public QWidget {
 public:
     explicit TimelineView(const Workbench& bench, QWidget* parent = nullptr);
 
-    /// Up to date while the view is seen: behind a tab it costs nothing.
+    /// The timeline is updated only while the view is visible, so that a hidden tab costs nothing.
     const Timeline& line() const { return m_line; }
     const TimelineOptions& options() const { return m_options; }
     TimelineFrame frame() const;
@@ -32,13 +32,13 @@ public:
     void setMeasure(AxisMeasure measure);
     void setShown(TrafficKind kind, bool shown);
     void setFirstLane(int lane);
-    /// Closer by that factor; what is at `x` stays there.
+    /// Zooms in by `factor`, and keeps the point at `x` in place.
     void zoom(double factor, double x);
     void pan(double pixels);
     void showWhole();
-    /// As TimelineOptions has them.
+    /// Sets the axis. The arguments mean the same as the fields of TimelineOptions.
     void showAxis(AxisMeasure measure, double from, double span);
-    /// As a click on it: the inspector explains it, and everything shows its moment.
+    /// Acts like a click on `thing`: selects it, and moves the run to its event.
     void choose(const HitTarget& thing);
     [[nodiscard]] bool showsReal() const { return m_showsReal; }
 
@@ -46,7 +46,7 @@ signals:
     /// The user has clicked a band, a mark or a packet.
     void eventChosen();
     void changed();
-    /// For a screen reader.
+    /// Carries text for a screen reader to announce.
     void said(const QString& sentence);
 
 protected:
@@ -65,7 +65,7 @@ private:
     enum class Drag : std::uint8_t { None, Click, Cursor, Range, Picture, Overview };
 
     // timeline_view.cpp
-    /// On a projector the window is the screen.
+    /// Scales the theme to the window's height, because the window fills the screen on a projector.
     Theme theme() const;
     void onBatch();
     void catchUp();
@@ -97,7 +97,7 @@ private:
     StagePainter m_painter;
     int m_branch = 0;
     bool m_showsReal = false, m_isNewRun = true;
-    bool m_behind = true;  ///< a batch has come since it was last seen
+    bool m_behind = true;  ///< A batch has arrived since the timeline was last updated.
     std::optional<RunSpot>
         m_wanted;  ///< where the cursor was dragged while the engine was busy: only the newest counts
     Drag m_drag = Drag::None;

@@ -100,7 +100,7 @@ void installPreferences(Shell& shell) {
             if (!look.projector()) QSettings().setValue(key, look.textPercent());
         });
         if (!platform::kIsBrowser) return;
-        // Other tabs open while this one stays, and a tablet closes a tab without a word.
+        // The browser saves each change at once, because other tabs may open, and a tablet closes tabs without warning.
         for (const auto changed : {&Appearance::themeChanged, &Appearance::languageChanged})
             QObject::connect(&look, changed, &shell, [&look] { saveLook(look); });
     });
