@@ -150,7 +150,7 @@ void Attachment::replay(const QString& path) {
     QString problem;
     std::optional<real::live::SavedWatch> watch = real::live::readWatchFile(path, problem);
     if (!watch) return emit m_shell.documents.failed(problem);
-    // The first observations only introduce the servers, so it opens when they have all told their state.
+    // The first observations only introduce the servers, so the replay starts after all have reported their state.
     constexpr real::WallTime kIntroductionMs = 1500;
     const real::WallTime start = watch->seen.observations.front().at + kIntroductionMs;
     m_observed.open(std::move(watch->seen), QFileInfo(path).fileName(), start);

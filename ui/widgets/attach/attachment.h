@@ -26,12 +26,12 @@ public:
     ~Attachment() override;
 
     void attach(const real::live::Hosts& hosts);
-    /// What was seen stays on screen.
+    /// Stops watching. The observations so far stay on screen.
     void detach();
     bool isAttached() const;
-    /// The views show what it sees, or what it saw until it was detached.
+    /// Whether the views show the watched ensemble, either live or as it was when it was detached.
     bool isShown() const { return m_isShown; }
-    /// It can be saved until the next attach(), also after another run was opened.
+    /// Whether there are observations to save. They last until the next attach(), even if another run is opened.
     bool hasSeen() const { return m_watcher != nullptr; }
     bool hasUnsaved() const;
     /// Writes in the background, even if the app quits. Then posts a message, and calls `then` on success.
@@ -52,7 +52,7 @@ private:
     Shell& m_shell;
     ObservedClient& m_observed;
     std::unique_ptr<real::live::Watcher> m_watcher;
-    std::set<std::string> m_toggled;  ///< of the Tree view, when it was last looked at
+    std::set<std::string> m_toggled;  ///< These were the Tree view's toggles at the last followUser().
     QStringList m_warned;
     std::size_t m_savedSize = 0;
     bool m_isReopening = false, m_isShown = false;

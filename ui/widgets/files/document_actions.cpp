@@ -141,7 +141,7 @@ void DocumentActions::keepJournal(const QString& folder) {
                 if (std::exchange(file, now) == now) return;
                 QTimer::singleShot(0, this, [this, write = m_journal->writerFor(now.first, now.second)] {
                     m_bench.client.post(KeepJournal{write});
-                });  // behind the request that opens it
+                });  // The delay queues this request after the one that opens the document.
             });
     m_orphans = m_journal->orphans(tr("Your lesson draft").toStdString());
     offerOrphan();
@@ -165,7 +165,7 @@ bool DocumentActions::resumeJournal(const QString& name, bool onlyIfWorked) {
 }
 
 void DocumentActions::watchJournal(const QString& folder) {
-    const bool fails = !m_journal->works() && m_orphans.empty();  // an offer is not pushed aside
+    const bool fails = !m_journal->works() && m_orphans.empty();  // The warning must not hide a recovery offer.
     if (!std::exchange(m_journalFails, fails) && fails)
         m_shell.messages.post(
             {"journal",
@@ -210,7 +210,7 @@ void DocumentActions::recover() {
     };
     QTimer::singleShot(0, this, [this, discard] {
         m_documents.fetchText(discard);
-    });  // by then this program's journal has it, if there is room
+    });  // By then, the current journal has the document, unless the disk is full.
     offerOrphan();
 }
 

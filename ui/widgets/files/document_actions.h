@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// New, open, save and save as; the question before changes are lost; and the journal, with the offer of what it has
-// kept.
+// These actions create, open and save documents, ask before changes are lost, and offer to recover unsaved work from
+// the journal.
 #pragma once
 
 #include "ui/bridge/journal.h"
@@ -24,11 +24,11 @@ public:
     /// Calls `then` when the changes are saved or given up.
     void askToSave(const std::function<void()>& then);
 
-    /// From now on. Offers what a program has left there. The program asks for it; most tests do not.
+    /// Starts a journal in `folder`, and offers to recover any work left there. The app calls this; most tests do not.
     void keepJournal(const QString& folder);
     /// After a tab was reloaded: opens the journal of that name without asking. False if there is none.
     bool resumeJournal(const QString& name, bool onlyIfWorked);
-    /// The lesson in the making; empty if there is none that is not saved.
+    /// Stores the lesson draft in the journal. Pass an empty string if there is no unsaved draft.
     void noteDraft(const std::string& lesson);
 
 private:

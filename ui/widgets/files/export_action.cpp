@@ -46,7 +46,7 @@ void ExportAction::askForFile(const ExportDialog::Choice& choice) {
         m_documents.path().isEmpty()
             ? m_documents.title().toLower().left(50).split(noPartOfName, Qt::SkipEmptyParts).join(QLatin1Char('-'))
             : QFileInfo(m_documents.path()).completeBaseName();
-    // The site, too, gets a name: in a folder that is there it would replace an index.html.
+    // A website gets a folder of its own, because it could overwrite index.html in an existing one.
     const QString name = isSite
                              ? QStringLiteral("zablab-lessons")
                              : (title.isEmpty() ? QStringLiteral("zablab") : title) + QLatin1Char('.') + choice.ending;

@@ -194,7 +194,7 @@ void ExportDialog::showKind() {
             m_formats->addItem(QLatin1String(format->name), static_cast<int>(format - kExportFormats));
     }
     m_formats->setEnabled(m_formats->count() > 1);
-    // A grayed range from the beginning to the end would be false of an image.
+    // Unused fields are hidden, because even a grayed-out range would suggest that an image covers the whole run.
     const auto offer = [this](QWidget* field, bool isOffered) {
         field->setEnabled(isOffered);
         qobject_cast<QFormLayout*>(layout())->setRowVisible(field, isOffered);

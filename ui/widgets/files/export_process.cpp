@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kPatienceWithZabMs = 2000;
 
-/// Beside this program; for a test one folder up.
+/// Looks for zab beside this executable, and one folder up for the tests.
 QString programZab() {
     const QString here = QCoreApplication::applicationDirPath();
     return QStandardPaths::findExecutable(QStringLiteral("zab"), {here, here + QLatin1String("/..")});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// File > Export on the desktop. The program zab does the work, on the text of the document: the window goes on
-// meanwhile, and keeps its language while zab writes both.
+// On the desktop, File > Export passes the document's text to a zab process. The window stays responsive, and keeps its
+// language while zab writes both languages.
 #pragma once
 
 namespace zab {

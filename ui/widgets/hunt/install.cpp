@@ -10,7 +10,7 @@ namespace {
 HuntDialog& huntDialogOf(Shell& shell) {
     if (auto* made = shell.window.findChild<HuntDialog*>()) return *made;
     auto* dialog = new HuntDialog(&shell.window);
-    // It keeps the focus beside what it has found, so a clicker must work in it.
+    // The dialog keeps the focus after it opens a finding, so it must handle a clicker's keys too.
     for (const auto& [key, id] : {std::pair(Qt::Key_PageDown, "run.next"), std::pair(Qt::Key_PageUp, "run.back")})
         dialog->addAction(QString(), key, &shell.actions.action(id), &QAction::trigger);
     QObject::connect(dialog, &HuntDialog::wanted, &shell, [&shell](const Script& script) {

@@ -48,7 +48,7 @@ Subject subjectOf(const Selection& selection, const HitTarget& part) {
     }
 }
 
-/// `server` stands in where the subject names none.
+/// Uses `server` if the subject does not name a server.
 Selection selectionOfSubject(const Subject& subject, ServerId server) {
     switch (subject.kind) {
         case Subject::Kind::Server: return Selection::ofServer(subject.actor.server());

@@ -18,7 +18,7 @@ class AnswerPage : public QObject {
 public:
     AnswerPage(Shell& shell, QObject* parent);
 
-    /// It costs the engine a copy of the run for each frame, so it is on only while the drawer is open.
+    /// An active page costs the engine a copy of the run per frame, so it is active only while the drawer is open.
     void setActive(bool isActive);
     /// Asks again about the selection, or shows nothing.
     void update(bool isWanted);
@@ -26,10 +26,10 @@ public:
     bool isWaiting() const { return !m_explainer.hasRun(); }
     /// The reason may still be corrected.
     bool isTrying() const { return m_explainer.seeksDecidingActions(); }
-    /// nullptr if there is none.
+    /// Returns the shown answer, or nullptr if there is none.
     const Answer* shown() const { return m_answers.empty() ? nullptr : &m_answers[m_shown]; }
     const std::optional<Outlook>& outlook() const { return m_explainer.outlook(); }
-    /// It is about a part of the selection, such as a ballot, which the selection's title does not describe.
+    /// Whether the answer is about a part of the selection, such as a ballot, which the title does not describe.
     bool isAboutPart() const {
         return m_subject.kind == Subject::Kind::Vote || m_subject.kind == Subject::Kind::Eureka;
     }

@@ -48,7 +48,7 @@ private:
         m_plan.steps.emplace_back(run);
     }
 
-    /// Only the script removes that file, so it outlives a crash.
+    /// Only zkServer.sh removes the PID file, so the file survives a crash.
     bool hasPidFile() const {
         using enum EventKind;
         const Event* end = m_trace.newest({{ServerCrashed, ServerExited, ServerRefused}, m_id});

@@ -24,7 +24,7 @@ ShellPlan planOfShellLine(const zkcli::ShellLine& line, ServerId server, const T
 zkcli::Output notesOnSkippedLines(QString text);
 /// For parsing a typed line, in which "all" means the servers that were added, too.
 Scenario withAddedServers(Scenario scenario, const ClusterView& view);
-/// What the line prints once that reply to its word has come.
+/// Returns the output of a shell line, given the server's reply to its four-letter word.
 zkcli::Printed shellOutputOf(const zkcli::ShellLine& line, const std::string& reply);
 
 }  // namespace zab

@@ -11,7 +11,7 @@ namespace zab {
 QString evidenceStyle(const Theme& theme);
 /// "inferred" or "unknown" as a colored tag; nothing for what was logged.
 QString certaintyTag(Certainty certainty);
-/// Escapes it, and sets hexadecimal numbers in the font of the log lines.
+/// Escapes the sentence for HTML, and sets hexadecimal numbers in the font of the log lines.
 QString sentenceHtml(const QString& sentence);
 /// Each line under its file and number.
 QString linesHtml(const real::Evidence& evidence);

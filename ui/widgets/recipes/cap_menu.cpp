@@ -64,7 +64,7 @@ void addCapClient(const Workbench& bench, bool provides) {
     addCapParty(bench, parties, provides);
 }
 
-/// The newest one ends that role. If it has no other, it closes its session and leaves its place.
+/// The newest provider or consumer gives up that role. A client with no other role also closes its session.
 void removeCapClient(const Workbench& bench, bool provides) {
     const CapParties parties = capPartiesOf(*bench.feed.view());
     const std::vector<ClientId>& same = provides ? parties.providers : parties.consumers;

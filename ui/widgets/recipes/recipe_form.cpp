@@ -172,7 +172,7 @@ void RecipeForm::follow() {
     });
     connect(m_path, &QLineEdit::textEdited, this, [this] { m_ownPath = true; });
     connect(m_first, &QSpinBox::valueChanged, this, [this] { m_ownFirst = m_ownFirst || m_first->hasFocus(); });
-    connect(&m_bench.feed, &TraceFeed::viewChanged, this, &RecipeForm::check);  // the run may go on behind it
+    connect(&m_bench.feed, &TraceFeed::viewChanged, this, &RecipeForm::check);  // The run may keep playing.
 }
 
 /// New clients wait for those already in line only if they name their znodes the same way.
@@ -181,7 +181,7 @@ void RecipeForm::joinThoseThere() {
         m_library->setCurrentIndex(theirs == RecipeLibrary::Kazoo ? 1 : 0);
 }
 
-/// Only what this recipe can be told is asked for.
+/// Shows only the fields that apply to the chosen recipe.
 void RecipeForm::takeKind() {
     const auto kind = static_cast<RecipeKind>(m_kind->currentIndex());
     const ClusterView& view = *m_bench.feed.view();

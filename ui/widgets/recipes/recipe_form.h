@@ -21,7 +21,7 @@ class RecipeForm : public QWidget {
     Q_OBJECT
 
 public:
-    /// `shown`: the recipe that the person looks at; more of the same are suggested. nullptr = none.
+    /// The form suggests more clients for `shown`, the recipe on screen, which may be nullptr.
     RecipeForm(const Workbench& bench, const RecipeView* shown, QWidget* parent = nullptr);
     ContestPlan plan() const;
 

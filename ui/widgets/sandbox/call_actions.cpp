@@ -63,7 +63,7 @@ bool setsWatch(OpCode op) { return op == OpCode::Exists || op == OpCode::GetChil
 
 Command anyCallOf(OpCode op) { return ClientCall{{}, Request(op, "/", setsWatch(op))}; }
 
-/// That of the actor's server, or else the newest one.
+/// Returns the tree of the actor's server if that server is running, or else the most up-to-date tree.
 const DataTree& treeSeenBy(const ClusterView& view, ActorId actor) {
     const ClientView* client = clientIn(view, actor);
     const ServerId own = client ? client->server : actor.server();
@@ -125,7 +125,7 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
     if (actor == ActorId()) return;
     if (actor.isServer()) {
         fillForServer(menu, actor.server());
-    } else if (!isRealClient(actor.client())) {  // a real one takes orders from its program alone
+    } else if (!isRealClient(actor.client())) {  // Only its own program controls a real client.
         constexpr qsizetype kCommonCalls = 3;
         auto* others = new QMenu(tr("Other requests"), menu);
         addCalls(menu, actor, {});
@@ -244,7 +244,7 @@ void CallActions::fillForServer(QMenu* menu, ServerId server) {
         QAction* action = menu->addAction(themedIcon(QLatin1String(icon), m_bench.appearance.theme()),
                                           text + QLatin1Char('\t') + QKeySequence(key).toString(), this, work);
         connect(new QShortcut(key, menu), &QShortcut::activated, withCommand(action, kind),
-                [menu, action] {  // the window's keys rest while a menu is open
+                [menu, action] {  // The window's shortcuts do not work while a menu is open.
                     menu->close();
                     action->trigger();
                 });
@@ -285,7 +285,7 @@ void CallActions::addConditionalCalls(QMenu* menu, ActorId actor, const std::str
     race->setEnabled(found && m_shell.actions.action("race").isEnabled());
 }
 
-/// The locks of the run, each in the manner of those who use it already; a new one if there is none.
+/// Adds an entry for each lock, with the options that its clients already use, or one for a new lock if there is none.
 void CallActions::addLocks(QMenu* menu, ClientId client) {
     const auto add = [&](const QString& text, const Command& command) {
         QAction* action = menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this,

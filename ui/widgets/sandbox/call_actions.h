@@ -44,7 +44,7 @@ private:
     void showServerButtons(const HitTarget& card);
     /// The box is empty, and closes when the selection changes.
     CardPopover* makeButtonBox(const HitTarget& card);
-    /// Adds the client that a request at a znode would use.
+    /// Appends to `text` the name of the client that would send the request for this znode.
     QString withSender(const QString& text, ActorId actor, OpCode op, const std::string& znode) const;
     /// Returns `actor`, or none if the acting client should make a request at that server's znode.
     ActorId senderAt(ActorId actor, const std::string& znode) const;
@@ -54,9 +54,9 @@ private:
     /// Adds the requests that expect a version, if the znode exists.
     void addConditionalCalls(QMenu* menu, ActorId actor, const std::string& znode);
     void addLocks(QMenu* menu, ClientId client);
-    /// Asks for what `znode`, which may be empty, does not tell.
+    /// Sends the request, or opens an editor if more input is needed. `znode` may be empty.
     void ask(ActorId actor, OpCode op, const std::string& znode);
-    /// At the card of `znode`, or else at that of the actor.
+    /// Opens the request editor at the card of `znode`, or else at the actor's card.
     void openEditor(ActorId actor, const Request& request, const std::string& znode);
     void call(ActorId actor, const Request& request);
     void stayInTree();

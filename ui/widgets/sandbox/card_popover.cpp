@@ -27,7 +27,7 @@ double areaUnder(const QRectF& box, const StageScene& scene) {
 
 }  // namespace
 
-// Not a child of the view, whose children for a screen reader are the things that it draws.
+// The popover is not a child of the view, because a screen reader sees only drawn items as the view's children.
 CardPopover::CardPopover(Shell& shell, HitTarget card, Place place)
     : QFrame(&shell.frame),
       m_shell(shell),
@@ -93,7 +93,7 @@ void CardPopover::moveToCard() {
     for (const int x : {card.right() + kGap, card.left() - kGap - width()})
         for (const int y : {centered.y(), card.top(), card.bottom() - height()}) places.emplace_back(x, y);
     moveWithinView(std::ranges::min(places, {}, [&](QPoint place) {
-        // Under the pointer, it would take the second click of a double click.
+        // A popover under the pointer would catch the second click of a double-click.
         const QRect box = withinView(place);
         const bool isInTheWay = drawn && (box.intersects(card) || box.contains(m_pointer));
         return areaUnder(box, scene) + (isInTheWay ? kForbidden : 0);

@@ -11,7 +11,7 @@ namespace zab {
 class Shell;
 class StageView;
 
-/// It closes and deletes itself on Esc, on a click in the view, and when the user does anything to the run.
+/// The popover deletes itself on Esc, on a click in the view, and when the user does anything to the run.
 class CardPopover : public QFrame {
     Q_OBJECT
 public:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The fields of a new ensemble. None comes or goes with a choice.
+// This form sets up a new ensemble. The same fields are shown whatever the user chooses.
 #pragma once
 
 #include "ui/features/plans/ensemble_plan.h"
@@ -14,12 +14,12 @@ namespace zab {
 
 class Theme;
 
-/// In the language of the moment at which it is made.
+/// The form keeps the language that was active when it was created.
 class EnsembleForm : public QWidget {
     Q_OBJECT
 
 public:
-    /// It edits `plan`. Both outlive it.
+    /// The form edits `plan` in place. `plan` and `theme` must outlive the form.
     EnsembleForm(EnsemblePlan& plan, const Theme& theme);
 
     /// The button that this key stands for; nullptr if there is none.
@@ -43,7 +43,7 @@ private:
     void addHeading(int row, int column, int span, const QString& words);
     QPushButton* choice(QPushButton* button, const QString& name, const Edit& edit,
                         const std::function<bool()>& isChosen = {});
-    /// Calls it now, and after each edit.
+    /// Calls `show` now and after each edit.
     void follow(const std::function<void()>& show);
 
     EnsemblePlan& m_plan;

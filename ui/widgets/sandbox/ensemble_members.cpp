@@ -133,7 +133,7 @@ ClientId EnsembleMembers::prepareAdmin(ServerId avoided) {
                           server.id == avoided);
     };
     const ServerView& best = *std::ranges::min_element(view.servers, {}, cost);
-    // Another client would lose its ACL checks by this login.
+    // A new client logs in, because an existing one would bypass ACL checks from then on.
     const ClientId client = RequestPlanner::newClient(view);
     m_shell.part<Requests>().prepare({connectionTo(view, client, best.id), ClientCall{client, login}});
     return client;

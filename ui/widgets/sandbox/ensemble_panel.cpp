@@ -131,7 +131,7 @@ void EnsemblePanel::applyTheme() {
     if (sheet != styleSheet()) setStyleSheet(sheet);
 }
 
-/// Its keys count wherever the focus is in the window, except in a text field.
+/// The panel's shortcuts work wherever the focus is in the window, except in a text field.
 bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);

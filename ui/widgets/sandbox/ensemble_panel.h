@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Ctrl+N: puts each choice for an ensemble of one's own on the stage at once, and knows the way back.
+// This panel (Ctrl+N) sets up a custom ensemble. It previews each choice at once, and can restore the previous run.
 #pragma once
 
 #include "engine/runtime/host/batch.h"
@@ -16,8 +16,7 @@ namespace zab {
 class Shell;
 class EnsembleForm;
 
-/// A panel of the side drawer.
-/// Anything else that is done to the run takes the ensemble as it is.
+/// The panel appears in the side drawer. Any other action on the run accepts the ensemble as it is.
 class EnsemblePanel : public Card {
     Q_OBJECT
 

@@ -37,8 +37,8 @@ bool survivesOneMoreDown(const ClusterView& view) {
     });
 }
 
-// It is carried out at once and then rewound, so Next, Back and Play go through it like through any other past.
-// The leader goes last, as operators do it, which takes a single election.
+// The rolling restart is simulated at once and then rewound, so that Next, Back and Play can move through it. The
+// leader restarts last, as in production, so only one election is needed.
 void restartOneByOne(const Workbench& bench) {
     const std::shared_ptr<const ClusterView> view = bench.feed.view();
     std::vector<const ServerView*> servers;

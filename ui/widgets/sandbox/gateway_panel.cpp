@@ -23,7 +23,7 @@
 namespace zab {
 namespace {
 
-/// 0, which is any, unless the usual ones are free.
+/// Returns `usual` if every server's port from there on is free. Otherwise returns 0, which means any free port.
 int firstGatewayPort(int usual, int servers) {
     for (int i = 0; i < servers; ++i)
         if (!QTcpServer().listen(QHostAddress::LocalHost, static_cast<quint16>(usual + i))) return 0;
@@ -118,8 +118,8 @@ void GatewayPanel::follow() {
                                   QString::fromStdString(progress.gateway->connectString));
     }
     m_firstPort = progress.gateway->options.firstPort;
-    setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // the class types it
-    setRoomFont(*m_state, m_bench.appearance.theme(), *window());    // it says why a terminal waits
+    setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // The class has to type this address.
+    setRoomFont(*m_state, m_bench.appearance.theme(), *window());    // The state says why a terminal waits.
     setRoomFont(*m_rewound, m_bench.appearance.theme(), *window(), QStringLiteral("QLabel { font-weight: 700; }"));
     m_rewound->setVisible(progress.gateway->hasLeftTheirBranch);
     const bool isForOthers = progress.gateway->options.address != GatewayOptions().address;
@@ -135,7 +135,7 @@ void GatewayPanel::follow() {
     else state += tr("Clients disconnect while the run is paused, and their sessions can expire as you step.");
     if (isForOthers) state += tr("Anyone on your network can read and change all znodes.");
     m_state->setText(paragraphText(state));
-    // Beside the boxes, large letters would make it a tower.
+    // The row is stacked if the checkboxes are wide, or the text beside them would wrap into a narrow column.
     m_bottom->setDirection(m_pings->sizeHint().width() + m_others->sizeHint().width() > width() / 2
                                ? QBoxLayout::TopToBottom
                                : QBoxLayout::LeftToRight);

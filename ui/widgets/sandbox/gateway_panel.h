@@ -27,7 +27,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    /// `again`: on another address.
+    /// With `anew`, the gateway is closed first, so that it can listen on another address.
     void open(bool anew);
     void follow();
     void retranslate();
@@ -39,7 +39,7 @@ private:
     QLineEdit* m_address;
     QPushButton* m_copy;
     QCheckBox *m_pings, *m_others;
-    int m_firstPort = GatewayOptions().firstPort;  ///< that it had last: clients look for their sessions there
+    int m_firstPort = GatewayOptions().firstPort;  ///< The last port is reused because clients reconnect to it.
     bool m_isOpening = false, m_isLeaving = false;
 };
 

@@ -33,9 +33,9 @@ private:
     Requests& m_requests;
     SecondTry& m_sender;
     RequestTarget& m_target;
-    int m_skipsLeft = 0;         ///< while that click waits for its client to reconnect
-    Plan m_waiting;              ///< until the engine has caught up with earlier clicks
-    std::uint64_t m_action = 0;  ///< of that click, for Undo
+    int m_skipsLeft = 0;         ///< This limits the skips while a click waits for its client to reconnect.
+    Plan m_waiting;              ///< This plan waits until the engine has caught up with earlier clicks.
+    std::uint64_t m_action = 0;  ///< Undo treats all commands of the waiting click as this one action.
 };
 
 }  // namespace zab

@@ -28,13 +28,13 @@ public:
         QString verb;     ///< on the button that sends it
         ClientId creator;
         bool isPathFixed = false;  ///< only the value is edited, on top of its znode
-        /// It says which client or znode that request would add.
+        /// Describes the client or znode that a request would add.
         std::function<QString(const Request&)> additions = {};
     };
     /// `tree` has the paths that are offered.
     RequestEditor(Shell& shell, const HitTarget& card, const Draft& draft, const DataTree& tree);
 
-    /// Opens it, with the text selected that is most likely to be replaced.
+    /// Opens the editor, and selects the text that the user is most likely to replace.
     void begin();
     /// The client that is chosen for a create; 0 for a new one.
     ClientId creator() const;

@@ -121,7 +121,7 @@ std::string RequestTarget::path() const {
 }
 
 std::string RequestTarget::offeredValue() const {
-    // A price stays a number.
+    // A numeric value, such as a price, is followed by the next number.
     const auto writesThere = [there = path()](const Request& r) { return r.path() == there && !r.data().empty(); };
     if (const Request* written = lastRequest(m_bench.feed.trace(), writesThere))
         if (const qint64 number = QString::fromStdString(written->data()).toInt(); number > 0)

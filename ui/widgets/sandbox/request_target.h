@@ -28,7 +28,7 @@ public:
     /// Returns the selected znode, or the one that was chosen or used last. It skips deleted znodes and recipes'
     /// znodes.
     std::string path() const;
-    /// Each write is offered its own data, so that a mouse is enough.
+    /// Suggests a different value for each write, so that the user need not type one.
     std::string offeredValue() const;
 
 signals:

@@ -12,7 +12,7 @@
 namespace zab {
 namespace {
 
-/// The newest one; nullptr if it has none yet.
+/// Returns the newest verdict on the action, or nullptr if there is none yet.
 const Verdict* verdictOnAction(const Trace& trace, EventId action) {
     for (const Verdict* v = trace.lastVerdict(trace.size()); v && v->event >= action; v = trace.lastVerdict(v->event))
         if (std::ranges::count(v->actions, action) > 0) return v;
@@ -74,7 +74,7 @@ bool Requests::playsForOthers() const {
 
 void Requests::prepare(const std::vector<Command>& commands) {
     for (const Command& command : commands) m_shell.bench.client.execute(command);
-    // Neither running traffic nor a held request may jump, and a client keeps its requests in order anyway.
+    // Time must not skip under traffic or a held request. A client keeps its requests in order anyway.
     const ClusterView& view = *m_shell.bench.feed.view();
     const bool holdsOne = areHeld() && std::ranges::any_of(view.clients, &ClientView::outstanding);
     if (commands.empty() || holdsOne || view.traffic.isOn) return;

@@ -28,7 +28,7 @@ bool commitsThrough(const ClusterView& view, ServerId id) {
     return server && server->canCommit;
 }
 
-/// Whether it still follows a leader that is cut off, although its own side has a quorum.
+/// Whether the server still follows a leader that is cut off, although the server's own side has a quorum.
 bool awaitsOwnLeader(const ClusterView& view, const ServerView& server) {
     const ServerView* leader = serverIn(view, server.leader);
     return server.serving && !server.canCommit && server.reachesQuorum && leader && !leader->reachesQuorum;

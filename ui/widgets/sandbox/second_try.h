@@ -30,7 +30,7 @@ private:
     Requests& m_requests;
     std::optional<ClientCall> m_retry;  ///< waits for a leader on its client's side
     SimTime m_retryDeadline;
-    std::uint64_t m_action = 0;  ///< of that click, for Undo
+    std::uint64_t m_action = 0;  ///< Undo treats the retry and the original click as this one action.
 };
 
 }  // namespace zab
