@@ -14,7 +14,7 @@ Diagnosis caseOf(Cause cause, const IncidentEvent& symptom) {
     return found;
 }
 
-/// Two servers that both took themselves for the winner, by their own logs.
+/// Finds two servers whose own logs both claim to have won an election at about the same time.
 CauseMatch twoWinners(const std::vector<Election>& elections) {
     for (std::size_t i = 1; i < elections.size(); ++i) {
         const Election &first = elections[i - 1], &second = elections[i];
@@ -71,12 +71,11 @@ void addContext(Diagnosis& found, const std::vector<IncidentEvent>& all, WallTim
     found.clues = clues;
 }
 
-/// Each happening of that kind is a case of that cause. But a symptom that has an explanation already is no case of its
-/// own.
+/// Each event of the kind `symptom` is a case of `cause`, unless the event is already explained.
 struct SymptomRule {
     IncidentEventKind symptom;
     Cause cause;
-    bool isOwnStory = false;  ///< nothing else explains it, and it explains nothing else
+    bool isOwnStory = false;  ///< no other event explains this symptom, and the symptom explains no other event
 };
 constexpr SymptomRule kSymptomRules[] = {
     {IncidentEventKind::Refused, Cause::ClientAhead, true},
@@ -91,7 +90,7 @@ constexpr SymptomRule kSymptomRules[] = {
     {IncidentEventKind::LostLeader, Cause::LearnerLost},
 };
 
-/// Which happenings have an explanation: those during an outage, and those of a server around its own fault.
+/// Tracks which events are explained: those during an outage, and a server's events around its own fault.
 class Explained {
 public:
     Explained(const std::vector<IncidentEvent>& all, WallTime patience)
@@ -124,7 +123,7 @@ private:
     std::vector<bool> m_flags;
 };
 
-/// A follower passes on its clients' signs of life. If it cannot, their sessions expire although they are well.
+/// A follower forwards its clients' heartbeats. If the follower is cut off, the sessions of healthy clients expire.
 const IncidentEvent* silenceOfServerAt(const std::vector<IncidentEvent>& all, const IncidentEvent& expiry,
                                        WallTime patience) {
     const WallTime lastHeard = expiry.at - expiry.number;
@@ -150,7 +149,7 @@ std::vector<Diagnosis> otherCases(const std::vector<IncidentEvent>& all, Explain
         if (rule.cause == Cause::ClientAhead && isDataLost) continue;
         for (const IncidentEvent& one : all) {
             if (one.what != rule.symptom || (!rule.isOwnStory && explained.has(one))) continue;
-            if (one.what == IncidentEventKind::WasDown && one.number == 0) continue;  // it may only have started late
+            if (one.what == IncidentEventKind::WasDown && one.number == 0) continue;  // this may be a late start
             cases.push_back(caseOf(rule.cause, one));
             // Nothing shows that the leader went on serving the others.
             if (hasOneLog && one.what == IncidentEventKind::TimedOutOnLeader)

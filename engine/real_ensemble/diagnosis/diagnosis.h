@@ -7,15 +7,15 @@
 namespace zab::real {
 
 enum class Cause : std::uint8_t {
-    // Of a period without a leader:
+    // These causes explain a period without a leader:
     LeaderFrozen,
     FatalTrouble,  ///< a server that was needed logged an error of its own
     AllDown,
-    FollowersFirst,  ///< all went down, and the leader lived to see its followers go
+    FollowersFirst,  ///< all servers went down, the followers before the leader
     SeveralDown,     ///< the leader and others, in an unknown order
-    LeaderDown,      ///< its process ended, and its connections were closed
-    LeaderHostDown,  ///< its followers timed out, and it started again later
-    FollowersGone,   ///< too many were down or frozen
+    LeaderDown,      ///< the leader's process exited, and its connections were closed
+    LeaderHostDown,  ///< the followers timed out, and the leader restarted later
+    FollowersGone,   ///< too many followers were down or frozen
     SlowDisks,
     LeaderResigned,  ///< for a reason other than its quorum
     Network,         ///< both sides kept running
@@ -25,25 +25,25 @@ enum class Cause : std::uint8_t {
     NoElection,      ///< the logs show no leader at all
     NotJoined,       ///< a server said that it led, and the others went on looking
     Unexplained,
-    // Of other things:
-    FailedElections,  ///< they made an outage last
+    // These causes explain everything else:
+    FailedElections,  ///< failed elections prolonged an outage
     DataLost,
     TwoWinners,
     RanAlone,  ///< standalone, while other servers ran
     ClientAhead,
     ClientsSilent,
-    SessionsCutOff,  ///< they expired while their server had no contact with the leader
+    SessionsCutOff,  ///< sessions expired while their server had no contact with the leader
     SlowDisk,
     LearnerFrozen,
     LearnerDown,
-    LearnerAbsent,  ///< it was never seen to run
+    LearnerAbsent,  ///< no line shows that the learner ever ran
     LearnerDropped,
     LearnerLost,
     Known,       ///< a row of the table of known problems
     OnlyQuotes,  ///< nothing shows but errors or warnings that no rule explains
     ColdStart,
     NothingWrong,
-    ElectionOnly,  ///< no line shows what led to it
+    ElectionOnly,  ///< no line shows what led to the election
     TooLittle,     ///< no line shows a fault, or that a leader served
 };
 
@@ -56,7 +56,7 @@ struct Diagnosis {
     const LeaderlessPeriod* outage = nullptr;
     std::optional<WallTime> stalledFrom = {};  ///< no quorum could write from here on, though there was a leader
     std::int64_t alike = 0;                    ///< how many more cases have this cause
-    bool isLowerBound = false;                 ///< it may have taken much longer than `ms`
+    bool isLowerBound = false;                 ///< the real duration may be much longer than `ms`
     const FoundProblem* problem = nullptr;     ///< if the cause is an error that was logged
     LineRef shownBy = {};                      ///< the line to cite first, if it is not that of the first clue
     std::int64_t times = 0;                    ///< how many elections failed
@@ -64,7 +64,8 @@ struct Diagnosis {
     bool isExplained = false;                  ///< a known problem tells more, so guesses are of no use
 };
 
-/// One for each cause, with its worst case, and the gravest first. Never empty. It points into `incident`.
+/// Returns one diagnosis per cause, with its worst case, and the most serious cause first. The result is never empty,
+/// and points into `incident`.
 std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<IncidentEvent>& incidentEvents);
 
 }  // namespace zab::real

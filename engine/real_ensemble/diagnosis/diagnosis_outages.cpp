@@ -13,7 +13,7 @@ Clues joined(Clues first, const Clues& second) {
     return first;
 }
 
-/// Its first interval of that role that overlaps the time.
+/// Returns the server's first interval in `role` that overlaps the time range.
 const Interval* roleDuring(const ServerHistory& server, Role role, WallTime from, WallTime to) {
     auto it = std::ranges::lower_bound(server.intervals, from, {}, &Interval::to);
     for (; it != server.intervals.end() && it->from <= to; ++it)
@@ -147,7 +147,7 @@ CauseMatch allDown(const Onset& o) {
     return Diagnosis{Cause::AllDown, down.servers, joined({down}, starts)};
 }
 
-/// Nobody saw the leader go, because those with a log were down at some time as well. Any of them may have been first.
+/// No log shows the loss of the leader, because the servers with logs were down too. Any may have failed first.
 CauseMatch downWithLeader(const Onset& o) {
     Clues down;
     for (const ServerHistory& server : o.incident.servers) {
@@ -163,7 +163,7 @@ CauseMatch downWithLeader(const Onset& o) {
 CauseMatch leaderDown(const Onset& o) {
     if (!o.downTime(o.leader)) return {};
     const Clues timeouts = o.contacts(IncidentEventKind::TimedOutOnLeader), restart = o.leaderRestart();
-    if (!timeouts.empty() && restart.empty()) return {};  // it may be frozen to this day
+    if (!timeouts.empty() && restart.empty()) return {};  // the leader may still be frozen
     const Clues lost = timeouts.empty() ? o.contacts(IncidentEventKind::LostLeader) : timeouts;
     if (CauseMatch several = lost.empty() ? downWithLeader(o) : CauseMatch()) return several;
     // Other servers that were down matter only if no quorum was left without them.
@@ -237,7 +237,7 @@ CauseMatch leaderOutOfSight(const Onset& o) {
     return closed.empty() ? CauseMatch() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
 }
 
-/// For logs in which the servers look for a leader, and none ever serves.
+/// Explains logs in which the servers look for a leader, but no leader ever serves.
 CauseMatch noElection(const Onset& o) {
     constexpr WallTime kUsualElectionMs = 2000;
     if (!o.outage.isOpen || o.leader != kNoServer || o.outage.to - o.outage.from < kUsualElectionMs) return {};
@@ -283,7 +283,7 @@ CauseMatch explainDelay(const Incident& incident, const std::vector<IncidentEven
     const Onset o{incident, all, outage};
     const Clues wins = o.find(IncidentEventKind::FailedToLead, outage.from, outage.to, [](auto&) { return true; });
     Diagnosis found{Cause::FailedElections};
-    // The winner that held up the others for longest is where to look.
+    // The diagnosis points to the winner that delayed the other servers the longest.
     std::map<MyId, std::int64_t> lostTo;
     for (const IncidentEvent& win : wins) {
         found.ms += std::min(win.number, outage.to - win.at);

@@ -11,7 +11,7 @@ namespace zab::real {
 using Clues = std::vector<IncidentEvent>;
 using CauseMatch = std::optional<Diagnosis>;
 
-/// For lines that two servers write about one event.
+/// Two servers may log the same event this far apart.
 constexpr WallTime kSlackMs = 500;
 
 /// How long a leader and a follower wait for each other; zoo_sample.cfg's value if the logs do not tell.
@@ -36,10 +36,10 @@ inline bool stopsAServer(const IncidentEvent& one) {
 /// Why the leader was lost.
 Diagnosis explainOutage(const Incident& incident, const std::vector<IncidentEvent>& all,
                         const LeaderlessPeriod& outage);
-/// Why it took so long to get the next one, if elections failed.
+/// Explains why the next leader took so long to emerge, if elections failed.
 CauseMatch explainDelay(const Incident& incident, const std::vector<IncidentEvent>& all,
                         const LeaderlessPeriod& outage);
-/// Drops the causes that say less.
+/// Adds the known problems to `causes`, and drops the causes that those problems explain better.
 void addKnownCauses(const Incident& incident, std::vector<Diagnosis>& causes);
 
 }  // namespace zab::real

@@ -9,7 +9,7 @@ namespace zab::real {
 namespace {
 
 constexpr WallTime kSameMomentMs = 2000;
-/// Several servers share one time only if it is nearly true of each.
+/// Events on several servers are merged only if they are this close, because the result has a single time.
 constexpr WallTime kTogetherMs = 250;
 constexpr std::size_t kMostLinesKept = 6;
 
@@ -19,7 +19,7 @@ bool isLearning(const Interval& interval) {
 
 void addRoles(const ServerHistory& server, std::vector<IncidentEvent>& all) {
     const std::vector<Interval>& roles = server.intervals;
-    // Some releases and log levels never say that a learner serves. Then silence about it means nothing.
+    // Some releases and log levels never log that a learner serves, so a missing line proves nothing there.
     const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearning(r) && r.servesFrom; });
     bool hasRun = false;
     for (std::size_t i = 0; i < roles.size(); ++i) {
@@ -103,7 +103,7 @@ IncidentEvent ofLostContact(const Incident& incident, const LostContact& lost) {
     }
     const IncidentEventKind what = lost.isTimeout ? IncidentEventKind::LeaderTimedOut : IncidentEventKind::LeaderLost;
     IncidentEvent one{what, lost.at, {lost.peer}, lost.evidence, lost.server};
-    // "GOODBYE" does not show that it was a timeout.
+    // A "GOODBYE" line does not show the timeout, so the other lines are cited first.
     const auto isGoodbye = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
     if (lost.isTimeout) std::ranges::stable_sort(one.evidence.lines, {}, isGoodbye);
     return one;
@@ -111,7 +111,7 @@ IncidentEvent ofLostContact(const Incident& incident, const LostContact& lost) {
 
 void addFreeze(const Incident& incident, const Pause& pause, std::vector<IncidentEvent>& all) {
     Evidence evidence = pause.evidence;
-    // The server's own lines around the silence come last, and show it best.
+    // The server's own lines around the silence are the best evidence, so they move from last to first.
     if (evidence.certainty != Certainty::Logged) std::ranges::reverse(evidence.lines);
     all.push_back({IncidentEventKind::Froze, pause.from, {pause.server}, evidence, kNoServer, pause.to - pause.from});
     all.back().isLowerBound = pause.isLowerBound;

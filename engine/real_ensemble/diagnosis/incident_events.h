@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An incident as one list in order of time. The diagnosis searches it, and the summary tells it.
+// Lists an incident's events in order of time, for the diagnosis and the summary.
 #pragma once
 
 #include "engine/real_ensemble/incident/incident.h"
@@ -10,9 +10,9 @@ namespace zab::real {
 
 /// Each comment names the fields that the kind uses, besides `servers`.
 enum class IncidentEventKind : std::uint8_t {
-    Started,   ///< number = 1 if it ran before
-    WentDown,  ///< number = how many ms later it may have been, or 0 if that is little
-    WasDown,   ///< at the first sign of it; number = 1 if it was never seen to run
+    Started,   ///< number = 1 if the server ran before
+    WentDown,  ///< number = how many ms later the server may have gone down, or 0 if that is negligible
+    WasDown,   ///< at = the first sign that the server was down; number = 1 if it was never seen to run
     Froze,     ///< number = ms
     Thawed,
     TimedOutOnLeader,  ///< peer = the leader
@@ -20,12 +20,12 @@ enum class IncidentEventKind : std::uint8_t {
     LeaderTimedOut,    ///< servers = the learners; peer = the leader that gave up on them
     LeaderLost,        ///< the connection was closed; servers = the learners; peer
     SteppedDown,       ///< text = the reason as logged
-    Looked,            ///< only where no other happening explains it
+    Looked,            ///< listed only if no other event implies the LOOKING state
     Followed,          ///< only where no synchronization is known; peer
     FailedToJoin,      ///< peer
-    FailedToLead,      ///< number = for how many ms it tried
-    GaveUpLeading,     ///< the end of that; text = the reason as logged
-    Elected,           ///< and the logs do not tell whether it served
+    FailedToLead,      ///< number = for how many ms the server tried
+    GaveUpLeading,     ///< the failed attempt to lead ended; text = the reason as logged
+    Elected,           ///< the server won, but the logs do not show whether it served
     Established,       ///< epoch; number = ms since it was elected
     WasLeading,        ///< its election is not in the logs; number = 1 if nothing shows that it served
     GotDiff,           ///< peer; number = 1 if nothing shows that it finished, as with the next two
@@ -38,7 +38,7 @@ enum class IncidentEventKind : std::uint8_t {
     Refused,  ///< text = the client's address; number = the zxid that it has seen
 };
 
-/// The same thing on several servers at about the same time is one happening.
+/// One event can cover several servers that did the same thing at about the same time.
 struct IncidentEvent {
     IncidentEventKind what = IncidentEventKind::Started;
     WallTime at = 0;
@@ -50,15 +50,15 @@ struct IncidentEvent {
     Epoch epoch = 0;  ///< 0 = unknown
     std::int64_t count = 1;
     const KnownProblem* problem = nullptr;
-    bool isLowerBound = false;  ///< it may have taken much longer than `number`
+    bool isLowerBound = false;  ///< the real duration may be much longer than `number`
 };
 
 std::vector<IncidentEvent> incidentEventsOf(const Incident& incident);
 IncidentEvent downEvent(MyId server, const Interval& down);
-/// Both ends included.
+/// The range includes both `from` and `to`.
 std::span<const IncidentEvent> incidentEventsBetween(const std::vector<IncidentEvent>& all, WallTime from, WallTime to);
 
-/// As certain as the weaker of the two. The first line of each comes first, and only a few lines are kept.
+/// The result is as certain as the weaker input. It keeps only a few lines, starting with the first of each input.
 Evidence bothOf(const Evidence& first, const Evidence& second);
 void addServers(std::vector<MyId>& sorted, const std::vector<MyId>& more);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Ranks the known problems that single records show among the causes that the course of events shows.
+// Ranks the known problems, which come from single records, among the causes inferred from the sequence of events.
 #include "engine/real_ensemble/diagnosis/diagnosis_rules.h"
 
 namespace zab::real {
@@ -78,7 +78,7 @@ bool isWorthTelling(const Incident& incident, const FoundProblem& found, const s
     });
 }
 
-/// Whether the cause says nothing but what the records of these known problems explain better.
+/// Whether the records of the known problems already explain everything that `cause` says.
 bool isCoveredBy(const std::vector<Diagnosis>& known, const Diagnosis& cause, const Incident& incident) {
     const auto isQuoted = [&](const QuotedError& quote) {
         const SourceLine& head = *quote.evidence.lines.front();
@@ -137,7 +137,7 @@ void addKnownCauses(const Incident& incident, std::vector<Diagnosis>& causes) {
     std::erase_if(causes, [&](const Diagnosis& one) { return isCoveredBy(known, one, incident); });
     for (Diagnosis& one : causes) one.isExplained = isFault && reachOf(one.cause) == Reach::Symptom;
     for (Diagnosis& one : known) {
-        // What a server got over is less urgent than anything that is still open.
+        // A problem that the server recovered from is less urgent than one that persists.
         const Harm harm = one.hasPassed ? std::max(one.problem->known->harm, Harm::Refuses) : one.problem->known->harm;
         const auto place =
             std::ranges::find_if(causes, [harm](const Diagnosis& other) { return outranks(harm, other); });

@@ -27,7 +27,7 @@ const LeaderlessPeriod* leaderlessAt(const Incident& incident, WallTime at) {
     return period && at < period->to ? period : nullptr;
 }
 
-/// The outage that began for the leader before that time, although it noticed only later; null if there is none.
+/// Returns the outage that had already stalled the leader at `at`, before the leader noticed, or null.
 const LeaderlessPeriod* stallAt(const Incident& incident, MyId leader, WallTime at) {
     const auto next = std::ranges::upper_bound(incident.withoutLeader, at, {}, &LeaderlessPeriod::from);
     const bool isStalled = next != incident.withoutLeader.end() && next->before == leader && next->stalledFrom &&
@@ -50,7 +50,7 @@ bool losesItsProposals(const Incident& incident, const LeaderlessPeriod& stall) 
            std::ranges::any_of(incident.neverCommitted, isDropped);
 }
 
-/// Why an expiry cannot have been committed; no lines if it can.
+/// Returns the evidence that an expiry was never committed. The evidence has no lines if a commit was possible.
 Evidence whyVoid(const Incident& incident, const SessionLine& expiry, const SessionLine* lastEnd) {
     const WallTime at = expiry.fact->stamp;
     Evidence evidence = inferredFrom(*expiry.fact);
@@ -68,7 +68,7 @@ Evidence whyVoid(const Incident& incident, const SessionLine& expiry, const Sess
     return evidence;
 }
 
-/// A server asks its leader about a client that returns. Without an answer the client has to move on.
+/// A server asks its leader to validate a returning client. Without a reply, the client must try another server.
 bool couldAccept(const Incident& incident, const SessionLine& line) {
     const Interval* interval = intervalAt(*line.server, line.fact->stamp);
     const bool isEnding = interval && interval->to < incident.end && interval->to - line.fact->stamp < kJitterMs;

@@ -32,7 +32,7 @@ struct MessageLines {
 struct ClockRange {
     std::int64_t low = 0, high = 0, measured = 0;
     bool isVote = false;
-    bool mayRecur = false;  ///< servers without data say the same after each start
+    bool mayRecur = false;  ///< servers without data send identical messages after each start
     const LogFact *first = nullptr, *second = nullptr;
 
     [[nodiscard]] bool admits(std::int64_t offset) const { return low <= offset && offset <= high; }
@@ -131,11 +131,11 @@ std::optional<ClockLink> linkOf(const std::vector<ClockRange>& ranges) {
         if (range.admits(low)) agreeing.push_back(range);
     std::ranges::stable_sort(agreeing, {}, &ClockRange::measured);
     const bool isNarrow = high - low <= 2 * kCommitSpreadMs;
-    // Prompt messages in both directions pin it down. Otherwise the typical pair of lines is the best bet.
+    // Fast messages in both directions determine the offset. Otherwise the median pair of lines is the best guess.
     std::int64_t offset = high - low <= 3 * kStampNoiseMs
                               ? low + (high - low) / 2
                               : std::clamp(agreeing[agreeing.size() / 2].measured, low, high);
-    // The plainest explanation wins: no offset, or else a zone alone. One odd pair of lines is no reason for more.
+    // The simplest explanation wins, even against one outlier: no offset, or else only a time zone difference.
     const std::int64_t zone = zonePart(offset), most = std::ssize(agreeing);
     const bool hasOnlyVotes = std::ranges::all_of(agreeing, &ClockRange::isVote);
     if (support(0) > 0 && support(0) + 1 >= most) offset = 0;
@@ -144,7 +144,7 @@ std::optional<ClockLink> linkOf(const std::vector<ClockRange>& ranges) {
         return std::nullopt;
     const auto distance = [&](const ClockRange& range) { return std::abs(range.measured - offset); };
     std::ranges::stable_sort(agreeing, {}, distance);
-    if (distance(agreeing.front()) > kLongestSyncMs) return std::nullopt;  // it only fails to contradict
+    if (distance(agreeing.front()) > kLongestSyncMs) return std::nullopt;  // no pair is near the offset
     ClockLink link{0, 0, offset, most, {Certainty::Inferred}};
     for (const ClockRange& range : std::span(agreeing).first(std::min<std::size_t>(2, agreeing.size()))) {
         cite(link.evidence, range.first->line);
@@ -153,7 +153,7 @@ std::optional<ClockLink> linkOf(const std::vector<ClockRange>& ranges) {
     return link;
 }
 
-/// The best supported first.
+/// Returns the offsets between pairs of clocks, with the best-supported offset first.
 std::vector<ClockLink> linksOf(const ServerLogs& logs) {
     constexpr std::size_t kMostPartners = 8;
     std::map<std::pair<std::size_t, std::size_t>, std::vector<ClockRange>> ranges;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who followed whom, when they lost each other, and whether one of them stood still.
+// Works out which leader each learner followed, when they lost contact, and whether either was frozen.
 #include "engine/real_ensemble/incident/steps.h"
 
 #include <map>
@@ -7,7 +7,7 @@
 namespace zab::real {
 namespace {
 
-/// The interval as a learner that lasts at that time or has just ended.
+/// Returns the server's interval as a learner that contains `at` or ended just before.
 template <class History>
 auto* learnerIntervalAt(History& server, WallTime at) {
     auto* interval = intervalAt(server, at);
@@ -87,8 +87,8 @@ bool outlastsNetworkFault(const Incident& incident, const LostContact& lost, Wal
     return wasHungUpOn && awake > lost.at + 2 * kJitterMs;
 }
 
-/// Without the learners' logs: a leader wakes up to find that several have hung up and are alive and looking. Learners
-/// do that together only after they waited for it in vain.
+/// The leader's log alone can show a freeze: the leader resumes to find that several learners have disconnected and are
+/// LOOKING. Learners do that together only after timing out on the leader.
 void citeDeparture(Evidence& evidence, const ServerLog& log, WallTime awake) {
     std::map<MyId, LineRef> hungUp, left;
     for (const LogFact& fact : factsBetween(log, awake, awake + kJitterMs))
@@ -103,7 +103,7 @@ void citeDeparture(Evidence& evidence, const ServerLog& log, WallTime awake) {
     }
 }
 
-/// A quiet log alone means nothing. But a server that others waited for in vain, and that noticed nothing, stood still.
+/// A quiet log alone proves nothing. A server was frozen if others timed out on it while it noticed nothing.
 void inferPauses(Incident& incident, const ServerHistory& server, const ServerLog& log) {
     for (const LogFact& silence : log.facts) {
         if (silence.kind != FactKind::Silence && silence.kind != FactKind::LastLine) continue;
@@ -118,7 +118,7 @@ void inferPauses(Incident& incident, const ServerHistory& server, const ServerLo
         Pause pause{server.id, end, end, {Certainty::Inferred}, syncLimitMs(incident) == 0};
         for (const LostContact& lost : itemsBetween(incident.lostContacts, &LostContact::at, quietFrom, end)) {
             if (lost.peer != server.id || !lost.isTimeout) continue;
-            // A server that has moved on to another leader, or that wrote lines during the wait, did not stand still.
+            // A server that switched to another leader, or that wrote lines during the wait, was not frozen.
             const bool hasMovedOn = isLearner(during->role) && during->leader != lost.server;
             const bool wasAwake = lost.waitedMs > 0 && quietFrom > lost.at - lost.waitedMs + incident.tickTimeMs;
             if (hasMovedOn || wasAwake || !outlastsNetworkFault(incident, lost, end)) continue;
@@ -152,7 +152,7 @@ void addTimeoutsWithoutGoodbye(Incident& incident, const ServerLog& log) {
     }
 }
 
-/// For a log without stack traces.
+/// In a log without stack traces, only the preceding line shows that the attempt to connect failed.
 bool followsFailedConnect(const ServerLog& log, const LogFact& lost) {
     const LogFact* before = &lost;
     while (before != log.facts.data() && (--before)->kind == FactKind::Silence) {}

@@ -8,7 +8,7 @@
 namespace zab::real {
 namespace {
 
-/// A leader whose own lines do not say so was established when the first of its learners served.
+/// If a leader's log does not show when the leader was established, the first learner to serve gives the time.
 void establishByLearners(Incident& incident) {
     for (const ServerHistory& server : incident.servers) {
         for (const Interval& learner : server.intervals) {
@@ -68,7 +68,7 @@ void addEpochOfWrites(const Incident& incident, const ServerLogs& logs, Election
     }
 }
 
-/// By the last vote for its leader, if no later notification tells.
+/// If the election has no round yet, the last vote for its leader supplies the round.
 std::optional<Round> roundOf(const Incident& incident, const Election& election) {
     if (election.round) return election.round;
     std::optional<Round> round;

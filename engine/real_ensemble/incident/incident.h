@@ -12,7 +12,7 @@ namespace zab::real {
 
 /// A short log does not mention all voters, so with fewer than these some are probably missing.
 constexpr std::ptrdiff_t kFewestVoters = 3;
-/// A longer search for a leader may only be the last thing that a log with gaps tells.
+/// A search for a leader that seems longer than this may have ended during a gap in the log.
 constexpr WallTime kLongestTrustedSearchMs = 120'000;
 
 enum class Role : std::uint8_t { Starting, Looking, Following, Leading, Observing, Down, Unknown };
@@ -21,17 +21,17 @@ struct Interval {
     Role role = Role::Unknown;
     WallTime from = 0, to = 0;
     Evidence evidence;        ///< of the role, and of its beginning
-    MyId leader = kNoServer;  ///< whom it follows or observes
+    MyId leader = kNoServer;  ///< the leader that the server follows or observes
     std::optional<WallTime> servesFrom;
     Evidence serves;
-    bool beganEarlier = false;  ///< `from` is only the first sign of it
-    /// Both are set if no line marks its beginning, as with a crash: the logs put it between these.
+    bool beganEarlier = false;  ///< `from` is only the first sign of the role
+    /// If no line marks the start of the interval, as with a crash, both are set and the start lies between them.
     std::optional<WallTime> earliestFrom, latestFrom;
 };
 
 struct ServerClock {
-    std::int64_t offsetMs = 0;  ///< its stamps minus the common time, the zone included
-    int zoneMinutes = 0;        ///< the part of that which looks like a time zone
+    std::int64_t offsetMs = 0;  ///< the server's timestamps minus the common time, including the zone
+    int zoneMinutes = 0;        ///< the part of `offsetMs` that looks like a time zone
     Evidence evidence;          ///< Unknown: no message was logged at both ends
 };
 
@@ -44,8 +44,8 @@ struct ServerHistory {
     std::string release;
     ServerClock clock;
     std::vector<Interval> intervals;  ///< in order, without gaps
-    std::string name = {};            ///< to call it by if `identity` is Unknown, when `id` is only a stand-in
-    bool isStandalone = false;        ///< it last ran without an ensemble, so it has no role
+    std::string name = {};            ///< shown if `identity` is Unknown, because `id` is then a placeholder
+    bool isStandalone = false;        ///< the server last ran without an ensemble, so it has no role
 };
 
 /// A notification as its receiver logged it.
@@ -77,7 +77,7 @@ struct LearnerSync {
     Evidence evidence;
 };
 
-/// One for each time that a server was LEADING.
+/// An incident has one Election for each time that a server was LEADING.
 struct Election {
     WallTime decided = 0, ended = 0;
     MyId leader = kNoServer;
@@ -99,27 +99,27 @@ struct LeaderlessPeriod {
     Evidence begin, end;
     bool isOpen = false;        ///< the logs end without a leader
     bool isUpperBound = false;  ///< the next election is not in the logs, so a leader may have served well before `to`
-    /// Empty if the logs of a majority show it. Otherwise only these servers are known to have had no leader.
+    /// Only these servers are known to have had no leader. The list is empty if a majority's logs show the outage.
     std::vector<MyId> onlyFor = {};
     /// If the leader had to wait for a timeout: when it last heard from a quorum. It could commit nothing after that.
     std::optional<WallTime> stalledFrom = {};
     Evidence stall = {};
 
-    /// False if it may only be a gap in the logs.
+    /// Returns false if the period may only be a gap in the logs.
     [[nodiscard]] bool isShown() const { return begin.certainty != Certainty::Unknown; }
     [[nodiscard]] bool isOfEnsemble() const { return isShown() && onlyFor.empty(); }
-    /// For sorting: what the whole ensemble suffered is graver than what one server did, and then the length counts.
+    /// Returns a sort key. An outage of the whole ensemble outranks one of single servers, and length breaks ties.
     [[nodiscard]] std::tuple<bool, bool, WallTime> gravity() const {
         return {isOfEnsemble(), isShown(), to - stalledFrom.value_or(from)};
     }
 };
 
-/// A process that stood still.
+/// A period in which a server's process was frozen.
 struct Pause {
     MyId server = kNoServer;
     WallTime from = 0, to = 0;
     Evidence evidence;
-    bool isLowerBound = false;  ///< it may have begun well before `from`
+    bool isLowerBound = false;  ///< the freeze may have begun well before `from`
 };
 
 /// A connection between a leader and a learner ended, or a leader gave up.
@@ -143,7 +143,7 @@ struct SessionHistory {
     std::optional<WallTime> begin, end;
     SessionEnd why = SessionEnd::Unknown;
     std::int64_t timeoutMs = 0;  ///< 0 = unknown
-    std::vector<MyId> servers;   ///< that it was connected to
+    std::vector<MyId> servers;   ///< the servers that the session was connected to
     std::string address;
     Evidence beginEvidence, endEvidence;
 };
@@ -168,7 +168,7 @@ struct RefusedClient {
 
 struct SlowFsync {
     MyId server = kNoServer;
-    WallTime at = 0;  ///< when it ended
+    WallTime at = 0;  ///< when the fsync ended
     std::int64_t ms = 0;
     Evidence evidence;
 };

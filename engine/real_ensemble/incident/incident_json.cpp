@@ -43,7 +43,7 @@ Json jsonOf(const Evidence& evidence) {
     return jsonText("unknown");
 }
 
-/// On one line if that is short enough to read, or else one part to a line.
+/// Joins the parts on one line if that is short enough to read. Otherwise each part gets its own line.
 Json jsonJoined(const std::vector<Json>& parts, char open, char close) {
     constexpr std::size_t kLongestLine = 200;
     std::size_t size = 0;
@@ -77,7 +77,7 @@ Json jsonList(const Items& items, Write write) {
     return jsonJoined(parts, '[', ']');
 }
 
-/// An object that ends with how well it is known, and from which lines.
+/// Returns an object whose last members give the certainty and the source lines of `evidence`.
 Json jsonItem(JsonMembers members, const Evidence& evidence) {
     members.emplace_back("certainty", jsonOf(evidence));
     members.emplace_back(

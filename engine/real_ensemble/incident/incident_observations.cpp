@@ -26,7 +26,7 @@ public:
     }
 
 private:
-    /// Among those of one millisecond, causes come before their effects.
+    /// Orders the observations within one millisecond so that causes come before their effects.
     static int turnOf(const Observation& seen) {
         switch (seen.what) {
             case Observed::Resumed: return 0;
@@ -169,7 +169,7 @@ private:
         }
     }
 
-    /// What a TRUNC has removed is in no data directory. A leader can only have logged it before its term ended.
+    /// Transactions that a TRUNC removed are in no data directory. Their leader logged them before its term ended.
     void addUncommitted() {
         std::map<std::pair<MyId, Epoch>, WallTime> endOfTerm;
         for (const Election& election : m_incident.elections)
@@ -203,7 +203,7 @@ private:
     std::vector<Observation> m_all;
 };
 
-/// The oldest of the least telling kinds go first.
+/// Drops the oldest observations of the least informative kinds first.
 void thinOut(std::vector<Observation>& all, std::size_t most) {
     using enum Observed;
     for (const std::vector<Observed>& kinds :

@@ -16,7 +16,7 @@ struct IncidentObservations {
 
 IncidentObservations observationsOf(const Incident& incident, std::size_t most = kMostObservations);
 
-/// Where the window opens: at the start of the worst outage, or else at the end.
+/// Returns the time that the app shows first: the start of the worst outage, or else the end of the incident.
 WallTime mostTellingTime(const Incident& incident);
 
 }  // namespace zab::real

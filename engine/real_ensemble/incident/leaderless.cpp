@@ -10,7 +10,7 @@ namespace {
 struct LeaderTerm {
     WallTime from = 0;
     Evidence begin;
-    LeaderlessPeriod after;  ///< as if no other leader came
+    LeaderlessPeriod after;  ///< the outage that follows this term, assuming that no other leader takes over
     bool isEndKnown = true;  ///< false: the logs only lose sight of the leader
     bool beganEarlier = false;
 };
@@ -23,7 +23,7 @@ LeaderlessPeriod periodFrom(WallTime from, MyId before, Evidence evidence) {
     return period;
 }
 
-/// A leader that stood still until it was too late counts as none from the start of its pause.
+/// If a freeze cost the leader its role, the term ends at the start of the freeze.
 void endAtPause(const Incident& incident, const Election& election, LeaderTerm& term) {
     const std::int64_t longestAfterWaking = syncLimitMs(incident) + 2 * std::max(incident.tickTimeMs, kReactionMs);
     for (const Pause& pause : itemsBetween(incident.paused, &Pause::from, term.from, election.ended)) {
@@ -61,7 +61,7 @@ LeaderTerm reignOf(const Incident& incident, const Election& election, WallTime 
         term.after.latestFrom = std::max(election.ended, next->latestFrom.value_or(election.ended));
     }
     term.isEndKnown = next && next->role != Role::Leading && next->role != Role::Unknown;
-    // A leader looks before it follows, so lines are missing here, and its end was among them.
+    // A leader is LOOKING before it follows, so the lines that show the end of its term are missing.
     if (next && isLearner(next->role) && next->evidence.certainty == Certainty::Logged)
         term.after.begin.certainty = Certainty::Unknown;
     term.beganEarlier = election.beganEarlier;
@@ -123,7 +123,7 @@ void addPeriodWithoutAnyLeader(Incident& incident) {
     if (first) addOpenPeriod(incident, periodFrom(first->from, kNoServer, inferredFrom(first->evidence)));
 }
 
-/// Whether its role is unknown for a long part of that time, because its log has a gap, begins late or ends early.
+/// Whether the server's role is unknown for much of the range, because its log has a gap, starts late or ends early.
 bool hasGap(const ServerHistory& server, WallTime from, WallTime to) {
     const Interval* first = intervalAt(server, from);
     WallTime knownUntil = from;
@@ -135,7 +135,7 @@ bool hasGap(const ServerHistory& server, WallTime from, WallTime to) {
     return to - knownUntil > kLongestTrustedSearchMs;
 }
 
-/// Whether its own log shows that it had no leader in that period.
+/// Whether the server's own log shows that the server had no leader during `period`.
 bool isWitness(const ServerHistory& server, const LeaderlessPeriod& period) {
     if (!server.hasLog) return false;
     // The server may have had a leader during a gap, so it cannot confirm the full length of the period.
@@ -160,7 +160,7 @@ void limitToWitnesses(const Incident& incident, LeaderlessPeriod& period) {
     if (2 * votingWitnesses > std::max(voters, kFewestVoters)) period.onlyFor.clear();
 }
 
-/// Since when each follower had been silent that the leader lost around that time. Either side may tell.
+/// Returns when each follower that the leader lost around `end` went silent, according to either side's log.
 std::vector<std::pair<WallTime, LineRef>> lastWordsOfFollowers(const Incident& incident, MyId leader, WallTime end) {
     const WallTime reach = 2 * std::max(incident.tickTimeMs, kReactionMs) + kJitterMs;
     std::map<MyId, std::pair<WallTime, LineRef>> byFollower;
@@ -217,7 +217,7 @@ void addPeriodsBetweenTerms(Incident& incident) {
                     syncLimitMs(incident) > 0 ? std::max(last->from, period.from - syncLimitMs(incident)) : last->from;
             }
         }
-        // Between two mere sightings of a leader there may have been one all the time.
+        // If the logs only mention a leader at two times, the ensemble may also have had a leader in between.
         const bool isShown = last->isEndKnown || !term.beganEarlier || searchBetween(incident, period.from, term.from);
         if (period.from < term.from && isShown) {
             period.isUpperBound = term.beganEarlier;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A server's states by its own lines. Where the lines that name a state are missing, others give it away.
+// Derives a server's states from its own log. If no line names a state, the state is inferred from other lines.
 #include "engine/real_ensemble/incident/steps.h"
 
 namespace zab::real {
@@ -83,7 +83,7 @@ private:
         open(Role::Starting, fact.stamp, loggedIn(fact));
     }
 
-    /// The line that begins a state. Other lines may have announced it a moment before.
+    /// Handles the line that begins a state. Other lines may have announced the state just before.
     void enter(const LogFact& fact) {
         if (m_isAnnounced && now().role == roleOf(fact.state)) {
             if (m_intervals.size() > 1) m_intervals[m_intervals.size() - 2].to = fact.stamp;
@@ -97,7 +97,7 @@ private:
         }
     }
 
-    /// A line that only a server in that role writes.
+    /// Handles a line that only a server in `role` writes.
     void show(Role role, const LogFact& fact, Certainty certainty = Certainty::Inferred) {
         if (now().role == role || (isLearner(role) && isLearner(now().role))) {
             m_confirmed = fact.stamp;
@@ -119,7 +119,7 @@ private:
         if (reachesBack && !isJustElected && role != Role::Looking) serve(now().from, inferredFrom(fact));
     }
 
-    /// For lines of other threads, which may go on for a while after the role has ended.
+    /// Handles a line that is only a hint, because its thread may keep logging after the role has ended.
     void suggest(Role role, const LogFact& fact) {
         const bool isSettled = fact.stamp - now().from > kReactionMs;
         if (now().role == Role::Unknown || now().role == role || (m_hasOnlyWarnings && isSettled)) show(role, fact);
@@ -194,7 +194,7 @@ private:
             return serve(fact.stamp, loggedIn(fact));
         }
         if (now().serves.certainty == Certainty::Logged) return;
-        // Before 3.5 it is the last thing that a learner says.
+        // Before 3.5, the synchronization is the last step that a learner logs before it serves.
         if (fact.kind == FactKind::SyncReceived && !m_logsServing) return serve(fact.stamp, inferredFrom(fact));
         if (isPhase || fact.kind == FactKind::ElectionTook || fact.kind == FactKind::SeekingLeader ||
             fact.kind == FactKind::ConnectedLeader) {
@@ -207,7 +207,7 @@ private:
         }
     }
 
-    /// A server follows whom it voted for last, or whom those name that are no longer looking.
+    /// A server follows the candidate it last voted for, or the leader named by servers that are no longer LOOKING.
     void readChoice(const LogFact& fact) {
         if (fact.kind == FactKind::SeekingLeader && fact.peer != kNoServer && isLearner(now().role))
             now().leader = fact.peer;

@@ -8,7 +8,7 @@
 namespace zab::real {
 namespace {
 
-/// Down and Unknown mean that somebody lost it: Down if its machine said that the process is gone.
+/// The roles Down and Unknown mean that a peer lost the server. With Down, the host reported the process gone.
 struct Sign {
     WallTime at = 0;
     Role role = Role::Unknown;
@@ -17,8 +17,8 @@ struct Sign {
     bool beganEarlier = false;
     WallTime noticed = 0;  ///< later than `at` after a timeout
     bool isTimeout = false;
-    const LogFact* vote = nullptr;  ///< the notification, if it is one
-    bool isHangUp = false;          ///< its system closed a connection, which it does the moment that a process ends
+    const LogFact* vote = nullptr;  ///< set if the sign is a notification
+    bool isHangUp = false;          ///< the server's host closed a connection, as it does when a process exits
     MyId witness = kNoServer;
 
     [[nodiscard]] bool isLoss() const { return role == Role::Down || role == Role::Unknown; }
@@ -148,7 +148,7 @@ std::map<MyId, Signs> signsIn(const Incident& incident, const ServerLogs& logs) 
     return signs;
 }
 
-/// Continues `intervals` by the signs. The last interval is left open.
+/// Extends `intervals` with the roles that the signs show. The last interval is left open.
 void follow(std::vector<Interval>& intervals, std::span<const Sign> signs, WallTime lastLife) {
     for (const Sign& sign : signs) {
         Interval* last = intervals.empty() ? nullptr : &intervals.back();
@@ -187,7 +187,7 @@ void dateCrash(Interval& before, Interval& down, const Signs& signs) {
     for (const Sign& sign : itemsBetween(signs, &Sign::noticed, down.from - kJitterMs, down.to)) {
         if (!sign.isLoss()) witness = nullptr;
         if (sign.isLoss() && !witness && sign.noticed >= down.from - kJitterMs / 2) witness = &sign;
-        // It hung, and was killed later. One reset could also come from a machine that has rebooted.
+        // A server may hang and be killed later. A single reset proves no kill, because a reboot also causes one.
         const bool isBroken = sign.role == Role::Down && !sign.beganEarlier;
         const bool isKill = sign.isHangUp || (isBroken && broken && sign.at - broken->at < kJitterMs / 2);
         if (isKill && witness && witness->isTimeout) witness = &sign;
@@ -223,12 +223,12 @@ void addBeforeLog(std::vector<Interval>& all, const Interval& first, const Signs
         all.pop_back();
         if (!all.empty()) all.back().to = first.from;
     }
-    // That a server cannot be reached before it starts is no news.
+    // Leading Down intervals are dropped, because every server is unreachable before it starts.
     const auto isAlive = [](const Interval& interval) { return interval.role != Role::Down; };
     all.erase(all.begin(), std::ranges::find_if(all, isAlive));
 }
 
-/// Appends an interval, or joins it to the last one if that is hearsay of the same.
+/// Appends an interval, or merges it with the last one if that has the same role and is only inferred.
 void appendInterval(std::vector<Interval>& all, Interval interval) {
     if (!all.empty() && interval.beganEarlier && all.back().role == interval.role &&
         all.back().evidence.certainty != Certainty::Logged && !all.back().servesFrom) {
@@ -251,7 +251,7 @@ std::vector<Interval> withPeerReports(std::vector<Interval> own, const Signs& si
         std::vector<Interval> heard =
             isOpen ? peerReportsBetween(signs, interval.from, interval.to) : std::vector<Interval>();
         std::erase_if(heard, [](const Interval& part) { return part.from == part.to && part.role == Role::Unknown; });
-        // It wrote lines in this time, so it was not down for all of it.
+        // The server wrote lines in this interval, so it was not down the whole time.
         if (!heard.empty() && heard.front().role == Role::Down) heard.erase(heard.begin());
         if (!heard.empty()) interval.to = heard.front().from;
         appendInterval(all, std::move(interval));
@@ -284,7 +284,7 @@ std::optional<WallTime> firstServiceIn(const Incident& incident, const Interval&
     return first;
 }
 
-/// Only the leader hears that a search has ended. Once there is one, an old vote says nothing about the voter.
+/// Only the leader hears that a search has ended. Once a leader serves, an old vote says nothing about the voter.
 void endOldSearches(const Incident& incident, std::vector<Interval>& intervals) {
     std::vector<Interval> all;
     for (Interval& interval : intervals) {

@@ -17,11 +17,11 @@ constexpr std::int64_t kReactionMs = 1000;
 /// One log for each of Incident::servers, in the same order. That of a server without a log is empty.
 using ServerLogs = std::vector<ServerLog>;
 
-/// One for each log. The other steps need the stamps corrected by them, and the facts sorted by their stamps.
+/// Returns one clock per log. The other steps need the facts corrected by these clocks and sorted by time.
 std::vector<ServerClock> estimateClocks(const ServerLogs& logs);
-/// What a server's own lines say, up to its last one.
+/// Returns the roles that a server's own log shows, up to its last line.
 std::vector<Interval> ownIntervals(const ServerLog& log, bool isObserver);
-/// Where a log begins with a leader that has already been replaced, that one led from the start.
+/// If a log begins with a leader that was already replaced, that leader is taken to have led from the start.
 void backdateReplacedLeaders(Incident& incident, ServerLogs& logs);
 void nameLeaders(Incident& incident, const ServerLogs& logs);
 void findLostContacts(Incident& incident, const ServerLogs& logs);
@@ -37,7 +37,7 @@ void findRefusedClients(Incident& incident, const ServerLogs& logs);
 inline Evidence loggedIn(const LogFact& fact) { return {Certainty::Logged, {fact.line}}; }
 inline Evidence inferredFrom(const LogFact& fact) { return {Certainty::Inferred, {fact.line}}; }
 
-/// Adds a line, unless it is there or a reader has enough to look at.
+/// Adds a line to the evidence, unless the line is already cited or the evidence has enough lines.
 inline void cite(Evidence& evidence, const LineRef& line) {
     constexpr std::size_t kMostLines = 8;
     if (line && evidence.lines.size() < kMostLines && std::ranges::count(evidence.lines, line) == 0)
@@ -86,7 +86,7 @@ auto* intervalAt(History& server, WallTime at) {
     return lastItemUpTo(server.intervals, &Interval::from, at);
 }
 
-/// Of Incident::servers or ServerLogs; null if it is not there.
+/// Finds a server in Incident::servers or ServerLogs. Returns null if no server has that id.
 template <class Servers>
 auto* withId(Servers& servers, MyId id) {
     const auto found = std::ranges::lower_bound(servers, id, {}, [](const auto& server) { return server.id; });
@@ -103,7 +103,7 @@ inline bool mentions(const std::string& text, std::string_view words) { return t
 /// "Notification time out" shows that an election goes on, and not where it began.
 inline bool beginsElection(const LogFact& fact) { return fact.kind == FactKind::NewElection && fact.number == 0; }
 
-/// By the exception's class or ZooKeeper's own words, because the system words its errors in its own language.
+/// Matches only exception names and ZooKeeper's own wording, because the operating system translates its errors.
 inline bool isTimeoutText(const std::string& reason) {
     return mentions(reason, "Timeout") || mentions(reason, "timeout") || mentions(reason, "timed out");
 }

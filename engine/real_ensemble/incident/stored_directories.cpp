@@ -123,7 +123,7 @@ std::int64_t estimateSnapCount(const std::vector<Directory>& directories) {
     return gaps[gaps.size() / 2] * 4 / 3;
 }
 
-/// Servers that no log mentions. Their files do not tell their roles.
+/// Adds the servers that no log mentions. Their files do not show their roles.
 void addUnmentionedServers(Incident& incident, const std::vector<Directory>& directories, const Members& members) {
     for (const Directory& directory : directories) {
         const auto place = std::ranges::lower_bound(incident.servers, directory.server, {}, &ServerHistory::id);

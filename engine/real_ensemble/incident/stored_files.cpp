@@ -11,7 +11,7 @@
 namespace zab::real::stored {
 namespace {
 
-/// A log begins a run only with a new epoch or after a SNAP, so a file with more is not ZooKeeper's work.
+/// Zxids jump only with a new epoch or after a SNAP, so ZooKeeper did not write a file with more runs than this.
 constexpr std::size_t kMostRunsInFile = 10'000;
 
 Slices<> scanLog(const File& log, std::vector<Run>& runs, Reading& reading) {
@@ -51,7 +51,7 @@ void joinRuns(Directory& directory) {
     }
 }
 
-/// A transaction has the same time in every log. So runs that share a zxid, but no moment, are of two histories.
+/// A transaction has the same time in every log, so runs that overlap in zxids but not in time are different histories.
 bool contradict(const Directory& a, const Directory& b) {
     for (const Run& x : a.runs)
         for (const Run& y : b.runs)

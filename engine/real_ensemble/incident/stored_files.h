@@ -56,7 +56,7 @@ public:
     void warn(const std::string& path, const std::string& reason);
     /// False if the file is damaged or unreadable. What precedes the damage is visited.
     Slices<bool> visitLog(std::string path, std::function<bool(const TxnRef&)> visit);
-    /// Nothing, and a warning, if it is damaged or unreadable.
+    /// Warns and returns std::nullopt if the snapshot is damaged or unreadable.
     Slices<std::optional<DataTree>> snapshot(File file);
 
 private:

@@ -12,7 +12,7 @@
 namespace zab::real::stored {
 namespace {
 
-/// A version-2 folder. A server has two if its dataLogDir is apart.
+/// A version-2 folder. A server has two if its dataLogDir differs from its dataDir.
 struct Folder {
     Directory content;
     QString base;  ///< the folder that holds it, as an absolute path
@@ -24,7 +24,7 @@ platform::Status statusOf(const std::string& path) {
     return platform::status(path, status) ? platform::Status() : status;
 }
 
-/// Empty if it is missing or unreadable: such a file only adds detail.
+/// Returns an empty string for a missing or unreadable file, because these files only add detail.
 std::string textOf(const std::string& path) {
     try {
         return statusOf(path).kind == platform::Kind::Regular ? readSmallFile(path).value_or("") : "";
@@ -83,7 +83,7 @@ Folder readFolder(const std::string& path, Members& members, Reading& reading) {
     return folder;
 }
 
-/// For a folder without a myid file. A number in a name need not be the id: a pod "zk-0" has the id 1.
+/// Infers the server of a folder without a myid file. A number in a name need not be the id: pod "zk-0" has id 1.
 MyId ownerOf(const Folder& folder, const std::vector<Folder>& all, const std::set<MyId>& known) {
     std::vector<MyId> partners;
     bool namesAreIds = true, isTaken = false;

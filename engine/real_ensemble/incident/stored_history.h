@@ -19,7 +19,7 @@ struct StoredTransaction {
     std::string path;
     SessionId session;
     bool committed = true;  ///< false: the ensemble dropped it
-    /// Of `committed`. Unknown: it is in a log, but nothing shows whether a majority had it.
+    /// How certain `committed` is. Unknown means that nothing shows whether a majority logged the transaction.
     Certainty certainty = Certainty::Unknown;
     std::vector<MyId> holders;  ///< the servers that have it in their logs
     LineRef file;               ///< one of those logs
@@ -29,10 +29,10 @@ struct EpochTransactions {
     Epoch epoch = 0;
     Zxid last;
     std::map<std::string, std::int64_t> kinds;  ///< "create": 10
-    std::int64_t undecided = 0;                 ///< so many of them, the newest, are not shown to be committed
+    std::int64_t undecided = 0;                 ///< how many of the newest transactions are not known to be committed
 };
 
-/// One of the StoredLimits that has cost trees.
+/// Names the limit in StoredLimits that caused trees to be left out.
 struct TreeLimit {
     enum class Kind : std::uint8_t { None, Transactions, TransactionBytes, SnapshotBytes, TreeBytes };
     Kind kind = Kind::None;
@@ -42,7 +42,7 @@ struct TreeLimit {
 /// A snapshot that no logged transaction follows.
 struct LastSnapshot {
     Zxid name;
-    Zxid newest;  ///< of the changes in it; after `name` if the tree changed while it was written
+    Zxid newest;  ///< the newest change in the snapshot; after `name` if the tree changed during the write
     DataTree tree;
 };
 

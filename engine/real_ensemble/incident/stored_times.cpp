@@ -32,7 +32,7 @@ void correctLeadersClocks(const Incident& incident, Transactions& all) {
     }
 }
 
-/// The zone of the logs' common time: the one in which most epochs and sessions begin when the logs say so.
+/// Returns the logs' time zone: the one in which the most epochs and sessions start at their logged times.
 WallTime zoneOfLogs(const Incident& incident, Transactions& all) {
     constexpr WallTime kStep = 15 * kMinuteMs, kSlack = 5000;
     constexpr int kMostSteps = 14 * 4;
@@ -96,7 +96,7 @@ void refineSessions(Incident& incident, const Transactions& all, const std::map<
     }
 }
 
-/// A leader ran when it stamped a transaction, whatever became of that.
+/// A transaction's timestamp proves that the leader was running, even if the transaction was dropped later.
 const StoredTransaction* lastStamped(std::span<const StoredTransaction> own, WallTime after, WallTime notAfter) {
     const StoredTransaction* last = nullptr;
     for (const StoredTransaction& txn : own)
@@ -122,7 +122,7 @@ void narrowEndOfLeader(Incident& incident, Election& election, std::span<const S
 }
 
 void narrowPeriods(Incident& incident, const Election& election, std::span<const StoredTransaction> own) {
-    // A process that goes on stamps its first transactions at about the time of its first line.
+    // A process that resumes after a freeze stamps its first transactions at about the time of its first line.
     constexpr WallTime kWakingMs = 1000;
     for (Pause& pause : incident.paused) {
         if (pause.server != election.leader || pause.evidence.certainty == Certainty::Logged) continue;

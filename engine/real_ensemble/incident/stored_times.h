@@ -9,7 +9,7 @@ namespace zab::real::stored {
 /// What a createSession or closeSession transaction says besides its StoredTransaction.
 struct SessionDetail {
     std::int64_t timeoutMs = 0;
-    bool isByServer = false;  ///< no request of the client's closed it
+    bool isByServer = false;  ///< the session was closed without a request from the client
 };
 
 /// `transactions` come with their leaders' times.

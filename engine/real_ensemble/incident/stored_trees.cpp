@@ -12,7 +12,7 @@ namespace {
 
 /// The newest part of the history that has no gap.
 struct Stretch {
-    Zxid oldestStart;  ///< a snapshot from here on leads into it
+    Zxid oldestStart;  ///< the oldest zxid whose snapshot connects to this part of the history
     Zxid wantedStart;  ///< the transactions before this one are too many to keep
 };
 
@@ -45,7 +45,7 @@ Stretch newestStretch(const std::vector<Directory>& directories, const Verdicts&
     return stretch;
 }
 
-/// The best first: the newest before the wanted start, then older ones, then later ones.
+/// Ranks the snapshots: the newest before the wanted start comes first, then older ones, then later ones.
 std::vector<File> startingPoints(const std::vector<Directory>& directories, const Verdicts& verdicts,
                                  const Stretch& stretch) {
     std::vector<File> files;
@@ -107,7 +107,7 @@ void Trees::forgetBefore(Zxid zxid) {
         m_baseZxid = m_later.front()->zxid;
     }
     if (!m_base || m_base->approximateBytes() <= 2 * m_mostBytes) return;
-    m_base.reset();  // it has outgrown the limit since its snapshot
+    m_base.reset();  // the tree has outgrown the limit since its snapshot
     m_later.clear();
     m_limit = {TreeLimit::Kind::TreeBytes, 2 * m_mostBytes};
 }
@@ -123,7 +123,7 @@ std::optional<DataTree> Trees::at(Zxid zxid) {
     if (!m_base || (zxid < std::max(m_baseZxid, m_exactFrom) && !isEmptyStart)) return std::nullopt;
     const auto end = std::ranges::upper_bound(m_later, zxid, {}, [](const TxnRef& txn) { return txn->zxid; });
     const auto wanted = static_cast<std::size_t>(end - m_later.begin());
-    // The files end before a zxid that is newer than all of theirs.
+    // The tree is unknown for a zxid that is newer than every transaction in the files.
     const Zxid reached = wanted == 0 ? m_baseZxid : m_later[wanted - 1]->zxid;
     if (end == m_later.end() && zxid > reached && zxid.counter() > 0) return std::nullopt;
 

@@ -18,11 +18,11 @@ public:
 
     /// Takes the history's transactions in order.
     void append(const TxnRef& txn);
-    /// Gives up the trees before that transaction's.
+    /// Discards the trees that are older than `zxid`.
     void forgetBefore(Zxid zxid);
     /// The oldest tree that is kept; nullptr if there is none.
     [[nodiscard]] const DataTree* oldest() const { return m_base ? &*m_base : nullptr; }
-    /// Which limit has cost all trees, if any.
+    /// Returns the limit that caused all trees to be left out, if any.
     [[nodiscard]] TreeLimit limit() const { return m_limit; }
     /// The snapshot that was loaded, unless a transaction has the same or a later zxid. Call it after the last
     /// append().

@@ -49,7 +49,7 @@ struct Witness {
     bool isUnbroken = false;  ///< both sides are in one file, so no file can be missing between them
 };
 
-/// `before`: its newest run before that epoch; nullptr if it has none.
+/// `before` is the directory's newest run before `epoch`, or nullptr if there is none.
 std::optional<Witness> witnessOf(const Directory& directory, const Run* before, Epoch epoch, const LineRef& file) {
     if (before && (before->endsInDamage || before->last.epoch() >= epoch)) return std::nullopt;
     const File* snapshot = nullptr;
@@ -64,7 +64,8 @@ std::optional<Witness> witnessOf(const Directory& directory, const Run* before, 
     return Witness{{before->last, {Certainty::Inferred, {before->file}}}, before->file == file};
 }
 
-/// An unbroken log can only have too much, which a SNAP left behind. Any other can also lack a file.
+/// An unbroken log can only have extra transactions, left behind by a SNAP, so the earliest end is best. Any other log
+/// may also lack a file, so the latest end is best.
 bool isBetter(const Witness& a, const Witness& b) {
     if (a.isUnbroken != b.isUnbroken) return a.isUnbroken;
     return a.isUnbroken ? a.handover.end < b.handover.end : a.handover.end > b.handover.end;
@@ -83,7 +84,7 @@ void addHandovers(Verdicts& verdicts, const std::vector<Directory>& directories,
                 hear(run.first.epoch(), witnessOf(directory, before, run.first.epoch(), run.file));
             before = &run;
         }
-        // An epoch without a write yet: it counts once a majority has entered it.
+        // An epoch that has no write yet counts once a majority has entered it.
         const Epoch epoch = directory.currentEpoch;
         const auto hasEntered = [epoch](const Directory& other) { return other.currentEpoch == epoch; };
         if (before && isMajority(directories, members, incident, hasEntered))

@@ -19,7 +19,7 @@ struct Verdicts {
     std::map<Epoch, Zxid> committedUpTo;
 
     [[nodiscard]] bool isCommitted(Zxid zxid) const;
-    /// The handover that passed over it; nullptr unless it was dropped.
+    /// Returns the handover that skipped `zxid`, or nullptr if the transaction was not dropped.
     [[nodiscard]] const Handover* droppedBy(Zxid zxid) const;
 };
 

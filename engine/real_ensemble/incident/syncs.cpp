@@ -9,7 +9,7 @@
 namespace zab::real {
 namespace {
 
-/// Such a zxid is no transaction, so a leader never truncates the learner's log because of it.
+/// A zxid with counter 0 is not a transaction, so a leader never truncates the learner's log because of it.
 bool hadOnlyAnEpoch(const std::optional<Zxid>& had) { return had && had->counter() == 0; }
 
 void takeSentLine(LearnerSync& sync, const LogFact& sent) {
@@ -94,7 +94,7 @@ void addLearnersLines(Incident& incident, const ServerLogs& logs) {
     for (auto& [election, sync] : added) election->learners.push_back(std::move(sync));
 }
 
-/// A learner that does not log when it serves does so once it is in sync and its leader has a quorum.
+/// If a learner does not log when it serves, service is assumed once it is in sync and its leader has a quorum.
 void addService(Incident& incident, const Election& election, LearnerSync& sync) {
     ServerHistory* server = withId(incident.servers, sync.server);
     Interval* interval = server ? intervalAt(*server, sync.at) : nullptr;

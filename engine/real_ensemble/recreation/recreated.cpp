@@ -29,7 +29,7 @@ std::vector<WallTime> incidentEventsOf(const Plan& plan) {
     return times;
 }
 
-/// With too much to recreate, it takes the worst outage, and a little of what led to it.
+/// If the incident is too large to recreate, this chooses the worst outage and a short time before it.
 void chooseTimes(Plan& plan) {
     const Incident& incident = plan.incident;
     plan.from = incident.begin;
@@ -50,7 +50,7 @@ void chooseTimes(Plan& plan) {
     if (first + kMostIncidentEvents < times.size()) plan.to = std::min(plan.to, times[first + kMostIncidentEvents] - 1);
 }
 
-/// A leader whose election is not in the logs, if the first time without a leader names one.
+/// Adds the leader that was elected before the recreated part begins, if the first outage names one.
 void addLeaderFromBefore(Plan& plan) {
     for (const LeaderlessPeriod& period : plan.incident.withoutLeader) {
         if (!plan.covers(period.from) || period.before == kNoServer || plan.termAt(period.from)) continue;
@@ -179,7 +179,7 @@ void Plan::sortSteps() {
 
 Plan choosePart(const Incident& incident, WallTime notBefore) {
     Plan plan{incident};
-    // Within what the .lab language accepts, and what can be played.
+    // The settings are limited to values that the .lab language accepts and the simulator can play.
     if (incident.tickTimeMs > 0) plan.tickMs = std::clamp<std::int64_t>(incident.tickTimeMs, 10, 600'000);
     if (incident.initLimit > 0) plan.initLimit = std::min<std::int64_t>(incident.initLimit, 100'000);
     if (incident.syncLimit > 0) plan.syncLimit = std::min<std::int64_t>(incident.syncLimit, 100'000);

@@ -79,10 +79,10 @@ struct RecreatedRun {
     std::string lastLine;  ///< runs to the end
     RecreatedComparison comparison;
 
-    WallTime from = 0, to = 0;     ///< the part of the incident that it covers
+    WallTime from = 0, to = 0;     ///< the part of the incident that the script covers
     bool isExcerpt = false;        ///< the incident has more faults, outside that part
     std::int64_t shortenedTo = 0;  ///< ms to which longer quiet stretches are cut; 0 if there are none
-    bool hasFewerWrites = false;   ///< so its zxids are smaller than the real ones
+    bool hasFewerWrites = false;   ///< the script omits writes, so its zxids are smaller than the real ones
     bool hasFewerSessions = false;
     bool assumesTicks = false;  ///< the logs do not tell tickTime, initLimit or syncLimit
     std::string release;  ///< of the real servers; empty if the logs name none, several, or one without known bugs

@@ -17,7 +17,7 @@ struct RealOutage {
     std::int64_t ms = 0, doubtMs = 0;
 };
 
-/// Of the periods without a leader that end after `after`, and by `until`.
+/// Sums the periods without a leader that end after `after` and no later than `until`.
 RealOutage outageBetween(const Plan& plan, const TimeMap& times, WallTime after, WallTime until) {
     RealOutage outage;
     for (const LeaderlessPeriod& period : plan.incident.withoutLeader) {
@@ -88,8 +88,8 @@ void compareTerms(const Plan& plan, const TimeMap& times, const PlayedHistory& o
         if (real.epoch && (i > 0 || !plan.beginsWithLeader)) result.aspects.insert(Aspect::Epochs);
         if (real.epoch) epochLead = *real.epoch - played.epoch;
         if (i > 0) {
-            // Logs count a leader that is cut off as lost from the cut on, or from when it notices, as far as they
-            // tell.
+            // Depending on what the logs show, the outage of a leader that is cut off starts at the cut or when the
+            // leader notices the cut.
             const RealOutage outage = outageBetween(plan, times, plan.terms[i - 1].from, real.from);
             const std::int64_t longest = std::max(played.outageMs, played.cutOffMs);
             compareOutage(outage, std::clamp(outage.ms, played.outageMs, longest), real.leader, result);
@@ -124,7 +124,7 @@ RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Played
         result.aspects.erase(Aspect::Outages);
         std::erase_if(result.differences, [](const Difference& one) { return one.kind == Difference::Kind::Outage; });
     }
-    // Logs can miss such things, so none on both sides is no agreement.
+    // Logs can miss these events, so a count of zero on both sides is not reported as a match.
     const auto count = [&](Aspect aspect, Difference::Kind kind, std::int64_t real, std::int64_t simulated) {
         if (real > 0 || simulated > 0) result.aspects.insert(aspect);
         if (real != simulated) result.differences.push_back({kind, real, simulated});

@@ -26,7 +26,7 @@ std::optional<Step> nextSign(const Plan& plan, MyId server, MyId peer, WallTime 
     return sign;
 }
 
-/// The others often noticed a crash, which the server's own log can only put after its last line.
+/// A server's own log shows only that the crash came after its last line. Other servers often give a better time.
 WallTime timeOfCrash(const Plan& plan, MyId server, const Interval& down) {
     const WallTime earliest = down.earliestFrom.value_or(down.from), latest = down.latestFrom.value_or(down.from);
     for (const LeaderlessPeriod& period : plan.incident.withoutLeader)
@@ -35,7 +35,7 @@ WallTime timeOfCrash(const Plan& plan, MyId server, const Interval& down) {
     return down.from;
 }
 
-/// It came back with less than any server has that once served.
+/// A server that once served was wiped if it comes back with no zxid and no epoch, or if the epochs restart at 1.
 std::optional<Evidence> signOfWipe(const Plan& plan, MyId server, WallTime start, WallTime nextDown) {
     const Term* before = plan.termAt(start);
     if (!before) return std::nullopt;
@@ -137,7 +137,7 @@ void addSlowDisks(Plan& plan) {
         if (isPause) continue;
         const std::int64_t ms = std::min(slow.ms, plan.quietMs());
         plan.steps.push_back({Kind::SlowDisk, slow.at - slow.ms, {slow.server}, slow.evidence, ms});
-        // Just before it ends, so that it does not slow down the next fsync as well.
+        // The disk recovers just before the slow fsync ends, so that the next fsync is not slow too.
         plan.steps.push_back(
             {Kind::DiskRecovers, slow.at - plan.tickMs / 10, {slow.server}, {Certainty::Inferred, {}}});
         addSlowEpochFile(plan, slow);
@@ -162,8 +162,8 @@ std::vector<MyId> serversThatLost(const Plan& plan, const LostContact& lost) {
     return servers;
 }
 
-/// A broken connection, or a timeout that no pause and no slow disk explains. A machine that vanishes closes no
-/// connection, so the cut of a server that crashed comes before the crash.
+/// Adds a cut for each broken connection or timeout that no freeze or slow disk explains. A machine that vanishes
+/// closes no connection, so a crashed server's cut comes before its crash.
 void addCuts(Plan& plan) {
     std::map<std::pair<MyId, MyId>, WallTime> cutUntil;
     for (const LostContact& lost : plan.incident.lostContacts) {
@@ -192,7 +192,7 @@ void addCuts(Plan& plan) {
     }
 }
 
-/// A leader without a log, whose followers saw it close their connections.
+/// Assumes that a leader without a log crashed if no other step explains the outage after its term.
 void addUnseenCrashes(Plan& plan) {
     for (const LeaderlessPeriod& period : plan.incident.withoutLeader) {
         const auto server = std::ranges::find(plan.incident.servers, period.before, &ServerHistory::id);

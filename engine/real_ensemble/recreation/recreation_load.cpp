@@ -110,7 +110,7 @@ std::optional<WallTime> slowFollowersLeft(const Plan& plan, const Term& term) {
     return left;
 }
 
-/// Writes that reach a leader after the last fault of its term, when it can no longer commit them.
+/// Adds the writes that reach a leader after the last fault of its term, when it can no longer commit them.
 void addLateWrites(Plan& plan) {
     constexpr std::int64_t kMostLate = 90, kAfterFaultMs = 50, kLoggingMs = 20;
     std::map<Epoch, NeverCommitted> byEpoch;
@@ -133,7 +133,7 @@ void addLateWrites(Plan& plan) {
         const bool isInFlight = at == term->from;
         at = isInFlight ? term->to - 3 : at + std::clamp<WallTime>((term->to - at) / 2, 1, kAfterFaultMs);
         if (const auto left = slowFollowersLeft(plan, *term)) at = std::max(at, *left + (term->to - *left) / 2);
-        // The logs may put its crash right after the fault, but it ran long enough to log them.
+        // The logs may put the leader's crash right after the fault, but the leader had time to log the writes.
         for (Step& step : plan.steps)
             if (!isInFlight && step.kind == Kind::Crash && step.servers.front() == term->leader && step.at > term->from)
                 step.at = std::max(step.at, at + kLoggingMs);
@@ -167,7 +167,7 @@ int addSession(Plan& plan, const SessionHistory& session, WallTime neededAt) {
     return client;
 }
 
-/// Then the session expires without any fault of its client.
+/// If the client's server is cut off from the leader, the session expires even though the client is healthy.
 bool isServerOutOfTouch(const Plan& plan, const SessionHistory& session, WallTime silent) {
     const Term* term = plan.termAt(silent);
     return term && session.servers.size() == 1 && std::ranges::any_of(plan.steps, [&](const Step& step) {
@@ -205,7 +205,7 @@ void addSessions(Plan& plan) {
     }
 }
 
-/// What each server had when the part begins, as far as the first election tells.
+/// Returns each server's zxid at the start of the recreated part, as far as the first election shows.
 std::map<MyId, Zxid> firstZxids(const Plan& plan) {
     std::map<MyId, Zxid> zxids;
     for (const HeardNotification& heard : plan.incident.notifications)
@@ -258,7 +258,7 @@ std::vector<std::string> initialDisks(const Plan& plan) {
         epoch = std::max(epoch, zxid.epoch());
     }
     epoch = std::clamp<Epoch>(epoch, 0, kNewestEpoch);
-    if (plan.beginsWithLeader) {  // with one transaction more, it wins the prelude's election
+    if (plan.beginsWithLeader) {  // one extra transaction makes the leader win the prelude's election
         zxids[plan.terms.front().leader] = Zxid::make(epoch, 1);
         all = {Zxid::make(epoch, 1)};
     }

@@ -29,13 +29,13 @@ struct Plan {
     bool beginsWithLeader = false;   ///< the first term began before `from`
     std::vector<MyId> running = {};  ///< at `from`
     std::vector<Step> steps = {};    ///< in order of time
-    /// What the chosen sessions and writes came to in the real ensemble.
+    /// These fields count the real ensemble's outcomes for the chosen sessions and writes.
     std::int64_t expiries = 0, voidExpiries = 0, lostWrites = 0;
     bool refusesClient = false;
 
     [[nodiscard]] bool covers(WallTime at) const { return at >= from && at <= to; }
     [[nodiscard]] std::int64_t syncMs() const { return tickMs * syncLimit; }
-    /// Longer than any timeout, so that nothing depends on how much longer a quiet stretch was.
+    /// The result exceeds every timeout, so shortening a quiet period to this length does not change the outcome.
     [[nodiscard]] std::int64_t quietMs() const {
         return tickMs * std::max<std::int64_t>(30, 2 * (initLimit + syncLimit));
     }
@@ -54,8 +54,8 @@ std::vector<std::string> initialDisks(const Plan& plan);
 struct PlayedTerm {
     MyId leader = kNoServer;
     Epoch epoch = 0;
-    std::int64_t outageMs = 0;  ///< before it
-    std::int64_t cutOffMs = 0;  ///< since the leader before it lost a link, which it noticed only later
+    std::int64_t outageMs = 0;  ///< the length of the outage before this term
+    std::int64_t cutOffMs = 0;  ///< the time since the previous leader lost a link, which it noticed only later
     std::map<MyId, std::vector<SyncMode>> syncs = {};
 };
 
@@ -64,7 +64,7 @@ struct PlayedHistory {
     std::int64_t openOutageMs = 0;  ///< at the end
     std::int64_t expiries = 0, voidExpiries = 0, lostWrites = 0;
     bool refusesClient = false;
-    std::vector<MyId> keepers;  ///< end in a newer epoch with some of the lost writes still in their logs
+    std::vector<MyId> keepers;  ///< servers that end in a newer epoch with some lost writes still in their logs
 };
 
 /// From the incident's time to the simulator's milliseconds, with quiet stretches shortened.
@@ -85,7 +85,7 @@ RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Played
 /// Whether two runs differ from the logs in the same ways, apart from fractions of a second.
 bool turnOutAlike(const RecreatedComparison& one, const RecreatedComparison& other);
 
-/// " S1 S2"
+/// Formats the servers for a command, each after a space: " S1 S2".
 std::string serverWords(const std::vector<MyId>& servers);
 
 }  // namespace zab::real::recreation

@@ -54,7 +54,7 @@ public:
     int sessions = 0;  ///< the clients up to this number stand for real sessions
 
 private:
-    /// A server that has not joined a newer epoch yet has had no chance to drop it.
+    /// A server that has not joined a newer epoch yet has had no chance to drop a lost write.
     [[nodiscard]] bool keepsLostWrite(const Durable& disk) const {
         for (const LogFile& file : disk.log.files())
             for (std::size_t i = 0; i < file.readable(); ++i)
@@ -134,9 +134,9 @@ private:
     bool m_wasLeft = false;  ///< an election has begun since the leader froze
     std::int64_t m_counter = 0;
     std::map<MyId, SyncMode> m_planned;
-    std::map<Zxid, MyId> m_proposers;  ///< until they have logged it
-    std::set<Zxid> m_logged;           ///< by this term's leader
-    std::set<Zxid> m_lost;             ///< not in the history of the next leader
+    std::map<Zxid, MyId> m_proposers;  ///< each entry stays until the proposer has logged the write
+    std::set<Zxid> m_logged;           ///< the writes that this term's leader has logged
+    std::set<Zxid> m_lost;             ///< the writes that are not in the next leader's history
     std::map<int, MyId> m_connected;
     std::set<std::int64_t> m_sessions, m_expired, m_closed;
 };
@@ -228,7 +228,8 @@ private:
         return true;
     }
 
-    /// It would send lost writes again, or be ahead of wiped servers. It stays only if a real client was refused.
+    /// Crashes the writing client, which would otherwise resend lost writes or be ahead of wiped servers. The client
+    /// stays only if a real client was refused.
     void dismissWriter() {
         if (m_writer != 0 && !m_plan.refusesClient) command("C" + std::to_string(m_writer) + " crash");
         m_writer = 0;
