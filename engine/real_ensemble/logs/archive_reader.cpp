@@ -45,7 +45,8 @@ struct Compression {
     int (*enable)(archive*);
 };
 
-/// Beside gzip. A browser has none, and libarchive would start another program for one that it was built without.
+/// Lists the built-in formats other than gzip, because libarchive would start an external program for any other format.
+/// The browser build has none.
 std::vector<Compression> builtInCompressions() {
     std::vector<Compression> all;
     if constexpr (!platform::kIsBrowser) {

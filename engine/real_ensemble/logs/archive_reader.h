@@ -17,7 +17,7 @@ using ByteSource = std::function<std::string_view()>;
 
 class ArchiveReader {
 public:
-    /// By the first bytes of a file. A gzip file counts only if it holds a tar archive.
+    /// Recognizes an archive by its first bytes. A gzip file counts only if it holds a tar archive.
     static bool recognizes(std::string_view head);
 
     explicit ArchiveReader(ByteSource source);
@@ -27,9 +27,9 @@ public:
 
     /// The path of the next regular file. It is empty for a compressed file that is no archive, such as a `.bz2`.
     std::optional<std::string> nextFile();
-    /// Of the current file, as a ByteSource gives them.
+    /// Returns the next bytes of the current file, under the same rules as a ByteSource.
     std::string_view nextBytes();
-    /// Why the archive or the current file ended early, in libarchive's words. Asking clears it.
+    /// Returns and clears libarchive's message about why the archive or the current file ended early.
     std::string takeDamage();
 
 private:

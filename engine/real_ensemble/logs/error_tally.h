@@ -10,7 +10,7 @@ namespace zab::real {
 
 class ErrorTally {
 public:
-    /// For each severity, so that a flood of warnings cannot push out an exit reason.
+    /// The limit applies per severity, so that a flood of warnings cannot push out an exit reason.
     static constexpr std::size_t kMostQuotes = 100;
 
     /// Whether a line that belongs to no record is the way in which a program or its host reports an exit.

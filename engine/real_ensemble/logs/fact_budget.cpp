@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kFactKinds = std::numeric_limits<std::underlying_type_t<FactKind>>::max() + 1;
 
-/// What the fact will take once it is whole.
+/// Estimates the memory that the draft will need as a LogFact.
 std::size_t bytesOfFact(const FactDraft& draft, const LogPiece& piece) {
     constexpr std::size_t kAllocations = 80;
     const std::size_t quotes = draft.beforeNumber != 0 ? 2 : 1;
@@ -77,7 +77,7 @@ void FactBudget::makeRoom(LogPieces& pieces) {
         const auto last = kind.stamps.begin() + static_cast<std::ptrdiff_t>(kind.dropped - 1);
         std::ranges::nth_element(kind.stamps, last);
         kind.keptFrom = *last;
-        // From here on it counts those to drop among the facts with just that stamp.
+        // From here on, `dropped` counts only the facts to drop whose timestamp equals `keptFrom`.
         kind.dropped = static_cast<std::size_t>(std::count(kind.stamps.begin(), last + 1, kind.keptFrom));
     }
     std::size_t dropped = 0;

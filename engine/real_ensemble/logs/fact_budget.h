@@ -14,7 +14,8 @@ public:
 
     void count(const FactDraft& draft, const LogPiece& piece);
     void countText(std::size_t bytes) { m_used += bytes; }
-    /// For a fact far from any election: once facts have had to go, routine ones are refused, and counted as dropped.
+    /// Call this for a fact far from any election. Once the budget has dropped any facts, routine ones are refused and
+    /// counted as dropped.
     bool refuses(FactKind kind);
     std::int64_t dropped() const { return m_dropped; }
     bool isExceeded() const { return m_used > m_limit; }

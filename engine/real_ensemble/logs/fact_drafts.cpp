@@ -47,7 +47,7 @@ std::string_view FactDrafts::textOf(const FactDraft& draft) const {
 void FactDrafts::cutTo(std::size_t drafts, std::size_t bytes) {
     m_drafts.resize(drafts);
     m_buffer.resize(bytes);
-    // Nothing counts spare capacity. A piece that fills the budget alone keeps it, since it soon needs it again.
+    // The budget ignores spare capacity, so a large excess is freed. A smaller one stays for reuse.
     constexpr std::size_t kMostSlack = 5;
     if (m_drafts.capacity() > kMostSlack * drafts) m_drafts.shrink_to_fit();
     if (m_buffer.capacity() > kMostSlack * bytes) m_buffer.shrink_to_fit();

@@ -64,7 +64,7 @@ public:
         return dropped;
     }
 
-    /// No draft is left.
+    /// Turns all drafts into facts, and leaves this object empty.
     std::vector<LogFact> finish(const std::string& file);
 
 private:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// In ZooKeeper's own layout, all between the stamp and the message repeats. Recognizing it is quicker than parsing it.
+// In ZooKeeper's own layout, the text between timestamp and message repeats, so a lookup is faster than parsing.
 #pragma once
 
 #include "engine/real_ensemble/observed/evidence.h"

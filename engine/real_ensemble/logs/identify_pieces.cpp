@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Works out whose a piece is if none of its lines tells.
+// Works out which server wrote a piece if none of its lines names the server.
 #include "engine/real_ensemble/logs/log_piece.h"
 #include "engine/real_ensemble/logs/text_scan.h"
 
@@ -12,7 +12,8 @@ namespace zab::real {
 
 namespace {
 
-/// The same for the rotated files of one log: without ".gz", ".1" and ".2026-12-18". An origin stands for itself.
+/// Returns the name that a log's rotated files share, without ".gz", ".1" or ".2026-12-18". If the piece has an origin,
+/// the origin is used instead of the file name.
 std::string familyOf(const LogPiece& piece) {
     std::string_view name = piece.origin.empty() ? piece.file : piece.origin;
     for (const std::string_view ending : {".log", ".out", ".txt", ".json"}) {
@@ -37,7 +38,7 @@ struct NumberedName {
     bool countsFromZero = false;  ///< a pod of a StatefulSet
 };
 
-/// Only a number behind a word for a server counts, in the file's name or its folder's: not that of "outage2".
+/// A number in a file or folder name counts only after a word for a server, so "outage2" does not count.
 std::optional<NumberedName> numberedNameOf(const LogPiece& piece) {
     std::string name = lowered(familyOf(piece));
     int folders = 0;
@@ -73,7 +74,8 @@ void identifyByNeighbor(LogPieces& pieces) {
     }
 }
 
-/// A family with one server. Blocks of one file that a divider separates may well be from different servers.
+/// A piece inherits the id of its family (see familyOf()) if all identified pieces there agree. Blocks of one file that
+/// a divider separates may be from different servers.
 void identifyByFamily(LogPieces& pieces) {
     std::map<std::string, std::vector<const LogPiece*>> known;
     for (const LogPiece& piece : pieces)

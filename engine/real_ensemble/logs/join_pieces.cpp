@@ -16,7 +16,7 @@ constexpr std::ptrdiff_t kMostFactsCompared = 2000;
 
 bool isEarlierFact(const LogFact& a, const LogFact& b) { return a.stamp < b.stamp; }
 
-/// Not partition_point, since stamps are only nearly sorted.
+/// std::partition_point cannot be used, because the timestamps are only nearly sorted.
 std::ptrdiff_t countBefore(const std::vector<LogFact>& facts, WallTime stamp) {
     std::size_t low = 0;
     for (std::size_t high = facts.size(); low < high;) {
@@ -58,13 +58,13 @@ void addOverlapping(ServerLog& log, LogPiece& piece, bool isWrittenLater) {
     const std::ptrdiff_t start = countBefore(facts, piece.firstStamp - kShortestSilence);
     const std::ptrdiff_t end = std::max(start, countBefore(facts, piece.lastStamp + kShortestSilence));
     const auto from = facts.begin() + start;
-    // Where both have lines, a gap is one only if the fuller piece has it, and the earlier one is taken for that.
+    // Where pieces overlap, the earlier piece is assumed to be more complete, so the later piece's gaps are dropped.
     std::erase_if(piece.facts, [&](const LogFact& fact) {
         return fact.kind == FactKind::Silence && fact.stamp - fact.number < log.lastStamp;
     });
     dropKnownFacts({from - std::min(start, kMostFactsCompared), facts.begin() + end}, piece.facts);
     if (piece.facts.empty()) return;
-    // Threads write a little out of order, so what merely goes on from the end is not sorted in.
+    // Threads write slightly out of order, so a piece that barely overlaps the end is appended instead of merged.
     constexpr WallTime kDisorder = 50;
     if (piece.facts.front().stamp >= log.lastStamp - kDisorder) isWrittenLater = true;
     if (!isWrittenLater) {
@@ -102,7 +102,7 @@ void addFollowing(ServerLog& log, LogPiece& piece) {
     std::ranges::move(piece.facts, std::back_inserter(log.facts));
 }
 
-/// A LearnerHandler names its learner once. Without thread names, the sync answers the comparison before it.
+/// A LearnerHandler names its learner only once. Without thread names, a sync belongs to the preceding comparison.
 void nameLearners(ServerLog& log) {
     std::map<std::string, MyId> ofThread;
     std::vector<const LogFact*> unanswered;

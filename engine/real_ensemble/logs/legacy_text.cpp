@@ -69,7 +69,7 @@ bool hasStrayCharacter(std::string_view utf8) {
     return false;
 }
 
-/// Empty if that gives no Chinese.
+/// Returns an empty string if the decoded text is not Chinese.
 QString fromGbk(std::string_view bytes) {
     const QString text = platform::decodeCodePage(platform::CodePage::Gbk, bytes);
     return std::ranges::any_of(text, [](QChar c) { return c.script() == QChar::Script_Han; }) ? text : QString();

@@ -33,7 +33,7 @@ void LineOrder::endWrappedLine() {
 void LineOrder::hold(std::string_view text) {
     constexpr int kEnoughStamps = 30;
     constexpr std::size_t kMostSampled = std::size_t{256} * 1024;
-    // Each block is turned on its own. The collector then joins them as it joins rotated files.
+    // Each block is reversed separately. The collector then joins the blocks like rotated files.
     constexpr std::size_t kBlock = std::size_t{16} * 1024 * 1024;
     const LogLine line = m_parser.parse(text);
     const std::size_t size = m_text.size() + m_held.size() * sizeof(HeldLine);
@@ -52,7 +52,7 @@ void LineOrder::countStamp(const LogLine& line) {
     last = line.stamp.time;
 }
 
-/// Threads write a little out of order, and people paste one log below another, so a few falls mean nothing.
+/// Threads write slightly out of order, and people concatenate logs, so a few backward steps in time mean nothing.
 void LineOrder::decide() {
     m_order = m_falls >= 2 && m_falls >= 3 * m_rises ? Order::NewestFirst : Order::OldestFirst;
     if (m_order == Order::NewestFirst) return;

@@ -13,7 +13,7 @@ class LineOrder {
 public:
     explicit LineOrder(LogCollector& collector) : m_collector(collector) {}
 
-    /// It joins the pieces of a record or a stack trace's line that a terminal has broken at its edge.
+    /// Rejoins a record or a stack trace line that a terminal has wrapped.
     void addLine(std::string_view text, bool isClean) {
         m_longestLine = std::max(m_longestLine, text.size());
         if (m_wrapWidth == 0 && !isTerminalWidth(text.size())) addWholeLine(text, isClean);
@@ -52,7 +52,7 @@ private:
     std::size_t m_wrapWidth = 0, m_pieces = 0;  ///< of m_wrapped
     std::size_t m_longestLine = 0;
     std::vector<HeldLine> m_held;
-    std::int64_t m_lines = 0;                                   ///< that were passed on
+    std::int64_t m_lines = 0;                                   ///< how many lines were passed on
     std::map<std::string, WallTime, std::less<>> m_lastStamps;  ///< by origin
     int m_rises = 0, m_falls = 0;
 };

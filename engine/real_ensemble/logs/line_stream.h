@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Turns bytes, in chunks of any size, into lines. It unpacks gzip and decodes UTF-16, and knows both by their looks.
+// Turns bytes, in chunks of any size, into lines. Gzip and UTF-16 are detected from the content and decoded.
 #pragma once
 
 #include <functional>
@@ -25,7 +25,7 @@ public:
     [[nodiscard]] bool isLineClean() const { return m_isChunkClean && m_partial.empty(); }
     /// Why a gzip file ended early, in zlib's words. Empty if it did not.
     const std::string& damage() const { return m_damage; }
-    /// After unpacking.
+    /// Returns the number of bytes after decompression.
     std::int64_t bytes() const { return m_bytes; }
 
 private:

@@ -19,7 +19,7 @@ constexpr std::size_t kMostOrigins = 256, kMostPieces = 10'000, kMostWriters = 6
 constexpr int kMostProseBreaks = 64;
 /// Threads stamp a line before they write it, so stamps go back a little.
 constexpr WallTime kUsualDisorder = 1000;
-/// So many quick returns to an earlier server show that the lines of several are mixed.
+/// This many quick switches back to an earlier server show that several servers' lines are interleaved.
 constexpr int kTurnsOfInterleaving = 3;
 constexpr WallTime kLongestTurn = 60'000;
 
@@ -27,7 +27,7 @@ bool goesBack(const LogPiece& piece, WallTime stamp) {
     return stamp < piece.lastStamp - kUsualDisorder || stamp < piece.firstStamp;
 }
 
-/// Other programs start, stop and fail in the same words.
+/// Not every match identifies ZooKeeper, because other programs start, stop and fail with the same messages.
 bool isDistinctive(const LogMatch& match) {
     using enum FactKind;
     const FactKind kind = match.fact.kind;
@@ -146,7 +146,7 @@ void LogCollector::addNotUnderstood(std::int64_t lines, std::int64_t number, std
         m_firstNotUnderstood = quoteLogLine(m_file, number, text);
 }
 
-/// A record in a layout that is not known, a line of a script, or prose.
+/// Handles a record in an unknown layout, a script's output, or prose.
 void LogCollector::addOtherLine(const LogLine& line) {
     const bool isUnknown = line.type == LogLine::Type::Unknown;
     if (!isUnknown && line.message.empty()) return;
@@ -204,7 +204,7 @@ void LogCollector::closeRecord(Source& source) {
 
 RecordSigns::Reading LogCollector::tally(OpenRecord& record, PieceWriter* writer) {
     const RecordSigns::Reading reading = record.close();
-    // A summary may leave out a server's vague or minor problem, and then nothing must hide an odd exception in it.
+    // The summary may omit a server's vague or minor problem, so such a record stays eligible for quoting.
     const KnownProblem* known = reading.problem;
     const bool isExplained =
         known != nullptr && (!reading.isServers || (known->harm <= Harm::Refuses && !known->isVague));
@@ -317,7 +317,7 @@ PieceWriter* LogCollector::writerFor(Source& source, const LogLine& line, const 
     return beginPiece(source);
 }
 
-/// What was attributed by the line before it turns out to have been a guess.
+/// Drops the facts whose server was taken from the preceding line, which is unreliable in interleaved logs.
 void LogCollector::beginInterleaving(Source& source) {
     source.isInterleaved = true;
     LogLineParser parser;

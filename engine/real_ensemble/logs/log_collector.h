@@ -28,10 +28,10 @@ private:
         std::string origin;
         std::size_t number = 0;
         std::deque<PieceWriter> writers;  ///< the latest piece of each server
-        PieceWriter* current = nullptr;   ///< it got the last record that could be attributed
+        PieceWriter* current = nullptr;   ///< the writer of the last record that could be attributed
         bool isInterleaved = false;       ///< servers take turns, so the line before says nothing about a line
         bool isInRecord = false;          ///< the last record was a server's
-        bool isAttributed = false;        ///< and went to `current`
+        bool isAttributed = false;        ///< the last record went to `current`
         bool hasRecords = false, followsProse = false;
         int proseBreaks = 0, turns = 0;
         OpenRecord record;
@@ -65,7 +65,7 @@ private:
     LogFacts m_facts;
     std::size_t m_sourcesSoFar = 0;
 
-    std::string m_path, m_file;  ///< the second is for citations
+    std::string m_path, m_file;  ///< m_file is the name used in citations
     std::int64_t m_lineNumber = 0;
     LineCounts m_fileCounts;
     LineRef m_firstNotUnderstood;

@@ -45,7 +45,7 @@ enum class FactKind : std::uint8_t {
     SessionClosed,    ///< session
     SessionExpiring,  ///< session; number = its timeout in ms
     SessionInvalid,   ///< "Invalid session ... probably expired"; session; text = the client's address
-    ClientRefused,    ///< it has seen too much; text = its address, zxid = what it has seen, had = the server's
+    ClientRefused,    ///< the client is ahead; text = its address, zxid = its last zxid, had = the server's
     SlowFsync,        ///< number = ms
     JvmPause,         ///< JvmPauseMonitor's warning; number = ms
     ReadTimeout,      ///< an exception says that the other side was silent; before = the record above it
@@ -68,8 +68,8 @@ struct FactValues {
     Round round = 0;
     SessionId session = {};
     std::int64_t number = 0;
-    std::int64_t repeats = 1;  ///< how many lines of the same content it stands for
-    WallTime lastStamp = 0;    ///< of the last of them
+    std::int64_t repeats = 1;  ///< how many lines with the same content the fact represents
+    WallTime lastStamp = 0;    ///< the timestamp of the last of those lines
 };
 
 struct LogFact : FactValues {
@@ -84,7 +84,7 @@ struct ServerLog {
     MyId id = kNoServer;        ///< if `identity` is Unknown, a stand-in that no line of the input mentions
     Evidence identity;          ///< why these lines are taken for that server's
     std::string name;           ///< the host, pod or container in front of its lines, or else its first file
-    bool isStandalone = false;  ///< it last ran without an ensemble
+    bool isStandalone = false;  ///< the server last ran without an ensemble
     std::vector<std::string> files;
     std::string release;   ///< "3.8.0", if it was logged
     bool hasZone = false;  ///< the stamps name their time zone
@@ -96,7 +96,7 @@ struct ServerLog {
 struct LineCounts {
     std::int64_t bytes = 0, lines = 0;
     std::int64_t zooKeeper = 0;      ///< log records, with the lines of their stack traces
-    std::int64_t client = 0;         ///< the same of a ZooKeeper client
+    std::int64_t client = 0;         ///< a ZooKeeper client's records, with the lines of their stack traces
     std::int64_t loose = 0;          ///< those of a server or its start script that lack a time or a known layout
     std::int64_t records = 0;        ///< of a server, without their stack traces
     std::int64_t notUnderstood = 0;  ///< none of those, and not blank

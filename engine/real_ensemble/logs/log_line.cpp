@@ -38,7 +38,7 @@ bool takeBrackets(std::string_view& text, std::string_view& content) {
     return true;
 }
 
-/// ZooKeeper's own layout has "thread:Class@123". Returns whether it is that.
+/// Returns whether `content` has ZooKeeper's own layout, "thread:Class@123".
 bool readThread(std::string_view content, LogLine& line) {
     if (line.thread.empty()) line.thread = content;
     std::size_t at = content.size();
@@ -137,7 +137,7 @@ LogLine::Writer writerOf(const LogLine& line, bool hasOwnLayout) {
 
 MyId idInThread(std::string_view thread) {
     MyId id = kNoServer;
-    // A standalone server numbers these threads 0, so only another number tells.
+    // A standalone server numbers these threads 0, so only a nonzero number identifies a server.
     if (thread.empty()) return id;
     for (const std::string_view name : {"SyncThread:", "CommitProcessor:", "ProcessThread(sid:",
                                         "FollowerRequestProcessor:", "ObserverRequestProcessor:"})
@@ -150,7 +150,7 @@ MyId idInThread(std::string_view thread) {
 bool takeHeading(std::string_view& text, LogLine& line, bool& hasOwnLayout) {
     if (text.size() > 6 && scan::begins(text, " INFO ") && scan::isLetter(text[6]))  // a shortcut for Kafka's lines
         return scan::take(text, " INFO ");
-    hasOwnLayout = scan::take(text, " [myid:] - ");  // and one for most lines since 3.8
+    hasOwnLayout = scan::take(text, " [myid:] - ");  // a shortcut for most lines since 3.8
     bool hasLevel = false;
     for (int part = hasOwnLayout ? 2 : 0; part < 8 && line.logger.empty(); ++part) {
         scan::skipBlanks(text);
@@ -314,7 +314,7 @@ std::string_view withoutColors(std::string_view text, std::string& buffer) {
     return buffer.append(text);
 }
 
-/// A stamp in words, or seconds or milliseconds since 1970.
+/// Reads a timestamp that is a formatted date, or seconds or milliseconds since 1970.
 std::optional<LogStamp> stampOf(const JsonLogRecord& record, LogStampReader& stamps) {
     std::string_view time = record.time, fraction = record.nanoseconds;
     if (LogStamp stamp; stamps.take(time, stamp)) return stamp;

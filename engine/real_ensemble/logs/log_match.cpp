@@ -170,7 +170,7 @@ const PatternIndex& patternIndex() {
     return index;
 }
 
-/// Releases differ in blanks, and in a comma before a blank.
+/// Matches loosely, because releases differ in spaces, and in a comma before a space.
 bool takePatternWords(std::string_view& text, std::string_view words) {
     if (scan::take(text, words)) return true;
     for (const char c : words) {

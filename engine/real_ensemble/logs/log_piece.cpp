@@ -73,7 +73,7 @@ bool saysTheSame(const LogFact& a, const LogFact& b) {
 }
 
 bool saysTheSame(const FactValues& a, std::string_view textOfA, const FactValues& b, std::string_view textOfB) {
-    // Its text gets the exception only with the next line.
+    // The texts of CannotReach facts are not compared, because the exception is only appended with the next line.
     if (a.kind == FactKind::CannotReach) return b.kind == a.kind && a.peer == b.peer;
     if (a.kind == FactKind::Started) return b.kind == a.kind;
     const bool hasClientPort =

@@ -17,7 +17,7 @@ struct LogPiece {
     MyId id = kNoServer;
     Evidence identity;
     std::size_t serial = 0;  ///< from 1, in the order of the input
-    /// The id that it logged, if another host used the same one at the same time. It then gets a stand-in.
+    /// Holds the logged id if another host used that id at the same time. The piece then gets a placeholder id.
     struct Twin {
         MyId id = kNoServer;
         Evidence evidence;
@@ -54,7 +54,7 @@ std::string_view addressWithoutPort(std::string_view address);
 
 /// Gives an id to each piece that did not log one: that of its neighbors, of its name, or a stand-in.
 void identifyLogPieces(LogPieces& pieces);
-/// Puts each server's pieces in order, without what they have twice.
+/// Puts each server's pieces in order, and removes duplicate facts.
 std::vector<ServerLog> joinLogPieces(LogPieces& pieces);
 
 }  // namespace zab::real

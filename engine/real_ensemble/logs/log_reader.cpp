@@ -20,14 +20,14 @@ namespace zab::real {
 
 namespace {
 
-/// A pipe gives no more at once, and the whole chunk is cleared for each read.
+/// A larger chunk would waste time: a pipe delivers no more at once, and each read clears the whole chunk.
 constexpr std::size_t kLogChunk = std::size_t{64} * 1024;
 constexpr int kDeepestFolder = 32, kDeepestArchive = 3, kMostArchivedFiles = 100'000;
 
 struct LogFile {
     std::string path;
     std::int64_t size = 0;
-    bool isNamed = false;  ///< by the user, rather than found in a folder
+    bool isNamed = false;  ///< the user named the file, instead of a folder that contains it
 };
 
 /// "log.1" may as well be a rotated text file.
@@ -153,7 +153,7 @@ public:
     LogCollector collector;
 
 private:
-    /// `depth` counts the archives around it.
+    /// `depth` is the number of archives that enclose the content.
     Slices<> readContent(const std::string& path, bool isNamed, const ByteSource& source, int depth) {
         constexpr std::size_t kTellingBytes = 4096;  // a pipe may give fewer at a time
         std::string head;

@@ -20,8 +20,8 @@ struct ReadProblem {
 
 struct LogReading {
     LogFacts facts;
-    std::optional<ReadProblem> problem;  ///< it stopped here
-    std::vector<ReadProblem> warnings;   ///< files that it read in part, or skipped
+    std::optional<ReadProblem> problem;  ///< the problem that stopped the reading
+    std::vector<ReadProblem> warnings;   ///< files that were skipped or only partly read
 };
 
 /// "-" is standard input.

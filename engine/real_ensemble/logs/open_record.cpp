@@ -14,7 +14,7 @@ bool isExitReason(std::string_view message, const LogMatch* match) {
            !message.ends_with("thread exited");
 }
 
-/// For a line whose layout is not known.
+/// Finds the server's id after "[myid" in a line whose layout is unknown.
 MyId idNamedIn(std::string_view text) {
     const std::size_t at = text.find("[myid");
     MyId id = kNoServer;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A record that may tell of a problem. Only the end of its stack trace decides that, so it stays open until then.
+// A log record that may show a problem. The record stays open until its stack trace ends, since any line may matter.
 #pragma once
 
 #include "engine/real_ensemble/logs/log_line.h"
@@ -21,11 +21,11 @@ public:
         return line.isWarning || !line.hasLevel || RecordSigns::beginsWithSign(line.message);
     }
 
-    /// `line` is of any type. `match` is null if no pattern fits.
+    /// Starts a record at `line`, whose type need not be LogLine::Type::Record. `match` is null if no pattern fits.
     void begin(const LogLine& line, std::int64_t number, Source source, const LogMatch* match = nullptr);
     void addException(std::string_view exception, std::string_view wholeLine, std::int64_t number);
     void addFrame(std::string_view frame);
-    /// Its parts stay readable until the next begin().
+    /// The record's parts stay readable until the next begin().
     RecordSigns::Reading close();
 
     [[nodiscard]] bool isOpen() const { return m_isOpen; }
@@ -39,10 +39,10 @@ public:
 
     Source source = Source::Bare;
     QuotedError::Severity severity = QuotedError::Severity::Warning;
-    bool isWarning = false;        ///< or worse, or it has an exception
+    bool isWarning = false;        ///< the level is WARN or worse, or the record has an exception
     bool isFact = false;           ///< a pattern accounts for its message
-    bool isOnlyException = false;  ///< no message comes before it
-    MyId id = kNoServer;           ///< if the line tells
+    bool isOnlyException = false;  ///< the record starts with an exception instead of a message
+    MyId id = kNoServer;           ///< set if the line names its server
 
 private:
     void addPart(std::string_view text, std::string_view line, std::int64_t number);

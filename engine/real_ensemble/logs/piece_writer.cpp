@@ -13,10 +13,10 @@ namespace {
 
 constexpr int kRepeatsKeptApart = 20;
 constexpr WallTime kLongestGapInRun = 300'000, kLongestReasonAge = 30'000;
-/// So long after a change of state, even routine facts are worth their memory.
+/// For this long after a state change, even routine facts are worth keeping.
 constexpr WallTime kAftermath = 120'000;
 constexpr std::size_t kMostRuns = 1024, kMostReasons = 32;
-/// So much of a line decides its quote: a character at the limit may have four bytes.
+/// A quote needs this many bytes of its line, because a character at the limit may have four bytes.
 constexpr std::size_t kQuotedBytes = kLongestQuote + 4;
 constexpr std::string_view kAnyThread = "*";
 
@@ -135,7 +135,7 @@ void PieceWriter::addDroppedSession(std::string_view exception, std::string_view
     add(match.fact, {{number, wholeLine}, {}, m_text});
 }
 
-/// A socket closes after its thread's goodbye, or before it if the leader has dropped the learner.
+/// A socket closes after its thread logs "GOODBYE", or earlier if the leader has dropped the learner.
 void PieceWriter::nameLostLearner(MyId peer, const std::string& thread) {
     const auto dropped = m_reasons.find(kAnyThread);
     if (dropped != m_reasons.end() && dropped->second.number == m_piece->lastNumber) {
@@ -195,14 +195,15 @@ void PieceWriter::forgetPlaces() {
     m_awaitsException = false;
 }
 
-/// Makes it the fact at hand.
+/// Makes `fact` the current fact: gives it the record's timestamp, and keeps its text in m_text.
 void PieceWriter::takeUp(FactValues& fact, std::string_view text) {
     fact.stamp = fact.lastStamp = m_stamp;
     m_text.clear();
     if (!text.empty()) appendQuotable(m_text, text);
 }
 
-/// A fact that is not folded is expected to be added, behind at most a Silence.
+/// Returns true if the fact was counted as a repeat of an earlier one. Otherwise the caller must add the fact next,
+/// with at most a Silence before it, because its position is recorded here.
 bool PieceWriter::folds(const FactValues& fact) {
     using enum FactKind;
     const FactKind kind = fact.kind;

@@ -21,11 +21,11 @@ public:
     bool isStart(const LogMatch* match) const;
     /// `match` is null for a record that fits no pattern. Its fact gets its stamp, and may change.
     void addRecord(const LogLine& line, std::int64_t number, LogMatch* match);
-    /// The head or a cause of the stack trace below the last record.
+    /// Adds the first line or a "Caused by" line of the stack trace below the last record.
     void addException(std::string_view exception, std::string_view wholeLine, std::int64_t number);
-    /// The last record, now that its stack trace is complete.
+    /// Adds the problem that the last record shows, once its stack trace is complete.
     void addTrouble(const KnownProblem& problem, const OpenRecord& record);
-    /// After facts were dropped.
+    /// Call this after facts were dropped, because the stored positions of drafts are then stale.
     void forgetPlaces();
 
 private:
@@ -53,13 +53,13 @@ private:
     LogPiece* m_piece;
     FactBudget* m_budget;
     bool m_isLeading = false, m_awaitsPeer = false, m_rereadsConfiguration = false;
-    bool m_awaitsException = false;                        ///< the last draft does
-    std::string m_text;                                    ///< of the fact at hand
+    bool m_awaitsException = false;                        ///< the last draft is waiting for its exception
+    std::string m_text;                                    ///< the text of the current fact
     std::optional<std::string> m_awaitingReason;           ///< a key of m_reasons
-    WallTime m_stamp = 0;                                  ///< of the last record
-    WallTime m_lastChange = 0;                             ///< of the state
+    WallTime m_stamp = 0;                                  ///< the time of the last record
+    WallTime m_lastChange = 0;                             ///< the time of the last state change
     std::map<std::string, Reason, std::less<>> m_reasons;  ///< by thread
-    std::vector<MyId> m_droppedLearners;                   ///< whose goodbyes are still to come
+    std::vector<MyId> m_droppedLearners;                   ///< learners whose "GOODBYE" lines are still to come
     std::map<std::uint64_t, Run> m_runs;                   ///< by what the repeated facts are about
 };
 

@@ -49,7 +49,7 @@ FoundProblem& ProblemTally::entryFor(Records& records, const LogPiece* piece) {
 
 void ProblemTally::add(const RecordSigns::Reading& reading, const OpenRecord& record, const std::string& file,
                        const LogPiece* piece) {
-    // Every start has these. Without times, only the order of the lines shows that the server got over them.
+    // Every start logs these problems. Without times, only the line order shows that the server recovered.
     if (reading.problem->id == "began-to-serve")
         for (const std::string_view id : {"peer-refuses", "peer-hangs-up", "no-call-back", "still-looking"})
             if (const auto earlier = m_records.find(&knownProblem(id));

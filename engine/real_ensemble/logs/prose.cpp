@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads a line from the left until a word gives its writer away.
+// Reads a line from the left until a word shows whether a person or a program wrote the line.
 #include "engine/real_ensemble/logs/prose.h"
 
 #include "engine/real_ensemble/logs/record_signs.h"

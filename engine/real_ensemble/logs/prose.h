@@ -6,7 +6,7 @@
 
 namespace zab::real {
 
-/// For a line without a time or a level. Source code counts as prose.
+/// Expects a line without a time or a level. Source code counts as prose.
 bool isProse(std::string_view line);
 
 }  // namespace zab::real

@@ -41,7 +41,7 @@ private:
 
     std::vector<Scanned> m_recent;  ///< by the hash of the text, because errors repeat, and their frames even more
     std::bitset<kMostSigns> m_seen;
-    /// In a flood, one record follows another with the same signs.
+    /// The last result is cached, because consecutive records in a flood have the same signs.
     struct {
         std::bitset<kMostSigns> seen;
         bool isOnlyInfo = false;

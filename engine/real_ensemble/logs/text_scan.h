@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes words and numbers from the front of a text. What fails leaves the text as it was.
+// Takes words and numbers from the front of a text. A function that fails leaves the text unchanged.
 #pragma once
 
 #include "engine/core/base/split.h"
@@ -20,7 +20,7 @@ constexpr bool isLetter(char c) { return isUpper(c) || (c >= 'a' && c <= 'z'); }
 constexpr bool isBlank(char c) { return c == ' ' || c == '\t'; }
 inline bool contains(std::string_view text, std::string_view part) { return text.find(part) != kNowhere; }
 
-/// Inlined, a comparison with a literal is a few instructions. As a call it took a fifth of the reader's time.
+/// Inlining reduces a comparison with a literal to a few instructions. Calls would take a fifth of the reading time.
 [[gnu::always_inline]] inline bool begins(std::string_view text, std::string_view front) {
     if (front.empty() || text.size() < front.size()) return front.empty();
     return text[0] == front[0] && std::memcmp(text.data(), front.data(), front.size()) == 0;
@@ -57,7 +57,7 @@ inline std::uint64_t marksOf(char c, const char* bytes) {
     return ~(((differences & kLowBits) + kLowBits) | differences | kLowBits);
 }
 
-/// As find(), without a call, which costs more than the search if `c` is near.
+/// Works like find(), but avoids the call, which costs more than the search if `c` is near.
 [[gnu::always_inline]] inline std::size_t findNear(std::string_view text, char c, std::size_t from = 0) {
     const std::size_t end = std::min(text.size(), from + 32);
     for (; kIsLittleEndian && from + 8 <= end; from += 8)
@@ -66,7 +66,7 @@ inline std::uint64_t marksOf(char c, const char* bytes) {
     return text.find(c, from);
 }
 
-/// As rfind(), which looks at one byte at a time.
+/// Works like rfind(), but checks eight bytes at a time instead of one.
 inline std::size_t findLast(std::string_view text, char c) {
     for (; kIsLittleEndian && text.size() >= 8; text.remove_suffix(8))
         if (const std::uint64_t marks = marksOf(c, text.data() + text.size() - 8); marks != 0)

@@ -31,7 +31,7 @@ constexpr RecordContext kRecordContexts[] = {
      "following the leader|observing the leader|LearnerHandler|quorum.Learner.|QuorumPacket|LeaderConnector|"
      "Unexpected exception, tries=|Unexpected exception causing shutdown"},
     {"@bare", {}},          // a line of a shell, a script or the JVM, outside of any log
-    {"@untimed", {}},       // it is on no server's timeline, which would tell more
+    {"@untimed", {}},       // the record is on no server's timeline, which would explain more
     {"@textAsLength", {}},  // a number whose four bytes are letters, such as "GET "
     {"@tlsAsLength", {}},   // a number whose bytes begin a TLS record
 };

@@ -11,11 +11,11 @@ namespace zab::real {
 
 /// The values rank the members: a lower one is graver.
 enum class Harm : std::uint8_t {
-    Stops = 0,    ///< it ends a server or its service, or keeps it from starting
-    Blocks = 1,   ///< it keeps servers apart
-    Refuses = 2,  ///< it concerns single clients or requests
-    Follows = 3,  ///< it accompanies many faults and even a normal start, so it counts only if nothing explains more
-    None = 4,     ///< it only looks like an error
+    Stops = 0,    ///< the problem stops a server or its service, or prevents a start
+    Blocks = 1,   ///< the problem keeps servers from working together
+    Refuses = 2,  ///< the problem affects single clients or requests
+    Follows = 3,  ///< the problem accompanies many faults and even normal starts, so better explanations win
+    None = 4,     ///< the record only looks like an error
 };
 
 struct KnownProblem {     // NOLINT(clang-analyzer-optin.performance.Padding): a row reads best in this order
@@ -30,9 +30,9 @@ struct KnownProblem {     // NOLINT(clang-analyzer-optin.performance.Padding): a
     const char* nextStep = "";
     std::string_view setting = {};
     const char* lesson = "";
-    bool isVague = false;         ///< it names no reason, so any other row that fits goes first
-    bool mayBeInfo = false;       ///< otherwise a record at that level shows nothing as grave as Stops or Blocks
-    bool needsClientLog = false;  ///< its words are not ZooKeeper's, so they count only beside a client's lines
+    bool isVague = false;         ///< the row names no reason, so any other matching row wins
+    bool mayBeInfo = false;       ///< if false, an INFO record cannot show a problem of harm Stops or Blocks
+    bool needsClientLog = false;  ///< the phrases are not ZooKeeper's, so they count only with a client's lines
     /// For a pause, which is harmless unless it costs a connection: the rows that show such a loss, joined by "|".
     /// The first of them that is found decides.
     std::string_view explains = {};
