@@ -11,7 +11,7 @@
 namespace zab::real::live {
 
 struct HostAddress {
-    QString name;  ///< or an IP address, without brackets
+    QString name;  ///< a host name, or an IP address without brackets
     quint16 port = 2181;
 
     bool operator==(const HostAddress&) const = default;
@@ -26,7 +26,7 @@ struct Hosts {
     QString text() const;
 };
 
-/// Looks up no name. If `text` is no connect string, `problem` says why in one sentence.
+/// Does not resolve host names. If `text` is not a connect string, `problem` says why in one sentence.
 std::optional<Hosts> parseHosts(const QString& text, QString& problem);
 
 }  // namespace zab::real::live

@@ -16,7 +16,7 @@ ReadSession::ReadSession(Hosts hosts, Listener listener) : m_hosts(std::move(hos
     m_socket.setReadBufferSize(kSocketBuffer);
     QObject::connect(&m_socket, &QTcpSocket::connected, &m_socket, [this] {
         m_socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        // It names no zxid, or else an ensemble that was restored from a backup would refuse it forever.
+        // The handshake sends zxid 0, or an ensemble restored from a backup would refuse the client forever.
         send(juteOf(std::int32_t{0}, Zxid(), kWantedTimeoutMs, m_session,
                     m_session ? m_password : std::string(16, '\0'), m_acceptsReadOnly));
     });

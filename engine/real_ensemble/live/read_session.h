@@ -19,7 +19,7 @@ public:
     struct Listener {
         std::function<void(bool isNewSession)> connected;
         std::function<void(ZnodeReply)> replied;
-        /// The reads that were open get no reply.
+        /// Reads that were in flight get no reply.
         std::function<void()> disconnected;
         std::function<void(SessionId)> expired;
     };
@@ -30,7 +30,7 @@ public:
 
     bool isIdle() const { return m_state == State::Idle; }
     bool isConnected() const { return m_state == State::Connected; }
-    /// Connecting or connected to this one, or was so last.
+    /// Returns the index of the host of the current or most recent connection attempt.
     std::size_t host() const { return m_host; }
     /// Whether the server of its session has said that it is read-only.
     bool isReadOnly() const { return m_isReadOnly; }
@@ -38,9 +38,9 @@ public:
     /// The newest transaction that its server had applied at its last reply.
     Zxid zxid() const { return m_zxid; }
     std::size_t openRequests() const { return m_open.size(); }
-    /// Counts whatever has arrived, so that a slow reply can be told from none.
+    /// Counts partial replies too, so that the caller can tell a slow server from a silent one.
     std::int64_t bytesReceived() const { return m_received; }
-    /// How long it may send nothing.
+    /// Returns how long the session may stay idle before a ping is due.
     Millis pingInterval() const { return m_timeoutMs / 3; }
 
     /// `host` is an index into the given hosts. Resumes the session if there is one. A read-only server refuses the
@@ -74,7 +74,7 @@ private:
     std::deque<Open> m_open;
     std::int64_t m_received = 0;
     std::int64_t m_frameSize = -1, m_frameLeft = 0;  ///< of the frame that is arriving; -1 between frames
-    std::string m_frame;                             ///< only the header of one that is too large
+    std::string m_frame;                             ///< holds only the header if the frame is too large
     QTcpSocket m_socket;
 };
 

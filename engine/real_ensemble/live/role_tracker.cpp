@@ -67,7 +67,7 @@ const RoleTracker::Known* RoleTracker::learnerWithoutLeader() const {
     return learner;
 }
 
-/// The hosts reply a moment apart, so an ordinary election can look like this until all have replied again.
+/// Hosts reply at different times, so an ordinary election can look like a hidden leader until all have replied again.
 bool RoleTracker::mayHideLeader() const {
     constexpr int kSteadyReplies = 2;
     const auto isSteady = [](const Known& known) {
@@ -88,7 +88,7 @@ std::optional<std::size_t> RoleTracker::onlyPossibleLeader() const {
     return static_cast<std::size_t>(found - m_hosts.begin());
 }
 
-/// A learner serves only while it has a leader. That is the one host that is left if all others rule themselves out.
+/// A learner serves only while it has a leader. If all hosts but one are ruled out, the remaining host must lead.
 std::vector<Observation> RoleTracker::inferLeader(bool seesAllVoters) {
     const Known* learner = learnerWithoutLeader();
     const std::optional<std::size_t> host = learner && seesAllVoters ? onlyPossibleLeader() : std::nullopt;
@@ -176,7 +176,7 @@ void RoleTracker::takeRole(std::size_t host, ServerState state, Zxid zxid, const
 
 void RoleTracker::takePosition(std::size_t host, Zxid zxid, const WordReply& reply) {
     Known& known = m_hosts[host];
-    // The server counts the connection that asks it, too.
+    // The server's count includes the connection that sent the four-letter word.
     const std::int64_t clients = std::max(0, reply.value("Connections:").toInt()) - 1;
     if (known.zxid == zxid && known.clients == clients) return;
     known.zxid = zxid, known.clients = clients;

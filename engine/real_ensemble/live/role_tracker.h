@@ -13,21 +13,21 @@ class RoleTracker {
 public:
     explicit RoleTracker(std::size_t hosts) : m_hosts(hosts) {}
 
-    /// Their times are not set.
+    /// The returned observations have no times yet.
     std::vector<Observation> take(std::size_t host, const WordReply& reply);
     /// Call it after take(). With leaderServes=no, a leader replies like a server that has no role.
     std::vector<Observation> inferLeader(bool seesAllVoters);
-    /// No host was asked for a while. Their next replies count as news.
+    /// Call this after a gap in polling, so that each host's next reply counts as a change.
     std::vector<Observation> loseSight();
 
     bool serves(std::size_t host) const { return m_hosts[host].sight == Sight::Serving; }
     bool leads(std::size_t host) const { return serves(host) && m_hosts[host].state == ServerState::Leading; }
     bool isReadOnly(std::size_t host) const { return m_hosts[host].sight == Sight::ReadOnly; }
-    /// False if its last reply shows that it does not serve the ensemble's current tree.
+    /// Returns false if the host's last reply shows that it does not serve the ensemble's current tree.
     bool mayHaveQuorum(std::size_t host) const { return serves(host) || m_hosts[host].sight == Sight::Secretive; }
     bool anyMayHaveQuorum(std::size_t except) const;
     bool isReachable(std::size_t host) const;
-    /// It accepts connections but has never replied, like a port that waits for a TLS handshake.
+    /// Whether the host accepts connections but has never replied, like a port that waits for a TLS handshake.
     bool mayNeedTls(std::size_t host) const { return m_hosts[host].isSilent && !m_hosts[host].hasReplied; }
     /// For some time, learners have served clients while no host has led and some host has not served.
     bool mayHideLeader() const;
@@ -47,7 +47,7 @@ private:
         std::int64_t clients = -1;
         std::optional<int> syncedFollowers;
         std::vector<LineRef> roleLines;  ///< from the reply that told its role, or that it does not serve
-        std::int64_t steadyReplies = 0;  ///< to srvr, since any host was last seen differently
+        std::int64_t steadyReplies = 0;  ///< replies to srvr since any host last changed
         bool isSilent = false, hasReplied = false;
         std::array<bool, 3> forbids = {};
     };
@@ -59,7 +59,7 @@ private:
     void takeRole(std::size_t host, ServerState state, Zxid zxid, const WordReply& reply);
     void takePosition(std::size_t host, Zxid zxid, const WordReply& reply);
     void takeMetrics(std::size_t host, const WordReply& reply);
-    /// False if it was seen like that before.
+    /// Returns false if the host was already in that state.
     bool see(std::size_t host, Sight sight, const WordReply& reply);
     Observation& add(std::size_t host, Observed what, std::vector<LineRef> lines, const QString& text = {});
 

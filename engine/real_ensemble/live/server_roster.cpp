@@ -25,7 +25,7 @@ bool ServerRoster::take(std::size_t host, const WordReply& reply) {
     return rename();
 }
 
-/// "server.2=zk2:2888:3888:participant;0.0.0.0:2181"
+/// Parses lines such as "server.2=zk2:2888:3888:participant;0.0.0.0:2181".
 bool ServerRoster::takeMembers(const WordReply& reply) {
     constexpr std::size_t kMostMembers = 255;
     static const QRegularExpression form(
@@ -61,7 +61,7 @@ ServerRoster::Naming ServerRoster::naming() const {
     };
     for (std::size_t host = 0; host < count; ++host) {
         const Told& told = m_told[host];
-        // Two names of one member are one server. But every standalone server calls itself 0.
+        // Two hosts that report the same id are one server, except that every standalone server reports id 0.
         if (told.id != kNoServer && (!told.isStandalone || isFree(told.id)))
             n.ids[host] = told.id, n.certainties[host] = Certainty::Logged;
     }
@@ -105,7 +105,7 @@ std::vector<Observation> ServerRoster::introductions() const {
                                  : QCoreApplication::translate("Live", "%1 is S%2.");
         add(Observed::Note, id, text.arg(m_addresses[host].text(), QString::number(id)), std::move(evidence));
     }
-    // A host that was merely numbered may be any of the members.
+    // A host that was numbered by its position in the list may be any of the members.
     const Certainty ofOthers = hasGuessed() ? Certainty::Inferred : Certainty::Logged;
     for (const auto& [id, member] : m_members)
         if (std::ranges::count(m_naming.ids, id) == 0)

@@ -16,11 +16,11 @@ public:
 
     /// Takes the replies to conf and srvr. True if an id, or what is known of it, has changed.
     bool take(std::size_t host, const WordReply& reply);
-    /// The same for a list of members alone.
+    /// Works like take(), but reads only the membership from the reply.
     bool takeMembers(const WordReply& reply);
 
     MyId idOf(std::size_t host) const { return m_naming.ids[host]; }
-    /// By id.
+    /// Returns the servers sorted by id.
     std::vector<ObservedServer> servers() const;
     /// Whether servers() are the members of the ensemble, and not just the hosts that the user gave.
     bool knowsVoters() const { return m_naming.knowsVoters; }
@@ -28,7 +28,7 @@ public:
     bool hasHostForEachVoter() const;
     /// Where each id comes from, and which servers are not watched.
     std::vector<Observation> introductions() const;
-    /// About hosts that were numbered by their place in the list, or that have the same id.
+    /// Warns about hosts that were numbered by their position in the list, or that have the same id.
     QStringList warnings() const;
 
 private:
@@ -45,8 +45,8 @@ private:
     };
     struct Naming {
         std::vector<MyId> ids;               ///< by host
-        std::vector<Certainty> certainties;  ///< of those; Unknown for a host that was merely numbered
-        std::map<MyId, bool> observes;       ///< of all servers
+        std::vector<Certainty> certainties;  ///< how certain each id is; Unknown if it is only the host's position
+        std::map<MyId, bool> observes;       ///< whether each server is an observer
         bool knowsVoters = false;
         bool operator==(const Naming&) const = default;
     };

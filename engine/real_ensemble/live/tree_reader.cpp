@@ -83,7 +83,7 @@ void TreeReader::connect(Millis now) {
 }
 
 void TreeReader::leaveReadOnlyServer() {
-    m_connectedAt.reset();  // the connection is not lost
+    m_connectedAt.reset();  // a deliberate disconnect must not count as a lost connection
     m_session.disconnect();
     retrySoon();
 }
@@ -152,7 +152,7 @@ void TreeReader::onReply(const ZnodeReply& reply) {
     m_walk.take(reply, now);
     std::erase_if(m_obstacles, [this](const auto& item) { return !m_walk.hasObstacleAt(item.second.path); });
     for (const TreeWalk::Obstacle& obstacle : m_walk.takeObstacles()) tell(obstacle, reply);
-    // The owners of a busy lock are gone soon, so they are not left for the next tick.
+    // The znodes of a busy lock are deleted quickly, so they are read now instead of at the next tick.
     if (reply.read.what == ZnodeRead::What::Children) ask(now);
 }
 
@@ -164,7 +164,7 @@ void TreeReader::takeMembers(const Reply& reply) {
     m_around.tellMembers(config);
 }
 
-/// Each new session costs the ensemble a transaction, so attempts that lead nowhere become rare.
+/// Each new session costs the ensemble a transaction, so the reader backs off after failed attempts.
 void TreeReader::onDisconnected() {
     m_walk.forgetOpenReads();
     const Millis now = m_around.clock.elapsed();
@@ -179,7 +179,7 @@ void TreeReader::onDisconnected() {
 }
 
 void TreeReader::tell(const TreeWalk::Obstacle& obstacle, const ZnodeReply& reply) {
-    // The tree marks every such znode.
+    // A few notes are enough, because the tree marks every znode whose ACL denies reading.
     if (obstacle.kind == TreeWalk::Obstacle::Kind::Denied && m_deniedCount++ >= kMostDeniedNotes) return;
     const QString sentence = sentenceOf(obstacle, m_hosts.chroot);
     m_obstacles.try_emplace(obstacle.kind, obstacle);

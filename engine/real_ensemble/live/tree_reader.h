@@ -17,7 +17,7 @@ public:
         const QElapsedTimer& clock;
         Millis timeoutMs;
         const RoleTracker& roles;
-        /// Its server is a host index, and its time is not set.
+        /// The observation's `server` is a host index, and its time is not set.
         std::function<void(Observation)> tell;
         /// /zookeeper/config lists the members as conf does, and needs no whitelist.
         std::function<void(const WordReply&)> tellMembers;
@@ -30,7 +30,7 @@ public:
     void want(const std::string& path) { m_walk.want(path); }
     /// A server has begun to serve, so earlier failures say nothing about the next attempt.
     void retrySoon() { m_failures = 0, m_connectAt = 0; }
-    /// One obstacle of each kind, for as long as it lasts.
+    /// Returns one warning for each kind of obstacle that still exists.
     QStringList warnings() const;
 
 private:

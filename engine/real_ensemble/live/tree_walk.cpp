@@ -78,7 +78,7 @@ std::optional<ZnodeRead> TreeWalk::next(Millis now, Zxid zxid) {
         nearCount += isNear(node) && !node.isContender ? 1 : 0;
         std::optional<PendingRequest> pendingRequest = pendingRequestOf(node, now, zxid);
         if (!pendingRequest) continue;
-        // The front of a line is read first.
+        // The front of a lock's queue is read first.
         if (!node.readAt && node.isContender) pendingRequest->rank += 2 + sequenceNumber(path) - INT32_MIN;
         Choice& choice = best.at(pendingRequest->lane);
         if (!choice.node || pendingRequest->rank < choice.pendingRequest.rank) choice = {*pendingRequest, &path, &node};
@@ -155,7 +155,7 @@ void TreeWalk::takeError(const std::string& path, Node& node, ErrorCode error) {
         return report(node, {Obstacle::Kind::Denied, path});
     }
     if (error != ErrorCode::NoNode) return report(node, {Obstacle::Kind::Failed, path, static_cast<int>(error)});
-    // A place in line stays until the next listing, so that the line is shown as it was at one moment.
+    // A deleted contender stays until the next listing, so that the lock's queue is shown as of one point in time.
     if (node.isContender) return contenderNameOf(path) ? markLock(parentPath(path)) : void();
     removeBelow(path);
     if (path == "/") {
@@ -190,7 +190,7 @@ void TreeWalk::takeChildren(const std::string& path, Node& node, const Reply& re
     admit(path, node, std::move(fresh), before.size() - gone.size());
 }
 
-/// The front of a line comes first, then names that sound like locks, then the others.
+/// The front of a lock's queue is kept first, then znodes whose names suggest locks, then the rest.
 void TreeWalk::admit(const std::string& parentPath, const Node& parent, std::vector<std::string> paths,
                      std::size_t kept) {
     enum Sort : std::uint8_t { kContender, kPromising, kOther };

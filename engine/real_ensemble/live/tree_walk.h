@@ -20,7 +20,7 @@ public:
     static constexpr std::size_t kMostScouted = 1000, kMostNearLocks = 3000, kMostZnodes = 5000;
     /// How many children of one znode are kept: while scouting, and at most.
     static constexpr std::size_t kSampledChildren = 32, kMostChildren = 256;
-    /// A server sends all names in one reply, so a znode with more children is not listed: while scouting, and never.
+    /// A server sends all child names in one reply, so lists are limited: one limit for scouting, and an absolute one.
     static constexpr std::int32_t kLongestScoutedList = 1000, kLongestList = 50'000;
     static constexpr std::size_t kMostData = 1024, kMostWanted = 8;
 
@@ -29,7 +29,7 @@ public:
         enum class Kind : std::uint8_t { Denied, TooManyChildren, NoRoot, Failed };
         Kind kind = Kind::Denied;
         std::string path;
-        std::int64_t number = 0;  ///< of children, or the error code
+        std::int64_t number = 0;  ///< the number of children, or the error code
     };
 
     TreeWalk();
@@ -45,7 +45,7 @@ public:
     void forgetZxids();
 
     bool hasChanged() const { return !m_changed.empty(); }
-    /// A line has been listed, and some of its owners are still to be read.
+    /// Whether a lock's queue has been listed, but the owners of some of its znodes are still unread.
     bool awaitsOwners() const;
     std::shared_ptr<const SeenTree> takeTree();
     std::vector<Obstacle> takeObstacles() { return std::exchange(m_obstacles, {}); }
@@ -58,11 +58,11 @@ private:
     struct Node {
         SeenZnode seen;
         int depth = 0;
-        bool isOpen = false;  ///< a read is on its way
+        bool isOpen = false;  ///< a read is in flight
         bool isWanted = false, isChildOfWanted = false;
         bool isPromising = false;  ///< its name, or an ancestor's, sounds like a lock
-        bool isContender = false;  ///< named like a place in line, and not known to be persistent
-        bool hasObstacle = false;  ///< that the user has been told of
+        bool isContender = false;  ///< the znode is named like a lock contender, and not known to be persistent
+        bool hasObstacle = false;  ///< an obstacle at this znode has been reported to the user
         std::optional<Millis> readAt;
         std::optional<Zxid> readZxid, listedPzxid;
         Millis listsFrom = 0;

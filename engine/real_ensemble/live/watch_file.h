@@ -17,10 +17,10 @@ struct SavedWatch {
 
 /// Replaces the file atomically. Returns one sentence if it cannot, and otherwise an empty string.
 QString writeWatchFile(const QString& path, const SavedWatch& watch);
-/// By its ending or its first bytes.
+/// Recognizes a watch file by its extension or its first bytes.
 bool isWatchFile(const QString& path);
-/// If the file cannot be read or is damaged, `problem` says where and why in one sentence. Of a file that is
-/// only cut off, it returns the rest as well.
+/// If the file cannot be read or is damaged, `problem` says where and why in one sentence. If the file is only
+/// truncated, the observations before the cut are still returned.
 std::optional<SavedWatch> readWatchFile(const QString& path, QString& problem);
 
 }  // namespace zab::real::live

@@ -76,7 +76,7 @@ void Watcher::tick() {
     emit filled();
 }
 
-/// By the wall clock, because the other one stands still while the computer sleeps.
+/// Uses the wall clock, because the monotonic clock stops while the computer sleeps.
 void Watcher::noteOwnPause() {
     const WallTime now = QDateTime::currentMSecsSinceEpoch(), last = std::exchange(m_tickedAt, now);
     if (!m_hasBegun || now - last <= m_options.timeoutMs) return;

@@ -20,17 +20,17 @@ struct WatchOptions {
 class Watcher : public QObject {
     Q_OBJECT
 public:
-    /// Begins at once.
+    /// Starts watching immediately.
     explicit Watcher(Hosts hosts, WatchOptions options = {}, QObject* parent = nullptr);
 
     const Hosts& hosts() const { return m_hosts; }
-    /// All that the signals have told so far. O(observations).
+    /// Returns everything that the signals have reported so far, in O(observations).
     ObservedInput seen() const;
     /// The user has selected or opened this znode.
     void want(const std::string& path);
-    /// What keeps it from seeing everything, in sentences.
+    /// Returns sentences that say what keeps the watcher from seeing everything.
     QStringList warnings() const;
-    /// How many observations it has made.
+    /// Returns the number of observations reported so far.
     std::size_t size() const { return m_told; }
     bool hasReachedAServer() const { return m_hasReached; }
     std::int64_t requests() const { return m_limiter.requests(); }
@@ -70,7 +70,7 @@ private:
     ServerRoster m_roster;
     std::vector<Poll> m_polls;
     std::unique_ptr<TreeReader> m_reader;
-    /// Until all hosts have replied once, so that ids and the leader are known from the start.
+    /// Replies wait here until every host has replied once, so that the ids and the leader are known from the start.
     std::vector<std::pair<std::size_t, WordReply>> m_firstReplies;
     std::vector<Observation> m_history;  ///< names servers by host index, because their ids may be learned later
     std::size_t m_told = 0;

@@ -8,7 +8,7 @@
 
 namespace zab::real::live {
 
-/// None of them changes anything in a server.
+/// None of these commands changes anything on a server.
 enum class FourLetterWord : std::uint8_t { Srvr, Conf, Mntr };
 QString nameOf(FourLetterWord word);
 

@@ -8,13 +8,13 @@
 
 namespace zab::real {
 
-/// It is cut off from the quorum, and serves the tree that it last had. Only such a server replies while LOOKING.
+/// A read-only server is cut off from the quorum and serves its last tree. Only such a server replies while LOOKING.
 inline bool servesReadOnly(const ClusterView& view, const ServerView& server) {
     return view.source == ViewSource::Live && server.life == ServerLife::Up && server.known.hasRole &&
            server.state == ServerState::Looking;
 }
 
-/// It is established, and has leaderServes=no.
+/// Whether the server is an established leader with leaderServes=no.
 inline bool leadsWithoutClients(const ClusterView& view, const ServerView& server) {
     return view.source == ViewSource::Live && server.state == ServerState::Leading && !server.serving &&
            server.known.state == Certainty::Inferred;

@@ -16,12 +16,12 @@ struct SeenTree;
 enum class Observed : std::uint8_t {
     Started,         ///< the process runs, and has no role yet
     Down,            ///< the process has ended, or refuses connections
-    Paused,          ///< the process stands still; number = for how many ms
-    Resumed,         ///< it runs again
-    OutOfSight,      ///< nothing is known about it from here on; text = why, in the user's language
+    Paused,          ///< the process is frozen; number = for how many ms
+    Resumed,         ///< the process runs again
+    OutOfSight,      ///< nothing is known about the server from here on; text = why, in the user's language
     Role,            ///< state; peer = its leader, if known
-    Serving,         ///< it answers clients; a leader is established by this; epoch
-    NotServing,      ///< it runs, but answers no clients and does not tell its role
+    Serving,         ///< the server serves clients, which establishes a leader; epoch
+    NotServing,      ///< the server runs, but serves no clients and does not report its role
     Voted,           ///< candidate, round, zxid, epoch
     HeardVote,       ///< peer = the sender, state = the sender's; candidate, round, zxid, epoch
     Synchronized,    ///< server = the learner, peer = the leader; sync, had, zxid = what it got
@@ -30,8 +30,8 @@ enum class Observed : std::uint8_t {
     Position,        ///< zxid = the newest that it has; number = its client connections, or -1
     Transaction,     ///< zxid, op, text = the path; holders; committed
     Uncommitted,     ///< its log ends with transactions that the ensemble drops; had = the first, zxid = the last
-    SlowFsyncBegan,  ///< number = how many ms it will take
-    SlowFsync,       ///< it has ended; number = ms
+    SlowFsyncBegan,  ///< number = how many ms the fsync will take
+    SlowFsync,       ///< the fsync has ended; number = ms
     SessionOpened,   ///< session; number = its timeout in ms, or 0
     SessionClosed,   ///< session
     SessionExpired,  ///< session; number = its timeout in ms; committed = false if the expiry never took effect

@@ -63,7 +63,7 @@ Event eventOf(const Observation& seen, const ObservedState& before) {
         event.args = {zxid, 0, candidate, seen.round, seen.epoch, state};
     }
     if (seen.what == Observed::Synchronized) {
-        std::swap(event.actor, event.peer);  // in a trace, the leader plans it
+        std::swap(event.actor, event.peer);  // in a trace, the leader is the actor of a synchronization
         event.args = {static_cast<std::int64_t>(seen.sync), zxid, seen.had.value_or(Zxid{zxid}).value, 0, zxid, zxid};
     }
     if (carriesCertainty(event.kind)) fields::setCertainty(event, certaintyOfState(seen));

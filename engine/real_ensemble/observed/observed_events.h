@@ -11,7 +11,7 @@ namespace zab::real {
 /// `before` is the ensemble just before the observation. The event has no time and no text yet.
 Event eventOf(const Observation& seen, const ObservedState& before);
 
-/// Of an event that changes a server's state. In a simulated trace, everything is certain.
+/// Returns how certain a change of a server's state is. In a simulated trace, everything is certain.
 Certainty certaintyOf(const Event& event, const Trace& trace);
 
 /// Whether a step of that size ends at this event of an observed trace.

@@ -16,7 +16,7 @@ public:
 
     /// An observation that is older than the last one is placed at the last one's time.
     void append(Observation seen);
-    /// Words all events again, for another language.
+    /// Regenerates the text of every event after a change of language.
     void redescribe();
 
     [[nodiscard]] ViewSource source() const { return m_input.source; }
@@ -29,7 +29,7 @@ public:
     /// The wall time of time 0: the whole second before the first observation.
     [[nodiscard]] WallTime zero() const { return m_trace.observedSince().value_or(0); }
     [[nodiscard]] SimTime timeAt(EventId position) const;
-    /// After all observations up to that time.
+    /// Returns the position after all observations up to `time`.
     [[nodiscard]] EventId positionAt(SimTime time) const;
     /// Where a step from `position` ends.
     [[nodiscard]] EventId stepFrom(EventId position, StepSize size, bool isForward) const;

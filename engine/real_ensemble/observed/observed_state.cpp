@@ -29,7 +29,7 @@ void setLogEnd(ServerView& server, Zxid zxid) {
     server.known.hasZxid = true;
 }
 
-/// Entries behind the new one are gone: a server's log ends where it last said so.
+/// Drops the entries newer than `entry`, because the latest observation shows where the server's log ends.
 void endLogWith(ServerView& server, LogCell entry) {
     const Zxid zxid = entry.zxid;
     std::erase_if(server.log, [zxid](const LogCell& cell) { return cell.zxid > zxid; });
@@ -128,7 +128,7 @@ void ObservedState::take(const Observation& seen) {
 }
 
 void ObservedState::takeAt(ServerView& server, const Observation& seen) {
-    // It may have logged more since it was last asked.
+    // The server may have logged more transactions since it was last asked.
     const bool stopsTelling = seen.what == Observed::Down || seen.what == Observed::NotServing;
     if (seen.what == Observed::OutOfSight || (stopsTelling && m_view.source == ViewSource::Live))
         server.known.hasZxid = false;
@@ -199,7 +199,7 @@ void ObservedState::takeServing(ServerView& server, const Observation& seen) {
         m_view.committed = {};  // after a loss of data, zxids begin again
         commitUpTo(server, server.lastLogged);
     }
-    // Writes are in no log line, so from here on only a transaction log tells where it is.
+    // Text logs do not record writes, so from here on only a transaction log shows the server's zxid.
     if (m_view.source == ViewSource::Logs) server.known.hasZxid = false;
 }
 

@@ -14,7 +14,7 @@ public:
     ObservedState(ViewSource source, const std::vector<ObservedServer>& servers);
 
     void take(const Observation& seen);
-    /// Without a time or a position. `treeAt` may be empty.
+    /// The returned view has no time or position. `treeAt` may be empty.
     [[nodiscard]] ClusterView view(const std::function<std::optional<DataTree>(Zxid)>& treeAt) const;
 
     [[nodiscard]] const MyIds& myIds() const { return m_view.myIds; }

@@ -49,7 +49,7 @@ DataTree treeOfEntries(const SeenEntries& entries) {
     return tree;
 }
 
-/// Who is first in line is taken to hold the lock. Which znode the others watch, only their servers know.
+/// The first contender is assumed to hold the lock. Only the servers know which znodes the other contenders watch.
 RecipeView lockOfEntry(std::string_view path, const SeenEntries& entries) {
     static constexpr ContenderName kOwnName{"", 1};
     constexpr std::size_t kMostData = 80;

@@ -14,9 +14,9 @@ struct SeenZnode {
     };
     Known known = Known::Name;
     Stat stat = {};
-    std::string data = {};  ///< its beginning
+    std::string data = {};  ///< the first bytes of the znode's data
     ClientId owner = {};    ///< a short name for stat.ephemeralOwner, which stays the same from tree to tree
-    bool isLock = false;    ///< clients have been seen in line below it
+    bool isLock = false;    ///< lock contenders have been seen among the znode's children
     bool operator==(const SeenZnode&) const = default;
 };
 
@@ -26,11 +26,11 @@ struct SeenTree {
     std::vector<std::string> changed;  ///< the paths that were set or removed since the tree before this one
 
     const SeenZnode* find(std::string_view path) const { return znodes.find(PathRef(path)); }
-    /// Nothing removes the znode.
+    /// Passing std::nullopt removes the znode.
     void set(const std::string& path, const std::optional<SeenZnode>& znode);
 };
 
-/// Whether a znode is named like a place in line: by kazoo, by Curator, or by ZooKeeper's own recipes.
+/// Whether a znode is named like a lock contender of kazoo, Curator, or ZooKeeper's own recipes.
 bool isNamedLikeContender(std::string_view path);
 
 /// Puts the tree, and the lock chains in it, into a view whose servers are filled in. A znode's numChildren counts
