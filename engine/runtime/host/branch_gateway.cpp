@@ -22,7 +22,7 @@ BranchGateway::BranchGateway(GatewayOptions options, Branches& branches, std::fu
 void BranchGateway::serve() {
     const bool wasInPast = isInPast();
     if (!wasInPast && lab().step() < m_toldStep) leaveTheirBranch();
-    // A script that has a real client of its own, such as a record, goes first; so does a comparison.
+    // Real clients wait while a record, which may have real clients of its own, is playing, and during a comparison.
     const ScriptPlayer& player = m_branches.shown().player;
     const bool isRecord = !player.atEnd() && player.script().version > 0;
     feed(!wasInPast && !isRecord && !m_branches.both());

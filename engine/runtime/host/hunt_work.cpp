@@ -96,7 +96,7 @@ Slices<ShortRun> HuntWork::beginShrinking(const Finding& finding, const Job::Con
     return [finding, options] {
         ShortRun run;
         run.property = finding.property;
-        // A broken promise has no property that a shorter run could violate.
+        // A failed internal check has no property that a shorter run could violate.
         run.script = finding.broken.empty() ? shrink(finding.script, finding.property, options) : finding.script;
         return run;
     };

@@ -56,7 +56,7 @@ private:
     Coverage m_coverage;
     Slices<ExploreResult> m_explore;
     std::optional<ShortRuns> m_shortRuns;
-    Slices<ShortRun> m_shrinking;  ///< of the finding at m_shrunk
+    Slices<ShortRun> m_shrinking;  ///< This shrinks the finding at index m_shrunk.
     std::uint64_t m_seedsPlayed = 0;
     std::size_t m_shrunk = 0;
     mutable std::mutex m_mutex;

@@ -28,7 +28,7 @@ private:
     Read m_read;
     Take m_write, m_fail;
     QTimer m_timer;
-    QDeadlineTimer m_rest;  ///< m_timer cannot fire during a long request
+    QDeadlineTimer m_rest;  ///< A deadline is needed too, because m_timer cannot fire during a long request.
 };
 
 }  // namespace zab

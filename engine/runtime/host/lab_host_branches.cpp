@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the host does with the tree of branches, and with two of them side by side.
+// LabHost handles the requests that change the tree of branches or compare two branches.
 #include "engine/core/base/phrases.h"
 #include "engine/runs/compare/difference.h"
 #include "engine/runs/compare/varied.h"

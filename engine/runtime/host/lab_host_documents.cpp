@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the host does with documents, moments, marks and the journal.
+// LabHost handles the requests for documents, share codes, bookmarks, and the journal.
 #include "engine/core/base/phrases.h"
 #include "engine/runs/document/sandbox.h"
 #include "engine/runtime/host/lab_host.h"
@@ -12,12 +12,12 @@ void LabHost::carryOutRequest(const OpenDocument& r) {
         m_branches.load(r.document);
         m_playback.setAlignment(Alignment::Time);
         begin(r.run);
-        lab().dropTransport();  // nobody watches: the direct way is the quicker one
+        lab().dropTransport();  // Nobody watches a run while it loads, and direct delivery is faster.
     }
     const auto givesUp = [this] { return lab().isFull() || interrupted(); };
     m_branches.playToEnds(r.document, givesUp);
     if (m_isSuspended) return;
-    m_endOfTurn = QDeadlineTimer::Forever;  // the rest stays within what has been played
+    m_endOfTurn = QDeadlineTimer::Forever;  // The remaining work only revisits steps that were already played.
     for (Notice& said : m_branches.playSaved(r.document, givesUp)) notice(said.kind, std::move(said.text));
     attach();
 }
@@ -37,7 +37,7 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
         m_replay = {};
     }
     const auto givesUp = [this] {
-        m_whole = true;  // now one run is shown, now another
+        m_whole = true;  // The replay switches between runs, so the next batch must carry all events.
         return lab().isFull() || interrupted();
     };
     m_branches.continueReplay(r.moment, m_replay, givesUp);

@@ -115,7 +115,7 @@ void ClientSocket::answerRequest(const ClientPacket& packet, PortFacts& port, st
     m_toldZxid = std::max(m_toldZxid, body.reply.zxid);
     const auto asked = std::ranges::find_if(m_asked, [&body](const auto& one) { return one.first == body.xid; });
     if (asked == m_asked.end()) return;
-    if (body.reply.zxid.value > 0) {  // a reply without a zxid has not passed FinalRequestProcessor, which counts
+    if (body.reply.zxid.value > 0) {  // Only replies with a zxid pass FinalRequestProcessor, which keeps the counts.
         noteReply(body.op, asked->second, port, nowMs);
         facts.lastZxid = body.reply.zxid;
         if (body.xid >= 0) facts.lastXid = body.xid;
@@ -140,7 +140,7 @@ bool ClientSocket::flush() {
 
 std::int64_t ClientSocket::stalledMs(std::int64_t nowMs) {
     if (!isEnding()) return 0;
-    // The kernel reports room only when much of its buffer is free, which a slow reader takes long for.
+    // Try to send anyway: the kernel signals only when much of its buffer is free, which is rare with a slow reader.
     if (stream.unsentBytes() > 0) stream.send(), stream.changed();
     if (std::exchange(m_progressBytes, stream.totalSent()) != stream.totalSent()) m_progressMs = nowMs;
     return nowMs - m_progressMs;

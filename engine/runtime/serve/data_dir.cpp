@@ -140,7 +140,7 @@ bool DataDir::hasNewPromise(const World& world) const {
     return false;
 }
 
-// One server's snapshot or promise rests on what the others have logged, so all logs come first.
+// One server's snapshot, epoch, or membership depends on what the others have logged, so all logs are written first.
 Phrase DataDir::keep(const World& world) {
     return reasonIfFails([&] {
         std::vector<std::size_t> unfinished;

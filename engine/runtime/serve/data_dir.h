@@ -36,7 +36,7 @@ public:
     /// files in DIR/version-2 or DIR, which are never changed. Refuses other voters than those of the first start,
     /// because their quorums need not have the folder's writes. Also refuses the data of different ensembles.
     Phrase open(const EnsembleConfig& config, ServerFiles& files);
-    /// Damage that open() has found, and that ZooKeeper starts with too. Also data that was copied in too late.
+    /// Lists the damage that open() found but ZooKeeper would tolerate, and data that was copied in too late.
     const std::vector<Phrase>& warnings() const { return m_warnings; }
     /// The servers whose logs lack transactions. The last zxid hides that, so such a server could win an election.
     ServerSet serversLackingWrites() const { return m_lackingWrites; }

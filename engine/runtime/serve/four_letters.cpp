@@ -103,7 +103,7 @@ private:
         if (!folder().empty()) return QDir(QString::fromStdString(folder())).absolutePath().toStdString();
         return "memory:" + m_config.myIds.name(m_port.server).append("/").append(simulated);
     }
-    /// Of dataDir and dataLogDir. Before 3.8.4 each is shown under the other's name (ZOOKEEPER-4730).
+    /// Returns the sizes of dataDir and dataLogDir. Before 3.8.4, ZooKeeper swaps the two (ZOOKEEPER-4730).
     std::pair<std::int64_t, std::int64_t> shownSizes() const {
         if (m_config.variants.answersAsBefore({3, 8, 4})) return {logBytes(), snapshotBytes()};
         return {snapshotBytes(), logBytes()};
@@ -114,7 +114,7 @@ private:
             bytes += file.size();
         return bytes;
     }
-    // With real files, both are one folder.
+    // With real files, snapshots and logs share one folder.
     std::int64_t snapshotBytes() const {
         if (!folder().empty()) return folderBytes();
         std::int64_t bytes = 0;
@@ -132,14 +132,14 @@ private:
         for (const auto& [path, sessions] : table) watches += sessions.size();
         return watches;
     }
-    /// These words know of data watches only.
+    /// The four-letter words that list watches report only data watches.
     std::map<SessionId, std::vector<std::string_view>> watchesBySession() const {
         std::map<SessionId, std::vector<std::string_view>> all;
         for (const auto& [path, sessions] : m_server.watches().dataWatches())
             for (const auto& [session, left] : sessions) all[session].push_back(path);
         return all;
     }
-    /// As FinalRequestProcessor calls the last operation.
+    /// Returns the abbreviation that FinalRequestProcessor records as a connection's last operation.
     static std::string_view shortName(OpCode op) {
         using enum OpCode;
         static const std::map<OpCode, std::string_view> names{{CreateSession, "SESS"}, {CloseSession, "CLOS"},
@@ -209,7 +209,7 @@ private:
         if (in.isGood()) m_out << (m_port.traceMask = mask);
     }
     void hash() {
-        if (!m_server.serves()) return void(m_out << kNotServing);  // the only word without a newline behind it
+        if (!m_server.serves()) return void(m_out << kNotServing);  // Only `hash` omits the newline after this message.
         for (const auto& [zxid, digest] : m_port.digests)
             m_out << hexText(zxid.value) << ": " << static_cast<std::int64_t>(digest) << '\n';
     }
@@ -224,7 +224,7 @@ private:
         }
         m_out << "Connection stats reset.\n";
     }
-    /// There is no JVM, and who runs the lab is no business of whoever reaches its port.
+    /// Most values are <NA>, because there is no JVM, and details about the user must not leak through the port.
     void envi() {
         m_out << "Environment:\nzookeeper.version=" << version() << "\nhost.name=localhost\n";
         for (const char* key : {"java.version", "java.vendor", "java.home", "java.class.path", "java.library.path",
@@ -306,7 +306,7 @@ private:
         }
         connectionExpiries();
     }
-    /// When each is closed if it stays silent: after its session's timeout, in steps of 10 s.
+    /// Lists when each connection would be closed if it stayed silent: after its session timeout, rounded up to 10 s.
     void connectionExpiries() {
         constexpr std::int64_t kStepMs = 10'000;
         std::map<std::int64_t, std::vector<const SocketFacts*>> buckets;
@@ -365,7 +365,7 @@ private:
             figure("open_file_descriptor_count", use->open), figure("max_file_descriptor_count", use->limit);
         if (const Leading* l = leading()) leaderFigures(*l);
     }
-    /// Those that a read-only server has opened by itself.
+    /// Counts the sessions that a read-only server has opened without a quorum.
     std::int64_t localSessions() const {
         const auto isLocal = [this](const SocketFacts* s) {
             return s->session && !m_server.tree().sessionTimeout(s->session);

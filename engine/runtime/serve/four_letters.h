@@ -9,11 +9,11 @@ namespace zab {
 
 class World;
 
-/// Whether a connection's first bytes are one.
+/// Returns whether a connection's first bytes are a four-letter word.
 bool beginsWithWord(std::string_view input);
 
-/// `input`: the word, and all that has arrived behind it. `sockets`: all of that port. srst, crst and stmk change
-/// what they are given. O(sockets + what is listed).
+/// `input` holds the word and any bytes after it, and `sockets` lists all connections to the port. srst, crst, and stmk
+/// modify `port` or `sockets`. The time is linear in the sockets and the output.
 std::string answerFourLetters(std::string_view input, const World& world, const GatewayOptions& options,
                               PortFacts& port, const std::vector<SocketFacts*>& sockets);
 

@@ -16,10 +16,10 @@
 namespace zab {
 namespace {
 
-// A client is not read from while it has so much open, or so much that it does not take. So memory is bounded, whatever
-// it sends.
+// The gateway stops reading from a client with too many open requests or unsent reply bytes. This bounds memory,
+// whatever the client sends.
 constexpr std::int64_t kMostQueued = 256, kMostUnsent = std::int64_t{1} << 20, kFewBytes = kMostUnsent / 16;
-constexpr std::int64_t kMostHeldForAll = std::int64_t{256} << 20;  // beyond it the largest holder is cut off
+constexpr std::int64_t kMostHeldForAll = std::int64_t{256} << 20;  // Above this total, the fullest sockets are closed.
 constexpr int kFramesToSettle = 16, kFramesInTurn = 256;
 constexpr std::int64_t kHandshakeMs = 10'000;     // zookeeper.nio.sessionlessCnxnTimeout
 constexpr std::int64_t kLongestStallMs = 20'000;  // ZooKeeper closes such a connection after 10 to 20 s
@@ -65,7 +65,7 @@ Phrase Gateway::open(int servers) {
     for (int tries = m_options.firstPort == 0 ? 100 : 1;;) {
         const int first = m_options.firstPort != 0 ? m_options.firstPort
                                                    : QRandomGenerator::global()->bounded(
-                                                         10000, 30000);  // below those that a system gives to clients
+                                                         10000, 30000);  // Ephemeral ports lie above this range.
         for (Port& port : m_ports) port.listener->close(), port.port = first + port.server.value - 1;
         const auto taken = std::ranges::find_if(m_ports, [this](Port& port) { return !listen(port); });
         if (taken != m_ports.end() && --tries == 0)
@@ -96,7 +96,7 @@ void Gateway::accept(Port& port, qintptr descriptor) {
     auto made = std::make_unique<ClientSocket>(descriptor, port.server, QDateTime::currentMSecsSinceEpoch());
     int& fromThere = port.fromAddress[hostOfSocket(*made)];
     if (m_options.maxClientCnxns > 0 && fromThere >= m_options.maxClientCnxns) {
-        ++port.stats.rejectedConnections;  // closed without a word, as by ZooKeeper
+        ++port.stats.rejectedConnections;  // Like ZooKeeper, the gateway closes the connection without a reply.
         return;
     }
     ++fromThere;
@@ -117,7 +117,7 @@ Phrase Gateway::refusal(const Command& command) const {
     return socketOf(client) ? say::isRealClient(client) : Phrase();
 }
 
-// The ports look often, because a server's committedLog holds only its newest transactions.
+// The ports observe their servers often, because a committedLog holds only the newest transactions.
 void Gateway::settle() {
     m_run.settle();
     for (Port& port : m_ports) port.observe(m_run.world().host(port.server), m_run.world().now());
@@ -172,7 +172,7 @@ bool Gateway::read(ClientSocket& socket, bool mayExecute) {
         ++portOf(socket.server).stats.traffic.received;
         if (frames % kFramesToSettle == 0) settle();
         if (frames < kFramesInTurn) continue;
-        emit arrived();  // the others first
+        emit arrived();  // The other sockets get a turn before this one continues.
         return false;
     }
     return true;
@@ -190,7 +190,7 @@ void Gateway::tellWord(ClientSocket& socket) {
     ++port.stats.traffic.sent;
 }
 
-// A session keeps its number, so that it stays one figure on the stage.
+// A session keeps its client id when it reconnects, so that it stays one client in the cluster view.
 ClientId Gateway::numberFor(SessionId session) const {
     const World& world = m_run.world();
     const auto lives = [&world](SessionId one) {
@@ -208,7 +208,7 @@ ClientId Gateway::numberFor(SessionId session) const {
         const SessionId its = host.client.session();
         if (session && its == session) return id;
         if (socket) continue;
-        // A fault is for the one that it was meant for.
+        // An id with a fault is not reused, because the new client would inherit the fault.
         if (host.cutUp != 0 || host.cutDown != 0 || host.at || world.clientFaults().names(id)) continue;
         if (!unused && !(its && lives(its))) unused = id;
         deserted = id;
@@ -220,7 +220,7 @@ void Gateway::greet(ClientSocket& socket, std::string_view frame) {
     const std::optional<Handshake> h = readHandshake(frame);
     const ClientId client = h ? numberFor(h->session) : ClientId();
     if (!h || !client) return socket.close();
-    if (ClientSocket* old = socketOf(client)) {  // its client has left it, with replies still due
+    if (ClientSocket* old = socketOf(client)) {  // The client abandoned its old socket with replies still due.
         old->client = {};
         old->close();
         touch(*old);
@@ -244,15 +244,15 @@ void Gateway::request(ClientSocket& socket, std::string_view frame) {
     OpCode op{};
     in(xid, op);
     if (!in.isGood()) return socket.close();
-    if (!isLinked(socket.client, socket.connection)) return;  // its end is on the way
+    if (!isLinked(socket.client, socket.connection)) return;  // The simulated connection has already ended.
     if (xid == kPingXid && op == OpCode::Ping) ++socket.facts.queued;
     else socket.noteRequest(xid, QDateTime::currentMSecsSinceEpoch());
     socket.lastInLab = m_run.world().now();
     m_run.execute(RealSend{socket.client, xid, Request::read(op, in)});
 }
 
-// The lab hears of as many as it would at its own pace, or its session would expire there. A server that stands still
-// or is cut off answers none.
+// The gateway replies to pings itself, but forwards enough of them to keep the simulated session alive. It stops
+// replying when the server stays silent, as a frozen or cut-off server does.
 bool Gateway::answersPing(ClientSocket& socket, std::string_view frame, bool mayExecute) {
     if (!m_options.answersPings || !socket.facts.session || frame != juteOf(kPingXid, OpCode::Ping)) return false;
     const World& world = m_run.world();
@@ -341,7 +341,7 @@ void Gateway::dropClients() {
     m_gone.clear();
     const auto& clients = m_run.world().clients();
     for (std::size_t i = kMostOwnClients; i < clients.size(); ++i)
-        m_gone.emplace_back(clients[i]->client.id(), clients[i]->client.connection());  // of the run's own past
+        m_gone.emplace_back(clients[i]->client.id(), clients[i]->client.connection());  // Past clients leave too.
 }
 
 void Gateway::sweep() {
@@ -363,7 +363,7 @@ void Gateway::sweep() {
         held -= holders.back().first, remove(*holders.back().second);
     for (Port& port : m_ports)
         if (port.listener->isListening())
-            port.listener->resumeAccepting();  // it pauses when there are no file descriptors left
+            port.listener->resumeAccepting();  // QTcpServer pauses when it runs out of file descriptors.
     if (m_gone.size() > before || !m_ready.empty()) emit arrived();
 }
 

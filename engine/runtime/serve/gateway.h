@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The door for real clients: a port for each server. What they send becomes commands, and what the lab sends them
-// becomes bytes. It decides only what is a socket's matter.
+// The gateway opens a port for each server. It turns real clients' bytes into commands, and the simulator's packets
+// into bytes. It decides only matters of the sockets.
 #pragma once
 
 #include "engine/core/base/phrase.h"
@@ -26,21 +26,21 @@ struct PendingInput;
 class Gateway : public QObject {
     Q_OBJECT
 public:
-    /// How it reaches the run.
+    /// The gateway reaches the run through these callbacks.
     struct Run {
         std::function<const World&()> world;
         std::function<void(const Command&)> execute;
-        std::function<void()> settle;  ///< after a handful of commands: the host may carry out what is due
+        std::function<void()> settle;  ///< This is called every few commands, so that the host can run what is due.
     };
     Gateway(GatewayOptions options, Run run);
     ~Gateway() override;
 
-    /// Takes the ports of so many servers. Empty, or why not.
+    /// Opens a port for each server. Returns the error, or an empty phrase on success.
     Phrase open(int servers);
     GatewayState state() const;
     void setAnswersPings(bool answers) { m_options.answersPings = answers; }
 
-    /// Why a person may not give this command: it would speak for a client that is connected. Empty if they may.
+    /// Refuses a user's command that would act for a connected real client. Returns an empty phrase for any other.
     Phrase refusal(const Command& command) const;
 
     /// Handles what has arrived. While the run is rewound, `mayExecute` is false, and the gateway answers only pings.
@@ -48,20 +48,20 @@ public:
     void deliver(const PendingInput& packet);
     /// Sends what was delivered. Unless the run is rewound, it also opens and closes ports as servers start and stop.
     void flush(bool isPresent = true);
-    /// For a run that goes on faster than the clients ping, as in a step: pings in their place, if it answers their
-    /// pings. O(sockets).
+    /// Pings on the clients' behalf if `answersPings` is set, because simulated time can outrun their own pings, as in
+    /// a step. O(sockets).
     void keepAlive(const std::function<void(const Command&)>& execute);
-    /// A server that serves has not answered a greeting yet: clients wait only seconds for that. O(sockets).
+    /// Returns whether a serving server still owes a handshake reply, for which clients wait only seconds. O(sockets).
     bool isAnybodyGreeting() const;
-    /// The run that they knew is gone; they may come again.
+    /// Disconnects all clients, because the run that they knew is gone. They may reconnect.
     void dropClients();
-    /// The same, for somebody has done something else in their past.
+    /// Disconnects all clients, because the run has branched off before replies that they have received.
     void leaveTheirBranch() { m_hasLeftTheirBranch = m_hasLeftTheirBranch || !m_ofClient.empty(), dropClients(); }
 
 signals:
     /// There is something for feed().
     void arrived();
-    /// The port of a server that has started again is taken by now; it is tried again.
+    /// Another program has taken the port of a restarted server. The gateway keeps trying to open it.
     void portLost(int port);
 
 private:
@@ -78,13 +78,13 @@ private:
     void settle();
     void wake(ClientSocket& socket);
     void touch(ClientSocket& socket);
-    /// False: there is more, which has to wait.
+    /// Returns false if some input has to wait for a later turn.
     bool read(ClientSocket& socket, bool mayExecute);
     void greet(ClientSocket& socket, std::string_view frame);
     void request(ClientSocket& socket, std::string_view frame);
     bool answersPing(ClientSocket& socket, std::string_view frame, bool mayExecute);
     void pingIfDue(ClientSocket& socket,
-                   const std::function<void(const Command&)>& execute);  ///< in the client's place
+                   const std::function<void(const Command&)>& execute);  ///< Pings on the client's behalf.
     void tellWord(ClientSocket& socket);
     ClientSocket* socketOf(ClientId client) const;
     ClientId numberFor(SessionId session) const;
@@ -97,10 +97,10 @@ private:
     bool m_hasLeftTheirBranch = false;
     std::vector<Port> m_ports;
     std::map<const ClientSocket*, std::unique_ptr<ClientSocket>> m_sockets;
-    std::vector<ClientSocket*> m_ofClient;  ///< by number, from the first real one
-    std::set<ClientSocket*> m_burdens;      ///< what sweep() looks at: not greeted yet, ending, or holding much
+    std::vector<ClientSocket*> m_ofClient;  ///< Index 0 belongs to the first real client id.
+    std::set<ClientSocket*> m_burdens;      ///< sweep() checks these: they lack a handshake, are ending, or are large.
     std::vector<ClientSocket*> m_ready, m_dirty;
-    std::vector<std::pair<ClientId, ConnectionId>> m_gone;  ///< the lab has not heard of it yet
+    std::vector<std::pair<ClientId, ConnectionId>> m_gone;  ///< The simulator has yet to learn that these closed.
 };
 
 }  // namespace zab

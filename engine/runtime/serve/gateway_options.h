@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the gateway is opened, and what it says of itself. Values only.
+// These plain values hold the gateway's options and the state that it reports.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -10,22 +10,22 @@
 namespace zab {
 
 struct GatewayOptions {
-    std::string address = "127.0.0.1";    ///< on which it listens; "0.0.0.0": all of this machine
-    int firstPort = 2181;                 ///< that of S1, the others follow; 0: any that are free
-    int maxClientCnxns = 0;               ///< from one address to one server; 0: no limit
+    std::string address = "127.0.0.1";    ///< The gateway listens here; "0.0.0.0" means all interfaces.
+    int firstPort = 2181;                 ///< S1 gets this port and the others follow; 0 picks free ports.
+    int maxClientCnxns = 0;               ///< This limits connections per address and server; 0 means no limit.
     std::vector<std::string> words{"*"};  ///< 4lw.commands.whitelist
-    std::string dataDir;                  ///< only for the words that tell of it
+    std::string dataDir;                  ///< The gateway needs this path only for four-letter words.
     int mostClients = kMostClients - kMostOwnClients;
-    bool answersPings = false;  ///< by itself, for a lab that is slower than its clients
+    bool answersPings = false;  ///< The gateway replies to pings itself, so that a slow run keeps its clients.
     bool operator==(const GatewayOptions&) const = default;
 };
 
 struct GatewayState {
-    GatewayOptions options;     ///< with the ports that it has
+    GatewayOptions options;     ///< `firstPort` is the port that was actually opened.
     std::string connectString;  ///< "127.0.0.1:2181,127.0.0.1:2182"
     int connections = 0;
-    bool hasLeftTheirBranch = false;  ///< clients have had answers in a branch that the run has left since
-    bool isInPast = false;            ///< requests wait until the run has come to where it was
+    bool hasLeftTheirBranch = false;  ///< Clients received replies in a branch that the run has since left.
+    bool isInPast = false;            ///< The run is rewound, so requests wait until it catches up.
     bool operator==(const GatewayState&) const = default;
 };
 

@@ -13,20 +13,20 @@ namespace zab {
 struct Host;
 class Replica;
 
-/// What has gone through one socket, or through all of a server.
+/// Counts the traffic of one socket, or of all sockets of a server.
 struct PortTraffic {
     std::int64_t received = 0, sent = 0;
     std::int64_t replies = 0, leastMs = 0, mostMs = 0, sumMs = 0, lastMs = 0;  ///< from a request to its reply
     void addLatency(std::int64_t ms);
 };
 
-/// In bytes; -1 before the first.
+/// The sizes are in bytes, and are -1 until the first add().
 struct Sizes {
     std::int64_t last = -1, least = -1, most = -1;
     void add(std::int64_t bytes);
 };
 
-/// The initial values are those that `cons` shows of a session that has come back and asked nothing yet.
+/// The initial values match what `cons` shows for a session that has reconnected and sent no request yet.
 struct SocketFacts {
     std::string address;  ///< with its port
     PortTraffic traffic;
@@ -36,8 +36,8 @@ struct SocketFacts {
     std::int32_t timeoutMs = 0, lastXid = 0;
     std::optional<OpCode> lastOp;
     Zxid lastZxid;
-    bool isRead = true;     ///< false while the server does not read from it
-    bool wasReset = false;  ///< by crst
+    bool isRead = true;     ///< This is false while the server does not read from the socket.
+    bool wasReset = false;  ///< `crst` has reset these statistics.
 };
 
 /// What srst resets.

@@ -19,10 +19,10 @@
 namespace zab {
 namespace {
 
-/// Sockets, input and signals get their turn whatever the lab has to do: a load of its own never ends.
+/// A turn is limited so that sockets, input, and signals are handled even under an endless simulated load.
 constexpr std::chrono::milliseconds kLongestTurn{20};
-/// So long after a command the record says how far the run has come: that of a killed process goes on behind its last
-/// request.
+/// The record notes the run's progress this long after a command, so that a killed process leaves a record that
+/// continues past its last request.
 constexpr std::chrono::milliseconds kRecordLag{50};
 
 bool beginsByStarting(const Script& script) {
@@ -44,7 +44,7 @@ Serving::Serving(ServingOptions options)
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
     m_recordTimer.setSingleShot(true);
     connect(&m_recordTimer, &QTimer::timeout, this, &Serving::recordMoment);
-    // Behind all sockets that have something now: their writes share an fsync.
+    // pump() is queued until all ready sockets have been read, so that their writes share one fsync.
     connect(&m_gateway, &Gateway::arrived, this, [this] {
         if (!std::exchange(m_isPumpDue, true)) QMetaObject::invokeMethod(this, &Serving::pump, Qt::QueuedConnection);
     });
@@ -55,7 +55,7 @@ Serving::~Serving() = default;
 
 Phrase Serving::start() {
     Scenario& scenario = m_options.script.scenario;
-    scenario.maxServers = 0;  // Its ports and folders are opened once.
+    scenario.maxServers = 0;  // No server can be added later, because ports and folders are opened only once.
     const int servers = scenario.ensemble.serverCount();
     if (Phrase why = m_gateway.open(servers); !why.empty()) return why;
     if (m_options.gateway.address == GatewayOptions().address)
@@ -227,7 +227,7 @@ void Serving::pump() {
         settle();
         checkRefusals();
     } catch (const std::bad_alloc&) {
-        throw;  // the program reports this, and it is no bug of the engine
+        throw;  // Running out of memory is not an engine bug, so the program reports it.
     } catch (const std::exception& broken) {
         fail(say::brokenPromiseEnds(broken.what()));
     }
@@ -253,7 +253,8 @@ bool Serving::isServing() const {
                         world().now() > world().config().finalizeWait + sec(2));
 }
 
-/// Never a timer by which somebody is found silent: real clients need their time. Nor a delay that a test asked for.
+/// Returns whether to skip the wait for the next input. Timeouts are no reason to skip, because real clients need that
+/// time, and neither is a delay that a test asked for.
 bool Serving::skipsNext() {
     const PendingInput* next = m_lab->peek();
     if (!next || (m_hasServed && !m_options.skipsWaits) || (playsScript() && m_player->nextDue() < next->due))

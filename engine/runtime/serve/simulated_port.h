@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A four-letter word to a server whose clients are simulated, so that no gateway has counted anything for it.
+// Replies to a four-letter word for a server with simulated clients, whose traffic no gateway has counted.
 #pragma once
 
 #include "engine/core/base/types.h"

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kReadChunk = std::size_t{64} * 1024;
 
-/// Drops the first `done` bytes of a buffer, and gives a large one back when it is empty.
+/// Drops the first `done` bytes of a buffer, and frees a large buffer's memory once it is empty.
 void dropFront(std::string& buffer, std::size_t& done) {
     buffer.erase(0, std::exchange(done, 0));
     if (buffer.empty() && buffer.capacity() > kReadChunk) buffer.shrink_to_fit();
@@ -72,7 +72,7 @@ void TcpStream::send() {
         m_totalSent += static_cast<std::int64_t>(sent.bytes);
     }
     if (m_isReset) m_sent = m_out.size();
-    if (m_sent >= unsentBytes()) dropFront(m_out, m_sent);  // not after every send, which would be quadratic
+    if (m_sent >= unsentBytes()) dropFront(m_out, m_sent);  // Erasing after every send would be quadratic.
     m_writable.setEnabled(unsentBytes() > 0);
 }
 

@@ -14,7 +14,7 @@ namespace zab {
 /// Never blocks. Input is read by the event loop only, so a view of it stays valid until the caller returns there.
 class TcpStream {
 public:
-    /// Takes the descriptor over.
+    /// Takes ownership of the descriptor.
     explicit TcpStream(qintptr descriptor);
     ~TcpStream();
     TcpStream(const TcpStream&) = delete;
@@ -26,11 +26,13 @@ public:
     std::string peerAddress() const;  ///< "127.0.0.1:5000"
 
     std::string_view input() const { return std::string_view(m_in).substr(m_taken); }
-    /// Whether input() is so long. If not, it reads ahead that far; the rest stays with the kernel and the peer.
+    /// Returns whether input() has at least `bytes` bytes. If not, the stream reads ahead that far, and leaves the rest
+    /// with the kernel and the peer.
     bool has(std::size_t bytes);
     void consume(std::size_t bytes) { m_taken += bytes; }
     void erase(std::size_t at, std::size_t bytes) { m_in.erase(m_taken + at, bytes); }
-    /// For good. Closing a socket with unread input would reset it, and the peer would lose the end of the output.
+    /// Discards all input from now on. Closing a socket with unread input would reset it, and the peer would lose the
+    /// end of the output.
     void discardInput();
     bool hasInputEnded() const { return m_hasInputEnded; }
 
