@@ -9,7 +9,7 @@
 
 namespace zab {
 
-/// Each function that returns a QString returns why it failed, as one sentence, or nothing.
+/// start(), copyTo(), and unpackGrader() return one sentence on why they failed, or an empty string on success.
 class Assignment {
     Q_DECLARE_TR_FUNCTIONS(Assignment)
 public:
@@ -24,7 +24,7 @@ public:
     QString title(const QString& language) const;
     /// The name of the file that a student hands in.
     QString solutionFile() const { return m_manifest[u"file"].toString(); }
-    /// The same in Java. Empty if the assignment is only for Python.
+    /// Returns the name of the Java file to hand in, or an empty string if the assignment is only for Python.
     QString javaFile() const { return m_manifest[u"javaFile"].toString(); }
     bool isBuiltIn() const { return m_folder.startsWith(u':'); }
 

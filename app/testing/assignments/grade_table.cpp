@@ -26,7 +26,7 @@ QByteArray csvRow(QStringList cells) {
 
 }  // namespace
 
-// Students choose their file names and their error messages. A Chinese Excel takes a full-width = as well.
+// Students control file names and error messages. Chinese Excel also starts a formula at a full-width equals sign.
 QString guardedForSpreadsheet(const QString& cell) {
     const QString start = cell.trimmed().left(1).normalized(QString::NormalizationForm_KC);
     const bool isFormula = !start.isEmpty() && QLatin1String("=+-@").contains(start.front());

@@ -6,14 +6,14 @@
 
 namespace zab {
 
-/// With ' in front if a spreadsheet would take the text for a formula, a date or another number.
+/// Prefixes an apostrophe if a spreadsheet would read the text as a formula, a date, or a different number.
 QString guardedForSpreadsheet(const QString& cell);
 
 /// "passed", "failed", and so on, in the current language.
 QString verdictWord(Grade::Status verdict);
 
-/// With a header, in the current language. It is made for spreadsheets: UTF-8 with a byte order mark, and no cell
-/// that could be taken for a formula. Every text from a submission goes through `printable`.
+/// Returns the table with a header, in the current language. For the sake of spreadsheets, it is UTF-8 with a byte
+/// order mark, and no cell looks like a formula. Every text from a submission goes through `printable`.
 QByteArray gradeTable(const std::vector<Grade>& grades, QString (*printable)(const QString&));
 
 }  // namespace zab

@@ -13,7 +13,8 @@
 namespace zab {
 namespace {
 
-/// Nothing if `program` is no Python with kazoo. The result skips launchers such as pyenv's, which are slow to start.
+/// Returns the interpreter's own path, which bypasses slow launchers such as pyenv's. The result is empty unless
+/// `program` is a recent enough Python with kazoo.
 QString interpreterWithKazoo(const QString& program) {
     constexpr int kPatienceMs = 60'000;
     const QString check = QStringLiteral(
@@ -55,7 +56,7 @@ void noteMissingVerdicts(SweepResult& sweep) {
     }
 }
 
-/// Counts as a basic test that has failed.
+/// A compile error is reported as a failure of the basic test.
 SweepResult compileFailure(const JavaBuild& build) {
     SweepResult result;
     SweepCase& only = result.cases.emplace_back();
@@ -99,7 +100,7 @@ QString AssignmentGrader::prepare(const Assignment& assignment, const QString& p
     if (QString why = assignment.unpackGrader(m_scratch.path(), grader); !why.isEmpty()) return why;
     m_options = std::move(options);
     m_search = {python, m_scratch.path(), assignment.solutionFile(), assignment.javaFile(), m_options.outFolder};
-    // A grader's story breaks the connections of waiting clients itself.
+    // The grader's own scenario already breaks the connections of waiting clients.
     std::erase_if(m_options.kinds, [](const RequestFault& one) { return followsReply(one.kind); });
     m_options.confirms = false;
     // "Without any fault" would be untrue: a grader's own story has crashes and expired sessions.

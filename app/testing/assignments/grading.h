@@ -26,7 +26,7 @@ struct Grade {
     Status verdict = Status::Missing;
     SweepResult sweep{};
 
-    /// The first run, and those whose fault found its request.
+    /// Counts the first run and each run in which the fault was injected.
     int runs() const;
     int passedRuns() const;
 };
@@ -36,7 +36,7 @@ class AssignmentGrader {
 public:
     /// `options` has the budget and the number of jobs. Returns why it cannot grade, or nothing.
     QString prepare(const Assignment& assignment, const QString& python, const QString& language, SweepOptions options);
-    /// As findSubmissions(). Their files last as long as this object.
+    /// Calls findSubmissions(). The temporary copies of the files last as long as this object.
     std::vector<Submission> submissionsAt(const QString& path, HandedInBy who, QString& problem) const {
         return findSubmissions(m_search, path, who, problem);
     }

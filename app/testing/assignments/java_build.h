@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// Has a command, a failure or a problem.
+/// One of `command`, `failure`, and `problem` is set.
 struct JavaBuild {
     QString command{};  ///< starts one contender; a JSON array
     QString failure{};  ///< the compiler's first error, as one sentence

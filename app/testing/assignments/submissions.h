@@ -13,9 +13,9 @@ struct Submission {
     QString student;
     QString file;            ///< what the grader loads, which may be a temporary copy; empty if there is a problem
     QString origin;          ///< where the user finds that file, which may be in an archive
-    QStringList otherFiles;  ///< the first few
+    QStringList otherFiles;  ///< Only the first few other files are listed.
     QString problem;         ///< why there is nothing to grade, as one sentence
-    bool isMissing = false;  ///< all of it could be read, and it has no code or only a helper module
+    bool isMissing = false;  ///< The submission is readable, but has no code or only a helper module.
     QString classFolder;     ///< the folder or archive whose entries are the submissions
 };
 
@@ -29,7 +29,7 @@ struct SubmissionSearch {
 
 enum class HandedInBy : std::uint8_t { Student, Class };
 
-/// Sorted by student. A student who hands in a wrong file is listed too. If there is none, `problem` says why.
+/// Returns the submissions sorted by student, including those with a wrong file. If none is found, `problem` says why.
 std::vector<Submission> findSubmissions(const SubmissionSearch& search, const QString& path, HandedInBy who,
                                         QString& problem);
 

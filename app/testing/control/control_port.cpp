@@ -84,7 +84,7 @@ private:
 
     Controller m_controller;
     MHD_Daemon* m_daemon = nullptr;
-    std::mutex m_mutex;  ///< for the two below
+    std::mutex m_mutex;  ///< This guards m_exchanges and m_isClosing.
     std::map<MHD_Connection*, Exchange> m_exchanges;
     bool m_isClosing = false;
 };

@@ -18,7 +18,7 @@ public:
     /// Closes all connections, including those that still wait for an answer.
     ~ControlPort();
 
-    /// Listens on 127.0.0.1; 0 picks any free port. Empty, or one sentence that says why not.
+    /// Listens on 127.0.0.1, where port 0 picks any free port. Returns the error, or an empty string on success.
     QString open(int port);
     /// "http://127.0.0.1:PORT"
     QString url() const;

@@ -51,7 +51,7 @@ void Controller::carryOut(const QString& typed, const Done& done) {
     }
 }
 
-// All of the commands, or none. A line has one answer, so a warning that it causes becomes that answer.
+// Executes none of the commands if one would be refused. A line gets only one reply, so a warning becomes that reply.
 ControlAnswer Controller::execute(const QString& text, const std::vector<Command>& commands) {
     const World& world = m_serving.world();
     if (const Phrase why = commands.size() > 1 ? m_serving.wouldRefuse(commands) : Phrase(); !why.empty())

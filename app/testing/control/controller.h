@@ -16,7 +16,7 @@ namespace zab {
 struct ControlAnswer {
     QString error{};      ///< one sentence; empty if the line has taken effect
     QString command{};    ///< the line with its names written out: "crash S2"
-    QJsonObject facts{};  ///< of `status`, `clients`, and `help`
+    QJsonObject facts{};  ///< `status`, `clients`, and `help` return their data here.
     bool quits = false;   ///< the line is `quit`, which is for the caller to carry out
 };
 
@@ -25,7 +25,7 @@ class Controller : public QObject {
 public:
     using Done = std::function<void(const ControlAnswer&)>;
 
-    /// `serving` outlives it, and has started before the first line comes.
+    /// `serving` must outlive the controller, and must have started before the first line arrives.
     explicit Controller(Serving& serving);
 
     /// Calls `done` once: before it returns, or from the event loop if the line has to wait. A line that still waits

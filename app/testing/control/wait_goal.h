@@ -13,9 +13,9 @@ class Serving;
 class WaitGoal {
     Q_DECLARE_TR_FUNCTIONS(zab)
 public:
-    /// Takes the whole line. Empty, or the mistake in it.
+    /// Parses the whole line. Returns the error, or an empty string on success.
     QString read(const QString& text, const Scenario& scenario);
-    /// Empty if the goal is reached, or else what is there instead, as a clause: "S2 is LOOKING".
+    /// Returns an empty string if the goal is reached, and otherwise the actual state, such as "S2 is LOOKING".
     QString missing(const Serving& serving) const;
     SimTime limit() const { return m_limit; }
 

@@ -14,7 +14,7 @@ struct Diagnosis {
 
 /// `baseline` is the run without faults. The sentence states only what the trace shows or the program says.
 Diagnosis diagnose(const TrialResult& failed, const TrialResult& baseline, const SweepOptions& options);
-/// For a finding in a run that has passed.
+/// Words a finding as a warning, for a run that has passed.
 Diagnosis warningOf(const TraceFinding& finding, const RunLog& log);
 
 /// "the reply to its second create of /jobs/a- is lost"
@@ -23,7 +23,7 @@ QString faultClause(const RequestFault& fault);
 /// The banners of Java and its loggers never count.
 QString lastWordsOf(const QString& output);
 bool namesConnectionError(const QString& message);
-/// Without the numbers and paths by which two messages about one bug differ.
+/// Removes the numbers and paths in which two messages about the same bug differ.
 QString gistOf(QString message);
 
 }  // namespace zab

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// Empty, or one sentence on why `path` could not be written.
+/// Returns why `path` could not be written, or an empty string on success.
 QString writeFailureDocument(const TrialResult& failed, const QString& sentence, const QString& path);
 /// Did writeFailureDocument() write this file?
 bool isFailureDocument(const QString& path);

@@ -10,7 +10,7 @@
 namespace zab {
 namespace {
 
-/// Latin-1 carries any bytes there and back.
+/// The conversion uses Latin-1, because any bytes survive that round trip.
 std::string starredWhere(const QRegularExpression& part, const std::string& path) {
     return QString::fromLatin1(path.data(), std::ssize(path))
         .replace(part, QStringLiteral("*"))
@@ -112,7 +112,7 @@ void FaultPlan::learnRandomNames(const std::vector<ProgramCall>& otherRun) {
     const std::set<std::string> ours = namesInCalls(m_calls), theirs = namesInCalls(otherRun);
     std::set<std::string> onlyTheirs;
     std::ranges::set_difference(theirs, ours, std::inserter(onlyTheirs, onlyTheirs.end()));
-    if (onlyTheirs.empty()) return;  // that run only took a shorter way
+    if (onlyTheirs.empty()) return;  // The other run only skipped names and replaced none.
     for (const std::string& name : ours)
         if (!theirs.contains(name)) m_randomNames.emplace(name, patternForRandomName(name, onlyTheirs));
 }

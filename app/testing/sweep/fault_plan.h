@@ -13,10 +13,10 @@ namespace zab {
 
 /// The path with a * for each part that is likely to change between runs: UUIDs, hashes, and long numbers.
 std::string withoutRandomParts(const std::string& path);
-/// The same for a report.
+/// Returns withoutRandomParts() as text for a report.
 QString shownZnode(const std::string& path);
 QString shownOp(OpCode op);
-/// Without any numbers either, so that it is equal for the paths that one line of a program uses.
+/// Masks all numbers too, so that the paths which one line of a program uses compare equal.
 QString sortOfPath(const std::string& path);
 
 /// False for the reads of /zookeeper/config, which Curator sends on its own.

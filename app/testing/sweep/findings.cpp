@@ -17,12 +17,12 @@
 namespace zab {
 namespace {
 
-/// From the first request on, because the time that a program takes to start varies.
+/// The time counts from the first request, because a program's startup time varies.
 SimTime workingTime(const RunLog& log) {
     return log.calls().empty() ? SimTime() : log.holdings().time - log.calls().front().repliedAt;
 }
 
-/// Without the fault, every contender has had its turn.
+/// Finds a contender that stays stuck in a queue, although the queue moves in the run without faults.
 std::optional<TraceFinding> findStuckContender(const HitRun& r) {
     if (!r.serves) return std::nullopt;
     for (const std::string& znode : r.log.holdings().ephemerals) {
@@ -61,7 +61,7 @@ std::optional<TraceFinding> findSkippedTurn(const HitRun& r) {
                    "events, so check the queue again after each event.")};
 }
 
-/// For a service. One that sleeps for a while and then ends would have done that without the fault too.
+/// Finds a service that exits soon after the fault. A later exit might have happened without the fault too.
 std::optional<TraceFinding> findEarlyExit(const HitRun& r) {
     constexpr SimTime kLongestReaction = sec(5);
     if (!r.run.hasExited || r.baseline.hasExited || workingTime(r.log) >= workingTime(r.baseline.log) ||

@@ -13,10 +13,10 @@ namespace zab {
 
 struct TrialResult;
 
-/// Equal for the runs that one fix would probably cure. It is not for display.
+/// Runs that one fix would probably cure have equal causes. A cause is never displayed.
 struct BugCause {
     enum class Kind : std::uint8_t {
-        NoFault,  ///< the program fails without one
+        NoFault,  ///< The program fails even without a fault.
         BusyLoop,
         MissingZnode,
         Orphan,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run that a fault has hit, beside the run without faults: what the finders of bugs ask about it.
+// Pairs a run that a fault has hit with the run without faults, and answers the queries that the bug finders share.
 #pragma once
 
 #include "app/testing/sweep/trial.h"
@@ -22,13 +22,13 @@ public:
     const RunLog& log;
     const FaultHit& hit;
     const TrialResult& baseline;
-    bool serves = false;     ///< it is a service and still runs, so it should hold what it held without the fault
-    bool hasFailed = false;  ///< so a finding only has to explain that, and not to prove it
+    bool serves = false;     ///< The service still runs, so it should hold what it held without the fault.
+    bool hasFailed = false;  ///< The run has failed, so a finding needs only to explain the bug, not prove it.
 
     /// nullptr if the request that the fault was aimed at got its reply.
     const ProgramCall* interruptedCall() const;
     bool hasHadTimeToRecover() const;
-    /// A part of a cause's subject.
+    /// Names how the client saw the fault (expiry, error, or broken connection), for use in BugCause::subject.
     QString faultSort() const;
     QString adviceOnFault() const;
     static QString adviceOnExpiry();

@@ -24,11 +24,11 @@ QString lostZnodeClause(const std::string& path) {
 /// Whether the program has dealt with the loss of that ephemeral znode, or had no need to.
 bool isSettled(const HitRun& r, const std::string& znode) {
     const std::string_view parent = parentPath(znode);
-    const bool isLock = deletesUnder(parent, r.baseline.log);  // it is not meant to come back
+    const bool isLock = deletesUnder(parent, r.baseline.log);  // A lock's znode is not meant to come back.
     if (isLock && !r.hasFailed && !(r.serves && r.hit.laterSessions.empty())) return true;
     const auto contendsAgain = [&](const ProgramCall& call) {
         const bool writesNearIt = isWrite(call.op) && parentPath(call.path) == parent;
-        // A look at the znode is no cure in a run that has failed, because the look may be what failed.
+        // In a failed run, reading the znode does not count as recovery, because the read may be what failed.
         if (r.hasFailed) return writesNearIt && (call.op != OpCode::Delete || call.path == znode);
         return call.session != r.hit.session && (writesNearIt || call.path == znode);
     };
@@ -48,7 +48,7 @@ std::vector<std::string> lastingZnodes(const HitRun& r, const RunLog& log) {
     return znodes;
 }
 
-/// Nobody waits for it: it is on a predecessor that was already gone, or comes from checking that a parent exists.
+/// Nobody waits for a leftover watch: it is on an already deleted predecessor, or from checking that a parent exists.
 bool isLeftOver(const HeldWatch& watch, const RunLog& log) {
     if (watch.isOnChildren || watch.isPersistent) return false;
     const Znode* znode = log.holdings().tree.find(watch.path);

@@ -10,7 +10,7 @@ namespace zab {
 /// Destroying it closes its ports and connections.
 class Ipv6Relay : public QObject {
 public:
-    /// Empty, or the address that is taken. A computer without IPv6 needs no relay.
+    /// Returns the address that is in use, or an empty string on success. A computer without IPv6 needs no relay.
     QString open(int firstPort, int count);
 };
 

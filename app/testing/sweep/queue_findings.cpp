@@ -14,14 +14,14 @@ struct QueueFindingText {
     Q_DECLARE_TR_FUNCTIONS(Sweep)
 };
 
-/// Each look is linear in the number of calls.
+/// Only this many contenders are examined, because each takes time linear in the number of calls.
 constexpr int kMostContenderLooks = 200;
 
 bool isInQueue(const CreatedEphemeral& znode, std::string_view parent, const RunLog& log) {
     return log.calls()[znode.call].isSequential && parentPath(znode.path) == parent;
 }
 
-/// kNever if it is still there.
+/// Returns kNever if the znode still exists.
 SimTime leavingTimeOf(const CreatedEphemeral& znode, const RunLog& log) {
     return znode.deletedBy ? log.calls()[*znode.deletedBy].repliedAt : log.endOf(znode.session);
 }
@@ -83,7 +83,7 @@ bool overtakes(const CreatedEphemeral& own, const std::string& gap, const RunLog
     return false;
 }
 
-/// A request of its owner has failed, and none has succeeded since then.
+/// A znode is abandoned if one of its owner's requests was interrupted, and none has succeeded since.
 bool isAbandoned(const CreatedEphemeral& znode, const RunLog& log) {
     bool hasFailed = false;
     for (std::size_t i = znode.call + 1; i < log.calls().size(); ++i) {
@@ -97,7 +97,7 @@ bool isAbandoned(const CreatedEphemeral& znode, const RunLog& log) {
 }  // namespace
 
 const CreatedEphemeral* firstOutOfTurn(std::string_view parent, const RunLog& log) {
-    std::size_t lastRelease = 0;  // of those before it
+    std::size_t lastRelease = 0;  // This is the last call that deleted an earlier znode in the queue.
     const CreatedEphemeral* found = nullptr;
     for (const CreatedEphemeral& one : log.ephemerals()) {
         if (parentPath(one.path) != parent || !log.calls()[one.call].isSequential) continue;
@@ -109,7 +109,7 @@ const CreatedEphemeral* firstOutOfTurn(std::string_view parent, const RunLog& lo
 }
 
 std::optional<TraceFinding> findJumpedQueue(const RunLog& log, const RunLog& baseline) {
-    std::map<std::string_view, SimTime> lastLeavings;  // by queue, of the znodes so far
+    std::map<std::string_view, SimTime> lastLeavings;  // Each queue maps to its latest departure so far.
     int looks = 0;
     for (const CreatedEphemeral& own : log.ephemerals()) {
         if (!log.calls()[own.call].isSequential) continue;
@@ -134,7 +134,7 @@ std::optional<TraceFinding> findJumpedQueue(const RunLog& log, const RunLog& bas
 
 std::optional<TraceFinding> findAbandonedTurn(const RunLog& log, const RunLog& baseline) {
     constexpr SimTime kGrace = sec(2);
-    std::map<std::string_view, SimTime> lastLeavings;  // by queue, of the znodes so far
+    std::map<std::string_view, SimTime> lastLeavings;  // Each queue maps to its latest departure so far.
     int looks = 0;
     for (const CreatedEphemeral& own : log.ephemerals()) {
         if (!log.calls()[own.call].isSequential) continue;

@@ -19,7 +19,7 @@ public:
     /// Reads what has been added to the log. Returns 0 until the program's first request, however long its start takes.
     Time quietTime(const RunLog& log, Time now);
     void restart(Time now) { m_lastNews = now; }
-    /// Between two new things that the program did.
+    /// Returns the longest time between two new things that the program did.
     Time longestPause() const { return m_longestPause; }
 
 private:

@@ -77,7 +77,7 @@ std::optional<TraceFinding> badRetry(const HitRun& r, const ProgramCall& call) {
                         cause};
 }
 
-/// The request was to replace a watch that had fired.
+/// Finds an interrupted request that should have renewed a fired watch, and was never retried.
 std::optional<TraceFinding> noNewWatch(const HitRun& r, const ProgramCall& call) {
     const auto hasLedToIt = [&](const WakeUp& one) { return one.session == call.session && one.path == call.path; };
     if (!call.asksWatch || retryOf(r, call) || std::ranges::none_of(r.log.wakeUps(), hasLedToIt)) return std::nullopt;
@@ -108,7 +108,7 @@ bool endsOfUnsentRequest(const HitRun& r) {
 
 std::optional<TraceFinding> unnoticedWrite(const HitRun& r, const ProgramCall& call) {
     if (!isWrite(call.op) || call.result != ErrorCode::Ok || retryOf(r, call)) return std::nullopt;
-    // This client has continued, so the error is another one's. That one may have failed before it could connect.
+    // This client continued, so a connection error comes from another client, which may never have connected.
     if (namesConnectionError(lastWordsOf(r.run.output)) &&
         !lastWordsOf(r.run.output).contains(QString::fromStdString(call.path)))
         return std::nullopt;
@@ -120,7 +120,7 @@ std::optional<TraceFinding> unnoticedWrite(const HitRun& r, const ProgramCall& c
 /// One fault can interrupt several requests, even of other clients, so all of them are looked at.
 std::optional<TraceFinding> firstOfInterrupted(const HitRun& r,
                                                std::optional<TraceFinding> (*look)(const HitRun&, const ProgramCall&)) {
-    constexpr int kMostLooks = 20;  // each is linear in the number of calls
+    constexpr int kMostLooks = 20;  // Examining one request takes time linear in the number of calls.
     if (const ProgramCall* aimedAt = r.interruptedCall())
         if (std::optional<TraceFinding> finding = look(r, *aimedAt)) return finding;
     int looks = 0;
@@ -173,7 +173,7 @@ std::optional<TraceFinding> findIgnoredError(const HitRun& r) {
             call.path == parent || parentPath(call.path) == parent || parentPath(call.path) == lost->path;
         return call.op != OpCode::Delete && (isNear || call.op == lost->op);
     };
-    // Otherwise it may have been a request in the background, which was still to be retried.
+    // Without a sign of giving up, the request may be a background one that is still waiting for its retry.
     const bool hasGivenUp = r.serves || namesConnectionError(lastWordsOf(r.run.output)) ||
                             r.sendsLater([](const ProgramCall& call) { return call.op == OpCode::Delete; });
     if (!hasGivenUp || r.sendsLater(followsUp)) return std::nullopt;

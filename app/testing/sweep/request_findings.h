@@ -9,7 +9,7 @@ namespace zab {
 std::optional<TraceFinding> findOrphan(const HitRun& r);
 std::optional<TraceFinding> findUnreleasedZnode(const HitRun& r);
 std::optional<TraceFinding> findIgnoredError(const HitRun& r);
-/// For a run that has failed: a retry that is wrong or missing.
+/// Finds a wrong or missing retry in a run that has failed.
 std::optional<TraceFinding> findMishandledRequest(const HitRun& r);
 
 }  // namespace zab

@@ -16,7 +16,7 @@ struct RunFindingText {
     Q_DECLARE_TR_FUNCTIONS(Sweep)
 };
 
-/// Each look is linear in the number of calls.
+/// Only this many wake-ups are examined, because each takes time linear in the number of calls.
 constexpr int kMostWakeUpLooks = 200;
 
 std::span<const ProgramCall> callsAfter(const WakeUp& wakeUp, const RunLog& log) {

@@ -8,7 +8,7 @@
 namespace zab {
 
 std::optional<TraceFinding> findBusyLoop(const RunLog& log);
-/// A znode that the program needs and nobody has created. `countsReads` false: only the parent of a create.
+/// Finds a znode that the program needs and nobody has created. Without `countsReads`, only a create's parent counts.
 std::optional<TraceFinding> findMissingZnode(const RunLog& log, bool countsReads);
 std::optional<TraceFinding> findOnlyFailedCreates(const RunLog& log);
 /// A watch has fired, and the client that did not set it again has missed the next change.
@@ -16,7 +16,6 @@ std::optional<TraceFinding> findMissedChange(const RunLog& log);
 /// The release of a lock wakes several contenders, although only one of them can get it.
 std::optional<TraceFinding> findHerd(const RunLog& log);
 
-/// For a watch that has fired.
 QString adviceOnOneShotWatches();
 
 }  // namespace zab

@@ -25,7 +25,7 @@ struct ProgramCall {
     std::optional<ErrorCode> result{};  ///< none: the server sent no reply
     bool isSequential = false;          ///< a create that got another name than it asked for
     bool asksWatch = false, setsWatch = false;
-    SimTime repliedAt{};  ///< or when it was sent, if there is no reply
+    SimTime repliedAt{};  ///< If there is no reply, this is the time of the request.
     /// If the connection broke before the reply arrived: the index of the first call after that.
     std::optional<std::size_t> interruptedAt{};
     /// The client may now rely on an ephemeral znode without asking again: the request has created one, or its session
@@ -37,7 +37,7 @@ struct CreatedEphemeral {
     std::string path;
     SessionId session{};
     std::size_t call = 0;                    ///< the index of its create in RunLog::calls()
-    std::optional<std::size_t> deletedBy{};  ///< likewise; none if it lasts as long as its session
+    std::optional<std::size_t> deletedBy{};  ///< This indexes the delete call, if there is one.
 };
 
 /// A one-shot watch has fired.
@@ -68,14 +68,14 @@ public:
     static constexpr int kBusyRepeats = 1000;
 
     explicit RunLog(std::optional<RequestFault> fault = {}) : m_fault(std::move(fault)) {}
-    /// `steps`: how many the run has made, including that of the event.
+    /// `steps` counts the run's steps so far, including the one that produced the event.
     void observe(const Event& e, const Trace& trace, const World& world, std::int64_t steps);
     void noteHoldings(const World& world) { m_holdings = holdingsOf(m_sessions, world); }
 
     const std::optional<RequestFault>& fault() const { return m_fault; }
     const std::vector<ProgramCall>& calls() const { return m_calls; }
     const std::optional<FaultHit>& hit() const { return m_hit; }
-    /// For a fault that the program under test cannot have noticed.
+    /// Call this if the program under test cannot have noticed the fault.
     void forgetHit() { m_hit.reset(); }
     /// Where two clients first claimed one lock.
     const std::optional<RunPlace>& overlap() const { return m_overlap; }
@@ -101,8 +101,8 @@ public:
 private:
     /// A session that owned an ephemeral znode at its last reply.
     struct Owner {
-        std::string znode;                    ///< any one of them
-        std::optional<std::size_t> lastCall;  ///< none if that call has created one, or another call has followed
+        std::string znode;                    ///< This is any one of the session's ephemeral znodes.
+        std::optional<std::size_t> lastCall;  ///< This is unset if the call created such a znode, or another followed.
         SimTime repliedAt;
     };
 
@@ -124,7 +124,7 @@ private:
     std::vector<ProgramCall> m_calls;
     std::map<std::pair<ClientId, std::int64_t>, std::size_t> m_unanswered;  ///< by xid
     std::map<SessionId, std::set<std::string>> m_watches;
-    bool m_hasJustSetWatch = false;  ///< so the next reply is that of the request which set it
+    bool m_hasJustSetWatch = false;  ///< The next reply belongs to the request that set the watch.
     std::set<SessionId> m_sessions;
     std::map<SessionId, Owner> m_owners;
     std::optional<FaultHit> m_hit;

@@ -19,7 +19,7 @@ struct SetupCommand {
 
 /// The commands that change something. The file may be a pasted zkCli session, with prompts and output.
 std::vector<SetupCommand> readSetupFile(const QString& path, QString& problem);
-/// Empty, or which command has failed and why.
+/// Returns which command failed and why, or an empty string on success.
 QString runSetup(const std::vector<SetupCommand>& commands, Serving& serving);
 
 }  // namespace zab

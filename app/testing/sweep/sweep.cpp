@@ -64,9 +64,9 @@ public:
     }
 
 private:
-    /// None for the run without faults, which sorts first.
+    /// The run without faults has no site, so it sorts first.
     using Place = std::optional<FaultPlan::Site>;
-    /// Of the runs that have failed, or have a warning, for one cause, the first by rankOf().
+    /// Groups the runs that fail or warn for the same cause. The first run by rankOf() represents the group.
     struct Group {
         Place place;
         TrialResult trial;
@@ -129,7 +129,7 @@ private:
             return addFailure(FaultPlan::Site(), std::move(*again));
         }
         for (auto& [cause, group] : m_groups) {
-            if (group.trial.hasHung) continue;  // that would cost a whole timeout
+            if (group.trial.hasHung) continue;  // Repeating a hang would cost a whole timeout.
             const std::optional<TrialResult> again = runAlone(group.trial.log.fault());
             group.isSporadic = again && again->hasPassed;
         }
@@ -287,7 +287,7 @@ private:
         return QDir::toNativeSeparators(QDir(m_options.outFolder).filePath(name));
     }
 
-    /// Empty, or why not.
+    /// Returns why the files could not be saved, or an empty string on success.
     QString save(const TrialResult& trial, const QString& path, SweepFailure& failure) const {
         if (!QDir().mkpath(m_options.outFolder)) return tr("Cannot create the folder '%1'.").arg(m_options.outFolder);
         if (QString why = writeFailureDocument(trial, failure.sentence, path + ".lab"); !why.isEmpty()) return why;
@@ -298,7 +298,7 @@ private:
         return {};
     }
 
-    // They would pass for results of this sweep.
+    // Files left by an earlier sweep would be mistaken for results of this one.
     void removeOlder(const QString& sort, std::size_t from) const {
         for (std::size_t number = from; isFailureDocument(pathOf(sort, number) + ".lab"); ++number)
             for (const char* suffix : {".lab", ".txt"}) QFile::remove(pathOf(sort, number) + QLatin1String(suffix));

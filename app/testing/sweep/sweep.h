@@ -31,7 +31,7 @@ struct SweepOptions {
     /// If runs have failed, a last one without faults checks that the program still works, and each cause is tried
     /// again.
     bool confirms = true;
-    /// For a command that injects faults of its own: the sentence if it fails with no other, with %1 for its reason.
+    /// For a command that injects its own faults, this sentence reports a failure of the first run. %1 is the reason.
     QString ownFaultsFailure{};
     /// Looks for findings in the trace of each run, and for what keeps the first run from ending.
     bool readsTrace = false;
@@ -40,7 +40,7 @@ struct SweepOptions {
     bool isService = false;
     std::chrono::milliseconds settleTime = std::chrono::seconds(3);
     std::vector<SetupCommand> setup{};
-    int clientPort = 0;  ///< S1's, and the others follow; 0: any. Fixed ports allow only one run at a time.
+    int clientPort = 0;  ///< S1 gets this port and the others follow; 0 picks any. Fixed ports allow one run at a time.
     int jobs = 1;
     std::optional<std::chrono::milliseconds> timeout;  ///< for each run; by default, it follows from the first run
     std::chrono::milliseconds mostTime = std::chrono::minutes(10);  ///< no run starts after it
@@ -58,7 +58,7 @@ struct SweepCase {
     int failure = -1;               ///< its place in SweepResult::failures
     QString sentence{};             ///< why it failed, or its warning
     int warning = -1;               ///< its place in SweepResult::warnings
-    bool endsBeforeExpiry = false;  ///< so the run shows nothing about how the program handles one
+    bool endsBeforeExpiry = false;  ///< Such a run does not show how the program handles a session expiry.
 };
 
 /// The failed runs that have one cause. The fields describe the first of them.
@@ -81,9 +81,9 @@ struct SweepResult {
     std::vector<SweepFailure> failures{};
     std::vector<SweepFailure> warnings{};      ///< the findings in runs that have passed
     bool hasSettled = false;                   ///< the first run was that of a service, which ZabLab ended
-    int renewedWatches = 0;                    ///< in that run: those that ZabLab fired, and that the program set again
-    std::int64_t requests = 0;                 ///< in the run without faults: those that can get one
-    bool hasSentAnything = false;              ///< in that run, including the other requests
+    int renewedWatches = 0;                    ///< The service renewed this many watches that ZabLab fired.
+    std::int64_t requests = 0;                 ///< This many requests of the first run can get a fault.
+    bool hasSentAnything = false;              ///< The first run sent a request, even one that gets no faults.
     std::int64_t skipped = 0;                  ///< the faults for which the budget did not suffice
     std::vector<RequestFault> firstSkipped{};  ///< at most 1,000 of them, because naming one takes O(requests)
 

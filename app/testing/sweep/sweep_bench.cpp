@@ -17,7 +17,7 @@ QJsonObject benchSweep(int runs, QString& problem) {
     options.only = RequestFault();
     QElapsedTimer clock;
     std::int64_t done = 0, sweptNs = 0, aloneNs = 0;
-    while (done < runs && problem.isEmpty()) {  // in turns, so that both see the same load
+    while (done < runs && problem.isEmpty()) {  // The two measurements alternate, so that both see the same load.
         clock.start();
         const SweepResult result = runSweep(options);
         sweptNs += clock.nsecsElapsed();

@@ -6,8 +6,8 @@
 
 namespace zab {
 
-/// Starts `zab --version` so many times with a fresh ensemble, a record, a control port, and a fault, and as often
-/// without them. Sets `problem` if a run fails.
+/// Starts `zab --version` at least `runs` times within sweeps, each time with a fresh ensemble, a record, and a control
+/// port, and equally often on its own. Sets `problem` if a run fails.
 QJsonObject benchSweep(int runs, QString& problem);
 
 }  // namespace zab

@@ -44,8 +44,8 @@ std::optional<QString> failReasonIn(const QByteArray& lines) {
 constexpr const char* kUncaughtStart = "Exception i";
 constexpr const char* kPythonThreadFrame = "in _bootstrap_inner";
 
-/// -1 if there is none. A program may print Python's heading itself, but a caught exception lacks the thread's own
-/// frame.
+/// Returns the offset of an uncaught exception, or -1. A program may print Python's heading itself, but a caught
+/// exception lacks the thread's own frame.
 qsizetype startOfUncaught(const QByteArray& lines) {
     for (const char* heading : {"Exception in thread \"", "Exception ignored in thread started by"})
         if (const qsizetype start = lines.indexOf(heading); start >= 0) return start;

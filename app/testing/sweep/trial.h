@@ -24,7 +24,7 @@ struct TrialResult {
     QString problem;  ///< why the program could not be run; then nothing else counts
     RunLog log;
     bool hasPassed = false, hasHung = false;
-    bool hasExited = false;  ///< by itself
+    bool hasExited = false;  ///< The program exited on its own.
     double seconds = 0;
     QString output, reason;  ///< as in SweepFailure
     QString record;
@@ -32,15 +32,15 @@ struct TrialResult {
     QString uncaught;    ///< the first exception that has ended a thread
     QString inCallback;  ///< the first exception that has left a callback, and that kazoo has logged
     std::vector<TraceFinding> findings;
-    bool failsByFinding = false;               ///< it would have passed otherwise
+    bool failsByFinding = false;               ///< The run would have passed without its findings.
     std::vector<HeldWatch> probed;             ///< see probeWatches()
-    std::chrono::milliseconds longestPause{};  ///< of a service
+    std::chrono::milliseconds longestPause{};  ///< This is QuietClock::longestPause() for a service.
 };
 
-/// Destroying it ends the program and its children.
+/// Destroying a trial ends the program and its children.
 class Trial : public QObject {
 public:
-    static constexpr const char* kTitle = "zab test";  ///< of its record
+    static constexpr const char* kTitle = "zab test";  ///< Each trial's record has this title.
 
     /// Calls `done` once, from the event loop. Do not destroy the trial in that call.
     /// `baseline` is the first run, or empty in that run.

@@ -33,7 +33,7 @@ std::vector<HeldWatch> probeWatches(const RunLog& log, Serving& serving) {
         const std::optional<Request> request =
             isNew && hasChanged.size() <= kMostChanges ? changeThatFires(watch, log) : std::nullopt;
         const std::optional<RequestFault>& fault = log.fault();
-        // The fault is for the program's own request.
+        // The probe must not trigger the fault, which is meant for the program's own request.
         if (request && !(fault && fault->matches(kOwnClient, request->op(), request->path())))
             change->second = callAsOwnClient(serving, *request).error == ErrorCode::Ok;
         if (change->second) fired.push_back(watch);
