@@ -17,7 +17,7 @@ struct UiBench {
     QString problem;           ///< if not empty, the figures are incomplete
 };
 
-/// Measures in a run of so many events.
+/// Measures UI latency in a run that has `events` events.
 UiBench benchUi(EventId events);
 
 }  // namespace zab

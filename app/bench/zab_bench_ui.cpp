@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// zab bench ui: what a person waits for in a long run. The lab is measured here, the window by zablab, which has one.
+// zab bench ui measures UI latency in a long run. This file times the simulator, and starts zablab to time the window.
 #include "app/bench/zab_bench.h"
 #include "app/desktop/bench_figures.h"
 #include "engine/script/player/played_run.h"
@@ -16,10 +16,10 @@ namespace zab {
 namespace {
 
 constexpr int kCopies = 21;
-constexpr int kPlaces = 50;         // to which seek() goes
-constexpr EventId kBranch = 10000;  // events that a copy goes on for by itself
+constexpr int kPlaces = 50;         // seek() visits this many points in the run.
+constexpr EventId kBranch = 10000;  // A copy of the run continues for this many events.
 
-/// A moment of the run as it was on the way forward.
+/// Records the state at one point of the first pass, so that a seek can be checked against it.
 struct Place {
     EventId event = 0;
     std::int64_t step = 0;
@@ -67,15 +67,15 @@ QJsonObject seek(Lab& lab, const std::vector<Place>& places) {
     std::vector<double> times;
     bool same = true;
     for (std::size_t i = 0; i < places.size(); ++i) {
-        const Place& place = places[i * 23 % places.size()];  // to and fro
+        const Place& place = places[i * 23 % places.size()];  // The stride makes the seeks go both ways.
         times.push_back(millisecondsOf([&] { lab.seek(lab.stepOf(place.event)); }));
         same = same && place.isHere(lab);
     }
     return {{"milliseconds", medianAndWorst(times)}, {"places", static_cast<int>(places.size())}, {"sameState", same}};
 }
 
-/// Eight hours of demonstration for 1,000,000 events, less for fewer: every ten minutes a burst of writes, a crash and
-/// a restart.
+/// Measures a demonstration that lasts eight hours if `events` is 1,000,000, and scales with it. Every ten minutes
+/// bring a burst of writes, a crash, and a restart.
 QJsonObject longRun(EventId events) {
     std::string text = "servers 5\nstart all\nC1-C5 connect\nrun until quiet\n";
     for (EventId round = 0; round < std::max<EventId>(1, events * 48 / 1'000'000); ++round) {
@@ -100,8 +100,7 @@ QJsonObject longRun(EventId events) {
     return out;
 }
 
-/// The time to find the deciding ones of ten faults, for the main question about the ensemble, two servers and a
-/// client.
+/// Times the search for the faults that decide the main question about the ensemble, two servers, and a client.
 QJsonObject decidingActions() {
     const Script script = std::get<Script>(parseScript(
         "servers 5\nstart all\nrun 1s\nC1 connect S1\nC1 create /a ephemeral\nrun 1s\n"
@@ -123,7 +122,7 @@ QJsonObject decidingActions() {
     return medianAndWorst(times);
 }
 
-/// The result, and each story with its promise, after each of a hundred experiments in one sandbox.
+/// Times the result and each story with its promise, after each of a hundred experiments in one sandbox.
 QJsonValue explanations() {
     constexpr int kRounds = 25;
     constexpr std::array kExperiments{"C1 lock /l%1\nC2 lock /l%1\nrun 1s\nC1 release /l%1",

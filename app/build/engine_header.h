@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What nearly every batch includes. The build precompiles it, and no source includes it.
+// Nearly every unity batch needs these headers, so the build precompiles them. No source includes this file.
 #pragma once
 
 #include "engine/script/player/played_run.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What nearly every batch with Qt includes. The build precompiles it, and no source includes it.
+// Nearly every unity batch with Qt needs these headers, so the build precompiles them. No source includes this file.
 #pragma once
 
 #include "app/build/engine_header.h"

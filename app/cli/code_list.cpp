@@ -104,10 +104,10 @@ bool isUsualHeading(const QString& text) {
     return text.trimmed().contains(heading);
 }
 
-/// The columns cannot tell a lone word from the name of a student without a code, so only here does the word decide.
+/// A lone heading has the same shape as the name of a student without a code, so only its wording can identify it.
 bool isLoneHeading(const CodeListRow& row) { return isUsualHeading(row.found.student); }
 
-/// Such a row cannot be a student's, so skipping it needs no notice.
+/// A row of usual headings cannot be a student's, so skipping it needs no notice.
 bool hasOnlyUsualHeadings(const CodeListRow& row) {
     return std::ranges::all_of(
         row.cells, [](const CodeListCell& cell) { return cell.text.isEmpty() || isUsualHeading(cell.text); });
@@ -168,7 +168,7 @@ bool hasRunningNumbers(std::span<const CodeListRow> rows) {
     return true;
 }
 
-/// A form records these by itself, and they differ between two answers of one student.
+/// A form fills in these columns automatically, so they differ between two submissions of one student.
 bool isHeadingOfFormData(const QString& text) {
     static const QRegularExpression heading(
         QStringLiteral(

@@ -12,7 +12,7 @@ struct HandedInCodes {
     int line = 0;  ///< where the record begins
     QString student;
     QString identity;   ///< `student` without what a form adds to each answer, so that all of their rows agree
-    QStringList codes;  ///< each with the rest of its cell, in which a wrapped code may go on
+    QStringList codes;  ///< Each code includes the rest of its cell, because a wrapped code may continue there.
 };
 
 struct CodeList {

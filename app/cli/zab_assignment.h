@@ -14,7 +14,7 @@ struct AssignmentOptions {
     QString assignment, csvFile, python, language;
     bool startsInJava = false;
     SweepOptions sweep;
-    QStringList repeatWords;  ///< the options that a repetition of one run needs as well
+    QStringList repeatWords;  ///< The command that repeats a single run needs these options too.
 };
 
 AssignmentOptions parseAssignmentOptions(const QStringList& words, QString& problem);

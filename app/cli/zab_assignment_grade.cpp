@@ -39,7 +39,7 @@ public:
     int gradeClass() {
         const QString& folder = m_options.operands.first();
         if (!QFileInfo::exists(folder)) return badInput(tr("'%1' does not exist.").arg(folder));
-        // It may hold marks that the lecturer has typed in.
+        // An existing table may hold grades that the lecturer has typed in.
         if (QFileInfo::exists(m_options.csvFile))
             return badInput(tr("'%1' already exists. Choose another name, or delete it first.").arg(m_options.csvFile));
         const std::optional<Assignment> assignment = Assignment::open(m_options.assignment, m_problem);

@@ -19,7 +19,7 @@
 namespace zab {
 namespace {
 
-/// The file itself, or those of a folder.
+/// Returns the .lab files in `path` if it is a folder, and otherwise `path` itself.
 QStringList labFilesAt(const QString& path, QString& problem) {
     if (!QFileInfo(path).isDir()) return {path};
     const QDir folder(path);
@@ -40,7 +40,7 @@ public:
         m_chineseOf = [this](const std::string& text) {
             const QString chinese = m_chinese.translate("Lesson", text.c_str());
             if (!chinese.isEmpty()) return chinese.toStdString();
-            // A former wording gets the Chinese of today's, which may name other things: there is nothing to compare.
+            // An older caption maps to the current one's translation, which may name other things, so skip the check.
             const std::string current = TextIds::shipped().currentWording(QString::fromStdString(text)).toStdString();
             return current.empty() || current == text ? std::string() : text;
         };
@@ -99,7 +99,7 @@ private:
         }
     }
 
-    // These are no problems, because such a lesson has always passed.
+    // Pacing only causes warnings, so that it cannot fail a lesson that is otherwise correct.
     static void warnOfPace(const QString& file, const Script& script) {
         const auto warn = [&file](int line, const QString& what) {
             platform::ConsoleStream(stderr)
@@ -136,7 +136,7 @@ private:
             m_sum.*count += check.*count;
     }
 
-    QTranslator m_chinese;  ///< not installed: the findings are told in the language of the system
+    QTranslator m_chinese;  ///< This translator is not installed, because findings use the system language.
     ChineseOf m_chineseOf;
     LessonCheck m_sum;
     int m_files = 0, m_findings = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// zab check: lessons are played without a class, and all that is wrong in them is told.
+// zab check plays lessons unattended and reports every problem in them.
 #pragma once
 
 #include <QStringList>
@@ -7,8 +7,8 @@
 namespace zab {
 
 QString checkHelp();
-/// Of the words after "check"; returns the exit code. Findings and counts go to standard output, bad input to standard
-/// error.
+/// Takes the arguments after "check" and returns the exit code. Findings and counts go to standard output, and errors
+/// about bad input go to standard error.
 int checkFiles(const QStringList& words);
 
 }  // namespace zab

@@ -20,7 +20,7 @@ namespace {
 class CodeChecker {
     Q_DECLARE_TR_FUNCTIONS(zab::CodeChecker)
 public:
-    /// Empty, or why a file is no challenge.
+    /// Returns why one of the files cannot be used as a challenge, or an empty string on success.
     QString readChallenges(const QStringList& files) {
         if (files.isEmpty())
             for (const CourseChallenge& each : courseChallenges()) m_challenges.push_back(*each.script);
@@ -67,7 +67,7 @@ private:
         for (const QString& cell : {record.student, result.word, result.challenge, result.details})
             cells << guardedForSpreadsheet(printable(cell));
         platform::ConsoleStream(stdout) << cells.join(u'\t') << '\n';
-        // Nothing shows that two rows without a name, or two codes that cannot be read, are the same.
+        // Unnamed students and unknown challenges get unique keys, so that unrelated attempts are not merged.
         const QString student = record.identity.isEmpty() ? u'\n' + QString::number(record.line) : record.identity;
         const QString challenge =
             result.challenge.isEmpty() ? u'\n' + QString::number(m_attempts.size()) : result.challenge;

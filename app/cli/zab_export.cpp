@@ -176,7 +176,7 @@ private:
         m_look.kind = m_words.view;
         m_look.showsEverything = m_words.everything;
         m_look.screenHeight = m_words.screenHeight > 0 ? m_words.screenHeight : m_look.size.height();
-        if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
+        if (m_look.view && isSmall) m_look.view->selection = {};  // A selection applies to only one point in the run.
         if (m_words.isPicture()) return picture();
         if (is("html") || is("markdown") || is("handout")) {
             const Prelude prelude = m_range ? Prelude::WithSteps : Prelude::InWords;

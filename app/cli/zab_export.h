@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// zab export: pictures, films, message sequences, the narration and the lecture of a run.
+// zab export writes a run as images, videos, message sequences, narration, or lecture notes.
 #pragma once
 
 #include <QSize>
@@ -14,8 +14,8 @@ namespace zab {
 class Language;
 
 struct ExportWords {
-    QString file;    ///< or a copied moment; empty for the site
-    QString format;  ///< its option without the dashes
+    QString file;    ///< This may also be a share code. It is empty with --all.
+    QString format;  ///< The format is named like its option, without the dashes.
     QString out;
     QStringList at, omitted;
     QPageSize::PageSizeId paper = usualPaper();
@@ -23,7 +23,7 @@ struct ExportWords {
     QString language;
     std::optional<QSize> size;
     std::optional<ViewKind> view;
-    int screenHeight = 0;  ///< 0: that of the picture
+    int screenHeight = 0;  ///< 0 means the height of the image.
     int scale = 1;
     bool all = false, timeline = false, dark = false, projector = false, everything = false, progress = false;
 
@@ -32,12 +32,12 @@ struct ExportWords {
     }
 };
 
-/// The words after "export". On a mistake `problem` becomes one sentence.
+/// Parses the arguments after "export". On an error, `problem` says why in one sentence.
 ExportWords parseExportWords(const QStringList& words, QString& problem);
 
 QString exportHelp();
 
-/// Gives the exit code. `texts` is in the language of the system before and after.
+/// Returns the exit code. `texts` is in the system language before and after the call.
 int exportFile(const QStringList& words, Language& texts);
 
 }  // namespace zab

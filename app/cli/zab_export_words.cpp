@@ -148,7 +148,8 @@ ExportWords parseExportWords(const QStringList& words, QString& problem) {
     readWords(exportSyntax(), reader, read);
     reader.refuseOverwriting(read.out, read.file);
     reader.refuseLabFile(read.out);
-    if (read.at.size() == 1 && hasMoment(read.at.front())) read.file = read.at.takeFirst();  // it has its run in it
+    // A share code contains its run, so it replaces the file.
+    if (read.at.size() == 1 && hasMoment(read.at.front())) read.file = read.at.takeFirst();
     if (read.format.isEmpty())
         reader.fail(
             QCoreApplication::translate("zab", "No format given. Specify one of %1, followed by the output file name.")

@@ -103,8 +103,8 @@ QByteArray sealOf(IncidentFormat format, QByteArrayView result) {
     return (format == IncidentFormat::Markdown ? "\n<!-- " : "<!-- ") + words + " -->\n";
 }
 
-/// In `--html logs/*.log`, the shell makes the first log OUT, and people add their own notes to a result. So only an
-/// unchanged result of the same option may go.
+/// Only an unchanged result of the same option may be overwritten. In `--html logs/*.log`, the shell makes the first
+/// log OUT, and people also add their own notes to a result.
 bool mayReplaceWith(IncidentFormat format, const QString& out) {
     constexpr qint64 kLargestResult = 16 << 20;
     const QFileInfo info(out);
@@ -218,7 +218,7 @@ std::string incidentAs(IncidentFormat format, const real::LoadedIncident& loaded
     return recreation.script.toStdString();
 }
 
-/// Empty, or one sentence.
+/// Returns why the file could not be written, or an empty string on success.
 QString writeIncidentFile(IncidentFormat format, const QString& out, const std::string& result) {
     const std::string bytes = result + sealOf(format, result).toStdString();
     const std::error_code error = files::writeFile(out.toStdString(), bytes, {.mayOverwriteInPlace = true});
@@ -237,7 +237,7 @@ int explainIncident(const QStringList& words, Language& texts) {
     if (!read.language.isEmpty()) texts.use(read.language);
 
     // The process ends after this command, and freeing a large incident would take a twentieth of its time.
-    static const real::LoadedIncident* volatile kept = nullptr;  // so that leak checkers find it
+    static const real::LoadedIncident* volatile kept = nullptr;  // Leak checkers ignore memory that is still reachable.
     kept = new real::LoadedIncident(loadWithProgress(read.paths));
     const real::LoadedIncident& loaded = *kept;
     if (loaded.problem) return badInput(real::problemText(*loaded.problem));
@@ -260,7 +260,7 @@ int explainIncident(const QStringList& words, Language& texts) {
         platform::endIfInterrupted();
     }
     if (!problem.isEmpty()) return badInput(problem);
-    if (read.outputs.back().first != IncidentFormat::Text)  // the summary names them itself
+    if (read.outputs.back().first != IncidentFormat::Text)  // The text summary already lists the warnings.
         for (const real::ReadProblem& warning : loaded.warnings) (void)badInput(real::problemText(warning));
     platform::print(stdout, printed);
     return kAllGood;

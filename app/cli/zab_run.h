@@ -15,7 +15,7 @@ struct RunOptions {
     QString file;                      ///< "-": standard input
     std::optional<QString> traceFile;  ///< "-": standard output, then nothing else goes there
     std::optional<std::uint64_t> seed;
-    std::optional<QString> branch;  ///< this one alone
+    std::optional<QString> branch;  ///< If this is set, no other branch is played.
     Interest interest;              ///< without the servers, whose names depend on the file
     QStringList servers;
     bool summary = false;
@@ -24,7 +24,7 @@ struct RunOptions {
     bool quiet = false;
 };
 
-/// Reads the words after "run". On a mistake `problem` becomes one sentence.
+/// Parses the arguments after "run". On an error, `problem` says why in one sentence.
 RunOptions parseRunOptions(const QStringList& words, QString& problem);
 QString runHelp();
 int runFile(const RunOptions& options);

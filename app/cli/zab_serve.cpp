@@ -16,8 +16,8 @@
 namespace zab {
 namespace {
 
-/// Lines of the command language on standard input, one after the other. Each is answered with one line on standard
-/// error, when it has taken effect.
+/// Executes the commands on standard input in order. Each gets a one-line reply on standard error once it has taken
+/// effect.
 class ServeConsole : public QObject {
     Q_DECLARE_TR_FUNCTIONS(zab)
 public:
@@ -68,8 +68,8 @@ private:
 
     Controller m_controller;
     QByteArray m_pending;
-    bool m_isBusy = false;     ///< a line has no answer yet, or it was `quit`
-    bool m_hasWaited = false;  ///< its answer comes from the event loop, so no loop is there to take the next line
+    bool m_isBusy = false;     ///< The current line has no reply yet, or was `quit`.
+    bool m_hasWaited = false;  ///< The reply comes from the event loop, so its callback must take the next line.
 };
 
 }  // namespace

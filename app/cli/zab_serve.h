@@ -10,15 +10,15 @@ namespace zab {
 
 struct ServeOptions {
     ServingOptions serving;
-    std::optional<int> controlPort;  ///< 0: any that is free
+    std::optional<int> controlPort;  ///< 0 picks any free port.
     bool exitsWithParent = false;
 };
 
-/// From the words behind "serve". On a mistake `problem` becomes one sentence.
+/// Parses the arguments after "serve". On an error, `problem` says why in one sentence.
 ServeOptions parseServeOptions(const QStringList& words, QString& problem);
 QString serveHelp();
 
-/// Until `quit`, SIGINT, SIGTERM, or the end of the parent with --exit-with-parent; the exit code.
+/// Serves until `quit`, SIGINT, SIGTERM, or, with --exit-with-parent, the parent's exit. Returns the exit code.
 int serve(const QStringList& words);
 
 }  // namespace zab

@@ -116,7 +116,7 @@ private:
             return isDone || warning.message.id == say::settingIsForServe.id;
         });
     }
-    /// What is said on the command line counts before a script.
+    /// Command-line settings override the script's, but the numbers of servers must agree.
     void letOptionsCount() {
         Scenario& scenario = m_options.script.scenario;
         const auto observers = std::ranges::count_if(scenario.ensemble.members,

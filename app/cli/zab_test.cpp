@@ -117,7 +117,7 @@ private:
                     static_cast<int>(m_result.skipped)));
     }
 
-    /// What "passed" means, because many programs check nothing themselves.
+    /// Explains what "passed" means, because many programs check nothing themselves.
     void printScope() {
         if (countOf(SweepCase::Status::Passed) <= 1) return;
         const auto hasWarning = [](const SweepCase& one) { return one.warning >= 0; };
@@ -175,7 +175,7 @@ QString whyNothingWasTested(const SweepResult& result, int clientPort) {
 }  // namespace
 
 int testProgram(const QStringList& words, Language& texts) {
-    // Before the other words are read, so that their errors are in that language too.
+    // --lang is applied first, so that errors in the other arguments appear in that language too.
     const QStringList own = words.mid(0, words.indexOf(QLatin1String("--")));
     if (const qsizetype at = own.lastIndexOf(QLatin1String("--lang")); at >= 0 && Language::exists(own.value(at + 1)))
         texts.use(own.value(at + 1));

@@ -11,7 +11,7 @@ class Language;
 struct TestOptions {
     SweepOptions sweep;
     QString junitFile;
-    QStringList repeatWords;  ///< the options that a repetition of one run needs as well
+    QStringList repeatWords;  ///< The command that repeats a single run needs these options too.
 };
 
 TestOptions parseTestOptions(const QStringList& words, QString& problem);

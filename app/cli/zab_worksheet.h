@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// zab worksheet: a page for students from a lesson or a saved run, or its key.
+// zab worksheet turns a lesson or a saved run into a worksheet or its answer key.
 #pragma once
 
 #include <QStringList>
@@ -9,8 +9,8 @@ namespace zab {
 class Language;
 
 QString worksheetHelp();
-/// Of the words after "worksheet"; returns the exit code. `texts` is the language in use, which --lang changes. Needs a
-/// QGuiApplication.
+/// Takes the arguments after "worksheet" and returns the exit code. --lang switches `texts` to another language. A
+/// QGuiApplication must exist.
 int writeWorksheetOfFile(const QStringList& words, Language& texts);
 
 }  // namespace zab

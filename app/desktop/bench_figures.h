@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the measurements of both programs share: the run, the clock, and the two figures that summarize many.
+// The benchmarks in zab and zablab share this workload, this clock, and these summary statistics.
 #pragma once
 
 #include "engine/core/platform/process.h"
@@ -15,10 +15,10 @@
 
 namespace zab {
 
-/// How long the run may be in which the window is measured.
+/// These limits bound the length of the run in which the window is measured.
 constexpr int kLeastBenchEvents = 20'000, kMostBenchEvents = 2'000'000;
 
-/// Ready for events without end: a quorum, and a client that always has so many writes on their way.
+/// Returns a script that never runs out of events, because its client keeps `outstanding` writes in flight.
 inline Script benchRun(int servers, int outstanding) {
     const std::string text = "servers " + std::to_string(servers) +
                              "\nstart all\nrun until leader\nC1 connect\nrun 1s\nC1 load outstanding " +
@@ -26,7 +26,7 @@ inline Script benchRun(int servers, int outstanding) {
     return std::get<Script>(parseScript(text, "bench"));
 }
 
-/// Of the processor, whatever else the machine is busy with.
+/// Measures processor time, so that other load on the machine does not count.
 template <class Work>
 double millisecondsOf(Work work) {
     const std::clock_t begin = std::clock();

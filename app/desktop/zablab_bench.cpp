@@ -25,13 +25,13 @@ namespace zab {
 namespace {
 
 constexpr int kFrames = 200;
-constexpr int kEventsOfFrame = 10000;  // what the engine comes to between two frames
+constexpr int kEventsOfFrame = 10000;  // The engine produces this many events between two frames.
 
 /// What a panel needs, without a window around it.
 struct Bench {
     explicit Bench(Appearance& look) : look(look) {}
 
-    /// As a frame brings it.
+    /// Delivers the view and the trace in a batch, as the engine does for each frame.
     void show(std::shared_ptr<const ClusterView> view, const Trace& trace = Trace()) {
         Batch batch;
         batch.run = 1;
@@ -49,7 +49,7 @@ struct Bench {
     Lens lens;
 };
 
-/// The engine's part of it and the whole window's, at full load behind that many events.
+/// Times the engine's side and the window's side of handing over a batch, at full load after `events` events.
 QJsonObject handOver(Appearance& look, EventId events) {
     const Script script = benchRun(5, 32);
     BatchSlot slot;
@@ -80,7 +80,7 @@ QJsonObject handOver(Appearance& look, EventId events) {
         std::optional<Batch> batch = slot.take();
         const std::optional<double> before = platform::allocatedBytes();
         given.push_back(
-            millisecondsOf([&] { ask(Pause{}); }));  // there is nothing to pause: what is left is to hand over
+            millisecondsOf([&] { ask(Pause{}); }));  // Nothing is playing, so this times only the handover.
         bytes = bytesSince(before);
         slot.take();
         taken.push_back(millisecondsOf([&] { window.feed().receive(std::move(*batch), 1); }));
@@ -117,7 +117,7 @@ QJsonObject trafficInWindow(Appearance& look, EventId events) {
             {"bytes", bytesSince(before)}};
 }
 
-/// From the whole run down to its microseconds and back, panning all the way, in each measure of the axis.
+/// Times zooming from the whole run down to microseconds and back while panning, for each scale of the axis.
 QJsonObject timeline(Appearance& look, EventId events) {
     const Script script = benchRun(5, 32);
     Lab lab(script.scenario);
@@ -161,7 +161,7 @@ ServerView serverWith(int id, const DataTree& tree) {
     return server;
 }
 
-/// Each server has made its tree by itself. S3 is some writes behind, S4 has nothing yet.
+/// The trees of S1 and S2 are equal but built separately. S3 is some writes behind, and S4 has nothing yet.
 std::shared_ptr<const ClusterView> serversWithZnodes(int count) {
     auto view = std::make_shared<ClusterView>();
     DataTree trees[2], behind;
@@ -190,7 +190,7 @@ QJsonObject treeSwitch(Appearance& look, int znodes) {
     QImage picture(panel.size(), QImage::Format_RGB32);
     const auto show = [&](int server) {
         bench.lens.setTreeServer(ServerId{server});
-        emit bench.lens.changed(Lens::TreeServerChange);  // what the lens says a frame later
+        emit bench.lens.changed(Lens::TreeServerChange);  // The lens itself would emit this only a frame later.
         panel.render(&picture);
     };
     bench.show(serversWithZnodes(znodes));
@@ -211,7 +211,8 @@ int benchWindow(Appearance& look, EventId events) {
     const int frames = events < 100'000 ? 5 : kFrames / 2;
     const QJsonObject views =
         benchViews(look.theme(), serversWithZnodes(static_cast<int>(events / 10))->servers, frames);
-    const QJsonObject frame = views["overview"]["load"].toObject();  // the name that earlier releases printed
+    // The output repeats this as "frame" for compatibility.
+    const QJsonObject frame = views["overview"]["load"].toObject();
     const QJsonObject out{{"handOver", handOver(look, events)},
                           {"frame", frame},
                           {"views", views},

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window's part of "zab bench ui": what a hand-over, a frame of the stage and another server's znode tree take.
+// The window's part of "zab bench ui" times batch handovers, view frames, and switching between servers' trees.
 #pragma once
 
 #include "engine/core/base/types.h"
@@ -8,8 +8,8 @@ namespace zab {
 
 class Appearance;
 
-/// Prints one JSON object. `events`: of the run in which it measures; there are a tenth as many znodes. The exit code
-/// of the program.
+/// Measures a run of `events` events and a tree with a tenth as many znodes. Prints one JSON object and returns the
+/// exit code.
 int benchWindow(Appearance& look, EventId events);
 
 }  // namespace zab

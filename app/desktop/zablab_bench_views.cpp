@@ -21,7 +21,8 @@ struct BenchMoment {
     Trace trace;
 };
 
-/// `stride` inputs apart, after the script. `packets`: each moment has exactly this many in flight, if it is not 0.
+/// Plays the script, and then samples the run every `stride` inputs. If `packets` is not 0, each sample is trimmed to
+/// that many packets in flight, and samples with fewer are skipped for a limited number of tries.
 std::vector<BenchMoment> benchMoments(const Script& script, int frames, int stride, std::size_t packets = 0) {
     Lab lab(script.scenario);
     bool hasFailed = false;
@@ -65,7 +66,7 @@ QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, co
                 std::exchange(after, buildView(kind, moment.cluster, moment.trace, options, theme, picture.size()));
             paint(after);
         });
-        if (&moment == &moments.front()) continue;  // icons and letters are made once
+        if (&moment == &moments.front()) continue;  // The first frame fills the icon and glyph caches.
         next.push_back(took);
         motion.push_back(millisecondsOf([&] { paint(sceneBetween(before, after, 0.6)); }));
     }
@@ -121,7 +122,7 @@ QJsonObject benchChart(const Theme& theme, int frames) {
             [&] { showRunChart(*plot, runChartOf(moment.cluster, moment.trace, ChartMeasure::Commits), theme, 23); }));
         copied.push_back(millisecondsOf([&] { plot->render(&picture, {}, {}, {}); }));
     }
-    plotted.erase(plotted.begin());  // letters are made once
+    plotted.erase(plotted.begin());  // The first plot fills the glyph cache.
     return {{"plotMilliseconds", medianAndWorst(plotted)}, {"frameMilliseconds", medianAndWorst(copied)}};
 }
 

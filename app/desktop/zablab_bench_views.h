@@ -9,7 +9,7 @@
 
 namespace zab {
 
-/// By view and by kind of run, at 1920x1080. `largeTrees`: servers whose trees replace those of one of the runs.
+/// Returns the timings by view and by kind of run, at 1920x1080. One of the runs takes its trees from `largeTrees`.
 QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeTrees, int frames);
 /// The figures that benchViews() calls "traffic", by view.
 QJsonObject benchViewsUnderTraffic(const Theme& theme, int frames);

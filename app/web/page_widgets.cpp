@@ -55,7 +55,7 @@ private:
         window.setGeometry(place);
     }
 
-    /// The manual opens runs, which it would hide.
+    /// Hides the other windows, because the manual would cover a run that it has just opened.
     void uncoverRun() const {
         for (QWidget* window : QApplication::topLevelWidgets())
             if (window != &m_main && window->windowType() == Qt::Window) window->hide();

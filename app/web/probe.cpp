@@ -67,7 +67,7 @@ QJsonValue placeOnPage(const QWidget& widget, QPoint point) {
     return QJsonArray{widget.mapToGlobal(point).x(), widget.mapToGlobal(point).y()};
 }
 
-/// By its object name, its class, or a button's text. An entry of an open menu comes first, by the start of its text.
+/// Finds a widget by object name, class, or button text. Entries of an open menu come first, and match by prefix.
 QJsonValue locateWidget(const Shell& shell, const QString& name) {
     const auto isNamed = [&name](const QAction* entry) {
         return entry->isVisible() && withoutAmpersand(entry->text()).startsWith(name);

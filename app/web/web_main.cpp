@@ -54,7 +54,7 @@ void openFirstRun(Shell& shell, const QJsonObject& start) {
     if (!resumes) shell.documents.openReadyLesson();
     const bool linkOpens = hasLink(link) && !std::holds_alternative<QString>(readLink(link));
     if (resumes ? wasHome : !linkOpens) shell.actions.action("home").trigger();
-    if (linkOpens) shell.part<StudyMode>().setOnUnlessChosen();  // it is students who follow links
+    if (linkOpens) shell.part<StudyMode>().setOnUnlessChosen();  // Links are mostly opened by students.
     if (!resumes) openLink(shell, link);
 }
 

@@ -50,7 +50,7 @@ std::optional<std::size_t> chooseBranch(const Document& document, const std::opt
     if (const std::size_t number = wanted.value_or(QString()).toUInt(); number >= 1 && number <= all.size())
         return number - 1;
     const QStringList ids = TextIds::shipped().idsOfDigest(TextIds::digestOf(wanted.value_or(QString())));
-    for (std::size_t i = 0; i < all.size(); ++i)  // a name that the branch had in another release
+    for (std::size_t i = 0; i < all.size(); ++i)  // The branch may have had that name in another release.
         for (const QString& id : TextIds::shipped().idsOfDigest(TextIds::digestOf(fromStd(all[i].branch))))
             if (ids.contains(id)) return i;
     problem = QCoreApplication::translate("zab", "Use --branch to choose one of this file's branches: %1.")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The files that the commands of zab read. Each function gives nothing, and one sentence in `problem`, where it fails.
+// Reads the input files of zab's commands. On failure, a function returns nullopt and sets `problem` to one sentence.
 #pragma once
 
 #include "app/cli/common/zab_options.h"
@@ -7,17 +7,17 @@
 
 namespace zab {
 
-/// "-": standard input. Its lines `translate` and its server ids are in use from now on, and its warnings are told. A
-/// damaged run of an older version is refused, as it always was.
+/// Reads `file`, or standard input for "-", activates its `translate` lines and server ids, and prints its warnings. A
+/// damaged script is refused, but a damaged saved run is returned with `damage` set.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 
-/// Which of its branches, by its name or its number from 1; of a script, which of its branches. Without `wanted` the
-/// shown one, but a script with branches has none.
+/// Returns the index of the branch that `wanted` gives by name or by number, counting from 1. Without `wanted`, the
+/// shown branch is chosen, except in a script with several branches, where the user must choose.
 std::optional<std::size_t> chooseBranch(const Document& document, const std::optional<QString>& wanted,
                                         QString& problem);
 std::optional<Script> oneScriptOf(const Document& document, const std::optional<QString>& wanted, QString& problem);
 
-/// The two in one; a damaged document is refused.
+/// Combines readDocument() and oneScriptOf(), but refuses any damaged document.
 std::optional<Script> readOneScript(const QString& file, const std::optional<QString>& wanted, QString& problem);
 
 QString spokenName(const Script& script);

@@ -14,7 +14,7 @@ struct OpenedRun {
     bool isScript = false;
 };
 
-/// Without a run, `problem` has one sentence.
+/// If the run cannot be opened, `problem` says why in one sentence.
 OpenedRun openRun(const QString& file, const std::optional<QString>& branch, QString& problem);
 
 }  // namespace zab

@@ -51,7 +51,7 @@ QString usageHelp(const char* usage);
 QString paragraphHelp(const char* text);
 QString optionHelp(const char* flag, const char* value, const char* help);
 
-/// In the current language.
+/// Returns the command's help in the current language.
 template <class Target>
 QString helpOf(const Syntax<Target>& syntax) {
     QString help = usageHelp(syntax.usage) + paragraphHelp(syntax.summary);
