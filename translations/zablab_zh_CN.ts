@@ -17394,7 +17394,7 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
-    <name>Milestone</name>
+    <name>Headline</name>
     <message>
         <source>%1 started looking for a leader.</source>
         <translation>%1 开始寻找 leader。</translation>
@@ -23848,8 +23848,8 @@ Screenshots: %1, saved in %2</source>
         <translation>返回模拟器</translation>
     </message>
     <message>
-        <source>One key moment</source>
-        <translation>一个关键时刻</translation>
+        <source>One normal step</source>
+        <translation>常规的一步</translation>
     </message>
     <message>
         <source>Back to your run</source>

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::int64_t kWorkUs = 11'000;  ///< of a 16 ms slice; the rest is for requests and the hand-over
 constexpr std::int64_t kLongestSliceUs = 100'000;
-constexpr std::int64_t kMilestoneUs = 1'000'000;  ///< to read what has just happened
+constexpr std::int64_t kNormalStepUs = 1'000'000;  ///< to read what has just happened
 constexpr double kStepReadingUs = 1'500'000;      ///< the same at 1×, if no class is waiting for an answer
 constexpr double kWatchedRate = 10;               ///< inputs per second that a class can follow
 
@@ -175,16 +175,16 @@ void Playback::stepBack(StepSize size) {
 }
 
 void Playback::nextCaption(bool asStep) {
-    if (!can().hasScript) return stepForward(StepSize::Milestone);
+    if (!can().hasScript) return stepForward(StepSize::Normal);
     pause();
     const ScriptPlayer& player = m_simulated.narrator().player;
     const bool isPastCaptions = m_branches.both() && player.saysDone() == player.says();
-    if (asStep && (player.atQuestion() || isPastCaptions)) stepForward(StepSize::Milestone);
+    if (asStep && (player.atQuestion() || isPastCaptions)) stepForward(StepSize::Normal);
     else reportMove(m_simulated.nextCaption());
 }
 
 void Playback::previousCaption() {
-    if (!can().hasScript) return stepBack(StepSize::Milestone);
+    if (!can().hasScript) return stepBack(StepSize::Normal);
     pause();
     if (!backToQuestion()) m_simulated.previousCaption();
 }
@@ -250,7 +250,7 @@ void Playback::next(std::optional<StepSize> size) {
 void Playback::playToCaption() {
     constexpr double kLongestSeconds = 6, kSlowestRate = 1.6;
     if (!can().hasScript || m_branches.both() || !m_branches.shown().player.narrates())
-        return stepForward(StepSize::Milestone);
+        return stepForward(StepSize::Normal);
     const bool skips = isPlaying() || m_pacing.unlimited || m_branches.shown().player.isPreparing();
     const double cost = skips ? 0 : m_simulated.costOfWayToCaption();
     if (cost == 0) return nextCaption(false);
@@ -331,7 +331,7 @@ SimTime Playback::limitOfCountdowns(std::int64_t passedUs) const {
 bool Playback::pausesAtVerdict() const {
     if (!can().hasScript || m_goal || m_branches.both()) return false;
     const auto& [lab, player] = m_branches.shown();
-    if (lab.subject().verdict == kNoEvent || !lab.isAtStepEnd(StepSize::Milestone)) return false;
+    if (lab.subject().verdict == kNoEvent || !lab.isAtStepEnd(StepSize::Normal)) return false;
     const Verdict* verdict = lab.trace().verdictAt(lab.subject().verdict);
     if (!verdict || player.narrates()) return false;
     if (!lab.commands().empty() && lab.commands().back().step >= lab.step())
@@ -353,7 +353,7 @@ void Playback::hurryToAnswer() {
     const Question& question = *at->question;
     const double work = static_cast<double>(question.inputs) + Pacer::kNoiseCost * static_cast<double>(question.pings);
     m_pacer.setPacing({Pacing::Mode::Events, std::max(1.0, work / kMovingSeconds / Pacing().rate) * m_pacing.rate});
-    playing()->restUs = std::min(kMilestoneUs, kRestingUs / std::max<std::int64_t>(1, question.milestones)) + 1;
+    playing()->restUs = std::min(kNormalStepUs, kRestingUs / std::max<std::int64_t>(1, question.normalSteps)) + 1;
 }
 
 // If the machine is too slow for this speed, the rest is not made up for.

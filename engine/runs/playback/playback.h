@@ -120,7 +120,7 @@ private:
     std::optional<std::string> m_goal;  ///< outlasts a pause
     Pacing m_pacing;                    ///< the user's; m_pacer has another one for a goal or on the way to an answer
     Pacer m_pacer;
-    StepSize m_stepSize = StepSize::Milestone;
+    StepSize m_stepSize = StepSize::Normal;
     bool m_readingPauses = true;
 };
 

@@ -33,7 +33,7 @@ RunSource::Played SimulatedSource::playNext(SimTime limit, bool isWatched) {
     if (own.size() > before || beside.size() > besideBefore)
         played.cost =
             isAllRoutine(shown().lab, before) && isAllRoutine(other().lab, besideBefore) ? Pacer::kNoiseCost : 1;
-    if (!isWatched || own.size() == before || !shown().player.isAtStop(StepSize::Milestone)) return played;
+    if (!isWatched || own.size() == before || !shown().player.isAtStop(StepSize::Normal)) return played;
     const StepSubject& step = shown().lab.subject();
     played.needsReading = shown().player.narrates() || step.verdict != kNoEvent || needsTimeToRead(step.topic);
     if (!played.needsReading) played.cost += 1;

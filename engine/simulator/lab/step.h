@@ -15,11 +15,11 @@ enum class StepSize : std::uint8_t {
     VoteRound,  ///< a vote changes
     Phase,
     Commit,
-    Vote,       ///< Milestone, and each vote that a server counts or replies to
-    Exchange,   ///< in the simulator, the same as Milestone
-    Round,      ///< Milestone, without the lesser stages of an election
-    Milestone,  ///< the steps of StepTracker
-    // A real ensemble's steps depend on the view. In the simulator, these are the same as Milestone.
+    Vote,       ///< Normal, and each vote that a server counts or replies to
+    Exchange,   ///< in the simulator, the same as Normal
+    Round,      ///< Normal, without the lesser stages of an election
+    Normal,  ///< the steps of StepTracker
+    // A real ensemble's steps depend on the view. In the simulator, these are the same as Normal.
     OfElection,
     OfWrites,
     OfLogs,
@@ -30,7 +30,7 @@ enum class StepSize : std::uint8_t {
 /// Whether this is the usual size of Next, which stops at each step of StepTracker.
 constexpr bool isLecturePace(StepSize size) {
     switch (size) {
-        case StepSize::Milestone:
+        case StepSize::Normal:
         case StepSize::OfElection:
         case StepSize::OfWrites:
         case StepSize::OfLogs:
@@ -46,7 +46,7 @@ constexpr bool isTracked(StepSize size) {
     return size == StepSize::Vote || size == StepSize::Exchange || size == StepSize::Round || isLecturePace(size);
 }
 
-/// Returns the view's own step size, or Milestone if it has none.
+/// Returns the view's own step size, or Normal if it has none.
 StepSize stepSizeOf(ViewKind view);
 
 /// A position that is comparable between runs: a time, and the number of steps made at that time. Captions do not

@@ -10,7 +10,7 @@ namespace {
 struct ViewRow {
     std::string_view name;
     ViewKind kind;
-    StepSize realSteps = StepSize::Milestone;
+    StepSize realSteps = StepSize::Normal;
 };
 
 constexpr ViewRow kViewRows[] = {

@@ -34,7 +34,7 @@ std::vector<int> linesOfLateTexts(const Script& script) {
         while (std::cmp_less_equal(run.player.saysDone(), next)) {
             const std::int64_t before = run.lab.step();
             const bool skips = isOnWayToAnswer(next) || presses > kMostPressesWithoutText;
-            const Unit unit = skips ? run.player.nextBeat() : run.player.stepForward(StepSize::Milestone);
+            const Unit unit = skips ? run.player.nextBeat() : run.player.stepForward(StepSize::Normal);
             if (unit == Unit::Failed || run.lab.step() == before) return lines;
             ++presses;
         }

@@ -14,7 +14,7 @@ namespace {
 void countForPace(Question& question, const PlayedRun& run, EventId first) {
     if (first == run.lab.trace().size()) return;
     ++(run.lab.steps() && run.lab.steps()->wasRoutine() ? question.pings : question.inputs);
-    question.milestones += run.player.isAtStop(StepSize::Milestone) ? 1 : 0;
+    question.normalSteps += run.player.isAtStop(StepSize::Normal) ? 1 : 0;
 }
 
 /// Plays from the question to right behind its reveal.

@@ -43,7 +43,7 @@ public:
                 case 3: ask(KeepBranch{some, "future 2", "it's kept"}); break;
                 case 4: ask(SetVotes{some, now().view->step, {3, 0, 41}}); break;
                 case 5: ask(NextBeat{}); break;
-                case 6: ask(StepForwardBy{StepSize::Milestone}); break;
+                case 6: ask(StepForwardBy{StepSize::Normal}); break;
                 case 7: run("run " + std::to_string(m_ideas.pause().us / 4) + "us"); break;
                 case 8:
                     if (m_random.below(3) == 0) ask(Compare{some});

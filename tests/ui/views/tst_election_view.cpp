@@ -29,7 +29,7 @@ class TestElectionView : public ViewFixture {
         return partOf(sceneOf(ViewKind::Election, moment), key);
     }
     /// What each press of Next shows after that script.
-    static tests::Moments stepsAfter(const std::string& script, StepSize size = StepSize::Milestone) {
+    static tests::Moments stepsAfter(const std::string& script, StepSize size = StepSize::Normal) {
         tests::OwnPlayer player(tests::scriptOf(script));
         if (!player.play()) qFatal("%s", english(player.problem()).c_str());
         tests::Moments steps;
@@ -185,7 +185,7 @@ private slots:
     }
 
     void anObserverIsNoCandidate() {
-        for (const StepSize size : {StepSize::Milestone, StepSize::Vote})
+        for (const StepSize size : {StepSize::Normal, StepSize::Vote})
             for (const tests::Moment& step : stepsAfter("servers 4\nobservers S4\nstart all\n", size))
                 QVERIFY2(!partOf(step, "field 2").contains('4'), whereIs(step));
     }

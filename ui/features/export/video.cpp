@@ -21,13 +21,13 @@ namespace {
 constexpr int kVideoFrameMs = 80, kMotionFrames = 6, kTimedFrameMs = 140;
 
 int holdOf(const Batch& still, const Batch* before) {
-    constexpr int kMilestoneMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
+    constexpr int kNormalStepMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
     const QString words = sentenceOf(still) + noteOf(still);
     if (isAtText(still) || !noteOf(still).isEmpty() || !before)
-        return std::min(kLongestMs, kMilestoneMs + static_cast<int>(words.toUtf8().size()) * 10 / kFramesOfEnglishSign *
+        return std::min(kLongestMs, kNormalStepMs + static_cast<int>(words.toUtf8().size()) * 10 / kFramesOfEnglishSign *
                                                        kVideoFrameMs) +
                (still.progress.asks ? 4000 : 0);
-    return sentenceOf(*before) == words ? kVideoFrameMs : kMilestoneMs;
+    return sentenceOf(*before) == words ? kVideoFrameMs : kNormalStepMs;
 }
 
 /// Of each picture only what differs from the one before.
@@ -131,13 +131,13 @@ void Video::takeStillsByTime(ExportedRun& exportedRun, ExportRange range, const 
 }
 
 void Video::takeStillsBySteps(ExportedRun& exportedRun, ExportRange range, const std::vector<RunPlace>& stops) {
-    for (const StepSize size : {StepSize::Event, StepSize::Milestone}) {
+    for (const StepSize size : {StepSize::Event, StepSize::Normal}) {
         m_stills.clear();
         m_isWhole = stops.back().step == range.to.step;
         const std::size_t each =
             size == StepSize::Event ? kMostStills : std::max<std::size_t>(kMostStills / stops.size(), 40);
         for (std::size_t i = 0;
-             i < stops.size() && (size == StepSize::Milestone || (m_isWhole && m_stills.size() <= kMostStills)); ++i) {
+             i < stops.size() && (size == StepSize::Normal || (m_isWhole && m_stills.size() <= kMostStills)); ++i) {
             m_stills.push_back(exportedRun.goTo(stops[i]));
             if (i + 1 == stops.size()) continue;
             for (Batch& still : exportedRun.steps({stops[i], stops[i + 1]}, size, each, m_isWhole))

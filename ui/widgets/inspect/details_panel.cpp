@@ -119,7 +119,7 @@ Selection DetailsPanel::subject() const {
     const Selection& selected = m_shell.bench.lens.selection();
     if (selected.kind != Selection::Kind::None || hasOpenQuestion(m_shell.progress())) return selected;
     if (m_shell.showsReal()) {
-        const StepSize size = m_shell.part<RunActions>().engineSize().value_or(StepSize::Milestone);
+        const StepSize size = m_shell.part<RunActions>().engineSize().value_or(StepSize::Normal);
         const Event* step = real::lastStepOf(m_shell.bench.feed.trace(), size);
         return step ? Selection::ofEvent(step->id) : Selection();
     }

@@ -108,7 +108,7 @@ QString CaptionBar::currentCaption() const {
     const TraceFeed& feed = m_shell.bench.feed;
     if (!feed.progress().comparison)
         return stepCaptionOf(feed.trace(), *feed.view(), feed.progress(),
-                             m_run.engineSize().value_or(StepSize::Milestone));
+                             m_run.engineSize().value_or(StepSize::Normal));
     const QString clocks = ComparisonWords::clocks(feed);  // each branch has its own caption below its picture
     return clocks.isEmpty() ? ComparisonWords::mainDifference(feed) : clocks;
 }

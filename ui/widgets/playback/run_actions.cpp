@@ -76,13 +76,13 @@ void RunActions::addStepSizes() {
                                        QT_TRANSLATE_NOOP("Shell", "One phase"),
                                        QT_TRANSLATE_NOOP("Shell", "One commit"),
                                        QT_TRANSLATE_NOOP("Shell", "One lesson caption"),
-                                       QT_TRANSLATE_NOOP("Shell", "One key moment"),
+                                       QT_TRANSLATE_NOOP("Shell", "One normal step"),
                                        QT_TRANSLATE_NOOP("Shell", "One vote"),
                                        QT_TRANSLATE_NOOP("Shell", "One exchange of votes"),
                                        QT_TRANSLATE_NOOP("Shell", "One election round")};
     m_shell.actions.addMenu({"speed.step", QT_TRANSLATE_NOOP("Shell", "Step size"), {"speed", 0}});
     const auto menuGroupOf = [](Step size) {
-        if (size == Step::Milestone || size == Step::Beat) return 0;
+        if (size == Step::Normal || size == Step::Beat) return 0;
         return isProtocolUnit(size) ? 20 : 10;
     };
     for (int i = 0; i < std::ssize(kLabels); ++i) {
@@ -139,14 +139,14 @@ void RunActions::addSpeeds() {
 
 void RunActions::setStepSize(Step size) {
     m_size = size;
-    m_shell.bench.client.post(SetStepSize{engineSize().value_or(StepSize::Milestone)});
+    m_shell.bench.client.post(SetStepSize{engineSize().value_or(StepSize::Normal)});
     m_shell.refresh();
 }
 
 std::optional<StepSize> RunActions::engineSize() const {
     switch (m_size) {
         case Step::Beat: return std::nullopt;
-        case Step::Milestone: return stepSizeOf(viewNamed(m_shell.mode.layout().view).value_or(ViewKind::Overview));
+        case Step::Normal: return stepSizeOf(viewNamed(m_shell.mode.layout().view).value_or(ViewKind::Overview));
         case Step::Vote: return StepSize::Vote;
         case Step::Exchange: return StepSize::Exchange;
         case Step::Round: return StepSize::Round;
@@ -165,7 +165,7 @@ bool RunActions::mayContinue() const {
 
 bool RunActions::playsToCaptions() const {
     const WindowState& state = m_shell.mode.state();
-    return m_shell.mode.layout().isQuiet && (state.studies() || state.isStory) && m_size == Step::Milestone;
+    return m_shell.mode.layout().isQuiet && (state.studies() || state.isStory) && m_size == Step::Normal;
 }
 
 void RunActions::goOn() {

@@ -26,7 +26,7 @@ public:
         Phase,
         Commit,
         Beat,
-        Milestone,
+        Normal,
         Vote,
         Exchange,
         Round,
@@ -74,7 +74,7 @@ private:
     void changeSpeed(double factor);
 
     Shell& m_shell;
-    Step m_size = Step::Milestone;
+    Step m_size = Step::Normal;
     Pacing m_pacing;
     bool m_readingPauses = true;
     std::vector<std::function<bool()>> m_gates;

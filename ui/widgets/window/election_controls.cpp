@@ -13,7 +13,7 @@ void installElectionControls(Shell& shell) {
     auto& stages = shell.part<TwinStages>();
     QObject::connect(&stages.stage(), &StageView::buttonPressed, &run, [&run](const HitTarget& target) {
         if (target.kind == HitKind::ElectionStage) run.goToStage(static_cast<ElectionStage>(target.sequence));
-        if (target.kind == HitKind::StepBy) run.setStepSize(target.sequence == 1 ? Step::Vote : Step::Milestone);
+        if (target.kind == HitKind::StepBy) run.setStepSize(target.sequence == 1 ? Step::Vote : Step::Normal);
     });
     QObject::connect(&shell, &Shell::refreshed, &run, [&run, &stages] {
         for (StageView* stage : stages.findChildren<StageView*>())

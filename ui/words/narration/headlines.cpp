@@ -17,8 +17,8 @@
 namespace zab {
 namespace {
 
-struct MilestoneText {
-    Q_DECLARE_TR_FUNCTIONS(Milestone)
+struct HeadlineText {
+    Q_DECLARE_TR_FUNCTIONS(Headline)
 
 public:
     static QString ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids);
@@ -40,7 +40,7 @@ QString pathOfEvent(const Event& e, const Trace& trace, const Naming& naming) {
     return naming.isShort ? spokenPath(trace.text(e.text)) : withoutRecipeId(trace.text(e.text));
 }
 
-QString MilestoneText::ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids) {
+QString HeadlineText::ofServer(const Event& e, const QString& path, const Naming& naming, const MyIds& ids) {
     const QString who = actorText(e.actor, ids);
     const auto elected = [&](ServerId leader) {
         return e.actor == ActorId(leader) ? tr("%1 won the election.").arg(who)
@@ -79,7 +79,7 @@ QString MilestoneText::ofServer(const Event& e, const QString& path, const Namin
     }
 }
 
-QString MilestoneText::ofLookup(const Event& e, const QString& text, const MyIds& ids) {
+QString HeadlineText::ofLookup(const Event& e, const QString& text, const MyIds& ids) {
     const QStringList words = text.split(QLatin1Char(' '));  // the path, then the instances
     const bool isOfEureka = e.kind == EventKind::LookupDone
                                 ? static_cast<Registry>(fields::Lookup{e}.registry()) == Registry::Eureka
@@ -100,7 +100,7 @@ QString MilestoneText::ofLookup(const Event& e, const QString& text, const MyIds
                : tr("%2 told %1 that %3 has no instances.").arg(who, registry, words.front());
 }
 
-QString MilestoneText::ofCall(const Event& e, const QString& path, const MyIds& ids) {
+QString HeadlineText::ofCall(const Event& e, const QString& path, const MyIds& ids) {
     const OpCode op = fields::Call{e}.op();
     const bool isReply = e.kind == EventKind::ClientReply;
     const ErrorCode error = isReply ? fields::Call{e}.error() : ErrorCode::Ok;
@@ -120,7 +120,7 @@ QString MilestoneText::ofCall(const Event& e, const QString& path, const MyIds& 
     return tr("%1 got the reply to %2: %3.").arg(who, call, outcome);
 }
 
-QString MilestoneText::ofClient(const Event& e, const QString& path, const MyIds& ids) {
+QString HeadlineText::ofClient(const Event& e, const QString& path, const MyIds& ids) {
     const QString who = actorText(e.actor, ids);
     switch (e.kind) {
         case EventKind::ClientConnected: return tr("%1 connected to %2.").arg(who, actorText(e.peer, ids));
@@ -168,20 +168,20 @@ QString Narrator::ownSentence(const Event& event, const Naming& naming) const {
     if (event.kind == EventKind::Command) return commandSentence(m_trace.command(event), m_trace.myIds());
     if (const auto property =
             event.kind == EventKind::Violation ? propertyByName(m_trace.text(event.text)) : std::nullopt)
-        return paragraphText({MilestoneText::tr("A guarantee is violated."), violationText(*property)});
+        return paragraphText({HeadlineText::tr("A guarantee is violated."), violationText(*property)});
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     const QString path = pathOfEvent(event, m_trace, naming);
     if (event.rule == RuleId::LockUnsafe && wasHolder(event, m_trace))
-        return MilestoneText::tr("%1 cannot tell whether it still holds the lock on %2.")
+        return HeadlineText::tr("%1 cannot tell whether it still holds the lock on %2.")
             .arg(actorText(event.actor, m_trace), path);
     if ((event.kind == EventKind::SessionExpired || event.kind == EventKind::SessionClosed) &&
         isOldSession(event, m_trace))
         return (event.kind == EventKind::SessionClosed
-                    ? MilestoneText::tr("%1 applied the end of %2's old session.")
-                    : MilestoneText::tr("%1 had heard nothing in %2's old session, so it decided to expire that."))
+                    ? HeadlineText::tr("%1 applied the end of %2's old session.")
+                    : HeadlineText::tr("%1 had heard nothing in %2's old session, so it decided to expire that."))
             .arg(actorText(event.actor, m_trace), naming.session(fields::Session{event}.session()));
-    QString own = event.actor.isServer() ? MilestoneText::ofServer(event, path, naming, m_trace.myIds())
-                                         : MilestoneText::ofClient(event, path, m_trace.myIds());
+    QString own = event.actor.isServer() ? HeadlineText::ofServer(event, path, naming, m_trace.myIds())
+                                         : HeadlineText::ofClient(event, path, m_trace.myIds());
     return own.isEmpty() && event.rule != RuleId::None ? ruleWords(event, m_trace, naming) : std::move(own);
 }
 
@@ -200,24 +200,24 @@ QString Narrator::inStory(const Event& event, bool goesOn) const {
     const RuleId rule = event.rule;
     if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     if (event.kind == EventKind::TxnApplied)  // a refused write is among it
-        return MilestoneText::tr("%1 applied its log up to %2.").arg(who, writtenZxid(event));
+        return HeadlineText::tr("%1 applied its log up to %2.").arg(who, writtenZxid(event));
     if (event.kind == EventKind::ClientConnected && !goesOn) return headline(event, naming);
     if (event.kind == EventKind::ClientConnected)
-        return MilestoneText::tr("%1 connected to %2. Its session will expire after %3 of silence.")
+        return HeadlineText::tr("%1 connected to %2. Its session will expire after %3 of silence.")
             .arg(who, actorText(event.peer, m_trace), durationText(fields::Connected{{event}}.timeout()));
     if (rule == RuleId::WatchTriggered)
-        return (goesOn ? MilestoneText::tr("%1 sent %2 a notification: %3. The watch was then removed.")
-                       : MilestoneText::tr("%1 sent %2 a notification: %3."))
+        return (goesOn ? HeadlineText::tr("%1 sent %2 a notification: %3. The watch was then removed.")
+                       : HeadlineText::tr("%1 sent %2 a notification: %3."))
             .arg(who, naming.session(fields::Session{event}.session()), watchTypeOf(event));
     if (event.kind == EventKind::SessionExpired)
-        return MilestoneText::
+        return HeadlineText::
             tr("%1 did not hear from %2 within the session timeout, so it expired the session. The session's ephemeral znodes will be deleted.")
                 .arg(who, naming.session(fields::Session{event}.session()));
     const QStringList named = pathOfEvent(event, m_trace, naming).split(QLatin1Char(' ')).mid(1);
     if (rule == RuleId::LookupFromServer && !named.isEmpty())
-        return MilestoneText::tr("ZooKeeper sent %1 this list: %2.").arg(who, listText(named));
+        return HeadlineText::tr("ZooKeeper sent %1 this list: %2.").arg(who, listText(named));
     if (rule == RuleId::LookupFromClientCache && !named.isEmpty())
-        return MilestoneText::tr("%1 used its cached Eureka list: %2.").arg(who, listText(named));
+        return HeadlineText::tr("%1 used its cached Eureka list: %2.").arg(who, listText(named));
     return rule == RuleId::None ? headline(event, naming) : ruleWords(event, m_trace, naming);
 }
 

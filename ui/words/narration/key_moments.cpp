@@ -80,7 +80,7 @@ bool KeyMomentFinder::followCalls(const Event& e) {
 std::optional<Weight> KeyMomentFinder::weigh(const Event& e) {
     if (const std::optional<Weight> turn = weighTurn(e)) return turn;
     if (isNewsForEachClient(e)) return Weight::Call;
-    const bool isStep = m_trace.observedSince() ? real::endsStep(StepSize::Milestone, e) : m_trace.isKeyMoment(e.id);
+    const bool isStep = m_trace.observedSince() ? real::endsStep(StepSize::Normal, e) : m_trace.isKeyMoment(e.id);
     const bool isWeighedAbove = e.kind == EventKind::ClientReply || hasTrait(e.kind, trait::Lookup);
     return isStep && !isWeighedAbove ? std::optional(Weight::Detail) : std::nullopt;
 }

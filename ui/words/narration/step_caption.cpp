@@ -97,7 +97,7 @@ QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progres
 }
 
 QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& view, const Progress& progress) {
-    if (trace.observedSince()) return observedCaption(trace, StepSize::Milestone);
+    if (trace.observedSince()) return observedCaption(trace, StepSize::Normal);
     const Narrator narrator(trace);
     const bool inLesson = progress.branch.tells;
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.

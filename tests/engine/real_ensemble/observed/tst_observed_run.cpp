@@ -77,8 +77,8 @@ private slots:
     void theOverviewStepsOverVotesAndTheElectionViewStopsAtThem() {
         const ObservedRun run = runOf({role(0, 7, ServerState::Looking), seen(1, Observed::Voted, 7),
                                        seen(2, Observed::HeardVote, 7), role(3, 7, ServerState::Leading)});
-        QCOMPARE(run.stepFrom(1, StepSize::Milestone, true), 4);
-        QCOMPARE(run.stepFrom(4, StepSize::Milestone, false), 1);
+        QCOMPARE(run.stepFrom(1, StepSize::Normal, true), 4);
+        QCOMPARE(run.stepFrom(4, StepSize::Normal, false), 1);
         QCOMPARE(run.stepFrom(1, StepSize::OfElection, true), 2);
         QCOMPARE(run.stepFrom(4, StepSize::Event, true), 4);
     }

@@ -96,10 +96,10 @@ private slots:
             QCOMPARE(a.world().now(), b.world().now());
             way.emplace_back(a.step(), b.step());
             QVERIFY(way.size() < 60);
-        } while (branches.both()->stepForward(StepSize::Milestone, Alignment::Time) != Unit::Quiet);
+        } while (branches.both()->stepForward(StepSize::Normal, Alignment::Time) != Unit::Quiet);
         QCOMPARE(script::leaderOf(b.world()), ServerId{4});
         for (way.pop_back(); !way.empty(); way.pop_back()) {
-            branches.both()->stepBack(StepSize::Milestone, Alignment::Time);
+            branches.both()->stepBack(StepSize::Normal, Alignment::Time);
             QCOMPARE(std::pair(a.step(), b.step()), way.back());
         }
         branches.show(kLesson, false);
@@ -140,11 +140,11 @@ private slots:
         branches.compare(kLesson);
         const Lab &a = branches.run(kLesson).lab, &b = branches.shown().lab;
         const SimTime before = a.world().now();
-        branches.both()->stepForward(StepSize::Milestone, Alignment::Moment);
+        branches.both()->stepForward(StepSize::Normal, Alignment::Moment);
         QCOMPARE(branches.both()->meeting(), EventKind::LeaderEstablished);
         QVERIFY(a.world().now() < sec(1) &&
                 b.world().now() > sec(10));  // a crash is noticed at once, a cut after syncLimit
-        branches.both()->stepBack(StepSize::Milestone, Alignment::Moment);
+        branches.both()->stepBack(StepSize::Normal, Alignment::Moment);
         QVERIFY(a.world().now() == before && b.world().now() == before);
     }
 

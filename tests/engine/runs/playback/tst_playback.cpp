@@ -90,7 +90,7 @@ private slots:
         Deck deck(script.insert(script.find("run 1s"), "run 5ms\nsay \"On the way\"\n"));
         deck.playback.nextCaption(false);
         deck.branches.answerQuestions([] { return false; });
-        deck.playback.next(StepSize::Milestone);
+        deck.playback.next(StepSize::Normal);
         deck.pass(60'000);
         QVERIFY(deck.isAt(Asking::Stage::Revealed) && !deck.playback.isPlaying());
     }
@@ -167,10 +167,10 @@ private slots:
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         Deck deck(file.readAll().toStdString());
-        for (int presses = 0; presses < 30; ++presses) deck.playback.next(StepSize::Milestone);
+        for (int presses = 0; presses < 30; ++presses) deck.playback.next(StepSize::Normal);
         QCOMPARE(deck.captions(), deck.branches.shown().player.says());
         const std::int64_t end = deck.step();
-        deck.playback.next(StepSize::Milestone);
+        deck.playback.next(StepSize::Normal);
         QCOMPARE(deck.step(), end);
         QVERIFY(english(deck.notices.back().text).find("end of the lesson") != std::string::npos);
     }
@@ -238,13 +238,13 @@ private slots:
         QVERIFY(!deck.playback.isPlaying() && deck.isAt(Asking::Stage::Open));
         const std::int64_t asked = deck.step();
 
-        deck.playback.next(StepSize::Milestone);
+        deck.playback.next(StepSize::Normal);
         deck.pass(1000);
         QVERIFY(deck.playback.isPlaying() && deck.isAt(Asking::Stage::Playing));
         deck.pass(20'000);
         QVERIFY(!deck.playback.isPlaying() && deck.isAt(Asking::Stage::Revealed));
 
-        deck.playback.stepBack(StepSize::Milestone);
+        deck.playback.stepBack(StepSize::Normal);
         QVERIFY(deck.isAt(Asking::Stage::Open));
         QCOMPARE(deck.step(), asked);
     }
@@ -293,7 +293,7 @@ private slots:
         QTest::addColumn<StepSize>("size");
         QTest::newRow("packet") << StepSize::Packet;
         QTest::newRow("phase") << StepSize::Phase;
-        QTest::newRow("key moment") << StepSize::Milestone;
+        QTest::newRow("key moment") << StepSize::Normal;
     }
     void twoEqualRunsTakeTheStepsOfOne() {
         QFETCH(StepSize, size);

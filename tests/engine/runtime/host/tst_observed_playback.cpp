@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(player.step(), 2);
         player.playback.paused().seekStep(99);
         player.playback.stepForward(StepSize::Event);
-        player.playback.stepBack(StepSize::Milestone);
+        player.playback.stepBack(StepSize::Normal);
         QCOMPARE(player.step(), 4);
         player.playback.paused().seekTime(sec(-1));
         QVERIFY(player.source.place() == RunPlace());

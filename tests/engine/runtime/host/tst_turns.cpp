@@ -97,7 +97,7 @@ private slots:
     }
     void aLongMoveOfTwoBranchesTakesTurns() {
         for (const EngineRequest& request : std::vector<EngineRequest>{
-                 NextBeat{}, GoOn{StepSize::Milestone}, consoleLine("run 60s"), ToViolation{}, PlayScript{}}) {
+                 NextBeat{}, GoOn{StepSize::Normal}, consoleLine("run 60s"), ToViolation{}, PlayScript{}}) {
             Engine engine;
             engine.ask(OpenScript{1, lesson()});
             engine.ask(SeekToCaption{2});
@@ -112,9 +112,9 @@ private slots:
         const std::vector<EngineRequest> requests = {NextBeat{},
                                                      NextBeat{true},
                                                      PreviousBeat{},
-                                                     StepForwardBy{StepSize::Milestone},
+                                                     StepForwardBy{StepSize::Normal},
                                                      StepForwardBy{StepSize::Event},
-                                                     StepBackBy{StepSize::Milestone},
+                                                     StepBackBy{StepSize::Normal},
                                                      Align{Alignment::Time},
                                                      Align{Alignment::Event},
                                                      Align{Alignment::Moment},

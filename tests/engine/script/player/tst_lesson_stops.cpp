@@ -22,13 +22,13 @@ class TestLessonStops : public QObject {
         run.player.nextBeat();
         std::vector<StepTopic> topics;
         std::vector<std::int64_t> steps{run.lab.step()};
-        for (run.player.stepForward(StepSize::Milestone); run.player.narrates();
-             run.player.stepForward(StepSize::Milestone)) {
+        for (run.player.stepForward(StepSize::Normal); run.player.narrates();
+             run.player.stepForward(StepSize::Normal)) {
             topics.push_back(run.lab.subject().topic);
             steps.push_back(run.lab.step());
         }
         for (; !steps.empty(); steps.pop_back()) {
-            run.player.stepBack(StepSize::Milestone);
+            run.player.stepBack(StepSize::Normal);
             if (run.lab.step() != steps.back()) return {StepTopic::None};
         }
         return topics;

@@ -11,7 +11,7 @@ using zab::tests::scriptOf;
 namespace {
 
 constexpr StepSize kSizes[] = {StepSize::Event, StepSize::Packet, StepSize::VoteRound,
-                               StepSize::Phase, StepSize::Commit, StepSize::Milestone};
+                               StepSize::Phase, StepSize::Commit, StepSize::Normal};
 constexpr const char* kQuestion =
     "servers 3\nstart all\nrun 1s\nask \"Who is next?\"\ncrash S3\nrun until leader\nsay \"S2\"\nrun until quiet\n";
 
@@ -48,7 +48,7 @@ private slots:
         int presses = 0;
         const auto pressesUntil = [&](auto isThere) {
             for (; presses < 99 && !isThere(run.lab.view().servers[4]); ++presses)
-                run.player.stepForward(StepSize::Milestone);
+                run.player.stepForward(StepSize::Normal);
             qInfo("%d presses", presses);
             return presses;
         };
@@ -68,17 +68,17 @@ private slots:
         std::vector<std::int64_t> rests{0};
         while (run.player.saysDone() < run.player.says()) {
             const int said = run.player.saysDone();
-            QVERIFY(run.player.stepForward(StepSize::Milestone) != Unit::Failed);
+            QVERIFY(run.player.stepForward(StepSize::Normal) != Unit::Failed);
             QVERIFY(run.player.saysDone() <= said + 1);  // no text is passed over
             rests.push_back(run.lab.step());
         }
         qInfo("%zu presses", rests.size() - 1);
         for (std::size_t i = rests.size() - 1; i-- > 0;) {
-            run.player.stepBack(StepSize::Milestone);
+            run.player.stepBack(StepSize::Normal);
             QCOMPARE(run.lab.step(), rests[i]);
         }
         for (std::size_t i = 1; i < rests.size(); ++i) {
-            run.player.stepForward(StepSize::Milestone);
+            run.player.stepForward(StepSize::Normal);
             QCOMPARE(run.lab.step(), rests[i]);
         }
     }
@@ -113,7 +113,7 @@ private slots:
     void noStepIsMadeForVainAttempts() {
         PlayedRun run(scriptOf("servers 3\nstart all\nrun 1s\ncrash S2 S3\nrun 30s\n"));
         QVERIFY(run.player.play());
-        QCOMPARE(run.player.stepForward(StepSize::Milestone), Unit::Quiet);
+        QCOMPARE(run.player.stepForward(StepSize::Normal), Unit::Quiet);
         QCOMPARE(run.player.stepForward(StepSize::Event), Unit::Input);  // the lonely server votes on
     }
 
@@ -128,7 +128,7 @@ private slots:
         QVERIFY(run.player.play());
         PlayedRun again(scriptOf(run.player.document()));
         QVERIFY((again.lab.scenario().shown == Shown{{"/a", "/b c"}, {ClientId{2}}}));
-        QCOMPARE(again.player.stepForward(StepSize::Milestone), Unit::Ask);
+        QCOMPARE(again.player.stepForward(StepSize::Normal), Unit::Ask);
     }
 };
 

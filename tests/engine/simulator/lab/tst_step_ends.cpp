@@ -24,7 +24,7 @@ class TestStepEnds : public QObject {
     }
     const Lab& lab() const { return m_run->lab; }
     const StepSubject& subject() const { return lab().subject(); }
-    bool next(StepSize size = StepSize::Milestone) { return m_run->player.stepForward(size) != Unit::Quiet; }
+    bool next(StepSize size = StepSize::Normal) { return m_run->player.stepForward(size) != Unit::Quiet; }
     /// The topics of the steps up to the first with `last`, or until Next has nothing left. None stands for a verdict.
     Topics stepTo(std::optional<StepTopic> last) {
         Topics topics;
@@ -184,7 +184,7 @@ private slots:
         open("run 2500ms");
         const std::int64_t before = lab().step();
         m_run->player.execute(CrashServer{ServerId{2}});
-        m_run->player.stepBack(StepSize::Milestone);
+        m_run->player.stepBack(StepSize::Normal);
         QCOMPARE(lab().step(), before);
         QCOMPARE(lab().world().now(), msec(3500));
     }
@@ -192,7 +192,7 @@ private slots:
     void backAndNextShowTheSameSubjects() {
         for (const char* lines :
              {"C1 create /a\nrun 7ms\ncrash S5", "partition S1 S2 S3 | S4 S5", "traffic on\nrun 5s"})
-            for (const StepSize size : {StepSize::Vote, StepSize::Round, StepSize::Milestone}) {
+            for (const StepSize size : {StepSize::Vote, StepSize::Round, StepSize::Normal}) {
                 open(std::string(kClients) + lines);
                 std::vector<std::pair<std::int64_t, StepSubject>> stops;
                 while (stops.size() < 20 && next(size)) stops.emplace_back(lab().step(), subject());

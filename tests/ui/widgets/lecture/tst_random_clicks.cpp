@@ -199,7 +199,7 @@ private:
         if (progress().result.empty()) return caption();
         Progress without = progress();
         without.result.clear();
-        return stepCaptionOf(trace(), view(), without, run().engineSize().value_or(StepSize::Milestone));
+        return stepCaptionOf(trace(), view(), without, run().engineSize().value_or(StepSize::Normal));
     }
 
     /// Traffic plays without end, also if the click's own request is still to be sent.
@@ -290,7 +290,7 @@ private:
         shell().documents.fetchText([&text](const QByteArray& saved) { text = saved; });
         rest();
         QCOMPARE(message("engine") + message("script"), QString());
-        const StepSize size = run().engineSize().value_or(StepSize::Milestone);
+        const StepSize size = run().engineSize().value_or(StepSize::Normal);
         Replay replay;
         replay.ask(SetStepSize{size});
         const Batch& there =

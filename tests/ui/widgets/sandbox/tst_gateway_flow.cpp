@@ -90,7 +90,7 @@ private slots:
     void noStepExpiresItsSession() {
         const SimTime before = view().now;
         for (int steps = 0; steps < 10 && view().now < before + sec(60); ++steps) {
-            m_window->client().ask(StepForwardBy{StepSize::Milestone});
+            m_window->client().ask(StepForwardBy{StepSize::Normal});
             QTRY_VERIFY(!m_window->feed().waits());
         }
         QVERIFY(view().now >= before + sec(60));

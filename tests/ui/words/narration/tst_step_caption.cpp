@@ -51,7 +51,7 @@ class TestStepCaption : public QObject {
     /// Long after the last key moment, the condition is still only a badge.
     void expectBadgeAfter(const char* run) {
         give(run);
-        const QString text = caption(StepSize::Milestone);
+        const QString text = caption(StepSize::Normal);
         QVERIFY2(!text.isEmpty() && text != badgeText(now().progress.badge.value(), MyIds()), qPrintable(text));
     }
 
@@ -66,7 +66,7 @@ private slots:
         QVERIFY(!badge() || badge()->clause.id != ClauseId::OldReads);
         stepTo(EventKind::ClientReply, StepSize::OfWrites);
         expectBadgeAfter("run 3s");
-        QVERIFY2(caption(StepSize::Milestone).contains("created /a"), qPrintable(caption(StepSize::Milestone)));
+        QVERIFY2(caption(StepSize::Normal).contains("created /a"), qPrintable(caption(StepSize::Normal)));
     }
 
     void aLockIsReleased() {
@@ -85,14 +85,14 @@ private slots:
     void theLeaderIsCutOff() {
         give("partition S1 S2 S3 | S4 S5");
         expectBadgeAfter("run 1s");
-        QVERIFY(caption(StepSize::Milestone).startsWith("S1, S2, and S3 stopped hearing from S5"));
-        stepTo(EventKind::LeaderEstablished, StepSize::Milestone);
+        QVERIFY(caption(StepSize::Normal).startsWith("S1, S2, and S3 stopped hearing from S5"));
+        stepTo(EventKind::LeaderEstablished, StepSize::Normal);
         expectBadgeAfter("run 3s");
     }
 
     void theLeaderCrashes() {
         give("crash S5");
-        QVERIFY(caption(StepSize::Milestone).contains("S5"));
+        QVERIFY(caption(StepSize::Normal).contains("S5"));
         stepTo(EventKind::LeaderEstablished, StepSize::OfElection);
         expectBadgeAfter("run 5s");
         QVERIFY(badgeText(*badge(), MyIds()).contains("S5"));
