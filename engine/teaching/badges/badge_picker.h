@@ -13,12 +13,12 @@ namespace zab {
 class Lab;
 struct ClusterView;
 
-/// The picker remembers only when each situation began. It tests the conditions again at each update, so a badge
+/// The picker remembers only when each condition began. It tests the conditions again at each update, so a badge
 /// disappears as soon as it is false.
 class BadgePicker {
 public:
     /// Returns the most instructive badge that is true of `view`, the current view of `lab`. While the run plays, a
-    /// badge must first stay unchanged for its situation's delay in virtual time, or for one real second. This is cheap
+    /// badge must first stay unchanged for its condition's delay in virtual time, or for one real second. This is cheap
     /// enough for every frame, because no condition reads the whole trace.
     std::optional<Badge> update(const Lab& lab, const ClusterView& view, bool playing, std::int64_t wallUs);
 
@@ -29,7 +29,7 @@ private:
         std::int64_t sinceWallUs = 0;
         bool isDue = false;
     };
-    std::vector<Held> m_held;  ///< by situation
+    std::vector<Held> m_held;  ///< by condition
     std::uint64_t m_run = 0;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Badges of clients: what they do not know yet, their sessions, and what registries tell them.
-#include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/conditions.h"
 
 #include "engine/simulator/trace/event_fields.h"
 

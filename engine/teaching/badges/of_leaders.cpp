@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Badges of who leads, why nobody does, and how far an election has come.
-#include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/conditions.h"
 
 #include <algorithm>
 

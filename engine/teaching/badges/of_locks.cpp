@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Badges of the locks and elections of clients: what a client thinks, held against the znodes of the leader.
 #include "engine/core/base/find.h"
-#include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/conditions.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Badges of what must not happen: a property is violated, or a disabled rule has just changed a decision.
 #include "engine/core/base/kind_table.h"
-#include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/conditions.h"
 
 #include "engine/teaching/badges/violation_clause.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Badges of a server that does not take part, and of the others that go on.
-#include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/conditions.h"
 
 namespace zab::badges {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Captions: each in a run of its own, word for word; all against the engine in random runs; when one comes and goes.
 #include "engine/teaching/badges/badge_picker.h"
-#include "engine/teaching/badges/situations.h"
+#include "engine/teaching/badges/conditions.h"
 #include "engine/teaching/badges/violation_clause.h"
 #include "tests/engine/script_of.h"
 #include "tests/engine/teaching/badges/improvisation.h"
@@ -21,11 +21,11 @@
 
 using namespace zab;
 using namespace zab::tests;
-using badges::kSituations;
+using badges::kConditions;
 
 namespace {
 
-/// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the badge at the end, or where
+/// NAME.lab for each condition, NAME.MORE.lab for other sentences. The first line is the badge at the end, or where
 /// "# The proof" begins.
 const QString kRuns = QStringLiteral(ZAB_SOURCE_DIR "/tests/engine/teaching/badges/runs/");
 
@@ -42,7 +42,7 @@ void give(Lab& lab, const std::string& line) {
 
 /// Has every badge judged that holds, also those that a more instructive one hides.
 struct Audience {
-    std::set<std::string_view> situations;
+    std::set<std::string_view> conditions;
     std::map<ClauseId, Badge> sentences;
     QMap<ClauseId, QString> refuted;
     SimTime told, untold;
@@ -55,10 +55,10 @@ struct Audience {
                 view.now - m_then;
         m_then = view.now;
         for (std::size_t i = 0; i < m_before.size(); ++i) {
-            const badges::Said said = kSituations[i].of(facts);
+            const badges::Said said = kConditions[i].of(facts);
             const bool isNew = std::exchange(m_before[i], said) != said;
             if (!said) continue;
-            situations.insert(kSituations[i].name);
+            conditions.insert(kConditions[i].name);
             sentences.emplace(said->clause.id, *said);
             const Judge judge(lab, *said);
             const char* fault = !judge.isTrue() ? "is false" : nullptr;
@@ -105,7 +105,7 @@ private:
 
     int m_steps = 0;
     EventId m_events = 0;
-    std::array<badges::Said, std::size(kSituations)> m_before;
+    std::array<badges::Said, std::size(kConditions)> m_before;
     SimTime m_then;
 };
 
@@ -136,7 +136,7 @@ class TestBadges : public QObject {
 private slots:
     void ownRun_data() {
         QStringList names = QDir(kRuns).entryList({"*.*.lab"});
-        for (const auto& situation : kSituations) names << QString::fromUtf8(situation.name) + ".lab";
+        for (const auto& condition : kConditions) names << QString::fromUtf8(condition.name) + ".lab";
         QTest::addColumn<QString>("name");
         for (const QString& name : names) QTest::newRow(qPrintable(name)) << name;
     }
@@ -150,7 +150,7 @@ private slots:
                  QString::fromStdString(text.substr(0, text.find('\n'))));
     }
 
-    /// As a rule a sample; with ZAB_ALL=1 so many that every situation has to come about by chance as well.
+    /// As a rule a sample; with ZAB_ALL=1 so many that every condition has to come about by chance as well.
     void allAreTrueAndAppear() {
         const bool all = qEnvironmentVariableIsSet("ZAB_ALL");
         Audience audience;
@@ -158,9 +158,9 @@ private slots:
         // A few sentences appear only in these runs, so every sample includes them.
         for (std::uint64_t seed = 1; seed <= 20 && tests::sampleNumber() > 0; ++seed) audience.watchImprovisation(seed);
         QStringList missing;
-        for (const auto& situation : kSituations)
-            if (all && !audience.situations.contains(situation.name)) missing << QString::fromUtf8(situation.name);
-        qInfo("%zu situations by chance; %lld s with a badge, %lld s without", audience.situations.size(),
+        for (const auto& condition : kConditions)
+            if (all && !audience.conditions.contains(condition.name)) missing << QString::fromUtf8(condition.name);
+        qInfo("%zu conditions by chance; %lld s with a badge, %lld s without", audience.conditions.size(),
               audience.told.us / 1'000'000LL, audience.untold.us / 1'000'000LL);
         if (audience.untold * 30 > audience.told) missing << "a badge for most of the time";
 

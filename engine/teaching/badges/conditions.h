@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The situations that have a badge, each with its condition. Conditions are cautious: in a borderline case, no badge
+// The conditions that have a badge. Their tests are cautious: in a borderline case, no badge
 // says either that something holds or that it does not.
 #pragma once
 
@@ -29,7 +29,7 @@ Said tellOfAll(ClauseId id, ServerSet set, Names... names) {
     return any(set) ? Said(tell(id, set, names...)) : std::nullopt;
 }
 
-struct Situation {
+struct Condition {
     std::string_view name;
     Given given;
     SimTime after;
@@ -38,14 +38,14 @@ struct Situation {
     Said of(const BadgeInput& f) const { return f.is(given) ? condition(f) : std::nullopt; }
 };
 
-#define ZAB_SITUATION(condition, name, given, afterMs) Said condition(const BadgeInput& f);
-#include "engine/teaching/badges/situations_list.h"
-#undef ZAB_SITUATION
+#define ZAB_CONDITION(condition, name, given, afterMs) Said condition(const BadgeInput& f);
+#include "engine/teaching/badges/conditions_list.h"
+#undef ZAB_CONDITION
 
-inline constexpr Situation kSituations[] = {
-#define ZAB_SITUATION(condition, name, given, afterMs) {name, Given::given, msec(afterMs), condition},
-#include "engine/teaching/badges/situations_list.h"
-#undef ZAB_SITUATION
+inline constexpr Condition kConditions[] = {
+#define ZAB_CONDITION(condition, name, given, afterMs) {name, Given::given, msec(afterMs), condition},
+#include "engine/teaching/badges/conditions_list.h"
+#undef ZAB_CONDITION
 };
 
 }  // namespace zab::badges
