@@ -156,7 +156,7 @@ private:
         Picture picture;
         if (m_words.timeline)
             picture = timelinePicture(m_exportedRun->goTo(m_exportedRun->whole().to), first, last, m_look);
-        else picture = isStoryboard() ? stripPicture(m_panels, m_look) : slidePicture(first, m_look);
+        else picture = isStoryboard() ? storyboardPicture(m_panels, m_look) : slidePicture(first, m_look);
         if (m_words.format == QLatin1String("svg")) return svgOf(picture);
         if (m_words.format == QLatin1String("pdf")) return pdfOf(picture);
         if (picture.size.width() * picture.size.height() * m_words.scale * m_words.scale > kMostPixels)

@@ -162,7 +162,7 @@ Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, 
     return picture;
 }
 
-Picture stripPicture(const std::vector<Panel>& panels, const Look& look) {
+Picture storyboardPicture(const std::vector<Panel>& panels, const Look& look) {
     constexpr double kGap = 16;
     const std::size_t columns = panels.size() == 4 ? 2 : 3;
     const auto results = experimentsAmong(panels);

@@ -35,6 +35,6 @@ Picture wordsPicture(const Batch& still, const Look& look, int leastLines);
 Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, const Look& look);
 
 /// Draws the panels in rows, each with its caption. A result uses its own view, unless Look::kind asks for another.
-Picture stripPicture(const std::vector<Panel>& panels, const Look& look);
+Picture storyboardPicture(const std::vector<Panel>& panels, const Look& look);
 
 }  // namespace zab
