@@ -18910,12 +18910,12 @@ Screenshots: %1, saved in %2</source>
         <translation>在“znode 树”视图中显示这些客户端的线程，例如 C1,C2。</translation>
     </message>
     <message>
-        <source>Open this panel: details, timeline, event, console, plot, property, branches, znodes, recipes, or registries.</source>
-        <translation>打开这个面板：details、timeline、event、console、plot、property、branches、znodes、recipes 或 registries。</translation>
+        <source>Open this panel: details, timeline, event, console, plot, property, branches, or znodes.</source>
+        <translation>打开这个面板：details、timeline、event、console、plot、property、branches 或 znodes。</translation>
     </message>
     <message>
-        <source>--panel takes details, timeline, event, console, plot, property, branches, znodes, recipes, or registries, not &apos;%1&apos;.</source>
-        <translation>--panel 可以是 details、timeline、event、console、plot、property、branches、znodes、recipes 或 registries，不能是“%1”。</translation>
+        <source>--panel takes details, timeline, event, console, plot, property, branches, or znodes, not &apos;%1&apos;.</source>
+        <translation>--panel 可以是 details、timeline、event、console、plot、property、branches 或 znodes，不能是“%1”。</translation>
     </message>
     <message>
         <source>Cannot open a window: Qt&apos;s platform plugin &apos;%1&apos; is missing or cannot be loaded. Install it, or install ZabLab again with all its files.</source>

@@ -55,7 +55,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("beat"), Text::tr("Take the screenshot after this many captions."), QStringLiteral("BEAT"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("open"), Text::tr("Show these clients' threads in the Tree view, such as C1,C2."), QStringLiteral("CLIENTS")});
     parser.addOption({QStringLiteral("view"), Text::tr("Show this view: %1.").arg(viewChoices()), QStringLiteral("VIEW")});
-    parser.addOption({QStringLiteral("panel"), Text::tr("Open this panel: details, timeline, event, console, plot, property, branches, znodes, recipes, or registries."), QStringLiteral("PANEL")});
+    parser.addOption({QStringLiteral("panel"), Text::tr("Open this panel: details, timeline, event, console, plot, property, branches, or znodes."), QStringLiteral("PANEL")});
     parser.addOption({QStringLiteral("projector"), Text::tr("Start in presentation mode.")});
     parser.addOption({QStringLiteral("check-display"), Text::tr("Only check whether a window can be opened. Exit code: 0 if it can, 2 if not.")});
     parser.addOption({QStringLiteral("bench"), Text::tr("Measure UI latency in a run with this many events and print JSON, like 'zab bench ui'."), QStringLiteral("EVENTS")});
@@ -74,7 +74,7 @@ QString problemOf(const QCommandLineParser& parser) {
         return Text::tr("--open takes clients such as C1,C2, not '%1'.").arg(clients);
     const QString panel = parser.value(QStringLiteral("panel"));
     if (!panel.isEmpty() && !QStringLiteral("overview tree recipe cap details timeline event console plot property branches future znodes recipes registries").split(QLatin1Char(' ')).contains(panel))
-        return Text::tr("--panel takes details, timeline, event, console, plot, property, branches, znodes, recipes, or registries, not '%1'.").arg(panel);
+        return Text::tr("--panel takes details, timeline, event, console, plot, property, branches, or znodes, not '%1'.").arg(panel);
     if (const QString view = parser.value(QStringLiteral("view")); parser.isSet(QStringLiteral("view")) && !viewNamed(view.toStdString()))
         return Text::tr("--view takes %1, not '%2'.").arg(viewChoices(), view);
     for (const char* name : {"at", "beat"}) {
