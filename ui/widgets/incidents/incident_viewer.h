@@ -18,9 +18,8 @@ class IncidentViewer : public QObject {
 public:
     IncidentViewer(Shell& shell, SummaryPanel& panel);
 
-    [[nodiscard]]  /// Some server has a timeline. The lines of a client or a start script give none.
-    bool
-    hasHistory() const;
+    /// Some server has a timeline. The lines of a client or a start script give none.
+    [[nodiscard]] bool hasHistory() const;
     bool hasIncident() const { return m_opened != nullptr; }
     [[nodiscard]] bool isShown() const { return m_isShown; }
     /// Shows the incident again, where the user left it.

@@ -21,8 +21,8 @@ class EnsembleMembers : public QObject {
     Q_OBJECT
 
 public:
-    /// Opens the form for a new ensemble, with one more of that kind unless it is null. Unless it must, it does so only
-    /// where no run is in use. Returns whether it has.
+    /// Opens the form for a new ensemble, with one more server of that kind, and returns whether it has. While a run is
+    /// shown, it does so only if `must` is set.
     using SetUp = std::function<bool(int EnsemblePlan::*kind, bool must)>;
     EnsembleMembers(Shell& shell, SetUp setUp);
 
