@@ -79,8 +79,7 @@ QJsonObject handOver(Appearance& look, EventId events) {
         run(kEventsOfFrame);
         std::optional<Batch> batch = slot.take();
         const std::optional<double> before = platform::allocatedBytes();
-        given.push_back(
-            millisecondsOf([&] { ask(Pause{}); }));  // Nothing is playing, so this times only the handover.
+        given.push_back(millisecondsOf([&] { ask(Pause{}); }));  // Nothing is playing, so this times only the handover.
         bytes = bytesSince(before);
         slot.take();
         taken.push_back(millisecondsOf([&] { window.feed().receive(std::move(*batch), 1); }));

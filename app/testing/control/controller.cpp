@@ -98,8 +98,7 @@ void Controller::giveUp(const QString& why) {
 // The answer may lead to the next command, which must not run in the middle of the ensemble's turn.
 void Controller::endWait(Waits::iterator wait, const QString& error) {
     const ControlAnswer answer{.error = error, .command = wait->command};
-    QMetaObject::invokeMethod(
-        this, [done = std::move(wait->done), answer] { done(answer); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, [done = std::move(wait->done), answer] { done(answer); }, Qt::QueuedConnection);
     m_waits.erase(wait);
 }
 

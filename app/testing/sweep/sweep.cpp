@@ -255,7 +255,7 @@ private:
         for (const auto& [place, one] : m_cases) m_result.cases.push_back(one);
     }
 
-    std::vector<SweepFailure> saveAll(const Groups& byCause, const QString& name, int SweepCase::*index) {
+    std::vector<SweepFailure> saveAll(const Groups& byCause, const QString& name, int SweepCase::* index) {
         std::vector<const Group*> groups;
         for (const auto& [cause, group] : byCause) groups.push_back(&group);
         std::ranges::stable_sort(groups, {}, [this](const Group* g) {

@@ -89,7 +89,7 @@ private:
     static constexpr std::size_t kChunk = std::size_t{1} << Bits;
 
     [[gnu::noinline]] void newChunk() {
-        if constexpr (requires(Chunk & c) { c.reuse(); })
+        if constexpr (requires(Chunk& c) { c.reuse(); })
             if (m_spare) m_spare->reuse();
         m_chunks.push_back(m_spare ? std::move(m_spare) : std::make_shared<Chunk>());
         m_spare.reset();

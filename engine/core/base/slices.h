@@ -30,9 +30,8 @@ public:
 
     Slices() = default;
     template <class Function>
-    requires(!std::is_same_v<Function, Slices> && std::is_invocable_r_v<std::optional<Result>, Function&>)
-        Slices(Function next)
-        : m_next(std::move(next)) {}
+        requires(!std::is_same_v<Function, Slices> && std::is_invocable_r_v<std::optional<Result>, Function&>)
+    Slices(Function next) : m_next(std::move(next)) {}
 
     std::optional<Result> operator()() const { return m_next(); }
     explicit operator bool() const { return m_next != nullptr; }

@@ -14,7 +14,7 @@ namespace {
 
 struct JsonLogField {
     std::string_view path;
-    std::string_view JsonLogRecord::*field;
+    std::string_view JsonLogRecord::* field;
 };
 
 constexpr JsonLogField kJsonLogFields[] = {

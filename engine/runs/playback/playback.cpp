@@ -16,8 +16,8 @@ namespace {
 constexpr std::int64_t kWorkUs = 11'000;  ///< of a 16 ms slice; the rest is for requests and the hand-over
 constexpr std::int64_t kLongestSliceUs = 100'000;
 constexpr std::int64_t kNormalStepUs = 1'000'000;  ///< to read what has just happened
-constexpr double kStepReadingUs = 1'500'000;      ///< the same at 1×, if no class is waiting for an answer
-constexpr double kWatchedRate = 10;               ///< inputs per second that a class can follow
+constexpr double kStepReadingUs = 1'500'000;       ///< the same at 1×, if no class is waiting for an answer
+constexpr double kWatchedRate = 10;                ///< inputs per second that a class can follow
 
 std::int64_t readingTimeUs(const Trace& trace) {
     for (EventId id = trace.size() - 1; id >= trace.firstKept() && id >= trace.size() - 3; --id) {

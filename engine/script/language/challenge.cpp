@@ -39,9 +39,7 @@ std::optional<ChallengeMove> moveKindOfRequest(const Request& request) {
 }
 
 template <class OneCommand>
-concept HasClientRange = requires(OneCommand command) {
-    command.last;
-};
+concept HasClientRange = requires(OneCommand command) { command.last; };
 
 void addSolutionLine(Challenge& challenge, const Statement& line, const Scenario& scenario) {
     auto parsed = parseTyped(cueOf<SolutionLine>(line)->line, scenario);

@@ -11,13 +11,9 @@ namespace zab {
 namespace {
 
 template <class C>
-concept IsAboutClient = requires(C condition) {
-    condition.client;
-};
+concept IsAboutClient = requires(C condition) { condition.client; };
 template <class C>
-concept IsAboutServers = requires(C condition) {
-    condition.servers;
-};
+concept IsAboutServers = requires(C condition) { condition.servers; };
 
 class WinReasons {
 public:

@@ -15,10 +15,10 @@ enum class StepSize : std::uint8_t {
     VoteRound,  ///< a vote changes
     Phase,
     Commit,
-    Vote,       ///< Normal, and each vote that a server counts or replies to
-    Exchange,   ///< in the simulator, the same as Normal
-    Round,      ///< Normal, without the lesser stages of an election
-    Normal,  ///< the steps of StepTracker
+    Vote,      ///< Normal, and each vote that a server counts or replies to
+    Exchange,  ///< in the simulator, the same as Normal
+    Round,     ///< Normal, without the lesser stages of an election
+    Normal,    ///< the steps of StepTracker
     // A real ensemble's steps depend on the view. In the simulator, these are the same as Normal.
     OfElection,
     OfWrites,

@@ -54,13 +54,11 @@ bool EventChunk::mayHave(EventKind kind, ActorId actor) const {
 }
 
 std::span<const std::uint16_t> EventChunk::causedBy(EventId cause) const {
-    return placesOf(
-        index().byCause, [this](std::uint16_t i) { return m_events[i].cause; }, cause);
+    return placesOf(index().byCause, [this](std::uint16_t i) { return m_events[i].cause; }, cause);
 }
 
 std::span<const std::uint16_t> EventChunk::ofActor(ActorId actor) const {
-    return placesOf(
-        index().byActor, [this](std::uint16_t i) { return m_events[i].actor.value; }, actor.value);
+    return placesOf(index().byActor, [this](std::uint16_t i) { return m_events[i].actor.value; }, actor.value);
 }
 
 }  // namespace zab

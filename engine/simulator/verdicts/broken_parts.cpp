@@ -53,9 +53,8 @@ public:
             case Part::DiskSpeed: return speedUpDisks();
             case Part::DiskHonesty: return atEach(clauseOf(FixHonesty), [](ServerId s) { return SetLying{s, false}; });
             case Part::DiskSpace:
-                return atEach(clauseOf(FixFree, firstOf(m_broken)), [](ServerId s) {
-                    return FillDisk{s, DiskPart::All, false};
-                });
+                return atEach(clauseOf(FixFree, firstOf(m_broken)),
+                              [](ServerId s) { return FillDisk{s, DiskPart::All, false}; });
             case Part::Clock: return atEach(clauseOf(FixClocks), [](ServerId s) { return SetClock{s}; });
             case Part::Processing: return removeDelays();
             case Part::ClientPort:
@@ -173,7 +172,7 @@ private:
     /// Disks can also be too slow from the start of a run.
     Remedy speedUpDisks() const {
         const DiskConfig quick = m_world.scenario().disk.fsync < kSlowDisk ? m_world.scenario().disk : DiskConfig();
-        const auto isSlow = [&](Host::Disk Host::*part) {
+        const auto isSlow = [&](Host::Disk Host::* part) {
             return any(serversWith(m_aimedAt, [&](ServerId s) {
                 const Host::Disk& disk = m_world.host(s).*part;
                 return disk.fsync > quick.fsync || disk.fsync + disk.jitter > quick.fsync + quick.jitter;

@@ -124,12 +124,15 @@ bool CaseInput::isSettling(SimTime time) const {
 }
 
 bool CaseInput::isLineMoving(const std::string& path, SimTime time) const {
-    return world.now() < time + sec(5) && std::ranges::any_of(world.clients(), [&](const auto& host) {
-               const Client& c = host->client;
-               const RecipePart* part = c.recipes().find(path);
-               return part && isChain(part->kind) && !part->znode.empty() && c.isAlive() && !host->frozen &&
-                      (c.state() != Client::State::Connected || c.outstanding() > 0) && !isStranded(c.id());
-           });
+    return world.now() < time + sec(5) &&
+           std::ranges::any_of(
+               world.clients(),
+               [&](const auto& host) {
+                   const Client& c = host->client;
+                   const RecipePart* part = c.recipes().find(path);
+                   return part && isChain(part->kind) && !part->znode.empty() && c.isAlive() && !host->frozen &&
+                          (c.state() != Client::State::Connected || c.outstanding() > 0) && !isStranded(c.id());
+               });
 }
 
 TxnRef CaseInput::proposed(const Event& e) const {

@@ -103,8 +103,7 @@ std::vector<Clause> absencesOf(const Reach& reach, ServerSet absent) {
     const auto isCutOff = [&](ServerId s) { return !reach.linked(s, leader) && !reach.serving.has(s); };
     const auto isAnyOther = [](ServerId) { return true; };
     take(reach.world.config().readOnlyMode ? ClauseId::CutOffReadOnly : ClauseId::CutOff, isCutOff, leader);
-    take(
-        ClauseId::CutOffUnnoticed, [&](ServerId s) { return !reach.linked(s, leader); }, leader);
+    take(ClauseId::CutOffUnnoticed, [&](ServerId s) { return !reach.linked(s, leader); }, leader);
     take(ClauseId::NotJoined, isAnyOther, leader);
     return clauses;
 }

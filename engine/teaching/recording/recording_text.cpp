@@ -58,8 +58,7 @@ std::string optionLines(const std::vector<Choice>& choices) {
     std::string out;
     for (const Choice& choice : choices) {
         std::string holds = choice.holds;
-        std::ranges::replace_if(
-            holds, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+        std::ranges::replace_if(holds, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
         out.append("option ")
             .append(script::quoted(choice.text))
             .append(isBlank(choice.belief) ? "" : " believes " + script::quoted(choice.belief))

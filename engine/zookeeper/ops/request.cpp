@@ -23,15 +23,11 @@ const std::string kNoText;
 // A record that lacked what its route needs would compile, and answer UNIMPLEMENTED.
 template <class R>
 constexpr bool servesRoute(Route route) {
-    if (route == Route::Write) return requires(const R& r, Preparing& p) {
-            r.prepare(p);
-        };
+    if (route == Route::Write) return requires(const R& r, Preparing& p) { r.prepare(p); };
     return route == Route::AtOnce || requires(const R& r, Answering& a) { r.answer(a); };
 }
 template <class T>
-constexpr bool kApplies = requires(const T& t, Applying& a) {
-    t.apply(a);
-};
+constexpr bool kApplies = requires(const T& t, Applying& a) { t.apply(a); };
 #define ZAB_OP(id, code, name, route, reply, Record, Txn)                                        \
     static_assert(OpCode::id == OpCode::CreateSession || servesRoute<ops::Record>(Route::route), \
                   name ": prepare() or answer()");                                               \
@@ -44,8 +40,7 @@ template <class Use>
 Request withRequestRecord(OpCode op, Use use) {
     switch (op) {
 #define ZAB_OP(id, code, name, route, reply, Record, Txn) \
-    case OpCode::id:                                      \
-        return use(ops::Record{OpCode::id});
+    case OpCode::id: return use(ops::Record{OpCode::id});
 #include "engine/zookeeper/wire/ops_list.h"
 #undef ZAB_OP
     }
@@ -81,8 +76,7 @@ TxnBody TxnBody::read(OpCode type, JuteReader& in) {
     };
     switch (type) {
 #define ZAB_OP(id, code, name, route, reply, Record, Txn) \
-    case OpCode::id:                                      \
-        return filled(ops::Txn{OpCode::id});
+    case OpCode::id: return filled(ops::Txn{OpCode::id});
 #include "engine/zookeeper/wire/ops_list.h"
 #undef ZAB_OP
     }

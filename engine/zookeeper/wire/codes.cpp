@@ -9,8 +9,7 @@ OpInfo opInfo(OpCode op) {
     using enum OpInfo::Holds;
     switch (op) {
 #define ZAB_OP(id, code, name, route, reply, ...) \
-    case OpCode::id:                              \
-        return {name, Route::route, reply};
+    case OpCode::id: return {name, Route::route, reply};
 #include "engine/zookeeper/wire/ops_list.h"
 #undef ZAB_OP
     }

@@ -38,8 +38,7 @@ template <class T>
 void storeBigEndian(char* to, T number) {
     [&]<std::size_t... I>(std::index_sequence<I...>) {
         ((to[I] = static_cast<char>(static_cast<std::uint64_t>(number) >> (8 * (sizeof(T) - 1 - I)))), ...);
-    }
-    (std::make_index_sequence<sizeof(T)>());
+    }(std::make_index_sequence<sizeof(T)>());
 }
 
 class JuteWriter {

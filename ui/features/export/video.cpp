@@ -24,8 +24,8 @@ int holdOf(const Batch& still, const Batch* before) {
     constexpr int kNormalStepMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
     const QString words = sentenceOf(still) + noteOf(still);
     if (isAtText(still) || !noteOf(still).isEmpty() || !before)
-        return std::min(kLongestMs, kNormalStepMs + static_cast<int>(words.toUtf8().size()) * 10 / kFramesOfEnglishSign *
-                                                       kVideoFrameMs) +
+        return std::min(kLongestMs, kNormalStepMs + static_cast<int>(words.toUtf8().size()) * 10 /
+                                                        kFramesOfEnglishSign * kVideoFrameMs) +
                (still.progress.asks ? 4000 : 0);
     return sentenceOf(*before) == words ? kVideoFrameMs : kNormalStepMs;
 }

@@ -51,7 +51,7 @@ void LaneBands::takeState(const Event& e, const Trace& trace) {
             state == S::Leading && trace.has(e.id - 1) && trace.at(e.id - 1).rule == RuleId::StandaloneServes;
         setBand(e.actor, band, RunSpot::after(e));
     };
-    const auto turn = [&](bool LaneBand::*flag, bool on) {
+    const auto turn = [&](bool LaneBand::* flag, bool on) {
         LaneBand band = lastBand(e.actor);
         band.*flag = on;
         setBand(e.actor, band, RunSpot::after(e));

@@ -79,7 +79,7 @@ OverviewScale::OverviewScale(const Timeline& line, AxisMeasure measure, const QR
     for (Knot& knot : m_knots) knot.x = strip.left() + knot.x / total * strip.width();
 }
 
-double OverviewScale::map(double value, double Knot::*from, double Knot::*to) const {
+double OverviewScale::map(double value, double Knot::* from, double Knot::* to) const {
     const auto next =
         std::partition_point(m_knots.begin() + 1, m_knots.end() - 1, [&](const Knot& k) { return k.*from < value; });
     const Knot &a = *(next - 1), &b = *next;

@@ -63,7 +63,7 @@ public:
     const std::vector<Knot>& knots() const { return m_knots; }
 
 private:
-    double map(double value, double Knot::*from, double Knot::*to) const;
+    double map(double value, double Knot::* from, double Knot::* to) const;
     std::vector<Knot> m_knots;
 };
 

@@ -110,7 +110,7 @@ void LessonEntryEditor::makeRow(std::size_t i, QVBoxLayout& column) {
     column.addWidget(row.whole);
     row.mark->setObjectName(QStringLiteral("mark"));
     row.remove->setObjectName(QStringLiteral("removeOption"));
-    const auto bind = [this, i](QLineEdit* field, const char* name, std::string recording::Choice::*part) {
+    const auto bind = [this, i](QLineEdit* field, const char* name, std::string recording::Choice::* part) {
         field->setObjectName(QLatin1String(name) + QString::number(i + 1));
         connect(field, &QLineEdit::textEdited, this, [this, i, part](const QString& text) {
             edit([&](recording::Entry& e) { e.choices.at(i).*part = text.toStdString(); });

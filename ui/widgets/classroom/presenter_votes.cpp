@@ -34,9 +34,7 @@ PresenterVotes::PresenterVotes(Poll& poll, QWidget& window) : m_poll(poll), m_he
     column()->addWidget(m_head);
     column()->addLayout(grid);
     column()->addStretch();
-    (new HandCount(
-         poll, window, [&window] { window.setFocus(); }, std::move(fields)))
-        ->setParent(this);
+    (new HandCount(poll, window, [&window] { window.setFocus(); }, std::move(fields)))->setParent(this);
 }
 
 void PresenterVotes::refresh(bool tellsRight, int phones) {

@@ -128,8 +128,7 @@ void DocumentActions::askToSave(const std::function<void()>& then) {
     const QString question = name.isEmpty()
                                  ? tr("Your runs, notes, and votes have not been saved. Do you want to save them?")
                                  : tr("Save changes to %1?").arg(name);
-    askWhetherToSave(
-        m_window, question, tr("Do&n't save"), [this, then] { saveThen(false, then); }, then);
+    askWhetherToSave(m_window, question, tr("Do&n't save"), [this, then] { saveThen(false, then); }, then);
 }
 
 void DocumentActions::keepJournal(const QString& folder) {

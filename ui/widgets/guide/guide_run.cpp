@@ -46,7 +46,7 @@ GuideRun::GuideRun(Shell& shell, QObject* parent) : QObject(parent), m_shell(she
     });
 }
 
-void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::*caption) {
+void GuideRun::openAt(const GuideEntry& entry, int GuidePlace::* caption) {
     std::optional<Script> script = guideScript(entry);
     const std::optional<GuidePlace> place = script ? guidePlaceIn(*script, entry) : std::nullopt;
     if (!script || !place || (caption == &GuidePlace::question && place->question == 0)) return;

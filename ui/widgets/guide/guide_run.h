@@ -27,7 +27,7 @@ signals:
     void nextClaimWanted(const zab::GuideEntry* after);
 
 private:
-    void openAt(const GuideEntry& entry, int GuidePlace::*caption);
+    void openAt(const GuideEntry& entry, int GuidePlace::* caption);
     void follow();
     void tell(bool isAnswered);
 

@@ -126,9 +126,7 @@ void RunActions::addSpeeds() {
              "Shell", "Advances by a fixed amount of simulated time per second instead of a fixed number of events"),
          .menu = {"speed", 30},
          .isChecked = byTime},
-        [this, byTime] {
-            setPacing(byTime() ? Pacing() : Pacing{Pacing::Mode::VirtualTime, 0.05});
-        });
+        [this, byTime] { setPacing(byTime() ? Pacing() : Pacing{Pacing::Mode::VirtualTime, 0.05}); });
     actions.add({.id = "speed.readingPauses",
                  .label = QT_TRANSLATE_NOOP("Shell", "Pause at captions"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Playback pauses at each caption so you can read it"),

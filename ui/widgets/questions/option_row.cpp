@@ -39,8 +39,7 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
     connect(m_help, &QToolButton::clicked, this,
             [this] { m_shell.actions.action(m_poll.isRevealed() ? "question.why" : "study.hint").trigger(); });
 
-    m_count = new HandCount(
-        poll, shell.window, [&shell] { shell.frame.focusView(); }, std::move(fields));
+    m_count = new HandCount(poll, shell.window, [&shell] { shell.frame.focusView(); }, std::move(fields));
     m_count->setParent(this);
     shell.actions.addKeyHelp(
         QT_TRANSLATE_NOOP("Shell", "Enter at a question"),

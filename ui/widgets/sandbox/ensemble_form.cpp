@@ -139,7 +139,7 @@ void EnsembleForm::addServers() {
     });
 }
 
-void EnsembleForm::addCounter(int row, int column, const QString& name, int EnsemblePlan::*number) {
+void EnsembleForm::addCounter(int row, int column, const QString& name, int EnsemblePlan::* number) {
     QPushButton* fewer =
         choice(new QPushButton(QChar(0x2212)), name + QLatin1Char('-'), [number](EnsemblePlan& p) { --(p.*number); });
     QPushButton* more =

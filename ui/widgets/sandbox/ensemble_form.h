@@ -36,7 +36,7 @@ signals:
 private:
     using Edit = std::function<void(EnsemblePlan&)>;
     void addServers();
-    void addCounter(int row, int column, const QString& name, int EnsemblePlan::*number);
+    void addCounter(int row, int column, const QString& name, int EnsemblePlan::* number);
     void addDisks();
     void addBeginning();
     void addFooter();

@@ -106,7 +106,7 @@ void EnsembleMembers::setCleared(ServerId server, bool isCleared) {
     stage.set(&StageOptions::cleared, std::move(cleared));
 }
 
-bool EnsembleMembers::allowsChange(int EnsemblePlan::*kind) {
+bool EnsembleMembers::allowsChange(int EnsemblePlan::* kind) {
     const Scenario& scenario = m_shell.bench.client.scenario();
     const ClusterView& view = *m_shell.bench.feed.view();
     QString why;
@@ -149,7 +149,7 @@ void EnsembleMembers::startFirst(const Command& start) {
 }
 
 void EnsembleMembers::add(Role role) {
-    int EnsemblePlan::*kind = role == Role::Voter ? &EnsemblePlan::voters : &EnsemblePlan::observers;
+    int EnsemblePlan::* kind = role == Role::Voter ? &EnsemblePlan::voters : &EnsemblePlan::observers;
     if (m_setUp(kind, false) || !m_shell.progress().can.takesCommands || !allowsChange(kind)) return;
     const ServerId server{static_cast<std::int32_t>(m_shell.bench.feed.view()->servers.size()) + 1};
     change(server, role);

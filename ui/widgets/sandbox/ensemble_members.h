@@ -23,7 +23,7 @@ class EnsembleMembers : public QObject {
 public:
     /// Opens the form for a new ensemble, with one more server of that kind, and returns whether it has. While a run is
     /// shown, it does so only if `must` is set.
-    using SetUp = std::function<bool(int EnsemblePlan::*kind, bool must)>;
+    using SetUp = std::function<bool(int EnsemblePlan::* kind, bool must)>;
     EnsembleMembers(Shell& shell, SetUp setUp);
 
 private:
@@ -34,7 +34,7 @@ private:
     /// What can be done to this server: each label, with the role that it gives.
     std::vector<std::pair<QString, Role>> choicesFor(const ServerView& server) const;
     /// Says why if the run does not allow it.
-    bool allowsChange(int EnsemblePlan::*kind);
+    bool allowsChange(int EnsemblePlan::* kind);
     void setCleared(ServerId server, bool isCleared);
     void add(Role role);
     void change(ServerId server, Role role);

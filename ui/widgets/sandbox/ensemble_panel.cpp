@@ -47,14 +47,14 @@ EnsemblePanel::EnsemblePanel(Shell& shell)
         if (!m_building && !m_shell.isShown("ensemble")) finish();
         if (m_isOpen) applyTheme();
     });
-    new EnsembleMembers(shell, [this](int EnsemblePlan::*number, bool mustBeNew) {
+    new EnsembleMembers(shell, [this](int EnsemblePlan::* number, bool mustBeNew) {
         const bool isNew = mustBeNew || m_isOpen || m_shell.mode.layout().home;
         if (isNew) beginWithOneMore(number);
         return isNew;
     });
 }
 
-void EnsemblePanel::beginWithOneMore(int EnsemblePlan::*number) {
+void EnsemblePanel::beginWithOneMore(int EnsemblePlan::* number) {
     EnsemblePlan plan = m_isOpen ? m_plan : EnsemblePlan();
     if (!m_isOpen && !m_shell.mode.layout().home) {
         const std::vector<ServerView>& servers = m_bench.feed.view()->servers;

@@ -31,7 +31,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void beginWithOneMore(int EnsemblePlan::*number);
+    void beginWithOneMore(int EnsemblePlan::* number);
     void finish();
     void makeForm();
     void applyTheme();

@@ -50,9 +50,7 @@ void FaultActions::addServerFaults() {
         false, [](const ServerView& s) { return StartServers{{s.id}}; });
     add({"fault.freeze", QT_TRANSLATE_NOOP("Shell", "Freeze or thaw a server"),
          QT_TRANSLATE_NOOP("Shell", "Suspends the server, as a long GC pause would")},
-        true, [](const ServerView& s) {
-            return FreezeServer{s.id, s.life != ServerLife::Frozen};
-        });
+        true, [](const ServerView& s) { return FreezeServer{s.id, s.life != ServerLife::Frozen}; });
     add({"fault.timeout", QT_TRANSLATE_NOOP("Shell", "Force a timeout"),
          QT_TRANSLATE_NOOP("Shell", "The server gives up on its leader and looks for a new one")},
         true, [](const ServerView& s) { return ForceTimeout{s.id}; });
@@ -144,9 +142,8 @@ void FaultActions::addPacketFaults() {
     };
     add({"fault.drop", QT_TRANSLATE_NOOP("Shell", "Drop the selected packet"), {}, "Ctrl+D"},
         [](std::uint64_t packet) { return DropPacket{packet}; });
-    add({"fault.delay", QT_TRANSLATE_NOOP("Shell", "Delay packet by 100 ms")}, [](std::uint64_t packet) {
-        return DelayPacket{packet, msec(100)};
-    });
+    add({"fault.delay", QT_TRANSLATE_NOOP("Shell", "Delay packet by 100 ms")},
+        [](std::uint64_t packet) { return DelayPacket{packet, msec(100)}; });
     add({"fault.duplicate", QT_TRANSLATE_NOOP("Shell", "Duplicate packet")},
         [](std::uint64_t packet) { return DuplicatePacket{packet}; });
     add({"fault.deliver", QT_TRANSLATE_NOOP("Shell", "Deliver packet first")},

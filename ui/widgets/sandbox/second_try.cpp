@@ -13,9 +13,7 @@ namespace {
 constexpr const char* kSecondTry = "second try";
 
 template <class Action>
-concept NamesPacket = requires(Action action) {
-    action.sequence;
-};
+concept NamesPacket = requires(Action action) { action.sequence; };
 
 Statement letPass(SimTime duration) {
     RunUntil run;

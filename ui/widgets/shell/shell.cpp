@@ -13,7 +13,7 @@
 namespace zab {
 namespace {
 
-std::string WindowState::*fieldOf(PanelSpec::Area area) {
+std::string WindowState::* fieldOf(PanelSpec::Area area) {
     if (area == PanelSpec::Area::View) return &WindowState::chosenView;
     return area == PanelSpec::Area::Side ? &WindowState::sideDrawer : &WindowState::bottomDrawer;
 }

@@ -18,7 +18,7 @@ public:
 
     /// For example: set(&WindowState::presents, true).
     template <class Field>
-    void set(Field WindowState::*field, std::type_identity_t<Field> value) {
+    void set(Field WindowState::* field, std::type_identity_t<Field> value) {
         if (m_state.*field == value) return;
         m_state.*field = std::move(value);
         m_layout = layoutFor(m_state);

@@ -36,7 +36,7 @@ public:
 
     const StageOptions& options() const;
     template <class Field>
-    void set(Field StageOptions::*field, std::type_identity_t<Field> value) {
+    void set(Field StageOptions::* field, std::type_identity_t<Field> value) {
         if (options().*field != value) changeOptions().*field = std::move(value);
     }
     /// The Tree view shows the threads and watches of the client that was opened last.

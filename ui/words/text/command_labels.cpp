@@ -144,8 +144,8 @@ struct UserAction {
     QString operator()(const DuplicateInput&) const { return (*this)(DuplicatePacket{}); }
     /// These are never a fault or a repair. A new command does not compile without a label or a place here.
     template <class Other>
-    requires kIsAmong<Other, DeliverInput, PassTime, UseResource, StandAt, Demand, Say, ClaimLock> QString
-    operator()(const Other&) const {
+        requires kIsAmong<Other, DeliverInput, PassTime, UseResource, StandAt, Demand, Say, ClaimLock>
+    QString operator()(const Other&) const {
         return {};
     }
 };

@@ -11,8 +11,7 @@ struct SourceOfCommand {
         const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> ||
                             std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt> ||
                             std::is_same_v<C, DelayClient> || std::is_same_v<C, RequestFault>;
-        return requires(C c) { c.client; }
-        &&!isFate ? CommandSource::Client : CommandSource::Lecturer;
+        return requires(C c) { c.client; } && !isFate ? CommandSource::Client : CommandSource::Lecturer;
     }
 };
 

@@ -76,9 +76,8 @@ private slots:
         for (const ActorId actor : std::vector<ActorId>{ServerId{1}, ServerId{2}, ServerId{3}, ClientId{1}}) {
             const LoopbackNetwork::Link& link = network.linkOf(actor);
             connect(link.node, &NetworkNode::sent, this, [&, actor](PendingInput& p) { ++left[{actor, p.to}]; });
-            connect(link.port, &NetworkPort::arrived, this, [&, actor](PendingInput& p) {
-                ++arrived[{p.from, actor}];
-            });
+            connect(link.port, &NetworkPort::arrived, this,
+                    [&, actor](PendingInput& p) { ++arrived[{p.from, actor}]; });
         }
         playToEnd(player);
 

@@ -157,8 +157,8 @@ private:
                !find(
                    K::ProposalMade, {},
                    [&](const Event& e) {
-                       const Event* connected = find(
-                           K::ClientConnected, sent.actor, [&](const Event& c) { return c.id < sent.id; }, 0);
+                       const Event* connected =
+                           find(K::ClientConnected, sent.actor, [&](const Event& c) { return c.id < sent.id; }, 0);
                        return fields::Proposal{{e}}.xid() == fields::Packet{sent}.xid() &&
                               fields::Proposal{{e}}.session() == fields::Session{*connected}.session();
                    },
@@ -305,8 +305,7 @@ private:
     bool ofLeader() const {
         const Event* won = find(K::LeaderEstablished, {});
         const auto ledBefore = [&](ActorId who) {
-            return find(
-                K::LeaderEstablished, who, [&](const Event& e) { return e.id < won->id; }, 0);
+            return find(K::LeaderEstablished, who, [&](const Event& e) { return e.id < won->id; }, 0);
         };
         const Verdict* before = m_trace.lastVerdict(m_trace.size() - 1);
         const bool stayed = !won || (before && won->id <= before->event);

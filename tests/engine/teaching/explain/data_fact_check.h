@@ -404,8 +404,9 @@ private:
             case ReadLackedWrite:
                 return is(K::ReplySent, actor(1)) && call.zxid() < zxid(2) &&
                        hasChanged(zxid(2), m_trace.text(m_event->text)) &&
-                       !find(K::Committed, {},
-                             [this](const Event& e) { return about(zxid(2))(e) && e.id > m_event->id; });
+                       !find(
+                           K::Committed, {},
+                           [this](const Event& e) { return about(zxid(2))(e) && e.id > m_event->id; });
             case CommitCameLater: return isCommitted(zxid(2));
             case Synced:
             case SyncedAtLeader: return is(K::ReplySent, actor(2)) && call.op() == OpCode::Sync;

@@ -224,8 +224,8 @@ private:
 
     /// The vote with which the server had begun its round at the fact's event.
     std::pair<Epoch, Zxid> ownVote(ActorId s) const {
-        const Event* begun = find(
-            K::Decided, s, [](const Event& e) { return e.rule == RuleId::RoundBegins; }, m_event->id + 1);
+        const Event* begun =
+            find(K::Decided, s, [](const Event& e) { return e.rule == RuleId::RoundBegins; }, m_event->id + 1);
         return begun ? std::pair(fields::Vote{*begun}.epoch(), fields::Vote{*begun}.zxid())
                      : std::pair(Epoch{-1}, Zxid());
     }

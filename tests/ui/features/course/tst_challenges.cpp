@@ -84,23 +84,18 @@ private slots:
                                  << ":5:1: this line must come after a 'goal' line";
         QTest::newRow("no allow") << "goal \"g\" holds leader S2"
                                   << ":5:1: a challenge needs a line";
-        QTest::newRow("unknown action") << goal + "allow kick"
-                                        << ":7:7: expected crash, start";
-        QTest::newRow("late command") << goal + "crash S3"
-                                      << ":7:1: the setup ends";
+        QTest::newRow("unknown action") << goal + "allow kick" << ":7:7: expected crash, start";
+        QTest::newRow("late command") << goal + "crash S3" << ":7:1: the setup ends";
         QTest::newRow("two goals") << goal + goal << ":7:1: there is already a 'goal' line";
         QTest::newRow("caption") << "say \"s\";" + goal << ":5:1: a challenge cannot have captions";
         QTest::newRow("absence") << "goal \"g\" holds no violation"
                                  << ":5:16: a goal cannot be";
-        QTest::newRow("nested") << goal + "solution solution crash S3"
-                                << ":7:10: 'solution' must be";
+        QTest::newRow("nested") << goal + "solution solution crash S3" << ":7:10: 'solution' must be";
         QTest::newRow("no solution") << goal << ":5:1: there is no 'solution' line";
         QTest::newRow("wrong solution") << goal + "solution crash S1"
                                         << ":7:1: the solution does not reach the goal: S3 leads";
-        QTest::newRow("forbidden") << goal + "solution freeze S3"
-                                   << ":7:1: This challenge does not allow that";
-        QTest::newRow("too long") << goal + "moves 1;solution crash S1 S3"
-                                  << ":8:1: That is over the limit";
+        QTest::newRow("forbidden") << goal + "solution freeze S3" << ":7:1: This challenge does not allow that";
+        QTest::newRow("too long") << goal + "moves 1;solution crash S1 S3" << ":8:1: That is over the limit";
         QTest::newRow("wins by waiting") << "cut S3;" + goal + "solution crash S3"
                                          << ":6:1: the goal is reached without";
         QTest::newRow("won from the start") << "crash all;run 1s;goal \"g\" holds no leader;allow start"
@@ -124,8 +119,7 @@ private slots:
         QTest::addColumn<QString>("anomalies");
         const QString write = "C1 set /price \"20\";run 100ms;", read = "C2 get /price;run 100ms;",
                       watch = "C2 get /price watch;run 100ms;";
-        QTest::newRow("healthy") << watch + write + read + "crash S3;"
-                                 << "";
+        QTest::newRow("healthy") << watch + write + read + "crash S3;" << "";
         QTest::newRow("read during the write") << "C1 set /price \"20\";" + read << "";
         QTest::newRow("behind") << read + "cut S1;" + write + read << "stale-read";
         QTest::newRow("behind on another znode") << "cut S1;C1 create /other;run 100ms;" + read << "";
@@ -136,11 +130,9 @@ private slots:
         QTest::newRow("lost request") << "on C1 setData lose request;" + write << "";
         QTest::newRow("lost error") << "on C1 create lose reply;C1 create /price;"
                                     << "";
-        QTest::newRow("inherited") << "link S3 latency 80ms;" + write + "crash S3;"
-                                   << "unacknowledged-write";
+        QTest::newRow("inherited") << "link S3 latency 80ms;" + write + "crash S3;" << "unacknowledged-write";
         QTest::newRow("on one disk") << "cut S3;" + write << "lost-write";
-        QTest::newRow("on no disk") << "fsync S3 1s;cut S3;" + write + "crash S3;"
-                                    << "";
+        QTest::newRow("on no disk") << "fsync S3 1s;cut S3;" + write + "crash S3;" << "";
         QTest::newRow("wiped") << "crash S2;" + write + "crash S1 S3;wipe S1;start S1 S2;"
                                << "lost-write lost-acknowledged-write";
         QTest::newRow("wiped after the next leader had it")

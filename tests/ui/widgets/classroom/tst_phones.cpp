@@ -108,7 +108,7 @@ private slots:
     void anAddressWithoutAPortIsASentence() {
         makeHall();
         trigger("phones");
-        emit dialog()->chosen(QHostAddress());
+        emit dialog() -> chosen(QHostAddress());
         QVERIFY(dialog()->findChild<QLabel*>("phoneSentence")->text().startsWith("Cannot open a port on"));
     }
 

@@ -268,8 +268,8 @@ private slots:
         const QImage seen = fromAfar(screen), shown = fromAfar(slide);
         for (int y = 0; y < seen.height(); ++y)
             for (int x = 0; x < seen.width(); ++x)
-                inked += qGray(
-                    seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
+                inked += qGray(seen.pixel(x, y)) < 220,
+                    other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y))) > 50;
         QVERIFY2(other < inked / 10, qPrintable(QStringLiteral("%1 of %2").arg(other).arg(inked)));
     }
 

@@ -26,8 +26,7 @@ class TestLectureFaults : public LectureFixture {
     void goBackIntoASecondWrite(MessageType type, std::size_t inQueues) {
         click("write");
         click("write");
-        QVERIFY(clickUntil(
-            "run.back", [&] { return queued(type).size() == inQueues; }, 30));
+        QVERIFY(clickUntil("run.back", [&] { return queued(type).size() == inQueues; }, 30));
     }
     void crashLeaderAndExpect(const std::string& value) {
         clickPower(5);
