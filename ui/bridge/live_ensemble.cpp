@@ -38,9 +38,10 @@ LiveEnsemble::~LiveEnsemble() = default;
 
 void LiveEnsemble::advance(std::int64_t realUs) {
     SimTime target = m_view.now;
+    if (m_view.packets.empty()) m_waitedUs += realUs;
     if (!m_view.packets.empty()) {
         target += usec(std::max<std::int64_t>(1, m_view.links.front().latency.us * realUs / kFlightUs));
-    } else if ((m_waitedUs += realUs) >= kWaitUs && m_lab->nextDue() != kNever) {
+    } else if (m_waitedUs >= kWaitUs && m_lab->nextDue() != kNever) {
         m_waitedUs = 0;
         target = m_lab->nextDue();
     }

@@ -273,8 +273,10 @@ QString writeWatchFile(const QString& path, const SavedWatch& watch) {
     const std::error_code error = files::writeFile(path.toStdString(), [&watch](const files::Sink& sink) {
         constexpr std::size_t kPiece = 1 << 16;
         std::string lines = headerLine(watch);
-        for (const Observation& o : watch.seen.observations)
-            if ((lines += observationLine(o)).size() >= kPiece) sink(std::exchange(lines, {}));
+        for (const Observation& o : watch.seen.observations) {
+            lines += observationLine(o);
+            if (lines.size() >= kPiece) sink(std::exchange(lines, {}));
+        }
         sink(lines);
     });
     if (!error) return {};

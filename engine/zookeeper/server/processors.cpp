@@ -70,6 +70,7 @@ void Server::Step::finalDone() {
 // fewer pass (docs/limits.md).
 void Server::Step::releaseAll() {
     std::vector<SessionId> sessions;
+    sessions.reserve(m_s.m_pending.size());
     for (const auto& [session, requests] : m_s.m_pending) sessions.push_back(session);
     for (const SessionId session : sessions) release(session);
 }

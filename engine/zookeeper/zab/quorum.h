@@ -32,7 +32,8 @@ public:
     }
 
 private:
-    static constexpr std::uint32_t bit(ServerId s) { return 1U << s.value; }
+    // NOLINTNEXTLINE(clang-analyzer-core.BitwiseShift): A server's rank is never negative.
+static constexpr std::uint32_t bit(ServerId s) { return 1U << s.value; }
     std::uint32_t m_bits = 0;
 };
 

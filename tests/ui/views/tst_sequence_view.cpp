@@ -99,7 +99,7 @@ class TestSequenceView : public ViewFixture {
     }
 
     /// A waiter gets its mark once its watch is set, which is one round trip after it has decided to wait.
-    static const Event& eventThatShows(const Event& e, const Trace& trace) {
+    static Event eventThatShows(const Event& e, const Trace& trace) {
         for (EventId id = e.id; e.rule == RuleId::LockWatchesPredecessor && id < trace.size(); ++id)
             if (trace.at(id).kind == EventKind::RecipeWaits && trace.at(id).actor == e.actor) return trace.at(id);
         return e;

@@ -51,8 +51,8 @@ public:
             return (isLesson ? tr("This link is damaged or out of date: there is no lesson “%1”.")
                              : tr("This link is damaged or out of date: there is no challenge “%1”."))
                 .arg(name);
-        const ScriptLink link{pathOf(*shipped), placeOfCaption(*shipped->script, step.toStdString()).value_or(0),
-                              item("view").toLower().toStdString()};
+        ScriptLink link{pathOf(*shipped), placeOfCaption(*shipped->script, step.toStdString()).value_or(0),
+                        item("view").toLower().toStdString()};
         if (!step.isEmpty() && link.step == 0)
             return tr("This link is damaged or out of date: there is no step “%1”.").arg(step);
         if (!link.view.empty() && !viewNamed(link.view))

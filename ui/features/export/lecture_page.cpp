@@ -175,6 +175,7 @@ private:
     QString slidesOf(const Stop& stop) {
         constexpr std::size_t kMostSaid = 3;
         std::vector<std::size_t> places;
+        places.reserve(stop.pictures.size());
         for (const auto& [place, still] : stop.pictures) places.push_back(place);
         const auto lines = [&](std::size_t from, std::size_t to) {
             return Narrator(stop.still.trace).lines(std::span(stop.moments).subspan(from, to - from));

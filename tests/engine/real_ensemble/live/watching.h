@@ -45,6 +45,7 @@ public:
     bool warns(const QString& words) const { return watcher.warnings().join('\n').contains(words); }
     std::vector<real::MyId> ids() const {
         std::vector<real::MyId> all;
+        all.reserve(seen.servers.size());
         for (const real::ObservedServer& server : seen.servers) all.push_back(server.id);
         return all;
     }

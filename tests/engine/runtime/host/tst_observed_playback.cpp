@@ -103,6 +103,7 @@ private slots:
 
     void aCopyDoesNotSeeTheOriginalGrow() {
         const auto run = runOf(300);
+        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): The copy is what this case tests.
         const real::ObservedRun copy = *run;
         run->append(moment(300));
         QCOMPARE(&copy.at(299), &run->at(299));
