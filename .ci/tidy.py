@@ -20,6 +20,7 @@ from pathlib import Path
 
 TOP = Path(__file__).resolve().parent.parent
 PASSED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "zablab", "lint")
+CLANG_TIDY = "clang-tidy-19"
 SOURCE_LINE = re.compile(r'(?:// edited: )?#include "(.*\.cpp)"')
 
 
@@ -94,7 +95,7 @@ def passes(unit: Unit, asked: set[str], steps: str, options: list[str], tool: st
         source = Path(folder, "UnifiedSource.cpp")  # this name makes the analyzer follow paths in what is included
         source.write_text(unit.text, "utf-8")
         ours = sorted(asked.intersection(file.removeprefix(f"{TOP}/") for file in files)) or unit.sources
-        command = ["clang-tidy", "--config-file=.clang-tidy", "--quiet", "--warnings-as-errors=*", *options,
+        command = [CLANG_TIDY, "--config-file=.clang-tidy", "--quiet", "--warnings-as-errors=*", *options,
                    f"--header-filter=/({'|'.join(ours)})$", str(source), "--", *unit.options, "-fno-caret-diagnostics",
                    "-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={steps}"]
         inputs = "\n".join([tool, unit.text, *command, *(f"{file} {digest_of(file)}" for file in files)])
@@ -112,7 +113,7 @@ def passes(unit: Unit, asked: set[str], steps: str, options: list[str], tool: st
 def main() -> int:
     build, steps, *options = sys.argv[1:]
     asked = set(sys.stdin.read().splitlines())
-    version = subprocess.run(["clang-tidy", "--version"], capture_output=True, text=True, check=True).stdout
+    version = subprocess.run([CLANG_TIDY, "--version"], capture_output=True, text=True, check=True).stdout
     tool = " ".join(re.findall(r"version \S+", version)) + digest_of(str(TOP / ".clang-tidy"))
     check = functools.partial(passes, asked=asked, steps=steps, options=options, tool=tool)
     calls = units_of(TOP / build, asked)
