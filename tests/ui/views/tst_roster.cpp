@@ -170,7 +170,7 @@ private slots:
         BranchInfo branch;
         branch.path = "/c";
         QCOMPARE(calledPath(branch, tests::momentAfter("servers 3\nstart all\n").trace), "");
-        QCOMPARE(calledPath(branch, tests::momentAfter(settled(3)).trace), "/a");
+        QCOMPARE(calledPath(branch, tests::momentAfter(settled(3) + "C1 get /a\n").trace), "/a");
         QCOMPARE(calledPath(branch, tests::momentAfter(settled(3) + "C1 create /c\n").trace), "/c");
     }
 

@@ -54,7 +54,7 @@ private slots:
                 return shape.kind != ShapeKind::Rect || shape.fill == surface;
             };
             const StageScene tree = sceneOf(ViewKind::Tree, moment, kUsualSize, theme);
-            QVERIFY(znodesOf(tree).size() >= 5);
+            QCOMPARE(znodesOf(tree).size(), 3U);  // The old lock is folded.
             for (const ShapeGroup* znode : znodesOf(tree)) {
                 const std::string& path = znode->target.path;
                 QVERIFY2(std::ranges::all_of(znode->shapes, isFaint) == (path != "/" && path != "/new"), path.c_str());

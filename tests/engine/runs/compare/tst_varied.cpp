@@ -65,7 +65,8 @@ private slots:
             const auto result = varied(run, variation);
             if (const auto* why = std::get_if<Phrase>(&result)) {
                 QVERIFY(variation.kind != Kind::Seed);
-                QVERIFY(*why == say::noFaultToMove || *why == say::changesNothing || *why == say::votersAreNamed);
+                QVERIFY(*why == say::noFaultToMove || *why == say::changesNothing || *why == say::votersAreNamed ||
+                        *why == say::serverIsAdded);
                 continue;
             }
             PlayedRun other(std::get<Script>(result));
@@ -177,6 +178,8 @@ private slots:
         QVERIFY(why(kThree, Kind::Servers, 3) == say::changesNothing);
         QVERIFY(why("servers 4\nobservers S4", Kind::Servers, 15) == say::serversFromTo(15));
         QVERIFY(why("servers 3\ngroup 1 all", Kind::Servers, 5) == say::votersAreNamed);
+        QVERIFY(why("servers 3\nset reconfigEnabled yes\nset maxServers 4\nstart all\nrun 1s\nadd S4", Kind::Servers,
+                    5) == say::serverIsAdded);
     }
 };
 

@@ -283,6 +283,8 @@ private slots:
             auto* dialog = m_window->findChildren<CorrectionsDialog*>().back();
             dialog->savePdf(folder.filePath("note.pdf"));
             dialog->reject();
+            QFile pdf(folder.filePath("note.pdf"));
+            QVERIFY(pdf.open(QIODevice::ReadOnly) && !pdf.readAll().contains("/URI"));
             QProcess reader;
             reader.start("pdftotext", {"-layout", folder.filePath("note.pdf"), "-"});
             QVERIFY(reader.waitForFinished());

@@ -164,6 +164,19 @@ private slots:
         shell().show("details");
         expect("Why does /<img src=x>%2 look like this on S1?");
     }
+
+    void aRepairThatIsARequestPlays() {
+        click("write");
+        trigger("client.add");
+        chooseFromMenu(serverCard(2), "Slow S2 down > Latency > 1000");
+        click("write");
+        chooseTarget("C2");
+        click("read");
+        clickOn({.kind = HitKind::Answer, .client = ClientId{2}});
+        expect("Sync, then read");
+        clickText("Sync, then read");
+        QVERIFY2(caption().contains("C2 read /a from S2: “value 2”"), qPrintable(caption()));
+    }
 };
 
 QTEST_MAIN(TestWhyFlow)

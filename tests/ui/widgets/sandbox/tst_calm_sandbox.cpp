@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox collects no state behind the lecturer's back.
 #include <QSpinBox>
+#include <QTreeView>
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/inspect/tree_panel.h"
 
 using namespace zab;
 
@@ -230,6 +233,45 @@ private slots:
         for (const char* name : {"lock", "write"}) click(name);
         showView("tree");
         QVERIFY(drawn(znodeCard("/lock")) && !drawn(znodeCard(view().recipes.front().znodes.front().path)));
+    }
+
+    void theConsoleRunsWhatItKnowsAndNamesTheRest() {
+        showView("console");
+        clickPower(1);
+        auto& console = part<ConsolePanel>();
+        console.enter(
+            "$ zkServer.sh version\n$ kill 7\n$ docker exec zoo1 zkServer.sh stop\n➜  bin ./zkServer.sh stop zoo4.cfg\n"
+            "[zk: localhost:2182(CONNECTED) 0] ls /");
+        QVERIFY(fastForwardUntil([&console] { return console.transcript().contains("[zookeeper]"); }));
+        const QString said = console.transcript();
+        QVERIFY2(said.contains("Apache ZooKeeper, version 3.") && said.contains("cannot run it: $ kill 7"),
+                 qPrintable(said));
+        QCOMPARE(said.count("STOPPED"), 2);
+        QCOMPARE(server(4).life, ServerLife::Down);
+    }
+    void theMenuOfTheZnodesPanelSelectsNothing() {
+        showView("znodes");
+        auto* rows = part<TreePanel>().findChild<QTreeView*>();
+        QTRY_VERIFY(rows->model()->rowCount() > 0);
+        const QPoint at =
+            rows->viewport()->mapTo(m_window.get(), rows->visualRect(rows->model()->index(0, 0)).center());
+        QTest::mouseClick(m_window->windowHandle(), Qt::RightButton, {}, at);
+        QVERIFY(QApplication::activePopupWidget());
+        QApplication::activePopupWidget()->close();
+        rest();
+        QVERIFY(shell().bench.lens.selection() == Selection());
+    }
+    void aCustomEnsembleIsSharedWithItsSetup() {
+        press(Qt::Key_N, Qt::ControlModifier);
+        for (const Qt::Key key : {Qt::Key_3, Qt::Key_Return}) press(key);
+        click("write");
+        trigger("share.copy");
+        dropWindow();
+        makeWindow();
+        trigger("share.paste");
+        expectCaption("created /a");
+        click("sandbox.newExperiment");
+        QVERIFY(view().leader == ServerId{3} && !server(3).tree.find("/a"));
     }
 };
 
