@@ -31501,6 +31501,10 @@ Screenshots: %1, saved in %2</source>
         <source>%1 ahead of it</source>
         <translation>前面还有 %1 个</translation>
     </message>
+    <message>
+        <source>empty disk</source>
+        <translation>磁盘为空</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>

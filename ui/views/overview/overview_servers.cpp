@@ -58,6 +58,8 @@ void drawLastZxid(Canvas& canvas, const ViewInput& in, const ServerView& server,
     const QString zxid = zxidWord(newestWriteOf(server));
     const bool hasWrites = newestWriteOf(server) != Zxid();
     QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
+    const bool hasEmptyDisk = !hasWrites && !isRunning(server) && server.acceptedEpoch <= 0 && !in.cluster.isReal();
+    if (hasEmptyDisk) words = ViewText::tr("empty disk");
     QString brief = ViewText::tr("zxid %1").arg(zxid);
     if (!server.known.hasZxid)
         words = brief =

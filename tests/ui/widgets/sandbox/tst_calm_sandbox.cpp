@@ -273,6 +273,14 @@ private slots:
         click("sandbox.newExperiment");
         QVERIFY(view().leader == ServerId{3} && !server(3).tree.find("/a"));
     }
+
+    void aWipedServerHasAnEmptyDisk() {
+        click("write");
+        showView("overview");
+        clickPower(2);
+        chooseFromMenu(serverCard(2), "Files on disk > Delete all");
+        QCOMPARE(std::ranges::count(drawn(serverCard(2))->shapes, QString("empty disk"), &Shape::text), 1);
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
