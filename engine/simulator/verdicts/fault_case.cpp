@@ -183,7 +183,11 @@ void FaultCase::addFailover(CaseResult& result, const CaseInput& h) const {
     const auto rival = m_rivals.find(leader);
     const bool hasRival =
         leader != m_named && rival != m_rivals.end() && rival->second.first && h.up.has(rival->second.first);
-    result.clauses.push_back(hasRival ? continued(won, rival->second.second, rival->second.first) : won);
+    if (hasRival) won = continued(won, rival->second.second, rival->second.first);
+    // The same epoch proves the same writes only if no disk and no rule has failed.
+    const bool mayLackWrites = h.record.hasUnreliableDisk || h.world.config().variants != Variants();
+    if (hasRival && mayLackWrites) won.tail.front().id = usualWordingOf(won.tail.front().id);
+    result.clauses.push_back(won);
     if (m_silence) result.clauses.push_back(*m_silence);
     if (m_lostCommit.value != 0) {
         const Clause lost = clauseOf(LostCommitted, m_lostCommit);
