@@ -167,8 +167,12 @@ void EnsembleMembers::dismissAdmin() {
     if (!verdict || !verdict->isResult || verdict->event < feed.view()->experiment.lastActions) return;
     for (const ClientView& client : feed.view()->clients) {
         const bool isIdle = RequestPlanner::canAct(client) && client.outstanding == 0;
-        if (isIdle && RequestPlanner::isAdministrator(client) && wasSentByMenu(client.id, progress, feed.trace()))
-            return m_shell.part<Requests>().send({CloseClient{client.id}});
+        if (!isIdle || !RequestPlanner::isAdministrator(client) || !wasSentByMenu(client.id, progress, feed.trace()))
+            continue;
+        auto& requests = m_shell.part<Requests>();
+        requests.send({CloseClient{client.id}});
+        if (requests.areHeld()) m_shell.bench.client.post(Play{});  // Otherwise the result would be off the screen.
+        return;
     }
 }
 

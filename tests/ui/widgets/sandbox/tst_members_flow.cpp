@@ -135,6 +135,15 @@ private slots:
         for (int undone = 0; undone < 2; ++undone) click("undo");
         QVERIFY(drawn(serverCard(1)));
     }
+
+    void theAdministratorAlsoLeavesWithoutAQuorum() {
+        for (const int id : {3, 4, 5}) clickPower(id);
+        trigger("run.play");
+        chooseFromMenu(serverCard(5), "Remove S5");
+        trigger("run.play");
+        expectCaption("quorum");
+        QVERIFY(client(1).closes);
+    }
 };
 
 QTEST_MAIN(TestMembersFlow)
