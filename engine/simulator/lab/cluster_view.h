@@ -280,6 +280,7 @@ struct ClusterView {
     std::uint64_t run = 0;              ///< changes at every reset or seek: older batches are stale
     std::int64_t step = 0;              ///< inputs carried out so far
     StepSubject subject;                ///< empty for a real ensemble
+    bool holdsVerdict = false;          ///< See StepTracker::holdsVerdict().
     EventId events = 0;                 ///< number of events in the trace
     SimTime now;
     SimTime lastAction;                 ///< when a user or a script last did something

@@ -356,6 +356,7 @@ ClusterView Lab::view() const {
     v.run = m_run;
     v.step = m_step;
     v.subject = subject();
+    v.holdsVerdict = m_steps && m_steps->holdsVerdict();
     return v;
 }
 

@@ -39,6 +39,8 @@ public:
     const StepSubject& mainSubject() const { return m_subject; }
     /// Lab::step() at the end of the newest step or verdict.
     std::int64_t lastEnd() const { return m_lastEnd; }
+    /// Whether a verdict is in the trace, but waits until the votes of an election have been shown.
+    bool holdsVerdict() const { return m_heldVerdict != kNoEvent; }
     /// Whether the last input belonged to no step.
     bool wasRoutine() const { return m_wasRoutine; }
     /// Returns the view to switch to for a result with this topic, or nothing if the current view shows it well enough.

@@ -164,7 +164,8 @@ void EnsembleMembers::dismissAdmin() {
     if (!m_openedAt) m_openedAt = feed.view()->step;
     if (m_openedAt == feed.view()->step || !progress.actions || progress.comparison || !isAtEnd) return;
     const Verdict* verdict = feed.trace().lastVerdict(feed.trace().size());
-    if (!verdict || !verdict->isResult || verdict->event < feed.view()->experiment.lastActions) return;
+    const bool showsResult = verdict && verdict->isResult && !feed.view()->holdsVerdict;
+    if (!showsResult || verdict->event < feed.view()->experiment.lastActions) return;
     for (const ClientView& client : feed.view()->clients) {
         const bool isIdle = RequestPlanner::canAct(client) && client.outstanding == 0;
         if (!isIdle || !RequestPlanner::isAdministrator(client) || !wasSentByMenu(client.id, progress, feed.trace()))

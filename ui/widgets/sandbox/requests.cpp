@@ -121,7 +121,7 @@ void Requests::follow() {
         m_action = last->id;
     }
     // Play starts only now, because a request can be stuck from its first step.
-    const Verdict* verdict = verdictOnAction(trace, m_action);
+    const Verdict* verdict = m_shell.bench.feed.view()->holdsVerdict ? nullptr : verdictOnAction(trace, m_action);
     if (!verdict && isNew && m_plays) m_shell.bench.client.post(Play{});
     if (!verdict) return;
     // The engine pauses by itself, except under load or with real clients.

@@ -29,6 +29,15 @@ private slots:
         rest();
         QCOMPARE(view().servers.size(), 6U);
     }
+    void playStopsAtTheResultWhileAMinorityVotes() {
+        click("write");
+        shell().bench.client.runAtOnce(
+            std::get<Statement>(parseLine("partition S1 S2 C1 | S3 S4 S5", shell().bench.client.scenario())));
+        rest();
+        trigger("sandbox.addServer");
+        expectCaption("S6 became a voter");
+        QVERIFY(!client(2).alive);
+    }
     void anObserverJoins() {
         trigger("sandbox.addObserver");
         expectCaption("S6 became an observer");
