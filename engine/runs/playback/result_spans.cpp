@@ -90,6 +90,13 @@ private:
         setHarmlessFaultsAside();
         m_open.results.push_back(m_previous);
         if (!verdict->isRoutine || !m_previous.note.empty()) closeSpan();
+        else if (!isLater && verdict->clauses.front().id == ClauseId::Connected) passFaultsOn();
+    }
+
+    /// A client connects in order to do something, so a fault just before belongs to the title of what it does.
+    void passFaultsOn() {
+        std::ranges::copy_if(m_previous.actions, std::back_inserter(m_playedOut),
+                             [this](EventId action) { return m_trace.roleOf(action) == CommandRole::Fault; });
     }
 
     bool hasStoppedClient(const std::vector<EventId>& actions) const {

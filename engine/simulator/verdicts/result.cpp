@@ -292,8 +292,9 @@ bool Experiment::isRoutine(std::span<const ResultLine> result, const Reach& reac
     if (first == ClauseId::RejoinedEmpty && usualWordingOf(result.back().clause.id) == ClauseId::NotMembers)
         return true;
     // A request that succeeds in spite of a fault is the answer to that fault.
+    const bool onlyConnects = m_last.kind == CommandTraits::Kind::Connect || first == ClauseId::Connected;
     const bool defiesFault =
-        m_last.isPlainRequest() && m_last.kind != CommandTraits::Kind::Connect &&
+        m_last.isPlainRequest() && !onlyConnects &&
         std::ranges::any_of(m_faults, [&](const CommandTraits& fault) { return isInForce(fault, reach.world); });
     const bool mayBeRoutine = m_last.isPlainRequest() ? !defiesFault : m_isAftermath;
     return mayBeRoutine && std::ranges::all_of(result, [](const ResultLine& line) {

@@ -55,7 +55,8 @@ class TestHandout : public ExportFixture {
 
     static QString withoutSpaces(QString text) { return text.remove(QRegularExpression("[\\s\\x{a0}]")); }
 
-    /// A title may name an earlier action only if a verdict has followed that action's effects.
+    /// A title may name an earlier action only if a verdict has followed that action's effects, or if it is a
+    /// fault after which a client has merely connected.
     static void checkTitle(const KeptResult& kept, const Seen& seen, EventId previousStop, const Trace& trace) {
         const EventId since = seen.actions.empty() ? kNoEvent : seen.actions.front();
         if (!seen.actions.empty() && kept.actions.back() != seen.actions.back()) {
@@ -68,7 +69,10 @@ class TestHandout : public ExportFixture {
             bool isBehindIt = since <= action;
             for (const Verdict* v = &seen.verdict; v && v->event > previousStop; v = trace.lastVerdict(v->event))
                 isBehindIt = isBehindIt || std::ranges::count(v->actions, action) > 0;
-            QVERIFY(action <= seen.verdict.event && isBehindIt);
+            const Verdict* previous = trace.verdictAt(previousStop);
+            const bool isPassedOn = previous && previous->clauses.front().id == ClauseId::Connected &&
+                                    trace.roleOf(action) == CommandRole::Fault;
+            QVERIFY(action <= seen.verdict.event && (isBehindIt || isPassedOn));
         }
     }
 
@@ -125,6 +129,16 @@ private slots:
               R"(### Experiment 2: S5 crashed\n\n\*\*S4 took over)"})
             QVERIFY2(text.contains(QRegularExpression(pattern)), qPrintable(pattern + text));
         QVERIFY(!text.contains(QRegularExpression(R"(\d\.\d{4})")));
+    }
+
+    void aFaultStaysInTheTitleWhenANewClientConnects() {
+        for (const QByteArray login : {"", "C1 auth digest \"a:b\"\n"}) {
+            const QString file =
+                fileWith(m_folder, "servers 5\nstart all\nrun 1s\npartition S1 S2 | S3 S4 S5\nC1 connect S3\n" + login +
+                                       "run 150ms\nC1 create /a\nrun 1s\n");
+            const QString text = exported(file, "markdown");
+            QVERIFY2(text.contains("### Experiment 1: S1 and S2 cut off, C1 creates /a\n"), qPrintable(text));
+        }
     }
 
     void aHarmlessFaultStaysOutOfTheTitle() {
