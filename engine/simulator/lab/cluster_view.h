@@ -210,6 +210,7 @@ struct ClientView {
     std::vector<ServerId> cutFrom;      ///< the servers to or from which its own network is cut
     bool connected = false, alive = true, expired = false;
     bool closes = false;                ///< it is closing its session, or has closed it
+    bool isLeftOver = false;            ///< The client gets no card. Only withoutLeftovers() sets this.
     SessionId session;
     SessionId lastSession;              ///< the same, but kept when the client has crashed or the session has ended
     Zxid lastZxid;                      ///< newest it has seen

@@ -112,7 +112,7 @@ QString requestWords(const Request& request) {
 
 bool isOnStage(const ClientView& client) {
     const bool hasEverConnected = client.lastSession || client.server || client.nextServer || client.outstanding > 0;
-    return hasEverConnected && (client.alive || !client.closes);
+    return hasEverConnected && !client.isLeftOver && (client.alive || !client.closes);
 }
 
 }  // namespace zab

@@ -21,15 +21,16 @@ void dropPacketsOfEndedConnections(ClusterView& cluster, const Trace& trace) {
     });
 }
 
-// Once its session is over, a crashed client is as gone as one that has closed.
-void dropCrashedClients(ClusterView& cluster) {
+// A client that has crashed or expired has nothing left to show once its session is over.
+void markEndedClients(ClusterView& cluster, const Trace& trace) {
     for (ClientView& client : cluster.clients) {
+        if ((client.alive && !client.expired) || cluster.experiment.participants.has(client.id)) continue;
         const auto knowsSession = [&client](const ServerView& s) {
             return isRunning(s) && s.tree.sessionTimeout(client.lastSession);
         };
-        if (!client.alive && !cluster.experiment.participants.has(client.id) &&
-            std::ranges::none_of(cluster.servers, knowsSession))
-            client.closes = true;
+        const Event* expiry = trace.newest(
+            {.kinds = {EventKind::ClientSessionExpired}, .actor = client.id, .from = cluster.experiment.first});
+        client.isLeftOver = !expiry && std::ranges::none_of(cluster.servers, knowsSession);
     }
 }
 
@@ -84,7 +85,7 @@ ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace) {
     const EventId start = cluster.experiment.first;
     dropPacketsOfEndedConnections(cluster, trace);
     dropEarlierReplies(cluster, trace);
-    dropCrashedClients(cluster);
+    markEndedClients(cluster, trace);
     const Event* fired = trace.newest({.kinds = {EventKind::WatchFired}, .from = start});
     for (RecipeView& recipe : cluster.recipes) {
         if (!fired) recipe.wake = {};

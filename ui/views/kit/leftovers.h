@@ -13,7 +13,7 @@ bool isNarrated(const Trace& trace);
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);
 
 /// Returns the cluster without what earlier experiments left: their replies, their finished or lost places in recipes,
-/// and the packets on connections that ended during them.
+/// and the packets on connections that ended during them. Clients whose sessions are over get ClientView::isLeftOver.
 ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace);
 
 /// Whether the server is off and not a member, so that nothing depends on it.

@@ -36,7 +36,7 @@ std::map<ServerId, std::vector<const ClientView*>> clientsByServer(const ViewInp
     const std::map<ClientId, ServerId> lastServers = lastServersOfClients(in);
     std::map<ServerId, std::vector<const ClientView*>> clients;
     for (const ClientView& client : in.cluster.clients) {
-        if (client.closes && !client.alive) continue;
+        if (client.isLeftOver || (client.closes && !client.alive)) continue;
         const bool stays = !isAtItsServer(in, client) && lastServers.contains(client.id);
         ServerId home = stays ? lastServers.at(client.id) : client.server;
         if (client.at && sideOf[home] != sideOf[client.at]) home = client.at;

@@ -222,6 +222,16 @@ private slots:
         QVERIFY(!drawn(clientCard(1)));
     }
 
+    void anExpiredClientIsGoneInTheNextExperiment() {
+        click("write");
+        for (const char* line : {"freeze C1", "run 20s", "thaw C1", "run 5s"})
+            shell().bench.client.runAtOnce(std::get<Statement>(parseLine(line, shell().bench.client.scenario())));
+        rest();
+        QVERIFY(client(1).expired && drawn(clientCard(1)));
+        click("lock");
+        QVERIFY(client(1).expired && !drawn(clientCard(1)));
+    }
+
     void theLastWriteStaysInSightAfterAPowerCut() {
         for (const char* name : {"lock", "write"}) click(name);
         const HitTarget last{.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = view().committed};
