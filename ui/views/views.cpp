@@ -6,6 +6,7 @@
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
+#include "ui/views/kit/cleared_servers.h"
 #include "ui/views/kit/fault_mark.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/lost_messages.h"

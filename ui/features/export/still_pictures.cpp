@@ -15,7 +15,7 @@
 
 #include <cmath>
 #include "ui/features/export/word_band.h"
-#include "ui/views/kit/leftovers.h"
+#include "ui/views/kit/followed_path.h"
 
 namespace zab {
 namespace {

@@ -58,24 +58,6 @@ bool isNarrated(const Trace& trace) {
     return text && (text->kind == EventKind::Ask || trace.newest({{EventKind::Say, EventKind::Ask}, {}, text->id}));
 }
 
-bool isUsersZnode(const ClusterView& cluster, std::string_view path) {
-    const auto isWithin = [path](const std::string& top) { return path == top || path.starts_with(top + '/'); };
-    const auto ownsIt = [&](const RecipeView& recipe) {
-        return isChain(recipe.kind) ? isWithin(recipe.path) : path.starts_with(recipe.path + '/');
-    };
-    return path.size() > 1 && !isWithin("/zookeeper") && path.find("/_c_") == path.npos &&
-           std::ranges::none_of(cluster.recipes, ownsIt);
-}
-
-std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected) {
-    if (cluster.isReal()) return followed;
-    // An existing znode keeps its line, or a crash would resize the cards under the pointer.
-    const auto hasIt = [&followed](const ServerView& s) { return isRunning(s) && s.tree.find(followed); };
-    const bool isLeftOver = hasEarlierExperiments(cluster, trace) && !cluster.experiment.participants.has(followed) &&
-                            std::ranges::none_of(cluster.servers, hasIt);
-    return isUsersZnode(cluster, followed) && (isSelected || !isLeftOver) ? followed : std::string();
-}
-
 bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace) {
     const std::size_t before = trace.actionsBefore(cluster.experiment.first);
     return before > 0 && trace.actions()[before - 1].experiment != kNoEvent && !isNarrated(trace);
@@ -93,30 +75,6 @@ ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace) {
             const bool isOver = part.state == RecipeState::Lost || part.state == RecipeState::Done;
             return isOver && part.reason < start && !findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
         });
-    }
-    return cluster;
-}
-
-bool canBeCleared(const ClusterView& cluster, const ServerView& server) {
-    const auto countsOnIt = [&server](const ServerView& other) {
-        return isRunning(other) && (other.leader == server.id || std::ranges::count(other.counts, server.id) > 0);
-    };
-    return !server.member && !isRunning(server) && !cluster.cap.eureka &&
-           std::ranges::none_of(cluster.servers, countsOnIt);
-}
-
-ClusterView withoutCleared(ClusterView cluster, const std::set<ServerId>& servers) {
-    for (const ServerId id : servers) {
-        const ServerView* server = serverIn(cluster, id);
-        if (!server || !canBeCleared(cluster, *server)) continue;
-        std::erase_if(cluster.servers, [id](const ServerView& one) { return one.id == id; });
-        std::erase_if(cluster.links, [id](const LinkView& link) { return link.a == id || link.b == id; });
-        std::erase_if(cluster.packets, [id](const PacketView& packet) {
-            return packet.from.server() == id || packet.to.server() == id;
-        });
-        for (ClientView& client : cluster.clients)
-            for (ServerId* named : {&client.server, &client.at, &client.nextServer})
-                if (*named == id) *named = {};
     }
     return cluster;
 }

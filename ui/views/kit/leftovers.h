@@ -16,11 +16,6 @@ bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);
 /// and the packets on connections that ended during them. Clients whose sessions are over get ClientView::isLeftOver.
 ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace);
 
-/// Whether the server is off and not a member, so that nothing depends on it.
-bool canBeCleared(const ClusterView& cluster, const ServerView& server);
-/// Returns the cluster without those of the servers that can be cleared, and without all that points to them.
-ClusterView withoutCleared(ClusterView cluster, const std::set<ServerId>& servers);
-
 /// Whether the event makes a client lose its part in a recipe or, if `isLine` is set, reach the front of the line.
 bool changesHands(const Event& e, bool isLine);
 
@@ -29,11 +24,5 @@ bool changesHands(const Event& e, bool isLine);
 bool isLeftOver(const ViewInput& in, std::string_view path);
 /// The paths of the recipes that are left over.
 std::set<std::string> leftOverRecipes(const ViewInput& in);
-
-/// The root, ZooKeeper's own znodes and those of recipes are never adopted by the toolbar or the cards.
-bool isUsersZnode(const ClusterView& cluster, std::string_view path);
-
-/// Returns the followed path if the server cards should have a line for it, and otherwise an empty one.
-std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected);
 
 }  // namespace zab

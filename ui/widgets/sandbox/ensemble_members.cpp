@@ -6,6 +6,8 @@
 #include "ui/bridge/sandbox_setup.h"
 #include "ui/features/plans/request_plan.h"
 #include "ui/features/plans/side_plan.h"
+#include "ui/views/kit/cleared_servers.h"
+#include "ui/widgets/sandbox/added_clients.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -15,8 +17,6 @@
 #include <QMenu>
 
 #include <algorithm>
-#include "ui/views/kit/leftovers.h"
-#include "ui/widgets/sandbox/added_clients.h"
 
 namespace zab {
 namespace {

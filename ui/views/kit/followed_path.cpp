@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/followed_path.h"
+
+#include "ui/views/kit/leftovers.h"
+
+#include <algorithm>
+
+namespace zab {
+
+bool isUsersZnode(const ClusterView& cluster, std::string_view path) {
+    const auto isWithin = [path](const std::string& top) { return path == top || path.starts_with(top + '/'); };
+    const auto ownsIt = [&](const RecipeView& recipe) {
+        return isChain(recipe.kind) ? isWithin(recipe.path) : path.starts_with(recipe.path + '/');
+    };
+    return path.size() > 1 && !isWithin("/zookeeper") && path.find("/_c_") == path.npos &&
+           std::ranges::none_of(cluster.recipes, ownsIt);
+}
+
+std::string pathForCards(const ClusterView& cluster, const Trace& trace, const std::string& followed, bool isSelected) {
+    if (cluster.isReal()) return followed;
+    // An existing znode keeps its line, or a crash would resize the cards under the pointer.
+    const auto hasIt = [&followed](const ServerView& s) { return isRunning(s) && s.tree.find(followed); };
+    const bool isLeftOver = hasEarlierExperiments(cluster, trace) && !cluster.experiment.participants.has(followed) &&
+                            std::ranges::none_of(cluster.servers, hasIt);
+    return isUsersZnode(cluster, followed) && (isSelected || !isLeftOver) ? followed : std::string();
+}
+
+}  // namespace zab
