@@ -5,6 +5,10 @@
 
 namespace zab {
 
+bool hasCutLink(const ClusterView& view) {
+    return std::ranges::any_of(view.links, [](const LinkView& link) { return link.cutAB || link.cutBA; });
+}
+
 bool areLinked(const ClusterView& view, ServerId a, ServerId b) {
     return std::ranges::none_of(view.links, [a, b](const LinkView& link) {
         return link.a == std::min(a, b) && link.b == std::max(a, b) && (link.cutAB || link.cutBA);

@@ -10,6 +10,8 @@
 
 namespace zab {
 
+/// Whether a link between two servers is cut, in either direction.
+bool hasCutLink(const ClusterView& view);
 /// No direction of the link between them is cut.
 bool areLinked(const ClusterView& view, ServerId a, ServerId b);
 /// The servers that this one reaches directly or through others, itself included.

@@ -20,6 +20,7 @@
 #include <QShortcut>
 
 #include <algorithm>
+#include "ui/features/plans/side_plan.h"
 #include "ui/widgets/sandbox/request_target.h"
 #include "ui/words/text/command_words.h"
 
@@ -69,10 +70,6 @@ const DataTree& treeSeenBy(const ClusterView& view, ActorId actor) {
     const ServerId own = client ? client->server : actor.server();
     const auto rank = [own](const ServerView& s) { return std::tuple(isRunning(s), s.id == own, s.lastProcessed); };
     return std::ranges::max_element(view.servers, {}, rank)->tree;
-}
-
-bool hasCutLink(const ClusterView& view) {
-    return std::ranges::any_of(view.links, [](const LinkView& link) { return link.cutAB || link.cutBA; });
 }
 
 QString pathInMenu(const std::string& path) { return spokenPath(path).replace(QLatin1Char('&'), QLatin1String("&&")); }

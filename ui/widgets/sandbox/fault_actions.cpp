@@ -65,7 +65,7 @@ void FaultActions::addLinkFaults() {
                 [this] { cutLink(); });
     const auto isAnyCut = [this] {
         const ClusterView& view = *m_shell.bench.feed.view();
-        return std::ranges::any_of(view.links, isCutAnyWay) ||
+        return hasCutLink(view) ||
                std::ranges::any_of(view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
     };
     actions.add({.id = "fault.heal",
