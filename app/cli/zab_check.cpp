@@ -4,6 +4,7 @@
 #include "app/cli/common/zab_files.h"
 #include "app/cli/common/zab_syntax.h"
 #include "app/cli/zab_check_codes.h"
+#include "engine/core/base/phrases.h"
 #include "engine/core/platform/console.h"
 #include "engine/teaching/lesson_check/lesson_check.h"
 #include "engine/teaching/lesson_check/pace.h"
@@ -14,7 +15,6 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QTranslator>
-#include "engine/core/base/phrases.h"
 
 namespace zab {
 namespace {

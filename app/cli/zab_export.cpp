@@ -9,6 +9,7 @@
 #include "ui/drawing/paint/stage_painter.h"
 #include "ui/drawing/paint/svg.h"
 #include "ui/drawing/theme/fonts.h"
+#include "ui/features/export/handout_pages.h"
 #include "ui/features/export/lecture.h"
 #include "ui/features/export/sequences.h"
 #include "ui/features/export/video.h"
@@ -18,7 +19,6 @@
 
 #include <QBuffer>
 #include <QDir>
-#include "ui/features/export/handout_pages.h"
 
 namespace zab {
 namespace {

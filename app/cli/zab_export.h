@@ -2,12 +2,13 @@
 // zab export writes a run as images, videos, message sequences, narration, or lecture notes.
 #pragma once
 
+#include "engine/simulator/lab/view_kind.h"
+#include "ui/drawing/paint/picture.h"
+
 #include <QSize>
 #include <QStringList>
 
 #include <optional>
-#include "engine/simulator/lab/view_kind.h"
-#include "ui/drawing/paint/picture.h"
 
 namespace zab {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/live_ensemble.h"
 
+#include "engine/runs/document/sandbox.h"
 #include "engine/simulator/lab/lab.h"
 #include "ui/bridge/sandbox_setup.h"
 
 #include <algorithm>
-#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {

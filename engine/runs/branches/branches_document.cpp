@@ -4,10 +4,10 @@
 #include "engine/runs/branches/branches.h"
 #include "engine/runs/document/fingerprint.h"
 #include "engine/runs/document/run_place.h"
+#include "engine/runs/document/sandbox.h"
 
 #include <algorithm>
 #include <set>
-#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {

@@ -3,9 +3,9 @@
 // action would keep alive all the events that a long run lets go.
 #include "engine/runs/branches/branches.h"
 #include "engine/runs/document/run_place.h"
+#include "engine/runs/document/sandbox.h"
 
 #include <algorithm>
-#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {

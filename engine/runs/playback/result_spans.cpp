@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/playback/result_spans.h"
 
+#include "engine/simulator/verdicts/ranks.h"
 #include "engine/simulator/world/command.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/ranks.h"
 
 namespace zab {
 

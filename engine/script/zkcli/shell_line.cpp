@@ -2,11 +2,11 @@
 #include "engine/script/zkcli/shell_line.h"
 
 #include "engine/core/base/split.h"
+#include "engine/core/base/utf8.h"
 #include "engine/script/zkcli/input.h"
 
 #include <algorithm>
 #include <array>
-#include "engine/core/base/utf8.h"
 
 namespace zab::zkcli {
 namespace {

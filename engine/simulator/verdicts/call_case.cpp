@@ -3,9 +3,9 @@
 #include "engine/simulator/verdicts/cases.h"
 #include "engine/simulator/verdicts/members.h"
 #include "engine/simulator/verdicts/replies.h"
+#include "engine/simulator/verdicts/write_speed.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/write_speed.h"
 
 namespace zab::verdicts {
 

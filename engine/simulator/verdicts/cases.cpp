@@ -2,9 +2,9 @@
 #include "engine/simulator/verdicts/cases.h"
 
 #include "engine/core/base/one_of.h"
+#include "engine/simulator/verdicts/broken_parts.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::verdicts {
 namespace {

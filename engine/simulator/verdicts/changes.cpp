@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares each tracked item with its state before the latest faults.
+#include "engine/simulator/verdicts/broken_parts.h"
 #include "engine/simulator/verdicts/obstacle.h"
 #include "engine/simulator/verdicts/tracked_items.h"
+#include "engine/simulator/verdicts/write_speed.h"
 #include "engine/zookeeper/ops/sessions.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/broken_parts.h"
-#include "engine/simulator/verdicts/write_speed.h"
 
 namespace zab {
 

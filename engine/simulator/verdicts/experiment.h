@@ -2,11 +2,12 @@
 // What the user is trying out: the set-up, the actions, the participants, the baseline and the result.
 #pragma once
 
-#include <set>
 #include "engine/simulator/verdicts/outline.h"
 #include "engine/simulator/verdicts/ranks.h"
 #include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/simulator/world/command_traits.h"
+
+#include <set>
 
 namespace zab {
 

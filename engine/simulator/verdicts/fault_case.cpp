@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When the servers have finished reacting to faults and repairs, and what is different from before.
 #include "engine/simulator/check/safety.h"
+#include "engine/simulator/verdicts/broken_parts.h"
 #include "engine/simulator/verdicts/cases.h"
 #include "engine/simulator/verdicts/members.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::verdicts {
 namespace {

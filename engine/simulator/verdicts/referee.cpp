@@ -3,10 +3,10 @@
 
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/verdicts/cases.h"
+#include "engine/simulator/verdicts/members.h"
 
 #include <algorithm>
 #include <map>
-#include "engine/simulator/verdicts/members.h"
 
 namespace zab {
 

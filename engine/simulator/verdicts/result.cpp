@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Ranks what the cases have reported and what has changed, so that the first line answers the last action.
+#include "engine/simulator/verdicts/broken_parts.h"
 #include "engine/simulator/verdicts/experiment.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab {
 namespace {

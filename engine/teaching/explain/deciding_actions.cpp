@@ -3,11 +3,11 @@
 
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/lab/goal_observer.h"
+#include "engine/teaching/explain/hindsight.h"
 #include "engine/teaching/explain/questions.h"
 #include "engine/teaching/explain/replays.h"
 
 #include <algorithm>
-#include "engine/teaching/explain/hindsight.h"
 
 namespace zab::why {
 namespace {

@@ -4,10 +4,10 @@
 
 #include "engine/core/base/event_traits.h"
 #include "engine/simulator/verdicts/experiment.h"
+#include "engine/teaching/explain/hindsight.h"
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
-#include "engine/teaching/explain/hindsight.h"
 
 namespace zab::why {
 namespace {

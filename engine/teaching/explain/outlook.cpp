@@ -2,12 +2,12 @@
 #include "engine/teaching/explain/outlook.h"
 
 #include "engine/simulator/lab/lab.h"
+#include "engine/simulator/verdicts/broken_parts.h"
 #include "engine/teaching/explain/explainer.h"
 #include "engine/teaching/explain/forecast.h"
 
 #include <algorithm>
 #include <deque>
-#include "engine/simulator/verdicts/broken_parts.h"
 
 namespace zab::why {
 namespace {

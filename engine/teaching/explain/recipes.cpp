@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Why it is or is not a client's turn in a recipe, and why a lookup of a service came out as it did.
+#include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
 #include <charconv>
-#include "engine/simulator/verdicts/tracked_items.h"
 
 namespace zab::why {
 namespace {

@@ -4,11 +4,11 @@
 #include "engine/core/base/one_of.h"
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/verdicts/experiment.h"
+#include "engine/teaching/explain/hindsight.h"
 #include "engine/teaching/explain/questions.h"
 #include "engine/zookeeper/zab/rules.h"
 
 #include <algorithm>
-#include "engine/teaching/explain/hindsight.h"
 
 namespace zab::why {
 namespace {

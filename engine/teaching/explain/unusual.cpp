@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Settings and states that differ from the usual ones. Whoever clicks such a thing is asking about that.
+#include "engine/simulator/verdicts/write_speed.h"
 #include "engine/teaching/explain/questions.h"
 
 #include <algorithm>
-#include "engine/simulator/verdicts/write_speed.h"
 
 namespace zab::why {
 namespace {

@@ -3,9 +3,9 @@
 #include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/teaching/explain/questions.h"
 #include "engine/zookeeper/ops/create.h"
+#include "engine/zookeeper/ops/multi.h"
 
 #include <algorithm>
-#include "engine/zookeeper/ops/multi.h"
 
 namespace zab::why {
 namespace {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/drawing/paint/frame_painter.h"
 
+#include "ui/drawing/paint/shape_geometry.h"
+
 #include <QPaintEngine>
 #include <QtMath>
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
-#include "ui/drawing/paint/shape_geometry.h"
 
 namespace zab {
 namespace {

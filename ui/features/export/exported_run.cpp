@@ -4,6 +4,7 @@
 #include "engine/script/language/words.h"
 #include "engine/script/player/caption_numbers.h"
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/clauses.h"
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/step_caption.h"
 #include "ui/words/text/branch_words.h"
@@ -15,7 +16,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include "engine/simulator/verdicts/clauses.h"
 
 namespace zab {
 

@@ -4,6 +4,8 @@
 #include "ui/drawing/scene/shape_builder.h"
 #include "ui/drawing/scene/stage_news.h"
 #include "ui/drawing/scene/text_fit.h"
+#include "ui/features/export/word_band.h"
+#include "ui/views/kit/followed_path.h"
 #include "ui/views/sequence/sequence_strokes.h"
 #include "ui/views/timeline/timeline_scene.h"
 #include "ui/views/views.h"
@@ -14,8 +16,6 @@
 #include "ui/words/text/verdict_words.h"
 
 #include <cmath>
-#include "ui/features/export/word_band.h"
-#include "ui/views/kit/followed_path.h"
 
 namespace zab {
 namespace {

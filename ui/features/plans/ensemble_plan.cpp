@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/plans/ensemble_plan.h"
 
+#include "engine/runs/document/sandbox.h"
 #include "ui/bridge/sandbox_setup.h"
 
 #include <QString>
 #include <QTextStream>
 
 #include <algorithm>
-#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 

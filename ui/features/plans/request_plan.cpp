@@ -2,6 +2,8 @@
 #include "ui/features/plans/request_plan.h"
 
 #include "engine/zookeeper/ops/auth.h"
+#include "engine/zookeeper/ops/delete.h"
+#include "engine/zookeeper/ops/set_data.h"
 #include "engine/zookeeper/tree/paths.h"
 #include "ui/bridge/sandbox_setup.h"
 #include "ui/features/plans/side_plan.h"
@@ -11,8 +13,6 @@
 #include <QStringList>
 
 #include <algorithm>
-#include "engine/zookeeper/ops/delete.h"
-#include "engine/zookeeper/ops/set_data.h"
 
 namespace zab {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_layout.h"
 
+#include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/znode_facts.h"
 
 #include <cmath>
 #include <numeric>
-#include "ui/views/kit/leftovers.h"
 
 namespace zab {
 namespace {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/branches/branch_actions.h"
 
+#include "engine/runs/document/sandbox.h"
 #include "ui/features/course/curriculum.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
@@ -16,7 +17,6 @@
 #include <QPushButton>
 
 #include <algorithm>
-#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 

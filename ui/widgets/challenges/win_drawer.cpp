@@ -2,6 +2,7 @@
 #include "ui/widgets/challenges/win_drawer.h"
 
 #include "engine/teaching/explain/deciding_actions.h"
+#include "engine/teaching/explain/subject_explanation.h"
 #include "ui/bridge/sliced_job.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
@@ -13,7 +14,6 @@
 #include <QTextBrowser>
 
 #include <span>
-#include "engine/teaching/explain/subject_explanation.h"
 
 namespace zab {
 namespace {

@@ -4,7 +4,10 @@
 #include "engine/core/platform/browser.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/script/language/script.h"
+#include "ui/drawing/paint/picture.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/experiment_words.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -13,9 +16,6 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QStandardPaths>
-#include "ui/drawing/paint/picture.h"
-#include "ui/words/text/experiment_words.h"
-#include "ui/words/text/verdict_words.h"
 
 namespace zab {
 namespace {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/home/home_page.h"
 
+#include "engine/runs/document/sandbox.h"
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/home/home_card.h"
@@ -14,7 +15,6 @@
 #include <QMenu>
 
 #include <algorithm>
-#include "engine/runs/document/sandbox.h"
 
 namespace zab {
 namespace {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspect/console_shell.h"
 
-#include <QCoreApplication>
 #include "engine/script/zkcli/input.h"
 #include "ui/bridge/trace_feed.h"
+
+#include <QCoreApplication>
 
 namespace zab {
 namespace {

@@ -2,11 +2,12 @@
 // What zkServer.sh and nc do to a simulated server, and what they print.
 #pragma once
 
-#include <QString>
 #include "engine/script/language/script.h"
 #include "engine/script/zkcli/output.h"
 #include "engine/script/zkcli/shell_line.h"
 #include "engine/simulator/lab/cluster_view.h"
+
+#include <QString>
 
 namespace zab {
 

@@ -7,12 +7,12 @@
 #include "ui/words/comparison/comparison_words.h"
 #include "ui/words/narration/step_caption.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/fault_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QAccessibleWidget>
 
 #include <algorithm>
-#include "ui/words/text/fault_words.h"
 
 namespace zab {
 namespace {

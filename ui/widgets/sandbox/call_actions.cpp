@@ -5,14 +5,17 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/drawing/theme/icons.h"
+#include "ui/features/plans/side_plan.h"
 #include "ui/models/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/sandbox/request_editor.h"
+#include "ui/widgets/sandbox/request_target.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/menu_commands.h"
+#include "ui/words/text/command_words.h"
 #include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
@@ -20,9 +23,6 @@
 #include <QShortcut>
 
 #include <algorithm>
-#include "ui/features/plans/side_plan.h"
-#include "ui/widgets/sandbox/request_target.h"
-#include "ui/words/text/command_words.h"
 
 namespace zab {
 namespace {

@@ -3,11 +3,13 @@
 #include "engine/core/platform/browser.h"
 #include "ui/features/plans/side_plan.h"
 #include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/sandbox/added_clients.h"
 #include "ui/widgets/sandbox/call_actions.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
 #include "ui/widgets/sandbox/fault_actions.h"
 #include "ui/widgets/sandbox/gateway_panel.h"
 #include "ui/widgets/sandbox/quick_actions.h"
+#include "ui/widgets/sandbox/request_target.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/seal_dialog.h"
 #include "ui/widgets/sandbox/second_try.h"
@@ -18,8 +20,6 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 #include <QMenu>
-#include "ui/widgets/sandbox/added_clients.h"
-#include "ui/widgets/sandbox/request_target.h"
 
 namespace zab {
 namespace {

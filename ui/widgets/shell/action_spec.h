@@ -2,12 +2,12 @@
 // How a feature declares its actions and menus. Menus, buttons, search and the key list are generated from these.
 #pragma once
 
+#include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/shell/text.h"
 
 #include <optional>
 #include <string>
 #include <vector>
-#include "ui/widgets/controls/frame_button.h"
 
 namespace zab {
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the mouse does in a view.
+#include "ui/features/plans/request_plan.h"
 #include "ui/views/all/all_view.h"
 #include "ui/views/locks/shown_recipe.h"
 #include "ui/views/tree/tree_view.h"
@@ -13,7 +14,6 @@
 #include <QWheelEvent>
 
 #include <algorithm>
-#include "ui/features/plans/request_plan.h"
 
 namespace zab {
 namespace {

@@ -4,17 +4,17 @@
 #include "engine/core/base/one_of.h"
 #include "engine/runtime/host/batch.h"
 #include "engine/script/language/script.h"
+#include "engine/simulator/verdicts/replies.h"
 #include "engine/simulator/world/command_traits.h"
 #include "ui/words/text/command_words.h"
+#include "ui/words/text/event_text.h"
+#include "ui/words/text/language.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
 #include <set>
-#include "engine/simulator/verdicts/replies.h"
-#include "ui/words/text/event_text.h"
-#include "ui/words/text/language.h"
 
 namespace zab {
 namespace {

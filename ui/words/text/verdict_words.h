@@ -6,9 +6,9 @@
 #include "engine/simulator/trace/verdict.h"
 #include "engine/simulator/verdicts/countdown.h"
 #include "engine/teaching/badges/badge.h"
+#include "engine/teaching/badges/violation_clause.h"
 
 #include <QStringList>
-#include "engine/teaching/badges/violation_clause.h"
 
 namespace zab {
 

@@ -5,10 +5,10 @@
 #include "engine/simulator/lab/lab.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/simulator/verdicts/clauses.h"
+#include "tests/engine/teaching/explain/condition_check.h"
 
 #include <algorithm>
 #include <functional>
-#include "tests/engine/teaching/explain/condition_check.h"
 
 namespace zab::tests {
 

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "tests/engine/script_of.h"
+#include "tests/engine/simulator/verdicts/lecture_lines.h"
 
 #include <QString>
 
 #include <functional>
-#include "tests/engine/simulator/verdicts/lecture_lines.h"
 
 namespace zab::tests {
 

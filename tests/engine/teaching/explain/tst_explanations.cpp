@@ -4,10 +4,10 @@
 #include "engine/teaching/explain/forecast.h"
 #include "tests/engine/simulator/verdicts/random_lecture.h"
 #include "tests/engine/teaching/badges/improvisation.h"
+#include "tests/engine/teaching/explain/explanation_audit.h"
 #include "tests/sample.h"
 
 #include <QtTest>
-#include "tests/engine/teaching/explain/explanation_audit.h"
 
 using namespace zab;
 using namespace zab::tests;

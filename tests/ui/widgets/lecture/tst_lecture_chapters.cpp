@@ -2,11 +2,11 @@
 // A lecturer finds an earlier experiment on the slider, plays it again, and hands the lecture out.
 #include "tests/app/zab_process.h"
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
+#include "ui/widgets/files/export_action.h"
 #include "ui/widgets/playback/scrubber.h"
 
 #include <QListWidget>
 #include <QTemporaryDir>
-#include "ui/widgets/files/export_action.h"
 
 using namespace zab;
 

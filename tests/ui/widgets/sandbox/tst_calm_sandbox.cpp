@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The sandbox collects no state behind the lecturer's back.
-#include <QSpinBox>
-#include <QTreeView>
 #include "tests/ui/widgets/lecture/lecture_fixture.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
+
+#include <QSpinBox>
+#include <QTreeView>
 
 using namespace zab;
 

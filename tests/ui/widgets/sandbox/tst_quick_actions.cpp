@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The action strip of a fresh sandbox: each button succeeds with one click, also right after the leader has crashed.
-#include <QLabel>
 #include "tests/ui/widgets/window_fixture.h"
+
+#include <QLabel>
 
 using namespace zab;
 
