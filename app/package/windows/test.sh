@@ -22,7 +22,7 @@ trap 'wineserver --kill || true' EXIT
 xvfb-run --auto-servernum --server-args='-screen 0 1920x1080x24' bash -c '
     mkdir -p "$WINEPREFIX" && { wineserver --persistent && wine cmd /c exit; } </dev/null >/dev/null 2>&1 && ctest "$@"' - \
     --test-dir "$build" --output-on-failure --no-tests=error --parallel "$((2 * jobs))" ${only:+--tests-regex "$only"} &&
-    exit 0
+    exec "$top/tests/skipped_cases.sh" "$build"
 printf '\n'
 sed -n "s|^[0-9]*:|lab: failed; to run it again:  $top/lab test windows |p" "$build/Testing/Temporary/LastTestsFailed.log"
 exit 1
