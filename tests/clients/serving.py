@@ -255,4 +255,6 @@ def main():
         print("once more with: python3", os.path.relpath(sys.argv[0], ROOT), getattr(test, "test_case", test).id().split(".", 1)[1])
     for test, reason in result.skipped:
         print(f"SKIP   : {test.id().split('.', 1)[1]}() {reason}")  # Qt Test's form, which ./lab test collects
+    if not result.testsRun and not result.skipped:
+        sys.exit("no test ran")
     sys.exit(not result.wasSuccessful() or (SKIPPED if len(result.skipped) >= result.testsRun else 0))
