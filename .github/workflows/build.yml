@@ -113,6 +113,8 @@ jobs:
         run: |
           chown "$(id -u)" "$HOME"  # Wine refuses a home folder that belongs to the runner's user
           ./lab test windows
+      - name: Lint the sources for Windows
+        run: .ci/lint --windows
 
   # ZabLab has not been tried on real Windows or on macOS, so these two jobs run only when started by hand.
   windows:
