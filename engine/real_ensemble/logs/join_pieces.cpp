@@ -102,7 +102,8 @@ void addFollowing(ServerLog& log, LogPiece& piece) {
     std::ranges::move(piece.facts, std::back_inserter(log.facts));
 }
 
-/// A LearnerHandler names its learner only once. Without thread names, a sync belongs to the preceding comparison.
+/// A LearnerHandler names its learner only once. Without thread names, a sync belongs to the oldest unanswered
+/// comparison that fits it.
 void nameLearners(ServerLog& log) {
     std::map<std::string, MyId> ofThread;
     std::vector<const LogFact*> unanswered;

@@ -35,7 +35,7 @@ struct Plan {
 
     [[nodiscard]] bool covers(WallTime at) const { return at >= from && at <= to; }
     [[nodiscard]] std::int64_t syncMs() const { return tickMs * syncLimit; }
-    /// The result exceeds every timeout, so shortening a quiet period to this length does not change the outcome.
+    /// Quiet periods and session timeouts are cut to this length, which exceeds initLimit and syncLimit.
     [[nodiscard]] std::int64_t quietMs() const {
         return tickMs * std::max<std::int64_t>(30, 2 * (initLimit + syncLimit));
     }

@@ -233,11 +233,12 @@ void LessonDraft::takeLesson(recording::Lesson lesson) {
         Item& item = m_items[i];
         item.verdict = std::move(lesson.verdicts[i]);
         if (item.awaitsOptions && !item.verdict.outcomes.empty()) {
-            const bool isHers = !item.entry.text.empty() && item.entry.text != item.about.question;
+            const bool isReworded = !item.entry.text.empty() && item.entry.text != item.about.question;
             fillOptions(item, item.verdict.outcomes.front());
             const auto next = std::find_if(reviewed.begin() + static_cast<std::ptrdiff_t>(i) + 1, reviewed.end(),
                                            [](const recording::Entry& e) { return e.kind != Say::Kind::Sentence; });
-            item.awaitsOptions = !isHers && next == reviewed.end();  // A question may precede its actions.
+            // The actions that a question asks about may be recorded later, so its options can still change.
+            item.awaitsOptions = !isReworded && next == reviewed.end();
         }
         refillOptions(item);
         // The stored right answer refers to the old options.

@@ -48,8 +48,8 @@ void PhoneCover::setCovering(bool on) {
     show();
     raise();
     setFocus();
-    qApp->installEventFilter(
-        this);  // the newest filter is asked first: before Keyboard, which gives a clicker's keys to the run
+    // Qt asks the newest filter first, so this one gets a clicker's keys before Keyboard does.
+    qApp->installEventFilter(this);
 }
 
 void PhoneCover::setPhones(int phones) {

@@ -113,8 +113,8 @@ QWidget* PresenterWindow::makeHead() {
         emit m_peek->pressed();
     });
     m_letGo.setSingleShot(true);
-    m_letGo.setInterval(
-        100);  // a key that repeats is let go and pressed again, and X does not always say that it repeats
+    // X11 may report a held key as releases and presses, so a release counts only after this delay.
+    m_letGo.setInterval(100);
     connect(&m_letGo, &QTimer::timeout, this, [this] {
         qApp->removeEventFilter(this);
         m_peek->setDown(false);

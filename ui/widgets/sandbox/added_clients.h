@@ -12,7 +12,7 @@ class Trace;
 /// A client that the action's last command connects is not among them, because the user has asked for it.
 std::vector<ClientId> clientsAddedBy(const TakenAction& action, const Trace& trace);
 
-/// The caption of the last action's result then ends with a sentence about these clients.
+/// Makes the caption of an action's result name the clients that ZabLab added for that action.
 void nameAddedClientsInCaption(Shell& shell);
 
 }  // namespace zab

@@ -51,7 +51,7 @@ private:
     RequestPlan planFor(ActorId actor, const Request& request) const;
     void fillForServer(QMenu* menu, ServerId server);
     void addCalls(QMenu* menu, ActorId actor, const std::string& znode);
-    /// Adds the requests that expect a version, if the znode exists.
+    /// Adds the requests that expect a version. They are disabled if the znode does not exist.
     void addConditionalCalls(QMenu* menu, ActorId actor, const std::string& znode);
     void addLocks(QMenu* menu, ClientId client);
     /// Sends the request, or opens an editor if more input is needed. `znode` may be empty.
