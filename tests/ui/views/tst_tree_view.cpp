@@ -199,6 +199,16 @@ private slots:
         QCOMPARE(markOn(1, "fsync all 1s\nC2 set /a \"2\" version 7\nrun 100ms\n"), QString());
     }
 
+    void anEventThreadExitsOnceItHasDeliveredExpired() {
+        const auto threadAfter = [](const std::string& steps) {
+            tests::Moment moment = after("C1 create /e ephemeral\nrun until quiet\ncut C1\nrun 10s\n" + steps);
+            moment.options.opened = {ClientId{1}};
+            return textOf(treeOf(moment)).section("EventThread ", 1);
+        };
+        QVERIFY(threadAfter("").startsWith("idle"));
+        QVERIFY(threadAfter("heal all\nrun 10s\n").startsWith("has exited"));
+    }
+
     void anOpenedClientShowsItsWatcherAndTheEventThatItGot() {
         const auto watcherAfter = [](const std::string& steps) {
             tests::Moment moment = after("C1 create /a\nrun until quiet\n" + steps + "run until quiet\n");

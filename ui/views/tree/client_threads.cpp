@@ -182,7 +182,18 @@ void drawSendThread(Canvas& canvas, const ViewInput& in, const ClientView& clien
     drawThreadQueue(canvas, queue, cells, client.pendingSize + client.outgoingSize);
 }
 
+/// Expired is the last event that an EventThread delivers.
+bool hasEventThreadExited(const ClientView& client) {
+    return client.expired && !client.calling && client.waitingSize == 0;
+}
+
+QString briefEventThreadState(const ClientView& client) {
+    if (hasEventThreadExited(client)) return ViewText::tr("has exited");
+    return client.calling ? ViewText::tr("busy") : ViewText::tr("idle");
+}
+
 QString eventThreadState(const ViewInput& in, const ClientView& client, bool hasCalled) {
+    if (hasEventThreadExited(client)) return briefEventThreadState(client);
     if (!client.calling) return hasCalled ? ViewText::tr("idle; last callback:") : ViewText::tr("idle");
     const auto watcher = static_cast<std::size_t>(client.callbackWatcher);
     const std::vector<std::string>& watchers = client.callback.watchers;
@@ -199,9 +210,8 @@ void drawEventThread(Canvas& canvas, const ViewInput& in, const ClientView& clie
     const std::vector<ClientEventView> events = eventsOfThread(in, client);
     const std::size_t called = events.size() - client.waiting.size();
     const HitTarget thread{.kind = HitKind::ClientThread, .sequence = 2, .client = client.id};
-    const QRectF queue =
-        drawThreadFrame(canvas, thread, box, QStringLiteral("EventThread"), eventThreadState(in, client, called > 0),
-                        client.calling ? ViewText::tr("busy") : ViewText::tr("idle"));
+    const QRectF queue = drawThreadFrame(canvas, thread, box, QStringLiteral("EventThread"),
+                                         eventThreadState(in, client, called > 0), briefEventThreadState(client));
     std::vector<ThreadCell> cells;
     for (std::size_t i = 0; i < events.size(); ++i) {
         const ClientEventView& event = events[i];
