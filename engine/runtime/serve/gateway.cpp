@@ -63,9 +63,9 @@ Phrase Gateway::open(int servers) {
         port.listener->setListenBacklogSize(kListenBacklog);
     }
     for (int tries = m_options.firstPort == 0 ? 100 : 1;;) {
-        const int first = m_options.firstPort != 0 ? m_options.firstPort
-                                                   : QRandomGenerator::global()->bounded(
-                                                         10000, 30000);  // Ephemeral ports lie above this range.
+        // Ephemeral ports lie above this range.
+        const int first =
+            m_options.firstPort != 0 ? m_options.firstPort : QRandomGenerator::global()->bounded(10000, 30000);
         for (Port& port : m_ports) port.listener->close(), port.port = first + port.server.value - 1;
         const auto taken = std::ranges::find_if(m_ports, [this](Port& port) { return !listen(port); });
         if (taken != m_ports.end() && --tries == 0)
