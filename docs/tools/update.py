@@ -19,7 +19,10 @@ def main(build: Path, pages: list[Path]) -> None:
             print("updated", os.path.relpath(page))
     (ROOT / "docs/images").mkdir(exist_ok=True)
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        list(pool.map(lambda image: output_of(commands[image], build, image), commands))
+        # The languages take turns, because two screenshots of the Real clients panel cannot both get port 2181.
+        for is_chinese in False, True:
+            images = [image for image in commands if image.stem.endswith("-zh") == is_chinese]
+            list(pool.map(lambda image: output_of(commands[image], build, image), images))
     print(f"Images written: {len(commands)}")
 
 
