@@ -5,7 +5,7 @@
 #include "ui/drawing/scene/stage_news.h"
 #include "ui/drawing/scene/text_fit.h"
 #include "ui/features/export/word_band.h"
-#include "ui/views/kit/followed_path.h"
+#include "ui/views/followed_path.h"
 #include "ui/views/sequence/sequence_strokes.h"
 #include "ui/views/timeline/timeline_scene.h"
 #include "ui/views/views.h"

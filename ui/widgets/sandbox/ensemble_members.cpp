@@ -6,7 +6,7 @@
 #include "ui/bridge/sandbox_setup.h"
 #include "ui/features/plans/request_plan.h"
 #include "ui/features/plans/side_plan.h"
-#include "ui/views/kit/cleared_servers.h"
+#include "ui/views/cleared_servers.h"
 #include "ui/widgets/sandbox/added_clients.h"
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/shell/shell.h"

@@ -2,7 +2,7 @@
 #include "ui/widgets/sandbox/request_target.h"
 
 #include "engine/zookeeper/tree/paths.h"
-#include "ui/views/kit/followed_path.h"
+#include "ui/views/followed_path.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/event_text.h"

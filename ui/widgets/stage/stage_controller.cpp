@@ -15,7 +15,7 @@
 #include <algorithm>
 #include <map>
 #include <vector>
-#include "ui/views/kit/followed_path.h"
+#include "ui/views/followed_path.h"
 
 namespace zab {
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {

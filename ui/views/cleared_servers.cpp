@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/kit/cleared_servers.h"
+#include "ui/views/cleared_servers.h"
 
 #include <algorithm>
 

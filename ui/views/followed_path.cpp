@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/kit/followed_path.h"
+#include "ui/views/followed_path.h"
 
 #include "ui/views/kit/leftovers.h"
 
