@@ -30502,7 +30502,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>best tied</source>
-        <translation>最优者并列</translation>
+        <translation>并列最优</translation>
     </message>
     <message>
         <source>%1 is not LOOKING, so it just replies that %2 was elected.</source>
