@@ -75,8 +75,8 @@ struct Onset {
     [[nodiscard]] Clues leaderRestart() const {
         const Interval* down = downTime(leader);
         const Interval* start = down ? roleDuring(*history(leader), Role::Starting, down->to, down->to) : nullptr;
-        return start ? Clues{{IncidentEventKind::Started, start->from, {leader}, start->evidence, kNoServer, 1}}
-                     : Clues{};
+        if (!start) return {};
+        return {{IncidentEventKind::Started, start->from, {leader}, start->evidence, kNoServer, 1}};
     }
     /// Freezes and fsyncs that were long enough to matter, and had not ended long before.
     [[nodiscard]] Clues stalls(IncidentEventKind what) const {
