@@ -22,7 +22,9 @@ class TestIncidentFlow : public WindowFixture {
         QList<QUrl> urls;
         for (const QString& path : paths) urls << QUrl::fromLocalFile(path);
         data.setUrls(urls);
-        QDragEnterEvent enter(QPoint(10, 10), Qt::CopyAction, &data, Qt::LeftButton, {});
+        // Older releases of Qt take only a QPoint, which Qt 6.12 deprecates.
+        using Position = std::conditional_t<(QT_VERSION < QT_VERSION_CHECK(6, 12, 0)), QPoint, QPointF>;
+        QDragEnterEvent enter(Position(10, 10), Qt::CopyAction, &data, Qt::LeftButton, {});
         QDropEvent event({10, 10}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(m_window.get(), &enter);
         QApplication::sendEvent(m_window.get(), &event);
