@@ -11,6 +11,11 @@
 
 using namespace zab;
 
+/// A bare list as a column would hand a std::function to Qt, which the preset libcxx cannot link.
+struct CaptionEvents {
+    QList<int> ids;
+};
+
 class TestAsides : public QObject {
     Q_OBJECT
 
@@ -41,25 +46,25 @@ class TestAsides : public QObject {
     }
     /// The ids that `zab run --trace` of 1.0.0 printed for the captions.
     static void addLessons() {
-        QTest::addColumn<QList<int>>("captions");
-        QTest::newRow("01-largest-id") << QList{20, 21, 117, 118, 201, 362, 363};
-        QTest::newRow("04-zxid") << QList{398, 528, 529, 566, 567, 696, 710};
-        QTest::newRow("05-majority-of-disks") << QList{222, 223, 225, 268, 293, 295, 322, 364};
-        QTest::newRow("06-one-queue-each") << QList{215, 216, 249, 262, 263, 366, 423};
-        QTest::newRow("08-committed-survives") << QList{250, 251, 380, 381, 382, 492};
-        QTest::newRow("11-old-reads") << QList{385, 386, 397, 398, 399, 465, 466};
-        QTest::newRow("14-watch-once") << QList{331, 332, 333, 388, 389, 437, 504, 517, 518};
-        QTest::newRow("16-lock-chain") << QList{774, 775, 838, 839, 840, 1034, 1272};
+        QTest::addColumn<CaptionEvents>("captions");
+        QTest::newRow("01-largest-id") << CaptionEvents{{20, 21, 117, 118, 201, 362, 363}};
+        QTest::newRow("04-zxid") << CaptionEvents{{398, 528, 529, 566, 567, 696, 710}};
+        QTest::newRow("05-majority-of-disks") << CaptionEvents{{222, 223, 225, 268, 293, 295, 322, 364}};
+        QTest::newRow("06-one-queue-each") << CaptionEvents{{215, 216, 249, 262, 263, 366, 423}};
+        QTest::newRow("08-committed-survives") << CaptionEvents{{250, 251, 380, 381, 382, 492}};
+        QTest::newRow("11-old-reads") << CaptionEvents{{385, 386, 397, 398, 399, 465, 466}};
+        QTest::newRow("14-watch-once") << CaptionEvents{{331, 332, 333, 388, 389, 437, 504, 517, 518}};
+        QTest::newRow("16-lock-chain") << CaptionEvents{{774, 775, 838, 839, 840, 1034, 1272}};
     }
 
 private slots:
     void aNumberReachesTheCaptionThatItReachedBefore_data() { addLessons(); }
     void aNumberReachesTheCaptionThatItReachedBefore() {
-        const QFETCH(QList<int>, captions);
+        const QFETCH(CaptionEvents, captions);
         const Script script = tests::scriptOf(textOfLesson(QTest::currentDataTag()).toStdString());
-        QCOMPARE(numberedCaptions(script), captions.size());
+        QCOMPARE(numberedCaptions(script), captions.ids.size());
         PlayedRun run(script);
-        for (int number = 1; const int event : captions) {
+        for (int number = 1; const int event : captions.ids) {
             const int place = placeOfCaption(script, std::to_string(number++)).value_or(0);
             while (run.player.saysDone() < place) run.player.nextBeat();
             int events = 0;
