@@ -17,12 +17,26 @@ QString statementOf(const GuideEntry& claim, const ClaimGrade& grade) {
     return QStringLiteral("- %1\n").arg(paragraphText(sentences));
 }
 
+/// Newer releases of Qt's Markdown parser ignore "~~" inside a word, and Chinese has no spaces between its words.
+QString withSpacesAroundMarks(const QString& marked) {
+    const QString mark = QStringLiteral("~~");
+    QStringList parts = marked.split(mark);
+    for (qsizetype faulty = 1; faulty + 1 < parts.size(); faulty += 2) {
+        QString& before = parts[faulty - 1];
+        QString& after = parts[faulty + 1];
+        if (!before.isEmpty() && before.back().isLetterOrNumber()) before.append(u' ');
+        if (!after.isEmpty() && after.front().isLetterOrNumber()) after.prepend(u' ');
+    }
+    return parts.join(mark);
+}
+
 QString correctionOf(const GuideEntry& claim, const ClaimGrade& grade, const QString& link) {
     const QString form = QStringLiteral("- **%1** %2\n  - **%3** %4 %5\n");
     if (grade.lacksCondition)
         return form.arg(QCoreApplication::translate("Guide", "Right, on one condition:"), guideWords(claim.question),
                         QCoreApplication::translate("Guide", "Add:"), guideWords(claim.answer), link);
-    return form.arg(QCoreApplication::translate("Guide", "%1:").arg(truthWord(grade.truth)), guideWords(grade.marked),
+    return form.arg(QCoreApplication::translate("Guide", "%1:").arg(truthWord(grade.truth)),
+                    withSpacesAroundMarks(guideWords(grade.marked)),
                     QCoreApplication::translate("Guide", "Write instead:"), guideWords(grade.correction), link);
 }
 
