@@ -216,8 +216,10 @@ void StageView::contextMenuEvent(QContextMenuEvent* e) {
     d->pressAt = byMouse || !thing ? e->pos() : thing->middle();
     const ShapeGroup* card = thing && thing->target.kind == HitKind::Server ? thing : nullptr;
     const QRect around = card ? card->bounds.toRect().translated(mapToGlobal(QPoint())) : QRect();
-    set(&StageOptions::inMenu, target);
     QMenu* menu = menuFor(target);
+    // Newer releases of Qt never show an empty menu, so it would not hide and end the highlight either.
+    if (menu->isEmpty()) return menu->deleteLater();
+    set(&StageOptions::inMenu, target);
     connect(menu, &QMenu::aboutToHide, this, [this] { set(&StageOptions::inMenu, {}); });
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->popup(around.isNull() ? mapToGlobal(d->pressAt.toPoint())
