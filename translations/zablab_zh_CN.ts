@@ -24598,6 +24598,10 @@ Screenshots: %1, saved in %2</source>
         <comment>a stopped server that is not a member</comment>
         <translation>已关闭</translation>
     </message>
+    <message>
+        <source>auth failed</source>
+        <translation>认证失败</translation>
+    </message>
 </context>
 <context>
     <name>StepText</name>

@@ -209,6 +209,15 @@ private slots:
         QVERIFY(threadAfter("heal all\nrun 10s\n").startsWith("has exited"));
     }
 
+    void bothThreadsExitAfterAuthFailed() {
+        tests::Moment moment = after("C1 auth unknown \"x\"\nrun 1s\n");
+        moment.options.opened = {ClientId{1}};
+        const QString card = textOf(treeOf(moment));
+        QVERIFY2(card.contains("SendThread has exited") && card.contains("EventThread has exited"), qPrintable(card));
+        const QString overview = textOf(sceneOf(ViewKind::Overview, moment));
+        QVERIFY2(overview.contains("auth failed"), qPrintable(overview));
+    }
+
     void anOpenedClientShowsItsWatcherAndTheEventThatItGot() {
         const auto watcherAfter = [](const std::string& steps) {
             tests::Moment moment = after("C1 create /a\nrun until quiet\n" + steps + "run until quiet\n");

@@ -13,6 +13,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include "engine/simulator/lab/client_handle.h"
 
 namespace zab {
 namespace {
@@ -125,7 +126,7 @@ ConnectClient RequestPlanner::connectNew(ServerId server, ServerId avoided) {
 }
 
 bool RequestPlanner::takesCalls(const ClientView& client) {
-    return client.alive && !client.closes && !client.expired && !isRealClient(client.id);
+    return isHandleAlive(client) && !client.closes && !isRealClient(client.id);
 }
 
 bool RequestPlanner::canAct(const ClientView& client) {

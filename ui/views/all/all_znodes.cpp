@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/lab/client_handle.h"
 #include "ui/views/all/all_parts.h"
 #include "ui/views/kit/znode_facts.h"
 #include "ui/words/text/stage_words.h"
@@ -48,7 +49,7 @@ std::vector<AllZnodeRow> allZnodeRows(const ClusterView& cluster, const DataTree
 /// "C1", "C1 +2", or empty.
 QString allWatchersWord(const ClusterView& cluster, const std::string& path) {
     const auto watches = [&path](const ClientView& client) {
-        return client.alive && !client.expired && findBy(client.watches, path, &ClientWatchView::path);
+        return isHandleAlive(client) && findBy(client.watches, path, &ClientWatchView::path);
     };
     const auto count = std::ranges::count_if(cluster.clients, watches);
     if (count == 0) return {};

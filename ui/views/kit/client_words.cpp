@@ -88,6 +88,7 @@ QString troubleOf(const ViewInput& in, const ClientView& client) {
     if (!client.alive) return in.shows(Detail::States) ? StageText::tr("DOWN") : ViewText::tr("crashed");
     if (client.frozen) return StageText::tr("FROZEN");
     if (client.expired) return ViewText::tr("expired");
+    if (client.state == ClientState::AuthFailed) return StageText::tr("auth failed");
     if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
     const LinkView* link = linkBetween(in.cluster, client.at, client.server);
     if (client.connected) return link && link->cutAB && link->cutBA ? ViewText::tr("cut off") : QString();

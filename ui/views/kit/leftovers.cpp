@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/leftovers.h"
 
+#include "engine/simulator/lab/client_handle.h"
 #include "engine/simulator/trace/event_fields.h"
 
 namespace zab {
@@ -21,10 +22,10 @@ void dropPacketsOfEndedConnections(ClusterView& cluster, const Trace& trace) {
     });
 }
 
-// A client that has crashed or expired has nothing left to show once its session is over.
+// A client without a live handle has nothing left to show once its session is over.
 void markEndedClients(ClusterView& cluster, const Trace& trace) {
     for (ClientView& client : cluster.clients) {
-        if ((client.alive && !client.expired) || cluster.experiment.participants.has(client.id)) continue;
+        if (isHandleAlive(client) || cluster.experiment.participants.has(client.id)) continue;
         const auto knowsSession = [&client](const ServerView& s) {
             return isRunning(s) && s.tree.sessionTimeout(client.lastSession);
         };

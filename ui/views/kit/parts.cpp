@@ -8,6 +8,7 @@
 #include "ui/words/text/standalone.h"
 
 #include <cmath>
+#include "engine/simulator/lab/client_handle.h"
 
 namespace zab {
 namespace {
@@ -195,7 +196,7 @@ void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& clien
 }
 
 void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center, double radius) {
-    const bool isOn = client.alive && !client.expired;
+    const bool isOn = isHandleAlive(client);
     drawPowerButton(canvas, {.kind = HitKind::Power, .client = client.id}, center, radius, isOn,
                     (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(clientWord(client.id)));
     canvas.onClick(isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));

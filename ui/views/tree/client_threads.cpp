@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/client_threads.h"
 
+#include "engine/simulator/lab/client_handle.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/tree/tree_facts.h"
@@ -131,7 +132,7 @@ void drawMainThread(Canvas& canvas, const ClientView& client, const QRectF& box)
 
 QString sendThreadState(const ClientView& client, const MyIds& ids) {
     if (client.frozen) return ViewText::tr("frozen; packets in its socket: %1").arg(client.socketSize);
-    if (!client.alive || client.expired) return ViewText::tr("has exited");
+    if (!isHandleAlive(client)) return ViewText::tr("has exited");
     if (client.nextServer) return ViewText::tr("sleeping; will try %1").arg(serverWord(client.nextServer, ids));
     if (!client.connected && isRealClient(client.id)) return ViewText::tr("disconnected");  // its next try is unknown
     if (!client.connected) return ViewText::tr("connecting to %1").arg(serverWord(client.server, ids));
@@ -182,9 +183,9 @@ void drawSendThread(Canvas& canvas, const ViewInput& in, const ClientView& clien
     drawThreadQueue(canvas, queue, cells, client.pendingSize + client.outgoingSize);
 }
 
-/// Expired is the last event that an EventThread delivers.
+/// An EventThread still delivers the events that were queued when its handle ended.
 bool hasEventThreadExited(const ClientView& client) {
-    return client.expired && !client.calling && client.waitingSize == 0;
+    return !isHandleAlive(client) && !client.calling && client.waitingSize == 0;
 }
 
 QString briefEventThreadState(const ClientView& client) {

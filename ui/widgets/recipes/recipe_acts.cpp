@@ -2,6 +2,7 @@
 #include "ui/widgets/recipes/recipe_acts.h"
 
 #include "engine/runs/compare/difference.h"
+#include "engine/simulator/lab/client_handle.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/features/plans/contest_plan.h"
@@ -73,7 +74,7 @@ ClientId RecipeActs::actorFor(const char* role) const {
     const auto can = [&](ClientId id) {
         const ClientView* c = client(id);
         const RecipePartView* p = partOf(id);
-        return c && c->alive && !c->expired && !isRealClient(id) && (!*role || !p || !takesPart(*p) || p->role == role);
+        return c && isHandleAlive(*c) && !isRealClient(id) && (!*role || !p || !takesPart(*p) || p->role == role);
     };
     if (m_subject && can(m_subject)) return m_subject;
     if (m_recipe)

@@ -23,6 +23,7 @@
 #include <QShortcut>
 
 #include <algorithm>
+#include "engine/simulator/lab/client_handle.h"
 
 namespace zab {
 namespace {
@@ -77,7 +78,7 @@ QString pathInMenu(const std::string& path) { return spokenPath(path).replace(QL
 bool takesCalls(const ClusterView& view, ActorId actor) {
     if (actor.isServer()) return isRunning(view.servers[actor.value - 1]);
     const ClientView* client = clientIn(view, actor.client());
-    return client && client->alive && !client->expired;
+    return client && isHandleAlive(*client);
 }
 
 /// nullptr if that server is not running.

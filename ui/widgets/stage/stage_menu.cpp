@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What can be done to a thing on the stage.
 #include "ui/views/kit/parts.h"
+#include "engine/simulator/lab/client_handle.h"
 #include "ui/views/views.h"
 #include "ui/words/text/stage_words.h"
 #include "ui/drawing/theme/icons.h"
@@ -216,7 +217,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network connection"), HealLink{client, {}});
     add(more, "timeout", StageView::tr("Expire session"), ExpireSession{{.client = client}})->setEnabled(it->lastSession && !it->expired);
     add(more, "partition", StageView::tr("Disconnect"), DisconnectSession{{.client = client}})->setEnabled(it->connected);
-    add(more, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(it->alive && !it->expired);
+    add(more, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(isHandleAlive(*it));
     if (isRealClient(client)) {   // the rest is up to its program
         menu->addMenu(more);
         return;

@@ -352,6 +352,7 @@ QString clientStateSentence(const ClientView& client, const MyIds& ids) {
     if (!client.address.empty()) parts << StageText::tr("real client at %1").arg(QString::fromStdString(client.address));
     if (!client.alive) parts << (client.closes ? StageText::tr("closed") : StageText::tr("crashed"));
     else if (client.expired) parts << StageText::tr("session expired");
+    else if (client.state == ClientState::AuthFailed) parts << StageText::tr("auth failed");
     else if (client.connected) parts << StageText::tr("connected to %1").arg(serverWord(client.server, ids));
     else if (client.server && !isRealClient(client.id)) parts << StageText::tr("connecting to %1").arg(serverWord(client.server, ids));
     else parts << StageText::tr("not connected");
