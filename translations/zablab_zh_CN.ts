@@ -24117,8 +24117,8 @@ Screenshots: %1, saved in %2</source>
         <translation>入门</translation>
     </message>
     <message>
-        <source>%1 connected as the administrator just for this.</source>
-        <translation>%1 只是为此才以管理员身份连接。</translation>
+        <source>%1 connected as the administrator just for the reconfig.</source>
+        <translation>%1 只是为了 reconfig 才以管理员身份连接。</translation>
     </message>
     <message>
         <source>ZabLab added %1 for this.</source>

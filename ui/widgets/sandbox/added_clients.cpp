@@ -21,7 +21,8 @@ QString remarkOnAddedClients(const TraceFeed& feed) {
     const QString names = actorsText({added.begin(), added.end()}, view.myIds, 3);
     const auto* call = std::get_if<ClientCall>(action.last.command.get());
     if (call && call->request.op() == OpCode::Reconfig)
-        return QCoreApplication::translate("Shell", "%1 connected as the administrator just for this.").arg(names);
+        return QCoreApplication::translate("Shell", "%1 connected as the administrator just for the reconfig.")
+            .arg(names);
     return QCoreApplication::translate("Shell", "ZabLab added %1 for this.").arg(names);
 }
 
