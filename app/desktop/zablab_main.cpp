@@ -8,6 +8,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/words/text/language.h"
 #include "ui/drawing/theme/icons.h"
+#include "ui/features/course/study_record.h"
 #include "ui/widgets/attach/attachment.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
@@ -77,6 +78,7 @@ int openWindow(const Options& options) {
     QObject::connect(&window.documents(), &Documents::failed, &window, [&problem](const QString& sentence) { problem = sentence; });
     const bool opened = window.start(options.file, options.wantsHome());
     if (!opened) return complain(problem.isEmpty() ? QCoreApplication::translate("Options", "There is no lesson to open.") : problem);
+    if (options.wantsPictures()) StudyRecord::stopRecording();   // A progress file has been added by now.
     if (options.attach) window.part<Attachment>().attach(*options.attach);
     if (!options.headless.isEmpty()) return playHeadless(window, options.headless, options.pictures);
     if (!options.screenshot.isEmpty()) return takePicture(window, options.screenshot, options.pictures);

@@ -61,8 +61,11 @@ private slots:
         const QMap<QString, QString> ownSettings{{"XDG_CONFIG_HOME", folder.path()}};
         QCOMPARE(zablab({argument, "--screenshot", folder.filePath("one.png")}, ownSettings).exitCode, 0);
         QVERIFY(QFile::exists(folder.filePath("one.png")));
+        const auto storedKeys = [&] { return QSettings(folder.filePath("ZabLab/ZabLab.conf"), QSettings::IniFormat).allKeys(); };
+        const QStringList keysBefore = storedKeys();
         QCOMPARE(zablab({argument, "--size", "1024x600", "--headless", folder.path()}, ownSettings).exitCode, 0);
         QVERIFY(QFile::exists(folder.filePath("02.png")));
+        QCOMPARE(storedKeys(), keysBefore);   // The tour that played by itself does not count as finished.
     }
 
     void helpNeedsNoDisplay() {

@@ -56,6 +56,8 @@ QString studyKeyOf(const GuideEntry& claim, int revision) {
 
 int revisionOf(const GuideEntry& claim) { return claim.grade.value_or(ClaimGrade()).revision; }
 
+bool isRecordingProgress = true;
+
 /// The settings, with the record in today's format. The keys of format 1 stay, for a release that knows only them.
 class StudySettings : public QSettings {
 public:
@@ -70,6 +72,7 @@ public:
         emit StudyRecordSignals::shared().stored(status() == NoError);
     }
     void store(const QString& key, const QVariant& newValue) {
+        if (!isRecordingProgress) return;
         m_isChanged = true;
         setValue(key, newValue);
         setValue(studyKey(QStringLiteral("format")), kStudyFormat);
@@ -280,5 +283,7 @@ bool StudyRecord::isEmpty() {
 }
 
 void StudyRecord::erase() { QSettings().remove(studyKey({})); }
+
+void StudyRecord::stopRecording() { isRecordingProgress = false; }
 
 }  // namespace zab

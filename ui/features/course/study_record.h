@@ -77,6 +77,8 @@ public:
 
     static bool isEmpty();
     static void erase();
+    /// From now on, this process stores no progress. A lesson that plays by itself was not studied.
+    static void stopRecording();
 };
 
 }  // namespace zab
