@@ -67,16 +67,14 @@ void TextDrawer::setButtons(const QStringList& labels) {
         m_buttons.back()->setStyleSheet(QStringLiteral("font-weight: 600; padding: 0;"));
         connect(m_buttons.back(), &QPushButton::clicked, this, [this, link] { emit linkClicked(link); });
     }
-    for (qsizetype i = 0; i < m_buttons.size(); ++i) {
-        m_buttons[i]->setText(labels.value(i));
-        m_buttons[i]->setVisible(i < labels.size());
-    }
+    for (qsizetype i = 0; i < m_buttons.size(); ++i) m_buttons[i]->setText(labels.value(i));
     placeButtons();
 }
 
 void TextDrawer::placeButtons() {
     for (qsizetype i = 0; i < m_buttons.size(); ++i) {
         const QRect label = paragraphWithAnchor(*m_page->document(), QStringLiteral("button%1").arg(i));
+        m_buttons[i]->setVisible(!label.isNull());
         m_buttons[i]->setGeometry(
             label.marginsAdded(kButtonPadding).translated(0, -m_page->verticalScrollBar()->value()));
     }

@@ -9,6 +9,7 @@
 
 #include <QClipboard>
 #include <QLabel>
+#include <QPushButton>
 #include <QTextBrowser>
 #include <QTextDocumentFragment>
 
@@ -84,6 +85,18 @@ private slots:
         perform("home, challenge.continue");
         QCOMPARE(shell().documents.title(), "Stop all writes");
         QVERIFY(!shell().isShown(WinDrawer::kId));
+    }
+
+    void aForbiddenRepairHasNoButton() {
+        open("back-in-time");
+        perform("write, details");
+        auto* page = details().findChild<QTextBrowser*>();
+        const QString question = QStringLiteral("Why does S3's tree lack");
+        QTRY_VERIFY(page->toPlainText().contains(question));
+        emit page->anchorClicked(QUrl(page->document()->find(question).charFormat().anchorHref()));
+        QTRY_VERIFY(!details().answers().outlook().value_or(Outlook()).repairs.empty());
+        for (const auto* repair : page->findChildren<QPushButton*>())
+            QVERIFY2(repair->isHidden(), qPrintable(repair->text()));
     }
 
     void theLastHintWins_data() {
