@@ -41,16 +41,20 @@ void ClientSocket::dropFrame() {
 void ClientSocket::answerWaitingPings(PortFacts& port, std::int64_t nowMs) {
     static const std::string ping = juteOf(juteOf(kPingXid, OpCode::Ping));
     stream.has(kMostSearchedForPings);
-    for (std::size_t at = 0; at + ping.size() <= stream.input().size();) {
-        if (stream.input().substr(at).starts_with(ping)) {
-            stream.erase(at, ping.size());
+    const std::string_view input = stream.input();
+    std::string otherFrames;
+    std::size_t afterLastPing = 0;
+    for (std::size_t at = 0; at + ping.size() <= input.size();) {
+        if (input.substr(at).starts_with(ping)) {
+            otherFrames += input.substr(afterLastPing, at - afterLastPing);
+            afterLastPing = at + ping.size();
             answerPing(port, nowMs);
-            continue;
         }
-        const std::int32_t length = lengthAt(stream.input().substr(at));
-        if (length < 0) return;
+        const std::int32_t length = lengthAt(input.substr(at));
+        if (length < 0) break;
         at += kLengthBytes + static_cast<std::size_t>(length);
     }
+    stream.replaceFront(afterLastPing, otherFrames);
 }
 
 void ClientSocket::noteHandshake(const std::optional<bool>& readOnly, bool isNewSession, std::int64_t nowMs) {

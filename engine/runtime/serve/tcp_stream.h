@@ -30,7 +30,7 @@ public:
     /// with the kernel and the peer.
     bool has(std::size_t bytes);
     void consume(std::size_t bytes) { m_taken += bytes; }
-    void erase(std::size_t at, std::size_t bytes) { m_in.erase(m_taken + at, bytes); }
+    void replaceFront(std::size_t bytes, std::string_view replacement) { m_in.replace(m_taken, bytes, replacement); }
     /// Discards all input from now on. Closing a socket with unread input would reset it, and the peer would lose the
     /// end of the output.
     void discardInput();

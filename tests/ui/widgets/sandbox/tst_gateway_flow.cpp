@@ -68,6 +68,24 @@ private slots:
         QVERIFY(next.size() == 16 && next.startsWith(juteOf(2)) && next.endsWith(juteOf(ErrorCode::NodeExists)));
     }
 
+    void requestsBetweenAnsweredPingsKeepTheirOrder() {
+        const std::int64_t before = view().step;
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+        m_window->client().ask(Pause{});
+        QTRY_VERIFY(!progress().playing);
+        m_window->client().seek(before);
+        QTRY_COMPARE(view().step, before);
+        constexpr std::array kXids{2, 3, 4};
+        for (const int xid : kXids) {
+            send(juteOf(xid, createRequest("/real").op(), createRequest("/real")));
+            send(juteOf(kPingXid, OpCode::Ping));
+        }
+        for (std::size_t i = 0; i < kXids.size(); ++i) QVERIFY(frame().startsWith(juteOf(kPingXid)));
+        m_window->client().ask(Play{});
+        for (const int xid : kXids) QVERIFY(frame().startsWith(juteOf(xid)));
+    }
+
     void aFaultInItsPastIsSaidAndThePortsStay() {
         const std::int64_t before = view().step;
         send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
