@@ -103,7 +103,7 @@ inline bool mentions(const std::string& text, std::string_view words) { return t
 /// "Notification time out" shows that an election goes on, and not where it began.
 inline bool beginsElection(const LogFact& fact) { return fact.kind == FactKind::NewElection && fact.number == 0; }
 
-/// Matches only exception names and ZooKeeper's own wording, because the operating system translates its errors.
+/// Matches any English mention of a timeout. An error that the operating system has translated does not match.
 inline bool isTimeoutText(const std::string& reason) {
     return mentions(reason, "Timeout") || mentions(reason, "timeout") || mentions(reason, "timed out");
 }

@@ -49,7 +49,7 @@ struct Witness {
     bool isUnbroken = false;  ///< both sides are in one file, so no file can be missing between them
 };
 
-/// `before` is the directory's newest run before `epoch`, or nullptr if there is none.
+/// `before` is the preceding run in the order of the files, or nullptr. Its epoch need not be older than `epoch`.
 std::optional<Witness> witnessOf(const Directory& directory, const Run* before, Epoch epoch, const LineRef& file) {
     if (before && (before->endsInDamage || before->last.epoch() >= epoch)) return std::nullopt;
     const File* snapshot = nullptr;

@@ -74,7 +74,7 @@ private:
     std::deque<Open> m_open;
     std::int64_t m_received = 0;
     std::int64_t m_frameSize = -1, m_frameLeft = 0;  ///< of the frame that is arriving; -1 between frames
-    std::string m_frame;                             ///< holds only the header if the frame is too large
+    std::string m_frame;                             ///< Only the start of an oversized frame is kept.
     QTcpSocket m_socket;
 };
 

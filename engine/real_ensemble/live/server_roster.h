@@ -45,7 +45,7 @@ private:
     };
     struct Naming {
         std::vector<MyId> ids;               ///< by host
-        std::vector<Certainty> certainties;  ///< how certain each id is; Unknown if it is only the host's position
+        std::vector<Certainty> certainties;  ///< Each id has one. Unknown means that the host got the first free id.
         std::map<MyId, bool> observes;       ///< whether each server is an observer
         bool knowsVoters = false;
         bool operator==(const Naming&) const = default;

@@ -70,7 +70,7 @@ private:
     ServerRoster m_roster;
     std::vector<Poll> m_polls;
     std::unique_ptr<TreeReader> m_reader;
-    /// Replies wait here until every host has replied once, so that the ids and the leader are known from the start.
+    /// Replies wait here up to a second for the other hosts, so that the ids and the leader are known from the start.
     std::vector<std::pair<std::size_t, WordReply>> m_firstReplies;
     std::vector<Observation> m_history;  ///< names servers by host index, because their ids may be learned later
     std::size_t m_told = 0;

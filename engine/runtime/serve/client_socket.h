@@ -20,7 +20,7 @@ public:
     /// the connection.
     std::optional<std::string_view> peekFrame(std::int32_t longest);
     void dropFrame();
-    /// Removes the pings from the waiting frames and replies to them. It scans at most a megabyte, in linear time.
+    /// Removes the pings from the waiting frames and replies to them. It reads ahead by about a megabyte.
     void answerWaitingPings(PortFacts& port, std::int64_t nowMs);
 
     void noteHandshake(const std::optional<bool>& readOnly, bool isNewSession, std::int64_t nowMs);
