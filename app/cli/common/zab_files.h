@@ -7,7 +7,7 @@
 
 namespace zab {
 
-/// Reads `file`, or standard input for "-", activates its `translate` lines and server ids, and prints its warnings. A
+/// Reads `file`, or standard input for "-", activates its `translate` lines, and prints its warnings. A
 /// damaged script is refused, but a damaged saved run is returned with `damage` set.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 

@@ -6,7 +6,7 @@
 
 namespace zab {
 
-/// One of `command`, `failure`, and `problem` is set.
+/// `command` is valid only if both `failure` and `problem` are empty.
 struct JavaBuild {
     QString command{};  ///< starts one contender; a JSON array
     QString failure{};  ///< the compiler's first error, as one sentence

@@ -14,7 +14,7 @@ struct Obstacle {
     QString advice;
 };
 
-/// While `hasEnded` is false, an obstacle counts only after it has lasted some seconds. Even then it is only a hint,
+/// While `hasEnded` is false, only a busy loop counts in the run's first seconds. A later obstacle is just a hint,
 /// because the program may be slow to start, or may sleep on purpose.
 std::optional<Obstacle> obstacleOf(const TrialResult& run, const SweepOptions& options, bool hasEnded);
 
