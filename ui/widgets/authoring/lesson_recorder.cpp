@@ -457,8 +457,8 @@ void LessonRecorder::retranslate() {
     refresh();
 }
 
-/// The main window's shortcuts also reach its tool windows. The recorder lets only a clicker's keys through, and
-/// applies Ctrl+S and Ctrl+Z to the lesson instead of the run.
+/// The main window's shortcuts also reach its tool windows. The recorder blocks the plain keys, except for a clicker's
+/// keys and the function keys, and applies Ctrl+S and Ctrl+Z to the lesson instead of the run.
 bool LessonRecorder::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide)

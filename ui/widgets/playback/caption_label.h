@@ -16,7 +16,7 @@ public:
 
     void setCaption(const QString& caption, bool marksTerms);
     const std::vector<TermUse>& terms() const { return m_terms; }
-    /// Returns the rectangle of the term's first letters.
+    /// Returns the rectangle of the term, or of its first line if it wraps.
     QRectF placeOf(const TermUse& use) const;
 
 signals:

@@ -135,7 +135,7 @@ void GatewayPanel::follow() {
     else state += tr("Clients disconnect while the run is paused, and their sessions can expire as you step.");
     if (isForOthers) state += tr("Anyone on your network can read and change all znodes.");
     m_state->setText(paragraphText(state));
-    // The row is stacked if the checkboxes are wide, or the text beside them would wrap into a narrow column.
+    // Wide checkboxes go below the text, because beside them it would wrap into a narrow column.
     m_bottom->setDirection(m_pings->sizeHint().width() + m_others->sizeHint().width() > width() / 2
                                ? QBoxLayout::TopToBottom
                                : QBoxLayout::LeftToRight);

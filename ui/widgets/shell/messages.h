@@ -38,7 +38,7 @@ struct UserMessage {
     std::vector<Offer> offers = {};   ///< the recommended one first
     std::optional<int> percent = {};  ///< shows a progress bar; below 0 if the end is unknown
     bool takesFocus = false;
-    bool takesRoom = false;   ///< The message is too long to overlay the view, so the view moves down.
+    bool takesRoom = false;   ///< The view makes room for the message instead of being covered by it.
     bool hidesHints = false;  ///< The message responds to a gesture, and replaces other hints while it lasts.
 };
 
