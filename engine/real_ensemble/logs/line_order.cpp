@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/real_ensemble/logs/line_order.h"
 
+#include <utility>
 #include "engine/real_ensemble/logs/line_stream.h"
 
 namespace zab::real {

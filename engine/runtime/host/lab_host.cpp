@@ -10,6 +10,7 @@
 #include "engine/script/language/lexer.h"
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"
+#include "engine/simulator/lab/step_tracker.h"
 #include "engine/teaching/explain/what_changed.h"
 
 #include <algorithm>

@@ -19,6 +19,8 @@ class QTcpServer;
 
 namespace zab {
 
+class World;
+
 struct PendingInput;
 
 /// Lives in its host's thread. On arrived() the host calls feed(), lets the lab run with deliver() as its tap, and then

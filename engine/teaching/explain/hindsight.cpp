@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/teaching/explain/hindsight.h"
 
+#include "engine/core/base/one_of.h"
 #include "engine/simulator/verdicts/members.h"
 #include "engine/simulator/world/command_traits.h"
 #include "engine/teaching/explain/questions.h"

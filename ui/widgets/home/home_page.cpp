@@ -14,6 +14,7 @@
 #include <QGridLayout>
 #include <QMenu>
 
+#include <QLabel>
 #include <algorithm>
 
 namespace zab {

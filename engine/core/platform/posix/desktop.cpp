@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/platform/desktop.h"
 
+#include <QString>
 #include <QTextStream>
 
 namespace zab::platform {
