@@ -20,17 +20,6 @@ struct Result {
     QString out, err;
 };
 
-Result zab(const QStringList& words) {
-    QProcess process;
-    process.start(QStringLiteral(ZAB_BINARY_DIR "/zab"), words);
-    Result r;
-    if (!process.waitForFinished(zab::tests::kLongHangMs)) return r;
-    r.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -2;
-    r.out = QString::fromUtf8(process.readAllStandardOutput());
-    r.err = QString::fromUtf8(process.readAllStandardError());
-    return r;
-}
-
 #ifdef Q_OS_LINUX
 Result shell(const QString& line) {
     qputenv("ZAB", ZAB_BINARY_DIR "/zab");
@@ -48,6 +37,17 @@ Result shell(const QString& line) {
 
 class TestZab : public QObject {
     Q_OBJECT
+
+    static Result zab(const QStringList& words) {
+        QProcess process;
+        process.start(QStringLiteral(ZAB_BINARY_DIR "/zab"), words);
+        Result r;
+        if (!process.waitForFinished(zab::tests::kLongHangMs)) return r;
+        r.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -2;
+        r.out = QString::fromUtf8(process.readAllStandardOutput());
+        r.err = QString::fromUtf8(process.readAllStandardError());
+        return r;
+    }
 
 private slots:
     void initTestCase() { QVERIFY(m_dir.isValid()); }
