@@ -16,6 +16,16 @@ using namespace zab;
 class TestGatewayFlow : public WindowFixture {
     Q_OBJECT
 
+    void createAndRewind() {
+        const std::int64_t before = view().step;
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+        m_window->client().ask(Pause{});
+        QTRY_VERIFY(!progress().playing);
+        m_window->client().seek(before);
+        QTRY_COMPARE(view().step, before);
+    }
+
 private slots:
     void init() {
         makeWindow();
@@ -53,13 +63,7 @@ private slots:
     }
 
     void itsPastPlaysAgainAndItIsNotToldTwice() {
-        const std::int64_t before = view().step;
-        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
-        QVERIFY(frame().endsWith("/real"));
-        m_window->client().ask(Pause{});
-        QTRY_VERIFY(!progress().playing);
-        m_window->client().seek(before);
-        QTRY_COMPARE(view().step, before);
+        createAndRewind();
         send(juteOf(2, createRequest("/real").op(), createRequest("/real")));
         send(juteOf(kPingXid, OpCode::Ping));
         QCOMPARE(qFromBigEndian<std::int32_t>(frame().constData()), kPingXid);  // although a request waits before it
@@ -69,13 +73,7 @@ private slots:
     }
 
     void requestsBetweenAnsweredPingsKeepTheirOrder() {
-        const std::int64_t before = view().step;
-        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
-        QVERIFY(frame().endsWith("/real"));
-        m_window->client().ask(Pause{});
-        QTRY_VERIFY(!progress().playing);
-        m_window->client().seek(before);
-        QTRY_COMPARE(view().step, before);
+        createAndRewind();
         constexpr std::array kXids{2, 3, 4};
         for (const int xid : kXids) {
             send(juteOf(xid, createRequest("/real").op(), createRequest("/real")));
@@ -87,13 +85,7 @@ private slots:
     }
 
     void aFaultInItsPastIsSaidAndThePortsStay() {
-        const std::int64_t before = view().step;
-        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
-        QVERIFY(frame().endsWith("/real"));
-        m_window->client().ask(Pause{});
-        QTRY_VERIFY(!progress().playing);
-        m_window->client().seek(before);
-        QTRY_COMPARE(view().step, before);
+        createAndRewind();
         const GatewayState first = progress().gateway.value();
         QVERIFY(!first.hasLeftTheirBranch);
         m_window->client().execute(CrashServer{{2}});
