@@ -189,10 +189,12 @@ class Program(Case):
 
 
 class BadClients(Case):
+    TIMEOUT_MS = 1800000  # A raw client sends no pings, so an idle session must outlast the slowest test.
+
     def setUp(self):
-        self.ensemble = self.keep(Serving())
+        self.ensemble = self.keep(Serving(f"maxSessionTimeout={self.TIMEOUT_MS}"))
         self.address = self.ensemble.addresses[0]
-        self.bystander = self.keep(Raw(self.address))
+        self.bystander = self.keep(Raw(self.address, self.TIMEOUT_MS))
         self.bystander.create("/big", bytes(1000000))
 
     def tearDown(self):
@@ -253,7 +255,7 @@ class BadClients(Case):
                 client.socket.sendall(frame(struct.pack(">ii", 1, dice.choice([*range(-11, 23), *range(100, 108)])) + dice.randbytes(dice.randrange(40))))
 
     def test_who_does_not_read_is_not_served(self):
-        slow = self.keep(Raw(self.address))
+        slow = self.keep(Raw(self.address, self.TIMEOUT_MS))
         for _ in range(2000):
             slow.send("get", Writer().string("/big").bool(False).bytes())
         wait_for_unread_bytes(slow.socket)
@@ -266,8 +268,9 @@ class BadClients(Case):
     def test_many_connections(self):
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
-        clients = [self.keep(Raw(self.address)) for _ in range(min(10000 if ALL else 500, most - 100))]
+        clients = [self.keep(Raw(self.address, self.TIMEOUT_MS)) for _ in range(min(10000 if ALL else 500, most - 100))]
         self.assertEqual(len({client.greeting.session for client in clients}), len(clients))
+        self.assertEqual(clients[0].sync()[0], "Ok")
 
 
 main()
