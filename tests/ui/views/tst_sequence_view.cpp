@@ -446,6 +446,12 @@ private slots:
         }
     }
 
+    void unsentWritesAroundAReadGetTheirOwnBands() {
+        tests::Moments moments;
+        tests::addRandomRun(moments, 143);
+        expectLegible(ViewKind::Sequence, moments);
+    }
+
     void everyPictureCanBeRead() { expectLegible(ViewKind::Sequence, m_moments); }
 };
 

@@ -7,6 +7,8 @@
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/verdict_words.h"
 
+#include <map>
+
 namespace zab {
 namespace {
 
@@ -307,6 +309,7 @@ bool endsChapter(const SequenceColumn& last, const SequenceColumn& next) {
 /// An action in between, or what happens to clients, belongs to the chapter around it.
 void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vector<PlacedColumn>& placed) {
     double taken = roster.heading.left() - 0.3;
+    std::map<EventId, int> bandsAt;  // Unsent requests share one event, so several bands can begin at it.
     for (auto first = placed.begin(), end = first; first != placed.end(); first = end) {
         const SequenceColumn::Chapter chapter = first->column->chapter;
         const QString name = sequenceChapterName(chapter);
@@ -326,7 +329,7 @@ void drawSequenceChapters(Canvas& canvas, const Roster& roster, const std::vecto
         const QString brief = isSync ? ViewText::tr("Sync") : name;
         if (band.width() < canvas.widthOf(brief, kSequenceLabelType) + 0.4) continue;
         taken = band.right();
-        canvas.begin(keyOf("chapter", first->column->first, static_cast<int>(chapter)), {}, band);
+        canvas.begin(keyOf("chapter", first->column->first, bandsAt[first->column->first]++), {}, band);
         canvas.box(band, {canvas.color(Ink::Track), {}, canvas.color(Ink::Text)}, Edge::Thin, band.height() / 2);
         canvas.text(band.adjusted(0.15, 0, -0.15, 0), {name, brief}, kSequenceLabelType);
     }
