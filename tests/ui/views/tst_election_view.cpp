@@ -262,6 +262,7 @@ private slots:
         int votes = 0;
         for (const tests::Moment& moment : m_moments) {
             const StageScene scene = sceneOf(ViewKind::Election, moment);
+            int labeled = 0;
             for (const ShapeGroup* vote : thingsOf(scene, HitKind::Packet)) {
                 const auto packet =
                     std::ranges::find(moment.cluster.packets, vote->target.sequence, &PacketView::sequence);
@@ -269,8 +270,12 @@ private slots:
                 const QPointF way = scene.find({HitKind::Server, packet->to.server()})->bounds.center() -
                                     scene.find({HitKind::Server, packet->from.server()})->bounds.center();
                 const QPolygonF& shaft = vote->shapes.front().points;
-                QVERIFY2(QPointF::dotProduct(shaft[2] - shaft[0], way) > 0, whereIs(moment));
-                QVERIFY2(textOf(*vote).isEmpty(), whereIs(moment));
+                if (textOf(*vote).isEmpty()) {
+                    QVERIFY2(shaft.size() == 4 && QPointF::dotProduct(shaft[2] - shaft[0], way) > 0, whereIs(moment));
+                } else {  // One of the first votes shows its fields in place of an arrowhead.
+                    const QString myId = QString::number(moment.cluster.myIds.of(packet->voteLeader));
+                    QVERIFY2(++labeled == 1 && textOf(*vote).endsWith("myid " + myId), whereIs(moment));
+                }
                 if (packet->stale || !serverIn(moment.cluster, packet->from)->votes()) continue;
                 QVERIFY2(vote->shapes.front().fill.rgb() == candidateColor(packet->voteLeader, false).rgb(),
                          whereIs(moment));
