@@ -105,10 +105,11 @@ def standalone(run):
     return run.end()
 
 
-def may_fail_silently(call):
+def may_fail_silently(call, calls):
     """These lose nothing: a lock file stays, a record has no lock, or a look at the name of an output fails."""
-    if call.detail == "flock" and os.path.basename(call.path) == "data":  # zab.lock still guards the folder
-        return True
+    if os.path.basename(call.path) == "data":  # Without the folder's own lock, zab.lock still guards it.
+        has_tried_lock = any((other.name, other.path) == ("flock", call.path) for other in calls)
+        return call.detail == "flock" or (call.detail == "open" and not has_tried_lock)
     if "zab.lock" in call.path:
         return call.detail in ("unlink", "close")
     return os.path.basename(call.path) in ("record.lab", "out") and call.detail in ("flock", "stat", "access")
@@ -157,7 +158,7 @@ class FailingDisk(Case):
         is_only_short = run.fault.startswith("short") and not has_failed_write
         if fault and run.fault == "kill":
             self.assertEqual(run.code, -signal.SIGKILL)
-        elif not fault or is_only_short or (may_fail_silently(fault) and run.code == 0):
+        elif not fault or is_only_short or (may_fail_silently(fault, run.calls) and run.code == 0):
             self.assertEqual((run.code, run.said), (0, ""))
         else:
             self.assertEqual(run.code, 2, run.said)
