@@ -194,7 +194,7 @@ private:
     int below(qsizetype count) { return static_cast<int>(m_random() % count); }
     const Trace& trace() const { return m_window->feed().trace(); }
     QString seen() const { return momentOfRun(view(), trace()) + ": " + captionOfStep(); }
-    /// The result answers a click on Next, like the hint beside it, so neither a replay nor Undo brings it back.
+    /// A result may only answer a click on Next, and then neither a replay nor Undo brings it back.
     QString captionOfStep() const {
         if (progress().result.empty()) return caption();
         Progress without = progress();
@@ -298,8 +298,8 @@ private:
         QCOMPARE(momentOfRun(view(), trace()), momentOfRun(*there.view, there.trace));
         QVERIFY(view().subject == there.view->subject);
         QVERIFY(*progress().actions == *there.progress.actions);
-        if (!stage().partitionMode())
-            QCOMPARE(captionOfStep(), stepCaptionOf(there.trace, *there.view, there.progress, size));
+        const QString said = there.progress.result.empty() ? captionOfStep() : caption();
+        if (!stage().partitionMode()) QCOMPARE(said, stepCaptionOf(there.trace, *there.view, there.progress, size));
         StageOptions options = stage().options();
         options.badge = badgeOf(there.progress, there.progress.asks);
         QStringList labels = labelsOfScene(stage().scene());
