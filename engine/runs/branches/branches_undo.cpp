@@ -44,6 +44,20 @@ bool endsLastAction(const LoggedCommand& logged, const Lab& lab) {
     return std::holds_alternative<CloseClient>(logged.command) && upToIt > 0 && marks[upToIt - 1].step < logged.step;
 }
 
+/// The command that ends an action gives it its place. If that only closes the administrator's client, an earlier
+/// command gives it its name.
+BranchInfo::UserAction asEndOfAction(const LoggedCommand& last, RunPlace before, const Lab& lab) {
+    const LoggedCommand* naming = &last;
+    for (const LoggedCommand& logged : commandsFromStep(lab, before.step)) {
+        if (logged.step > last.step) break;
+        if (!endsLastAction(logged, lab) && !logged.command.isOfRealClient()) naming = &logged;
+    }
+    BranchInfo::UserAction end = asUserAction(*naming);
+    end.step = last.step;
+    end.time = last.time;
+    return end;
+}
+
 /// Older files do not group commands, so each one is an action.
 std::vector<TakenAction> actionsOfOlderFile(const Lab& lab, const BranchInfo& info) {
     std::vector<TakenAction> actions;
@@ -125,7 +139,7 @@ void Branches::loadActions(Branch& branch, const SavedFuture& saved) {
         if (rest.empty() || rest.front().step != action.last.step || rest.front().time < action.before.time) continue;
         if (found.empty() ||
             (found.back().last.step < action.before.step && found.back().before.time <= action.before.time))
-            found.push_back({action.before, action.startsBranch, asUserAction(rest.front())});
+            found.push_back({action.before, action.startsBranch, asEndOfAction(rest.front(), action.before, lab)});
     }
     branch.start = std::min(saved.start, placeOf(*branch.run));
     if (saved.actions.empty()) {

@@ -4,6 +4,8 @@
 #include "ui/views/views.h"
 #include "ui/words/text/event_text.h"
 
+#include <QTemporaryDir>
+
 using namespace zab;
 
 class TestMembersFlow : public LectureFixture {
@@ -58,6 +60,16 @@ private slots:
         trigger("write");
         expectCaption("C2");
         QCOMPARE(view().clients.size(), 2U);
+    }
+    void undoStillNamesTheChangeAfterReopening() {
+        trigger("sandbox.addObserver");
+        const std::string change = progress().actions->back().last.line;
+        const QTemporaryDir folder;
+        shell().documents.save(folder.filePath("members.lab"));
+        rest();
+        QVERIFY(shell().documents.open(folder.filePath("members.lab")));
+        rest();
+        QCOMPARE(progress().actions->back().last.line.c_str(), change.c_str());
     }
     void withoutAQuorumItSaysWhy() {
         for (const int id : {3, 4, 5}) clickPower(id);
