@@ -150,6 +150,8 @@ private:
         std::string written{};
         std::tuple<std::size_t, RunPlace, bool> writtenAt{};
         RunPlace start{};
+        /// Undo returns to this place in the parent if the branch's first action went back in time. It is not saved.
+        std::optional<RunPlace> rewoundFrom{};
         TakenActions actions = std::make_shared<const std::vector<TakenAction>>();
         bool hasActionsInScript =
             false;  ///< it was read from a file, which does not tell them from the script's own lines

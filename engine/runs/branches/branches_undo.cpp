@@ -109,6 +109,7 @@ void Branches::noteCommand() {
         // The time that the action let pass may have replayed earlier ones.
         const bool isInOrder = m_begun->second <= given && (all.empty() || all.back().last.step < m_begun->second.step);
         all.push_back({isInOrder ? m_begun->second : given, m_begun->first != m_shownId});
+        if (all.back().startsBranch && given < m_begun->second) branch.rewoundFrom = m_begun->second;
     } else if (all.empty()) {
         all.push_back({given});
     }
@@ -203,6 +204,10 @@ bool Branches::returnToParent(const Branch& branch) {
     auto there = std::make_unique<PlayedRun>(*parent->second.run);
     goTo(*there, placeOf(*branch.run));
     if (there->lab.trace().digest() != branch.run->lab.trace().digest()) return false;
+    if (branch.rewoundFrom) {
+        const RunPlace played{there->player.frontier(), there->player.frontierTime()};
+        goTo(*there, std::min(*branch.rewoundFrom, played));
+    }
     parent->second.run = std::move(there);
     show(parent->first, false);
     return true;
@@ -221,6 +226,7 @@ void Branches::undo() {
                       .lesson = original.lesson,
                       .isSaved = original.isSaved,
                       .start = original.start,
+                      .rewoundFrom = original.rewoundFrom,
                       .actions = original.actions,
                       .hasActionsInScript = original.hasActionsInScript};
     };

@@ -57,6 +57,7 @@ private:
     void carryOutRequest(const SetGateway& r);
     // Two futures (lab_host_branches.cpp)
     void carryOutRequest(const MarkStart& r);
+    void carryOutRequest(const BeginAction& r);
     void carryOutRequest(const UndoAction& r);
     void enterAction(std::uint64_t action);
     void carryOutRequest(const KeepBranch& r);

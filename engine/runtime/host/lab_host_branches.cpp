@@ -10,6 +10,8 @@ namespace zab {
 
 void LabHost::carryOutRequest(const MarkStart&) { m_branches.markStart(); }
 
+void LabHost::carryOutRequest(const BeginAction& r) { enterAction(r.action); }
+
 void LabHost::enterAction(std::uint64_t action) {
     if (std::exchange(m_action, action) != action || action == 0) m_branches.beginAction();
 }

@@ -45,6 +45,7 @@ struct ToParting {};
 struct ToDifference {};                                       ///< on to where something differs that does not differ now
 struct StartOver { std::uint64_t run = 0; };                  ///< the same document from its beginning
 struct MarkStart {};                                          ///< see Branches::start()
+struct BeginAction { std::uint64_t action = 0; };             ///< Undo returns here, even if that action seeks before its first command.
 struct UndoAction { std::uint64_t run = 0; bool redoes = false; };
 /// Requests in a row with the same `action`, other than 0, are one action for Undo. LabClient fills it in.
 struct Execute { Command command; std::uint64_t action = 0; };
@@ -99,7 +100,7 @@ struct KeepJournal { std::function<void(const std::string&)> write; };
 /// Real clients may connect to the shown run, which goes no faster than the clock on the wall then. Nothing closes it; Refused if a port is taken.
 struct SetGateway { std::optional<GatewayOptions> options; };
 
-using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
+using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, BeginAction, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
                                 OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption>;

@@ -132,6 +132,7 @@ void SecondTry::replayFrom(EventId cut, ConnectClient connect) {
         next = e->time;
     }
     LabClient& client = m_shell.bench.client;
+    client.post(BeginAction{client.currentAction()});
     client.seekToEvent(cut - 1);
     connect.sameSide = false;
     client.execute(connect);

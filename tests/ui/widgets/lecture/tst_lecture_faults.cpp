@@ -188,6 +188,22 @@ private slots:
         QCOMPARE(valueOn(5), "value 2");
         QCOMPARE(client(2).read.value, "value 1");
     }
+
+    void undoingALateReadKeepsTheCutAndTheWrite() {
+        click("write");
+        chooseFromMenu(serverCard(2), "Cut S2 off");
+        click("write");
+        const RunPlace clicked{view().step, view().now};
+        clickOn(serverCard(2));
+        click("card.getData");
+        for (int round = 0; round < 2; ++round) {
+            trigger("undo");
+            QCOMPARE(valueOn(5), "value 2");
+            QVERIFY(clicked == (RunPlace{view().step, view().now}));
+            trigger("redo");
+            QCOMPARE(client(2).read.value, "value 1");
+        }
+    }
 };
 
 QTEST_MAIN(TestLectureFaults)
