@@ -69,6 +69,14 @@ class TestWritesView : public ViewFixture {
     }
 
 private slots:
+    void aReusedZxidShowsTheNewerWrite() {
+        tests::Moments moments;
+        tests::addTextsOfFile(moments, ZAB_SOURCE_DIR "/resources/exhibits/zookeeper-1277-before.lab");
+        const QString text = textOf(sceneOf(ViewKind::Writes, moments.back()));
+        QVERIFY2(text.contains("2.1 create /d") && !text.contains("create /c"), qPrintable(text));
+        expectLegible(ViewKind::Writes, {moments.back()});
+    }
+
     void everyPictureCanBeRead() { expectLegible(ViewKind::Writes, m_moments); }
 
     void writesThatCameInASnapshotLeaveNoGap() {

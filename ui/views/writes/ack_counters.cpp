@@ -36,7 +36,9 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const ProposalView& proposal = counter.proposal;
     const QString zxid = shownWriteName(in, proposal.zxid);
     // A refused write takes a zxid too, but only its error is committed.
-    const LogCell* entry = findBy(leader.log, proposal.zxid, &LogCell::zxid);
+    // If a bug has reused the zxid, the proposal is the newer entry.
+    const auto newest = std::ranges::find(leader.log.rbegin(), leader.log.rend(), proposal.zxid, &LogCell::zxid);
+    const LogCell* entry = newest == leader.log.rend() ? nullptr : &*newest;
     const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
     const auto [count, brief] = ackCountWords(counter, isRefused);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),
