@@ -57,13 +57,17 @@ class TestHandout : public ExportFixture {
 
     /// A title may name an earlier action only if a verdict has followed that action's effects, or if it is a
     /// fault after which a client has merely connected.
-    static void checkTitle(const KeptResult& kept, const Seen& seen, EventId previousStop, const Trace& trace) {
+    static void checkTitle(const std::map<EventId, KeptResult>& lines, const Seen& seen, EventId previousStop,
+                           const Trace& trace) {
+        const KeptResult& kept = lines.at(seen.verdict.event);
         const EventId since = seen.actions.empty() ? kNoEvent : seen.actions.front();
         if (!seen.actions.empty() && kept.actions.back() != seen.actions.back()) {
             const Verdict* own = &seen.verdict;
             while (own && std::ranges::count(own->actions, seen.actions.back()) == 0)
                 own = trace.lastVerdict(own->event);
-            QVERIFY(own && own->clauses.front().id == ClauseId::KeepsQuorum);
+            // The title omits the newest action only if that action has its own line.
+            QVERIFY(own && own != &seen.verdict && lines.contains(own->event));
+            QVERIFY(std::ranges::count(lines.at(own->event).actions, seen.actions.back()) == 1);
         }
         for (const EventId action : kept.actions) {
             bool isBehindIt = since <= action;
@@ -116,8 +120,7 @@ private slots:
             QVERIFY2(place >= 0, qPrintable(answer));
             QVERIFY2(seen.actions.empty() || kept.contains(seen.verdict.event), qPrintable(answer));
             if (kept.contains(seen.verdict.event))
-                checkTitle(kept.at(seen.verdict.event), seen, std::exchange(previousStop, seen.verdict.event),
-                           run.own.trace());
+                checkTitle(kept, seen, std::exchange(previousStop, seen.verdict.event), run.own.trace());
         }
     }
 
