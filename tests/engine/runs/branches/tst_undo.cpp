@@ -156,10 +156,12 @@ private:
         QStringList states;
         for (int i = 0; i < 30; ++i) {
             const unsigned move = random() % 12, number = random() % 1000;
+            // Seeking to the current step may skip to the end of a saved run's wait, which changes only the clock.
+            const unsigned stepsBack = std::max(1U, number % 40);
             if (move < 4) actUndoAndRedo(static_cast<int>(number % 3) + 1, move == 0);
             else if (move < 7) wait(msec(number));
             else if (move < 9) m_branches->undo();
-            else if (move < 11) m_branches->shown().player.seek(m_branches->shown().lab.step() - number % 40);
+            else if (move < 11) m_branches->shown().player.seek(m_branches->shown().lab.step() - stepsBack);
             else m_branches->startOver();
             if (reopens && number % 3 == 0) reopen(saved());
             states << QStringLiteral("seed %1, move %2: %3").arg(seed).arg(move).arg(state());
