@@ -39,7 +39,10 @@ public:
             switch (m_random.below(16)) {
                 case 0: ask(SeekTo{m_random.below(now().view->step + 1)}); break;
                 case 1: ask(ShowBranch{now().run + 1, some, false}); break;
-                case 2: ask(SetBookmark{{{now().view->step, now().view->now}, "a \"note\" \\ # 注\nend"}}); break;
+                case 2:
+                    if (setsBookmarks)
+                        ask(SetBookmark{{{now().view->step, now().view->now}, "a \"note\" \\ # 注\nend"}});
+                    break;
                 case 3: ask(KeepBranch{some, "future 2", "it's kept"}); break;
                 case 4: ask(SetVotes{some, now().view->step, {3, 0, 41}}); break;
                 case 5: ask(NextBeat{}); break;
@@ -62,6 +65,8 @@ public:
             }
         }
     }
+
+    bool setsBookmarks = true;
 
 private:
     Prng m_random;
@@ -191,6 +196,7 @@ private slots:
         for (const std::uint64_t seed : tests::seedsToTry(35, 10'000)) {
             if (QTest::currentTestFailed()) return;
             Demonstration here(seed);
+            here.setsBookmarks = false;  // A code has none, and one that begins an experiment changes the picture.
             here.improvise(static_cast<int>(seed % 17));
             expectSame(
                 seenIn(Replay().ask(OpenMoment{1, std::get<SharedMoment>(readMoment(copiedMoment(here))), true})),
