@@ -157,9 +157,12 @@ private slots:
         for (const std::uint64_t seed : tests::seedsToTry(20, 3000)) audience.watchImprovisation(seed);
         // A few sentences appear only in these runs, so every sample includes them.
         for (std::uint64_t seed = 1; seed <= 20 && tests::sampleNumber() > 0; ++seed) audience.watchImprovisation(seed);
+        // The random lecturer has no real clients, and neither refuses nor delays a client.
+        const std::set<std::string_view> onlyScripted{"done-without-answer", "refuses-clients", "client-delayed"};
         QStringList missing;
         for (const auto& condition : kConditions)
-            if (all && !audience.conditions.contains(condition.name)) missing << QString::fromUtf8(condition.name);
+            if (all && !audience.conditions.contains(condition.name) && !onlyScripted.contains(condition.name))
+                missing << QString::fromUtf8(condition.name);
         qInfo("%zu conditions by chance; %lld s with a badge, %lld s without", audience.conditions.size(),
               audience.told.us / 1'000'000LL, audience.untold.us / 1'000'000LL);
         if (audience.untold * 30 > audience.told) missing << "a badge for most of the time";
