@@ -39,6 +39,7 @@ std::optional<JointStart> jointStartIn(const Progress& progress, const ClusterVi
 void replayInOrder(LabClient& client, const JointStart& joint) {
     RunUntil pause;
     pause.time = sec(3);
+    client.post(BeginAction{client.currentAction()});
     client.ask(SeekToPlace{joint.before});
     for (const ActorId server : joint.servers) {
         client.execute(StartServers{{server.server()}});

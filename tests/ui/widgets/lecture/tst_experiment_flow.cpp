@@ -88,6 +88,8 @@ private slots:
         QCOMPARE(view().leader, ServerId{count / 2 + 1});
         QVERIFY2(view().servers.back().serving, qPrintable(caption()));
         QCOMPARE(message("start order"), QString());
+        trigger("undo");
+        QCOMPARE(view().leader, ServerId{count});
     }
 
     void theDrawerLeavesWithItsSubject() {
