@@ -71,6 +71,14 @@ private slots:
         rest();
         QCOMPARE(progress().actions->back().last.line.c_str(), change.c_str());
     }
+    void anAdministratorThatTheUserHasMovedStays() {
+        trigger("client.plays");
+        chooseFromMenu(serverCard(2), "Remove S2");
+        drag(drawn(clientCard(1))->middle().toPoint(), drawn(serverCard(4))->middle().toPoint());
+        trigger("run.play");
+        QCOMPARE(progress().actions->size(), 2U);
+        QVERIFY(client(1).alive);
+    }
     void withoutAQuorumItSaysWhy() {
         for (const int id : {3, 4, 5}) clickPower(id);
         trigger("run.play");
