@@ -226,7 +226,12 @@ private:
                 return &*p;
         return nullptr;
     }
-    bool hasSession(int c) const { return script::knowsSession(m_played.lab.world(), m_after.leader, ClientId{c}); }
+    /// If the leader has stepped down since the question, its tree still tells.
+    bool hasSession(int c) const {
+        const ServerId leader = m_after.leader ? m_after.leader : m_before.leader;
+        ZAB_CHECK(leader);
+        return script::knowsSession(m_played.lab.world(), leader, ClientId{c});
+    }
     bool hasTimeout(int c, const QString& seconds) const {
         return m_played.lab.world().clients().at(static_cast<std::size_t>(c - 1))->client.negotiated().us ==
                qRound64(seconds.toDouble() * 1e6);
