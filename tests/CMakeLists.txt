@@ -35,7 +35,7 @@ if(ZAB_SANITIZE)
     set(hangSeconds 9000)
     add_compile_definitions(ZAB_SANITIZED)
 else()
-    set(hangSeconds 1800)
+    set(hangSeconds 3600)  # With ZAB_ALL=1, a test that shares its core can take over half an hour.
 endif()
 
 # What a program of tests needs; the arguments of zab_tests say which.
