@@ -78,6 +78,17 @@ private slots:
         expectLegible(ViewKind::Locks, tests::randomMoments());
     }
 
+    void aFailedAuthenticationIsNotCalledALostSession() {
+        const std::string waiting =
+            "servers 3\nstart all\nrun 1s\nC1-C2 connect\nrun 1s\nC1 lock /l\nrun 1s\n"
+            "C2 lock /l\nrun 1s\n";
+        const tests::Moment failed = tests::momentAfter(waiting + "C2 auth unknown \"x\"\nrun 500ms\n");
+        const QString text = textOf(locksOf(failed));
+        QVERIFY2(text.contains("auth failed") && text.contains("session expires in") && !text.contains("lost"),
+                 qPrintable(text));
+        expectLegible(ViewKind::Locks, {failed});
+    }
+
     void znodesAreThoseOfTheServerInOrder() {
         for (const tests::Moment& moment : m_moments) {
             const RecipeView* recipe = shownRecipe(moment.cluster, {});

@@ -219,6 +219,9 @@ LockStatus statusInLock(const Canvas& canvas, const RecipeView& recipe, const Lo
             return quiet(ViewText::tr("%1 ahead of it").arg(column.place), ViewText::tr("waiting"), waiting);
         case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
         case RecipeState::Lost:
+            // After a failed authentication, the session and its znode stay until the session expires.
+            if (client.state == ClientState::AuthFailed)
+                return quiet(StageText::tr("auth failed"), {}, canvas.tinted(Ink::Down), "warning");
             return quiet(ViewText::tr("session lost"), ViewText::tr("lost"), canvas.tinted(Ink::Down), "warning");
         default: break;
     }
