@@ -78,6 +78,18 @@ private slots:
         expectLegible(ViewKind::Logs, moments);
     }
 
+    void aReusedZxidShowsEachServersNewerWrite() {
+        tests::Moments moments;
+        tests::addTextsOfFile(moments, ZAB_SOURCE_DIR "/resources/exhibits/zookeeper-1277-before.lab");
+        const StageScene scene = sceneOf(ViewKind::Logs, moments.back());
+        std::map<int, QString> writes;
+        for (const ShapeGroup* entry : thingsOf(scene, HitKind::LogCell))
+            if (entry->target.zxid == Zxid::make(2, 1)) writes[entry->target.server.value] = textOf(*entry);
+        QCOMPARE(writes[1], "2.1 create /d");
+        QCOMPARE(writes[2], "2.1 create /d");
+        QCOMPARE(writes[3], "2.1 create /c");  // S3 crashed before the zxid was used again.
+    }
+
     void theNewestZxidIsNotOneThatTruncRemoved() {
         QFile file(ZAB_SOURCE_DIR "/resources/scenarios/old-leader-truncated.lab");
         QVERIFY(file.open(QIODevice::ReadOnly));

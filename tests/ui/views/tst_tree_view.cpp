@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Tree view: it can be read, and its znodes, watches and sessions are the engine's.
 #include "tests/ui/views/view_fixture.h"
+#include "ui/views/tree/tree_facts.h"
 
 using namespace zab;
 
@@ -80,6 +81,14 @@ private slots:
         QVERIFY(textOf(sceneOf(ViewKind::Tree, tests::momentAfter(script))).contains("/a data watch"));
         const QString fired = textOf(sceneOf(ViewKind::Tree, tests::momentAfter(script + "C1 set /a \"x\"\nrun 1s\n")));
         QVERIFY2(fired.contains("/a spent watch") && !fired.contains("/a data watch"), qPrintable(fired));
+    }
+
+    void aWriteWithAReusedZxidMarksItsOwnZnode() {
+        tests::Moments moments;
+        tests::addTextsOfFile(moments, ZAB_SOURCE_DIR "/resources/exhibits/zookeeper-1277-before.lab");
+        const tests::Moment& end = moments.back();
+        const Event* applied = end.trace.newest({.kinds = {EventKind::TxnApplied}, .actor = ServerId{1}});
+        QCOMPARE(QString::fromStdString(znodeInFocus({end.cluster, end.trace, end.options, applied})), "/d");
     }
 
     void itsLessonsCanBeRead() {

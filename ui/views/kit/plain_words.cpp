@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/kit/plain_words.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/client_words.h"
 #include "ui/views/kit/parts.h"
@@ -166,7 +167,7 @@ bool isRefusal(const ViewInput& in, const PacketView& packet) {
 QString shownWriteName(const ViewInput& in, Zxid zxid) {
     if (in.shows(Detail::Zxids)) return zxidWord(zxid);
     for (const ServerView& server : in.cluster.servers)
-        if (const LogCell* entry = findBy(server.log, zxid, &LogCell::zxid)) return shortPathWord(entry->path);
+        if (const LogCell* entry = entryAt(server.log, zxid)) return shortPathWord(entry->path);
     return {};
 }
 

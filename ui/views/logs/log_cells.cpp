@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_cells.h"
-#include "ui/views/kit/plain_words.h"
-#include "ui/words/text/real_words.h"
 
+#include "engine/simulator/lab/log_entry.h"
+#include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/znode_facts.h"
+#include "ui/words/text/real_words.h"
 #include "ui/words/text/stage_words.h"
 
 namespace zab {

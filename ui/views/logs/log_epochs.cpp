@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_epochs.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/logs/log_cells.h"

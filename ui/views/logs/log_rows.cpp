@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_rows.h"
 
-#include "engine/core/base/find.h"
 #include "engine/simulator/lab/step_topics.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/zab/rules.h"
@@ -84,8 +83,6 @@ std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
     if (from.epoch() != to.epoch()) return std::nullopt;
     return known + to.counter() - std::max<std::int64_t>(1, from.counter()) + 1;
 }
-
-const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid) { return findBy(entries, zxid, &LogCell::zxid); }
 
 std::optional<Zxid> focusedEntryOf(const ViewInput& in) {
     if (!in.focus) return std::nullopt;

@@ -36,8 +36,6 @@ struct LogRow {
     std::optional<std::int64_t> countOf(Zxid first, Zxid last) const;
 };
 
-/// nullptr if there is none.
-const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid);
 /// The entry that the step is about, in the log of the event's actor.
 std::optional<Zxid> focusedEntryOf(const ViewInput& in);
 bool isAboutSnapshot(const Event& e);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_facts.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/wire/codes.h"
 #include "ui/views/kit/leftovers.h"
@@ -60,8 +61,8 @@ std::string znodeInFocus(const ViewInput& in) {
     const bool isWrite = e.kind == EventKind::Committed || e.kind == EventKind::TxnApplied;
     const ServerView* server = isWrite ? in.server(e.actor.server()) : nullptr;
     if (!server) return {};
-    const auto entry = std::ranges::find(server->log, fields::Write{e}.zxid(), &LogCell::zxid);
-    return entry == server->log.end() ? std::string() : entry->path;
+    const LogCell* entry = entryAt(server->log, fields::Write{e}.zxid());
+    return entry ? entry->path : std::string();
 }
 
 std::vector<std::string> activePaths(const ViewInput& in, const ServerView& shown, const ClientView* opened,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/ack_counters.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
@@ -36,9 +37,7 @@ void drawCounterHead(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const ProposalView& proposal = counter.proposal;
     const QString zxid = shownWriteName(in, proposal.zxid);
     // A refused write takes a zxid too, but only its error is committed.
-    // If a bug has reused the zxid, the proposal is the newer entry.
-    const auto newest = std::ranges::find(leader.log.rbegin(), leader.log.rend(), proposal.zxid, &LogCell::zxid);
-    const LogCell* entry = newest == leader.log.rend() ? nullptr : &*newest;
+    const LogCell* entry = entryAt(leader.log, proposal.zxid);
     const bool isRefused = entry && entry->isDescribed && (entry->op == OpCode::None || entry->op == OpCode::Error);
     const auto [count, brief] = ackCountWords(counter, isRefused);
     canvas.begin(keyOf("proposal", proposal.zxid.value, leader.id.value),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/writes/recent_entries.h"
 
+#include "engine/simulator/lab/log_entry.h"
 #include "ui/views/kit/acks.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/kit/plain_words.h"
@@ -8,7 +9,6 @@
 #include "ui/views/writes/writes_facts.h"
 #include "ui/words/text/stage_words.h"
 
-#include <map>
 #include <set>
 
 namespace zab {
@@ -67,13 +67,10 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
         canvas.text(bar, {ViewText::tr("snapshot"), QStringLiteral("SNAP"), QStringLiteral("…")},
                     {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
     }
-    // A bug such as ZOOKEEPER-1277 can put one zxid into a log twice. Its column shows the newer entry.
-    std::map<Zxid, const LogCell*> newest;
-    for (const LogCell& entry : server.log)
-        if (isShown(entry)) newest[entry.zxid] = &entry;
-    for (const auto& [zxid, cell] : newest) {
-        const LogCell& entry = *cell;
-        const auto column = static_cast<double>(std::ranges::find(window.zxids, zxid) - window.zxids.begin());
+    for (const LogCell& entry : server.log) {
+        const bool isZxidReusedLater = entryAt(server.log, entry.zxid) != &entry;
+        if (!isShown(entry) || isZxidReusedLater) continue;
+        const auto column = static_cast<double>(std::ranges::find(window.zxids, entry.zxid) - window.zxids.begin());
         // A COMMIT can overtake a slow disk. Here the disks count, and the tree shows what is applied.
         LogCell shown = entry;
         if (entry.zxid > server.lastSynced) shown.look = std::min(entry.look, LogLook::Appended);
