@@ -45,6 +45,22 @@ private slots:
             }
     }
 
+    void aSceneCanBePaintedSmaller() {
+        const QColor ground = Theme::light().color(Ink::Surface);
+        for (const ViewKind kind : kAllViews) {
+            const StageScene scene = sceneOf(kind, m_moment, {1920, 896});
+            QImage whole(1920, 896, QImage::Format_RGB32), half(960, 448, QImage::Format_RGB32);
+            for (QImage* image : {&whole, &half}) {
+                QPainter painter(image);
+                painter.scale(image->width() / 1920.0, image->width() / 1920.0);
+                FramePainter().paint(painter, scene, ground);
+            }
+            whole.setDevicePixelRatio(2);
+            const int difference = largestDifference(whole, half);
+            QVERIFY2(difference < 80, qPrintable(QString("%1: %2").arg(viewTitle(kind)).arg(difference)));
+        }
+    }
+
     void nothingIsPaintedOutsideTheSceneOrTheClip() {
         StageScene scene = sceneOf(ViewKind::Election, m_moment);
         for (ShapeGroup& thing : scene.things) thing.translate({-300, -150});

@@ -48,6 +48,13 @@ void paintSegments(Pixels& pixels, const Shape& shape, double ratio) {
     }
 }
 
+/// Makes the painter of an image draw `ratio` pixels for each unit. QPainter ignores a device pixel ratio below 1.
+void shrinkTo(QPainter& painter, double ratio) {
+    if (ratio >= 1) return;
+    painter.scale(ratio, ratio);
+    painter.setRenderHint(QPainter::SmoothPixmapTransform);
+}
+
 /// The painter's own pixels for an area of that size, which saves a copy that takes longer than the painting. Null if
 /// it does not paint on an image, or may not paint the whole area, as when a message covers a part of it.
 QImage pixelsUnder(const QPainter& painter, QSizeF size) {
@@ -55,12 +62,12 @@ QImage pixelsUnder(const QPainter& painter, QSizeF size) {
     if (engine.type() != QPaintEngine::Raster || engine.paintDevice()->devType() != QInternal::Image) return {};
     auto& image = static_cast<QImage&>(*engine.paintDevice());
     const QRectF exact = painter.deviceTransform().mapRect(QRectF({}, size));
-    const QRect area = exact.toRect();
+    const QRect area(exact.topLeft().toPoint(), exact.size().toSize());
+    const bool isOnPixels = QPointF(area.topLeft()) == exact.topLeft();
     const bool isWhole = engine.systemClip().isEmpty() || (QRegion(area) - engine.systemClip()).isEmpty();
     const bool isOpaque =
         image.format() == QImage::Format_RGB32 || image.format() == QImage::Format_ARGB32_Premultiplied;
-    if (!isWhole || !isOpaque || painter.hasClipping() || QRectF(area) != exact || !image.rect().contains(area))
-        return {};
+    if (!isWhole || !isOpaque || painter.hasClipping() || !isOnPixels || !image.rect().contains(area)) return {};
     return {image.scanLine(area.top()) + sizeof(QRgb) * static_cast<std::size_t>(area.left()), area.width(),
             area.height(), image.bytesPerLine(), QImage::Format_RGB32};
 }
@@ -131,10 +138,11 @@ void FramePainter::paintLabel(Pixels& pixels, const Shape& shape, double ratio) 
         const QSizeF size = shape.rect.size() + QSizeF(margin.x(), margin.y()) * 2;
         auto* picture = new QImage((size * ratio).toSize(), QImage::Format_ARGB32_Premultiplied);
         picture->fill(Qt::transparent);
-        picture->setDevicePixelRatio(ratio);
+        picture->setDevicePixelRatio(std::max(1.0, ratio));
         Shape placed = shape;
         placed.rect.moveTopLeft(margin);
         QPainter on(picture);
+        shrinkTo(on, ratio);
         m_others.paint(on, placed);
         on.end();
         m_labels.insert(key, picture);
@@ -150,7 +158,7 @@ void FramePainter::paint(QPainter& painter, const StageScene& scene, const QColo
     const QSize size = QSize(qCeil(scene.size.width() * ratio), qCeil(scene.size.height() * ratio)).expandedTo({1, 1});
     if (m_frame.size() != size) m_frame = QImage(size, QImage::Format_RGB32);
     paintInto(m_frame, scene, ground);
-    painter.drawImage(0, 0, m_frame);
+    painter.drawImage(QRectF({}, QSizeF(size) / ratio), m_frame);
 }
 
 // Band by band, because a band stays in the processor's cache while its shapes are painted, and a whole frame does not.
@@ -167,7 +175,8 @@ void FramePainter::paintInto(QImage& image, const StageScene& scene, const QColo
             for (qsizetype band = bandAt(extent.top()); band <= bandAt(extent.bottom()); ++band)
                 bands[static_cast<std::size_t>(band)].emplace_back(&shape, thing.opacity);
         }
-    image.setDevicePixelRatio(m_ratio);
+    const double imageRatio = std::max(1.0, m_ratio);
+    image.setDevicePixelRatio(imageRatio);
     Pixels pixels(image);
     QPainter painter(&image);  // for icons and arrowheads; it draws at once, so the order is kept
     painter.setRenderHint(QPainter::Antialiasing);
@@ -176,9 +185,10 @@ void FramePainter::paintInto(QImage& image, const StageScene& scene, const QColo
         pixels.setRows(top, rows);
         pixels.setOpacity(1);
         pixels.fill(image.rect(), ground.rgb());
-        painter.scale(1 / m_ratio, 1 / m_ratio);  // the band is in device pixels
+        painter.setTransform(QTransform::fromScale(1 / imageRatio, 1 / imageRatio));  // The band is in device pixels.
         painter.setClipRect(0, top, image.width(), rows);
         painter.resetTransform();
+        shrinkTo(painter, m_ratio);
         for (const auto& [shape, opacity] : bands[static_cast<std::size_t>(top / kBandRows)]) {
             pixels.setOpacity(opacity);
             if (opacity != painter.opacity()) painter.setOpacity(opacity);
