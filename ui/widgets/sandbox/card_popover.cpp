@@ -82,7 +82,7 @@ void CardPopover::moveToCard() {
     setMaximumWidth(std::max(minimumSizeHint().width(), m_stage.width() - kGap));
     const StageScene& scene = m_stage.scene();
     const ShapeGroup* drawn = m_card ? scene.find(m_card) : nullptr;
-    const QRect card = drawn ? drawn->bounds.toRect() : m_stage.rect();
+    const QRect card = drawn ? m_stage.sceneTransform().mapRect(drawn->bounds).toRect() : m_stage.rect();
     if (drawn && m_place == Place::Over) setMinimumSize(sizeHint().expandedTo(card.size() + QSize(4, 4)));
     adjustSize();
     const QPoint centered = card.center() - rect().center();
@@ -96,7 +96,8 @@ void CardPopover::moveToCard() {
         // A popover under the pointer would catch the second click of a double-click.
         const QRect box = withinView(place);
         const bool isInTheWay = drawn && (box.intersects(card) || box.contains(m_pointer));
-        return areaUnder(box, scene) + (isInTheWay ? kForbidden : 0);
+        return areaUnder(m_stage.sceneTransform().inverted().mapRect(QRectF(box)), scene) +
+               (isInTheWay ? kForbidden : 0);
     }));
 }
 

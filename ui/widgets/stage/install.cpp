@@ -105,7 +105,8 @@ void keepStageState(Shell& shell, TwinStages& stages) {
 /// The area of the texts that a box at `place` would hide. Buttons count four times, and a card outweighs them all.
 double hiddenBy(const QRect& place, const StageView& stage) {
     if (!stage.isVisible()) return 0;
-    const QRectF box(stage.mapFromGlobal(place.topLeft()), place.size());
+    const QRectF inWidget(stage.mapFromGlobal(place.topLeft()), place.size());
+    const QRectF box = stage.sceneTransform().inverted().mapRect(inWidget);
     const auto areaOf = [&box](const QRectF& rect) { return (rect & box).width() * (rect & box).height(); };
     double hidden = 0;
     for (const ShapeGroup& thing : stage.scene().things) {

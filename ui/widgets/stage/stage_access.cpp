@@ -22,8 +22,8 @@ public:
             if (!g.name.isEmpty() && !repeatsSequenceLabel(g.target)) all.push_back(&g);
         return all;
     }
-    QPointF toWidget(QPointF p) const override { return p; }
-    QPointF toScene(QPointF p) const override { return p; }
+    QPointF toWidget(QPointF p) const override { return m_view->sceneTransform().map(p); }
+    QPointF toScene(QPointF p) const override { return m_view->toScene(p); }
     HitTarget selected() const override { return m_view->selection(); }
     QString summary() const override { return m_view->view() ? headlineText(*m_view->view()) : QString(); }
     void press(const ShapeGroup& thing) override { StageViewAccess::of(*m_view).press(thing); }

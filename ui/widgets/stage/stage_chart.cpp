@@ -11,7 +11,7 @@ namespace zab {
 // The chart moves by only half a pixel per frame, so it is plotted less often than the view is painted.
 void StageView::Private::showChartSoon() {
     constexpr int kWhilePlayingMs = 80;
-    if (!view || std::ranges::count(kinds, ViewKind::All) == 0) {
+    if (!view || !options.hasChartWidget || std::ranges::count(kinds, ViewKind::All) == 0) {
         if (chart) chart->hide();
     } else if (!view->playing || !chart || chart->isHidden()) {
         chartTimer.start(0);
@@ -22,7 +22,7 @@ void StageView::Private::showChartSoon() {
 
 void StageView::Private::showChart() {
     build(Built::Picture);
-    const ShapeGroup* room = chartIn(scene);
+    const ShapeGroup* room = options.hasChartWidget ? chartIn(scene) : nullptr;
     if (!room) {
         if (chart) chart->hide();
         return;

@@ -21,6 +21,7 @@ namespace zab {
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
     connect(&bench.feed, &TraceFeed::viewChanged, this, &StageController::showView);
     connect(&bench.appearance, &Appearance::themeChanged, this, &StageController::showTheme);
+    connect(&stage, &StageView::screenHeightChanged, this, &StageController::showTheme);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &StageController::followCall);
     connect(&bench.client, &LabClient::runOpened, this, [this] {
         m_followed.clear();
@@ -98,11 +99,10 @@ void StageController::showPointed() {
     m_stage.set(&StageOptions::hovered, targetOf(thing));
 }
 
-/// On a projector the window is the screen.
-void StageController::showTheme() { m_stage.setTheme(m_bench.appearance.theme().onScreen(m_stage.window()->height())); }
+void StageController::showTheme() { m_stage.setTheme(m_bench.appearance.theme().onScreen(m_stage.screenHeight())); }
 
 bool StageController::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize && m_bench.appearance.projector()) showTheme();
+    if (event->type() == QEvent::Resize && m_bench.appearance.projector() && !m_stage.isProjected()) showTheme();
     return QObject::eventFilter(watched, event);
 }
 

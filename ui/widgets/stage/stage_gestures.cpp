@@ -72,7 +72,7 @@ bool StageView::Private::canDragClient() const {
 void StageView::Private::dropClient(QPointF at) {
     const ServerId server = cardAt(at).server();
     const ClientView* client = clientIn(*view, pressed.client);
-    q->update();
+    redraw();
     hover(at);
     if (!server || !client) return;
     const bool isThere =
@@ -97,8 +97,8 @@ void StageView::Private::paintDraggedClient(QPainter& p) const {
     font.setPixelSize(qRound(em));
     p.setFont(font);
     QRectF label(0, 0, p.fontMetrics().horizontalAdvance(text) + 1.6 * em, 2 * em);
-    label.moveTo(std::max(0.0, std::min(cut.x2() - label.width() / 2, q->width() - label.width())),
-                 std::min(cut.y2() + em, q->height() - label.height()));
+    label.moveTo(std::max(0.0, std::min(cut.x2() - label.width() / 2, sceneSize().width() - label.width())),
+                 std::min(cut.y2() + em, sceneSize().height() - label.height()));
     p.setPen(Qt::NoPen);
     p.setBrush(ink);
     p.drawRoundedRect(label, em, em);
@@ -111,7 +111,7 @@ void StageView::Private::paintDraggedClient(QPainter& p) const {
 // Only the Overview draws a client at a place in the network. In other views, it goes with its server.
 SplitOff StageView::Private::sidesOfLine() const {
     const bool placesClients = kinds[paneAt(pressAt)] == ViewKind::Overview;
-    const QPolygonF side = sideOfStroke(stroke, q->size());
+    const QPolygonF side = sideOfStroke(stroke, sceneSize());
     SplitOff split;
     for (const auto& [actor, card] : cards(pressAt)) {
         if (actor.isServer() || placesClients) split[actor] = side.containsPoint(card.center(), Qt::OddEvenFill);
@@ -127,7 +127,7 @@ SplitOff StageView::Private::sidesOfLine() const {
 
 void StageView::Private::finishLine() {
     constexpr double kSlip = 40;  // a slip of the hand cuts nothing
-    q->update();
+    redraw();
     const SplitOff split = sidesOfLine();
     const auto isDrawn = [&split](const ServerView& s) { return split.contains(s.id); };  // a view may fold servers
     const std::optional<Partition> partition = partitionFor(*view, split);
@@ -141,7 +141,7 @@ void StageView::Private::switchSide(ActorId actor) {
     const bool isOff = completeSplit(*view, picked)[actor];
     // A click on a client that has come along with its server confirms that: the user is listing one side.
     picked[actor] = !isOff || (!keyboard && !picked.contains(actor));
-    q->update();
+    redraw();
     emit q->sidesPicked();
 }
 
@@ -181,7 +181,7 @@ void StageView::Private::paintSides(QPainter& p) const {
     if (!hasLine) return;
     p.setPen(QPen(ink, 1.5, Qt::DashLine));
     p.setBrush(Qt::NoBrush);
-    p.drawPolygon(sideOfStroke(stroke, q->size()));
+    p.drawPolygon(sideOfStroke(stroke, sceneSize()));
     p.setPen(QPen(ink, 3.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     p.drawPolyline(stroke);
 }

@@ -55,7 +55,7 @@ const PacketView* StageView::Private::packet(std::uint64_t sequence) const {
     return it == view->packets.end() ? nullptr : &*it;
 }
 
-QRectF StageView::Private::paneOf(std::size_t pane) const { return splitPane(pane, kinds.size(), q->size()); }
+QRectF StageView::Private::paneOf(std::size_t pane) const { return splitPane(pane, kinds.size(), sceneSize()); }
 
 std::size_t StageView::Private::paneAt(QPointF point) const {
     std::size_t pane = kinds.size() - 1;
@@ -103,7 +103,7 @@ void StageView::Private::press(ShapeGroup thing) {
     if (thing.target.kind == HitKind::Menu) {
         QMenu* menu = q->menuFor(thing.target);
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        return menu->popup(q->mapToGlobal(thing.bounds.bottomLeft().toPoint()));
+        return menu->popup(q->mapToGlobal(q->sceneTransform().map(thing.bounds.bottomLeft()).toPoint()));
     }
     if (thing.target.kind == HitKind::Scroll) return scrollSequence(thing.target.event);
     if (thing.target.kind == HitKind::Chart) {
@@ -132,21 +132,22 @@ void StageView::mousePressEvent(QMouseEvent* e) {
     if (!d->view || e->button() != Qt::LeftButton) return QWidget::mousePressEvent(e);
     d->build(Private::Built::Picture);
     d->keyboard = false;
-    const ShapeGroup* thing = d->scene.at(e->position());
+    d->pressAt = toScene(e->position());
+    const ShapeGroup* thing = d->scene.at(d->pressAt);
     d->pressed = thing ? thing->target : HitTarget{};
-    d->pressAt = e->position();
     d->stroke = QPolygonF{d->pressAt};
-    d->grabOffset = thing ? thing->bounds.center() - e->position() : QPointF();
+    d->grabOffset = thing ? thing->bounds.center() - d->pressAt : QPointF();
     d->drag = Private::Drag::Pressed;
 }
 
 void StageView::mouseMoveEvent(QMouseEvent* e) {
     if (!d->view) return;
-    const QPointF at = e->position();
+    const QPointF at = toScene(e->position());
     if (d->drag == Private::Drag::None) return d->hover(at);
     const std::size_t pane = d->paneAt(d->pressAt);
     if (d->drag == Private::Drag::Pressed) {
-        if ((at - d->pressAt).manhattanLength() < QApplication::startDragDistance()) return;
+        const QPointF moved = e->position() - sceneTransform().map(d->pressAt);
+        if (moved.manhattanLength() < QApplication::startDragDistance()) return;
         if (const auto tree = treePanAt(d->scene, d->pressAt); tree && !d->partitioning) {
             d->drag = Private::Drag::Pan;
             d->grabOffset = tree->first + d->pressAt;
@@ -165,7 +166,7 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
     if (d->drag == Private::Drag::Pan) return d->panTree(d->grabOffset - at);
     d->cut = QLineF(d->pressAt, at);
     d->stroke << at;
-    update();
+    d->redraw();
     if (d->drag != Private::Drag::Server) return;
     const QRectF area = d->paneOf(pane);
     const QPointF center = at + d->grabOffset - area.topLeft();
@@ -176,16 +177,17 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
 void StageView::mouseReleaseEvent(QMouseEvent* e) {
     if (e->button() != Qt::LeftButton || !d->view) return QWidget::mouseReleaseEvent(e);
     d->build(Private::Built::Picture);
+    const QPointF at = toScene(e->position());
     const Private::Drag drag = std::exchange(d->drag, Private::Drag::None);
     if (drag == Private::Drag::Line) return d->finishLine();
-    if (drag == Private::Drag::Client) return d->dropClient(e->position());
-    if (drag == Private::Drag::Pressed && d->partitioning) return d->switchSide(d->cardAt(e->position()));
-    if (drag == Private::Drag::Pan) return d->hover(e->position());
+    if (drag == Private::Drag::Client) return d->dropClient(at);
+    if (drag == Private::Drag::Pressed && d->partitioning) return d->switchSide(d->cardAt(at));
+    if (drag == Private::Drag::Pan) return d->hover(at);
     if (drag == Private::Drag::Server) {
         emit serversMoved();
-        return d->hover(e->position());
+        return d->hover(at);
     }
-    const ShapeGroup* thing = d->scene.at(e->position());
+    const ShapeGroup* thing = d->scene.at(at);
     if (drag != Private::Drag::Pressed || (thing ? thing->target : HitTarget()) != d->pressed) return;
     if (thing) d->press(*thing);
     else d->choose({});
@@ -196,7 +198,7 @@ void StageView::mouseDoubleClickEvent(QMouseEvent* e) {
     if (e->button() != Qt::LeftButton) return;
     if (d->partitioning) return mousePressEvent(e);
     if (d->pressed) return emit targetDoubleClicked(HitTarget(d->pressed));
-    if (!treePanAt(scene(), e->position())) return;
+    if (!treePanAt(scene(), toScene(e->position()))) return;
     set(&StageOptions::treePan, std::nullopt);
     set(&StageOptions::treeZoom, 0);
 }
@@ -204,25 +206,27 @@ void StageView::mouseDoubleClickEvent(QMouseEvent* e) {
 void StageView::contextMenuEvent(QContextMenuEvent* e) {
     if (!d->view) return;
     const bool byMouse = e->reason() == QContextMenuEvent::Mouse;
-    const ShapeGroup* thing = byMouse ? scene().at(e->pos()) : scene().find(d->options.selected);
+    const QPointF at = toScene(e->pos());
+    const ShapeGroup* thing = byMouse ? scene().at(at) : scene().find(d->options.selected);
     // A znode's line fills half of a server's card, and whoever aims at that card means the server.
     if (byMouse && thing && thing->target.kind == HitKind::Value)
         if (const ShapeGroup* server = scene().find({HitKind::Server, thing->target.server});
-            server && server->bounds.contains(e->pos()))
+            server && server->bounds.contains(at))
             thing = server;
     HitTarget target = thing ? thing->target : HitTarget{};
     if (target.kind == HitKind::Power) target.kind = target.client ? HitKind::Client : HitKind::Server;
     if (target.kind == HitKind::Scissors) target.kind = HitKind::Link;
-    d->pressAt = byMouse || !thing ? e->pos() : thing->middle();
+    d->pressAt = byMouse || !thing ? at : thing->middle();
     const ShapeGroup* card = thing && thing->target.kind == HitKind::Server ? thing : nullptr;
-    const QRect around = card ? card->bounds.toRect().translated(mapToGlobal(QPoint())) : QRect();
+    QRect around;
+    if (card) around = sceneTransform().mapRect(card->bounds).toRect().translated(mapToGlobal(QPoint()));
     QMenu* menu = menuFor(target);
     // Newer releases of Qt never show an empty menu, so it would not hide and end the highlight either.
     if (menu->isEmpty()) return menu->deleteLater();
     set(&StageOptions::inMenu, target);
     connect(menu, &QMenu::aboutToHide, this, [this] { set(&StageOptions::inMenu, {}); });
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->popup(around.isNull() ? mapToGlobal(d->pressAt.toPoint())
+    menu->popup(around.isNull() ? mapToGlobal(sceneTransform().map(d->pressAt).toPoint())
                                 : besideCard(around, menu->sizeHint().width(), window()->geometry()));
 }
 
@@ -239,8 +243,8 @@ void StageView::Private::panTree(QPointF pan) {
 // A touchpad sends many small turns, which add up to one notch of a wheel.
 void StageView::wheelEvent(QWheelEvent* e) {
     d->build(Private::Built::Picture);
-    const bool isOverSequence = d->kinds[d->paneAt(e->position())] == ViewKind::Sequence;
-    if (!isOverSequence && !treePanAt(d->scene, e->position())) return e->ignore();
+    const bool isOverSequence = d->kinds[d->paneAt(toScene(e->position()))] == ViewKind::Sequence;
+    if (!isOverSequence && !treePanAt(d->scene, toScene(e->position()))) return e->ignore();
     d->wheelTurn += e->angleDelta().y() + (isOverSequence ? e->angleDelta().x() : 0);
     const int notches = d->wheelTurn / QWheelEvent::DefaultDeltasPerStep;
     d->wheelTurn %= QWheelEvent::DefaultDeltasPerStep;

@@ -35,7 +35,7 @@ void StageView::Private::putFrameOn(const ShapeGroup& group) {
     keyboard = true;
     choose(target);
     tellStageFocus(*q, target);
-    q->update();
+    redraw();
 }
 
 bool StageView::Private::moveFocus(bool forward) {
@@ -58,7 +58,7 @@ bool StageView::Private::moveFocus(bool forward) {
 void StageView::Private::moveFocus(QPointF direction) {
     build(Built::Words);
     const ShapeGroup* current = scene.find(options.selected);
-    const QPointF from = current ? current->middle() : QPointF(q->width() / 2.0, q->height() / 2.0);
+    const QPointF from = current ? current->middle() : QPointF(sceneSize().width() / 2.0, sceneSize().height() / 2.0);
     const ShapeGroup* best = nullptr;
     double least = 1e18;
     for (const ShapeGroup* group : stops()) {
@@ -87,7 +87,7 @@ bool StageView::Private::escape() {
     } else {
         return false;
     }
-    q->update();
+    redraw();
     return true;
 }
 
@@ -130,7 +130,7 @@ void StageView::focusInEvent(QFocusEvent* e) {
 void StageView::focusOutEvent(QFocusEvent* e) {
     QWidget::focusOutEvent(e);
     if (e->reason() != Qt::PopupFocusReason) d->keyboard = false;
-    update();
+    d->redraw();
 }
 
 }  // namespace zab

@@ -31,6 +31,9 @@ struct StageView::Private {
     bool isAnimated = true;
     StepMotion motion;
     QTimer frame;
+    std::optional<StageScene> movingScene;  ///< Both windows paint the same instant of a motion.
+    QSize projectedSize;
+    int projectedScreenHeight = 0;
     QCustomPlot* chart = nullptr;  ///< made when it is first shown
     QTimer chartTimer{q};
 
@@ -47,11 +50,16 @@ struct StageView::Private {
     /// Builds the scene only up to `wanted`, because the descriptions cost as much as the picture and are rarely read.
     void build(Built wanted);
     void changed();
+    /// Asks for a new frame, here and in the class window.
+    void redraw();
+    QSize sceneSize() const { return projectedSize.isEmpty() ? q->size() : projectedSize; }
+    const StageScene& shownScene();
     void startMotion(bool isBack);
     /// Under traffic, steps come too quickly for a motion each, so things keep gliding toward their places.
     bool flows() const { return isAnimated && view && view->playing && view->traffic.isOn; }
     void showChartSoon();
     void showChart();
+    void paintMargins(QPainter& painter) const;
     void paintFocus(QPainter& painter) const;
 
     const ServerView* server(ServerId id) const;

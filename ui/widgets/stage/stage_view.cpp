@@ -11,6 +11,7 @@
 #include <QToolTip>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace zab {
@@ -29,7 +30,7 @@ StageView::StageView(QWidget* parent) : QWidget(parent), d(std::make_unique<Priv
     d->frame.setInterval(16);
     connect(&d->frame, &QTimer::timeout, this, [this] {
         if (!d->motion.isRunning()) d->frame.stop();
-        update();
+        d->redraw();
     });
 }
 
@@ -97,7 +98,7 @@ bool StageView::isMoving() const { return d->motion.isRunning(); }
 
 void StageView::settle() {
     d->motion.stop();
-    update();
+    d->redraw();
 }
 
 void StageView::setSelection(const HitTarget& target) {
@@ -115,7 +116,7 @@ void StageView::setPartitionMode(bool on) {
     if (!on && std::exchange(d->keyboard, false)) d->choose({});  // the arrow keys step again
     if (!on && d->drag == Private::Drag::Line) d->drag = Private::Drag::None;
     setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
-    update();
+    d->redraw();
     emit partitionModeChanged(on);
 }
 
@@ -138,28 +139,73 @@ const StageScene& StageView::scene() const {
 void StageView::Private::changed() {
     built = Built::No;
     showChartSoon();
+    redraw();
+}
+
+void StageView::Private::redraw() {
+    movingScene.reset();
     q->update();
+    emit q->frameChanged();
 }
 
 void StageView::Private::build(Built wanted) {
     if (built >= wanted || !view) return;
     options.words = wanted == Built::Words;
-    scene = buildSplit(kinds, *view, trace, options, theme, q->size());
+    scene = buildSplit(kinds, *view, trace, options, theme, sceneSize());
     built = wanted;
 }
 
-void StageView::paintEvent(QPaintEvent*) {
-    d->build(Private::Built::Picture);
-    QPainter p(this);
+const StageScene& StageView::Private::shownScene() {
+    build(Built::Picture);
+    if (!flows() && !motion.isRunning()) return scene;
+    if (!movingScene) movingScene = flows() ? motion.flowToward(scene) : motion.frame(scene);
+    return *movingScene;
+}
+
+void StageView::setProjection(QSize size, int screenHeight) {
+    const bool isOtherScreen = std::exchange(d->projectedScreenHeight, screenHeight) != screenHeight;
+    if (std::exchange(d->projectedSize, size) == size && !isOtherScreen) return;
+    d->options.hasChartWidget = !isProjected();  // A chart of shapes is sharp at both scales.
+    d->motion.stop();
+    d->changed();
+    if (isOtherScreen) emit screenHeightChanged();
+}
+
+bool StageView::isProjected() const { return !d->projectedSize.isEmpty(); }
+
+int StageView::screenHeight() const { return isProjected() ? d->projectedScreenHeight : window()->height(); }
+
+QTransform StageView::sceneTransform() const {
+    if (!isProjected() || size().isEmpty()) return {};
+    const QSizeF shown = QSizeF(d->projectedSize).scaled(size(), Qt::KeepAspectRatio);
+    const double scale = shown.width() / d->projectedSize.width();
+    return {scale, 0, 0, scale, std::floor((width() - shown.width()) / 2), std::floor((height() - shown.height()) / 2)};
+}
+
+void StageView::paintScene(QPainter& painter, FramePainter& frames) const {
     const QColor& ground = d->theme.color(Ink::Surface);
-    if (!d->view) p.fillRect(rect(), ground);
-    else if (d->flows()) d->painter.paint(p, d->motion.flowToward(d->scene), ground);
-    else if (d->motion.isRunning()) d->painter.paint(p, d->motion.frame(d->scene), ground);
-    else d->painter.paint(p, d->scene, ground);
-    p.setRenderHint(QPainter::Antialiasing);
-    d->paintSides(p);
-    d->paintDraggedClient(p);
-    d->paintFocus(p);
+    if (d->view) frames.paint(painter, d->shownScene(), ground);
+    else painter.fillRect(QRect({}, d->sceneSize()), ground);
+    painter.setRenderHint(QPainter::Antialiasing);
+    d->paintSides(painter);
+    d->paintDraggedClient(painter);
+    d->paintFocus(painter);
+}
+
+// A line marks the edge of what the class sees. The margins reach under the picture, whose edge may split a pixel.
+void StageView::Private::paintMargins(QPainter& p) const {
+    const QRect picture = q->sceneTransform().mapRect(QRect({}, sceneSize()));
+    for (const QRect& margin : QRegion(q->rect()) - picture.adjusted(0, 0, -1, -1))
+        p.fillRect(margin, theme.color(Ink::Surface));
+    p.setPen(QPen(theme.color(Ink::Border), 1, Qt::DashLine));
+    p.drawRect(picture.adjusted(-2, -2, 1, 1));
+}
+
+void StageView::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    if (isProjected()) d->paintMargins(painter);
+    painter.setTransform(sceneTransform());
+    paintScene(painter, d->painter);
 }
 
 void StageView::Private::paintFocus(QPainter& p) const {
@@ -177,8 +223,10 @@ void StageView::Private::paintFocus(QPainter& p) const {
 }
 
 void StageView::resizeEvent(QResizeEvent* e) {
-    d->motion.stop();
-    d->changed();
+    if (!isProjected()) {
+        d->motion.stop();
+        d->changed();
+    }
     QWidget::resizeEvent(e);
 }
 
@@ -194,7 +242,7 @@ void StageView::changeEvent(QEvent* e) {
 bool StageView::event(QEvent* e) {
     if (e->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(e);
-        const ShapeGroup* group = scene().at(help->pos());
+        const ShapeGroup* group = scene().at(toScene(help->pos()));
         if (!group || group->name.isEmpty()) {
             QToolTip::hideText();
             return true;
@@ -202,7 +250,7 @@ bool StageView::event(QEvent* e) {
         const QString text =
             group->tip.isEmpty() ? (group->name + QLatin1Char('\n') + group->state).trimmed() : group->tip;
         QToolTip::showText(help->globalPos(), text, this,
-                           group->path.isEmpty() ? group->bounds.toAlignedRect() : QRect());
+                           group->path.isEmpty() ? sceneTransform().mapRect(group->bounds).toAlignedRect() : QRect());
         return true;
     }
     if (e->type() == QEvent::ShortcutOverride && d->keyboard) {

@@ -18,6 +18,8 @@ class QMenu;
 
 namespace zab {
 
+class FramePainter;
+
 class StageView : public QWidget {
     Q_OBJECT
 
@@ -59,6 +61,18 @@ public:
     std::optional<Partition> pickedSides() const;
     void splitPicked();
 
+    /// Lays the picture out for an area of a screen with so many lines, and paints it to scale. With an empty size, the
+    /// picture fills this widget again.
+    void setProjection(QSize size, int screenHeight);
+    bool isProjected() const;
+    /// Returns the height of the screen or window that the picture is laid out for.
+    int screenHeight() const;
+    /// Maps the scene's coordinates to this widget's.
+    QTransform sceneTransform() const;
+    QPointF toScene(QPointF point) const { return sceneTransform().inverted().map(point); }
+    /// Paints the present frame in the scene's coordinates. Each caller has its own `frames`, which caches one scale.
+    void paintScene(QPainter& painter, FramePainter& frames) const;
+
     /// The picture after the motion, with the names and states of its things.
     const StageScene& scene() const;
     /// The menu that a right click or Enter on that thing opens; the caller owns it. nullptr if there is nothing to do.
@@ -71,6 +85,9 @@ public slots:
     void resetLayout();
 
 signals:
+    /// paintScene() would now paint something else.
+    void frameChanged();
+    void screenHeightChanged();
     void commandRequested(const zab::Command& command);
     void inspectRequested(const zab::HitTarget& target);
     /// The user wants to see the part of a recipe that `target` belongs to.
