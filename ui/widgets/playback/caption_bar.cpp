@@ -14,7 +14,6 @@
 #include "ui/words/text/event_text.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QLabel>
 
 namespace zab {
@@ -62,7 +61,6 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_caption->setObjectName(QStringLiteral("caption"));
     m_caption->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_caption->installEventFilter(this);
     connect(m_caption, &CaptionLabel::termChosen, this,
             [&shell](const Term* term) { showMeaning(shell.messages, term); });
 
@@ -203,32 +201,20 @@ void CaptionBar::showClock() {
         m_clock->setToolTip(tip);
 }
 
-// The largest text that fits. What does not fit at the frame's own size is cut, and is in the tooltip.
-void CaptionBar::fitCaption() {
-    constexpr qsizetype kLongestShown = 600;
-    constexpr QChar kWordJoiner(0x2060);  // keeps a path with its slash
-    const QString whole = m_remark.isEmpty() || !m_prompt.isEmpty() ? m_text : paragraphText({m_text, m_remark});
-    QString shown = whole.left(kLongestShown).replace(QLatin1String(" /"), QStringLiteral(" /") + kWordJoiner);
-    shown.replace(QLatin1String("0x"), QStringLiteral("0\u200cx"));  // or the font draws 0×
-    QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
-    font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
-    const auto overflows = [&] {
-        const QRect room(0, 0, std::max(200, m_caption->width()), 10000);
-        return QFontMetrics(font).boundingRect(room, Qt::TextWordWrap, shown).height() > m_caption->maximumHeight();
-    };
-    while (font.pixelSize() > std::max(1, m_textPixels) && overflows()) font.setPixelSize(font.pixelSize() - 1);
-    m_caption->setToolTip(overflows() ? whole : QString());
-    while (shown.size() > 10 && overflows()) shown = shown.left(shown.size() * 19 / 20 - 1) + QChar(0x2026);
-    m_captionPixels = font.pixelSize();
-    m_caption->setFont(font);
-    m_caption->setCaption(shown, m_marksTerms);
+QString CaptionBar::withRemark(const QString& caption) const {
+    return m_remark.isEmpty() ? caption : paragraphText({caption, m_remark});
 }
 
-bool CaptionBar::eventFilter(QObject*, QEvent* event) {
-    // When Qt applies the style sheet again, it puts back the font that the label had the time before.
-    const bool hasLostFont = event->type() == QEvent::FontChange && m_caption->font().pixelSize() != m_captionPixels;
-    if (event->type() == QEvent::Resize || hasLostFont) fitCaption();
-    return false;
+void CaptionBar::fitCaption() {
+    QFont font = m_shell.bench.appearance.theme().font(FontRole::Title);
+    font.setPixelSize(std::max(1, m_textPixels * 8 / 5));
+    m_caption->setCaption(m_prompt.isEmpty() ? withRemark(m_text) : m_text,
+                          {font, std::max(1, m_textPixels), m_marksTerms});
+}
+
+CaptionBar::ForClass CaptionBar::forClass() const {
+    return {withRemark(m_prompt.isEmpty() ? m_text : currentCaption()), m_caption->property("verdict").toString(),
+            m_clock->isHidden() ? QString() : m_clock->text()};
 }
 
 }  // namespace zab

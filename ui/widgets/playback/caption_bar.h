@@ -24,9 +24,15 @@ public:
         const char* tone = "";  ///< The style sheet colors the caption by it.
     };
 
+    /// The class sees the caption, its tone and the clock, but no prompt.
+    struct ForClass {
+        QString caption, tone, clock;
+    };
+
     CaptionBar(Shell& shell, const RunActions& run);
 
     QString caption() const { return m_text; }
+    ForClass forClass() const;
     /// `options` take the place of the scrubber while a question is open. For a class, they get a row of their own.
     void setOptions(QWidget* options);
     /// Replaces the caption with a prompt on how to finish a gesture. An empty prompt restores the caption.
@@ -38,13 +44,11 @@ public:
 signals:
     void captionChanged(const QString& caption);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     /// The caption that the run is playing toward, if it may be shown already.
     QString comingCaption() const;
     QString currentCaption() const;
+    QString withRemark(const QString& caption) const;
     void refresh();
     void arrange();
     void showClock();
@@ -60,7 +64,7 @@ private:
     FrameButton *m_play, *m_speed, *m_drawer;
     QString m_prompt, m_remark;
     Lead m_lead;
-    int m_textPixels = 0, m_controlPixels = 0, m_captionPixels = 0;
+    int m_textPixels = 0, m_controlPixels = 0;
     bool m_presents = false, m_isUpright = false, m_marksTerms = false;
 };
 

@@ -5,6 +5,20 @@
 #include <QPainter>
 
 namespace zab {
+namespace {
+
+QString typesetCaption(const QString& caption) {
+    constexpr qsizetype kLongestShown = 600;
+    constexpr QChar kWordJoiner(0x2060);  // keeps a path with its slash
+    QString shown = caption.left(kLongestShown).replace(QLatin1String(" /"), QStringLiteral(" /") + kWordJoiner);
+    return shown.replace(QLatin1String("0x"), QStringLiteral("0\u200cx"));  // or the font draws 0×
+}
+
+int wrappedHeight(const QString& text, const QFont& font, int width) {
+    return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(200, width), 10000), Qt::TextWordWrap, text).height();
+}
+
+}  // namespace
 
 CaptionLabel::CaptionLabel() {
     setTextFormat(Qt::PlainText);
@@ -12,12 +26,45 @@ CaptionLabel::CaptionLabel() {
     setMouseTracking(true);
 }
 
-void CaptionLabel::setCaption(const QString& caption, bool marksTerms) {
-    std::vector<TermUse> terms = marksTerms ? termsToMarkIn(caption) : std::vector<TermUse>();
-    if (caption == text() && terms.size() == m_terms.size()) return;
+int CaptionLabel::heightOf(const QString& caption, const QFont& font, int width) {
+    return caption.isEmpty() ? 0 : wrappedHeight(typesetCaption(caption), font, width);
+}
+
+void CaptionLabel::setCaption(const QString& caption, const Fit& fit) {
+    if (caption == m_whole && fit == m_fit) return;
+    m_whole = caption;
+    m_fit = fit;
+    fitText();
+}
+
+void CaptionLabel::fitText() {
+    QString shown = typesetCaption(m_whole);
+    QFont fitted = m_fit.font;
+    const auto overflows = [&] {
+        return wrappedHeight(shown, fitted, contentsRect().width()) > contentsRect().height();
+    };
+    while (fitted.pixelSize() > m_fit.leastPixels && overflows()) fitted.setPixelSize(fitted.pixelSize() - 1);
+    setToolTip(overflows() ? m_whole : QString());
+    while (shown.size() > 10 && overflows()) shown = shown.left(shown.size() * 19 / 20 - 1) + QChar(0x2026);
+    m_pixels = fitted.pixelSize();
+    setFont(fitted);
+    showText(shown);
+}
+
+void CaptionLabel::resizeEvent(QResizeEvent*) { fitText(); }
+
+void CaptionLabel::changeEvent(QEvent* event) {
+    QLabel::changeEvent(event);
+    // When Qt applies the style sheet again, it puts back the font that the label had the time before.
+    if (event->type() == QEvent::FontChange && m_pixels > 0 && font().pixelSize() != m_pixels) fitText();
+}
+
+void CaptionLabel::showText(const QString& shown) {
+    std::vector<TermUse> terms = m_fit.marksTerms ? termsToMarkIn(shown) : std::vector<TermUse>();
+    if (shown == text() && terms.size() == m_terms.size()) return;
     choose(nullptr);
     m_terms = std::move(terms);
-    setText(caption);
+    setText(shown);
     setFocusPolicy(m_terms.empty() ? Qt::NoFocus : Qt::TabFocus);
     update();
 }
