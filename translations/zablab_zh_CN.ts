@@ -278,6 +278,10 @@
         <source>%1 (two lock holders)</source>
         <translation>%1（两个持锁者）</translation>
     </message>
+    <message>
+        <source>Untitled run</source>
+        <translation>未命名的运行</translation>
+    </message>
 </context>
 <context>
     <name>ChartText</name>
@@ -7256,6 +7260,209 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Cannot create the folder &apos;%1&apos;: %2.</source>
         <translation>无法创建文件夹“%1”：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>Headline</name>
+    <message>
+        <source>%1 started looking for a leader.</source>
+        <translation>%1 开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 jumped to election round %2.</source>
+        <translation>%1 跳到了第 %2 轮选举。</translation>
+    </message>
+    <message>
+        <source>%1 changed its vote to %2.</source>
+        <translation>%1 改投了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 won the election.</source>
+        <translation>%1 赢得了选举。</translation>
+    </message>
+    <message>
+        <source>%1 chose %2 as its leader.</source>
+        <translation>%1 认定 %2 为 leader。</translation>
+    </message>
+    <message>
+        <source>%1 started synchronizing %2 using %3.</source>
+        <translation>%1 开始用 %3 同步 %2。</translation>
+    </message>
+    <message>
+        <source>%1 became the leader of epoch %2.</source>
+        <translation>%1 成为 epoch %2 的 leader。</translation>
+    </message>
+    <message>
+        <source>%1 lost its quorum and stepped down.</source>
+        <translation>%1 失去过半支持，退位了。</translation>
+    </message>
+    <message>
+        <source>%1 proposed write %2.</source>
+        <translation>%1 发出了提议 %2。</translation>
+    </message>
+    <message>
+        <source>%1 committed write %2.</source>
+        <translation>%1 提交了写入 %2。</translation>
+    </message>
+    <message>
+        <source>%1 connected to %2.</source>
+        <translation>%1 连上了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 could not connect to %2.</source>
+        <translation>%1 没能连上 %2。</translation>
+    </message>
+    <message>
+        <source>%1 learned that its session had expired.</source>
+        <translation>%1 得知自己的会话已过期。</translation>
+    </message>
+    <message>
+        <source>%1 got a watch notification: %2.</source>
+        <translation>%1 收到了监听通知：%2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s sync returned.</source>
+        <translation>%1 的 sync 返回了。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 from %3.</source>
+        <translation>%1 从 %3 读取了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sent %2 a notification: %3. The watch was then removed.</source>
+        <translation>%1 向 %2 发送 %3 通知，这个监听随即失效。</translation>
+    </message>
+    <message>
+        <source>%1 did not hear from %2 within the session timeout, so it expired the session. The session&apos;s ephemeral znodes will be deleted.</source>
+        <translation>%1 在整个超时时间内都没收到 %2 的消息，于是结束这个会话，它的临时节点随之被删除。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper sent %1 this list: %2.</source>
+        <translation>%1 从 ZooKeeper 查到：%2。</translation>
+    </message>
+    <message>
+        <source>%1 used its cached Eureka list: %2.</source>
+        <translation>%1 直接使用本地缓存的 Eureka 列表：%2。</translation>
+    </message>
+    <message>
+        <source>%1 applied its log up to %2.</source>
+        <translation>%1 已把日志应用到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 connected to %2. Its session will expire after %3 of silence.</source>
+        <translation>%1 连上了 %2。只有失联满 %3，会话才会结束。</translation>
+    </message>
+    <message>
+        <source>%1 had not heard from %2 in time, so it decided to expire the session.</source>
+        <translation>%1 没有及时收到 %2 的消息，于是决定让会话过期。</translation>
+    </message>
+    <message>
+        <source>%1 sent %2 a notification: %3.</source>
+        <translation>%1 通知 %2：%3。</translation>
+    </message>
+    <message>
+        <source>%1 called %2.</source>
+        <translation>%1 发出了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 got the reply to %2: %3.</source>
+        <translation>%1 收到 %2 的应答：%3。</translation>
+    </message>
+    <message>
+        <source>%1 got CONNECTIONLOSS instead of a reply to %2.</source>
+        <translation>%1 的 %2 没有得到应答，只得到 CONNECTIONLOSS。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s multiRead returned, but reading %2 failed with %3.</source>
+        <translation>%1 收到 multiRead 的应答：其中读 %2 的部分失败，错误为 %3。</translation>
+    </message>
+    <message>
+        <source>%1 reached one of the instances that %2 listed.</source>
+        <translation>%1 连上了 %2 列表中的一个实例。</translation>
+    </message>
+    <message>
+        <source>%1 could not reach any of the instances that %2 listed.</source>
+        <translation>%2 列出的实例，%1 一个也连不上。</translation>
+    </message>
+    <message>
+        <source>%2 sent %1 the instances of %3: %4.</source>
+        <translation>%2 告诉 %1，%3 的实例有：%4。</translation>
+    </message>
+    <message>
+        <source>%2 told %1 that %3 has no instances.</source>
+        <translation>%2 告诉 %1，%3 没有实例。</translation>
+    </message>
+    <message>
+        <source>%1 confirmed that it still holds %2.</source>
+        <translation>%1 再次确认自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 used its cached %2 list for %3: %4.</source>
+        <translation>%1 从本地缓存中取出 %2 的 %3 列表：%4。</translation>
+    </message>
+    <message>
+        <source>no instances</source>
+        <translation>没有实例</translation>
+    </message>
+    <message>
+        <source>A watch fired, and %1 sent %2 to %3.</source>
+        <translation>监听被触发，%1 向 %3 发送了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 applied the end of %2&apos;s session.</source>
+        <translation>%1 应用了结束 %2 会话的写入。</translation>
+    </message>
+    <message>
+        <source>%1 applied write %2.</source>
+        <translation>%1 应用了写入 %2。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection to %2.</source>
+        <translation>%1 与 %2 的连接断了。</translation>
+    </message>
+    <message>
+        <source>%1 created a znode under %2.</source>
+        <translation>%1 在 %2 下创建了 znode。</translation>
+    </message>
+    <message>
+        <source>%1 updated its copy of %2.</source>
+        <translation>%1 更新了自己缓存的 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s watcher returned.</source>
+        <translation>%1 的 Watcher 返回了。</translation>
+    </message>
+    <message>
+        <source>%1 says that it holds %2.</source>
+        <translation>%1 声称自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 says that it no longer holds %2.</source>
+        <translation>%1 声称自己不再持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot tell whether it still holds the lock on %2.</source>
+        <translation>%1 无法确定自己是否还持有 %2 上的锁。</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for its turn at %2.</source>
+        <translation>%1 正在 %2 排队等候。</translation>
+    </message>
+    <message>
+        <source>%1 applied the end of %2&apos;s old session.</source>
+        <translation>%1 应用了 %2 旧会话的结束。</translation>
+    </message>
+    <message>
+        <source>%1 had heard nothing in %2&apos;s old session, so it decided to expire that.</source>
+        <translation>%1 一直没有收到 %2 旧会话的消息，于是决定让它过期。</translation>
+    </message>
+    <message>
+        <source>%1 got no instance from %2, so it called nobody.</source>
+        <translation>%1 没有从 %2 得到任何实例，所以没有发起调用。</translation>
+    </message>
+    <message>
+        <source>A guarantee is violated.</source>
+        <translation>一项保证被违反了。</translation>
     </message>
 </context>
 <context>
@@ -17394,209 +17601,6 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
-    <name>Headline</name>
-    <message>
-        <source>%1 started looking for a leader.</source>
-        <translation>%1 开始寻找 leader。</translation>
-    </message>
-    <message>
-        <source>%1 jumped to election round %2.</source>
-        <translation>%1 跳到了第 %2 轮选举。</translation>
-    </message>
-    <message>
-        <source>%1 changed its vote to %2.</source>
-        <translation>%1 改投了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 won the election.</source>
-        <translation>%1 赢得了选举。</translation>
-    </message>
-    <message>
-        <source>%1 chose %2 as its leader.</source>
-        <translation>%1 认定 %2 为 leader。</translation>
-    </message>
-    <message>
-        <source>%1 started synchronizing %2 using %3.</source>
-        <translation>%1 开始用 %3 同步 %2。</translation>
-    </message>
-    <message>
-        <source>%1 became the leader of epoch %2.</source>
-        <translation>%1 成为 epoch %2 的 leader。</translation>
-    </message>
-    <message>
-        <source>%1 lost its quorum and stepped down.</source>
-        <translation>%1 失去过半支持，退位了。</translation>
-    </message>
-    <message>
-        <source>%1 proposed write %2.</source>
-        <translation>%1 发出了提议 %2。</translation>
-    </message>
-    <message>
-        <source>%1 committed write %2.</source>
-        <translation>%1 提交了写入 %2。</translation>
-    </message>
-    <message>
-        <source>%1 connected to %2.</source>
-        <translation>%1 连上了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 could not connect to %2.</source>
-        <translation>%1 没能连上 %2。</translation>
-    </message>
-    <message>
-        <source>%1 learned that its session had expired.</source>
-        <translation>%1 得知自己的会话已过期。</translation>
-    </message>
-    <message>
-        <source>%1 got a watch notification: %2.</source>
-        <translation>%1 收到了监听通知：%2。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s sync returned.</source>
-        <translation>%1 的 sync 返回了。</translation>
-    </message>
-    <message>
-        <source>%1 read %2 from %3.</source>
-        <translation>%1 从 %3 读取了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 sent %2 a notification: %3. The watch was then removed.</source>
-        <translation>%1 向 %2 发送 %3 通知，这个监听随即失效。</translation>
-    </message>
-    <message>
-        <source>%1 did not hear from %2 within the session timeout, so it expired the session. The session&apos;s ephemeral znodes will be deleted.</source>
-        <translation>%1 在整个超时时间内都没收到 %2 的消息，于是结束这个会话，它的临时节点随之被删除。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper sent %1 this list: %2.</source>
-        <translation>%1 从 ZooKeeper 查到：%2。</translation>
-    </message>
-    <message>
-        <source>%1 used its cached Eureka list: %2.</source>
-        <translation>%1 直接使用本地缓存的 Eureka 列表：%2。</translation>
-    </message>
-    <message>
-        <source>%1 applied its log up to %2.</source>
-        <translation>%1 已把日志应用到 %2。</translation>
-    </message>
-    <message>
-        <source>%1 connected to %2. Its session will expire after %3 of silence.</source>
-        <translation>%1 连上了 %2。只有失联满 %3，会话才会结束。</translation>
-    </message>
-    <message>
-        <source>%1 had not heard from %2 in time, so it decided to expire the session.</source>
-        <translation>%1 没有及时收到 %2 的消息，于是决定让会话过期。</translation>
-    </message>
-    <message>
-        <source>%1 sent %2 a notification: %3.</source>
-        <translation>%1 通知 %2：%3。</translation>
-    </message>
-    <message>
-        <source>%1 called %2.</source>
-        <translation>%1 发出了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 got the reply to %2: %3.</source>
-        <translation>%1 收到 %2 的应答：%3。</translation>
-    </message>
-    <message>
-        <source>%1 got CONNECTIONLOSS instead of a reply to %2.</source>
-        <translation>%1 的 %2 没有得到应答，只得到 CONNECTIONLOSS。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s multiRead returned, but reading %2 failed with %3.</source>
-        <translation>%1 收到 multiRead 的应答：其中读 %2 的部分失败，错误为 %3。</translation>
-    </message>
-    <message>
-        <source>%1 reached one of the instances that %2 listed.</source>
-        <translation>%1 连上了 %2 列表中的一个实例。</translation>
-    </message>
-    <message>
-        <source>%1 could not reach any of the instances that %2 listed.</source>
-        <translation>%2 列出的实例，%1 一个也连不上。</translation>
-    </message>
-    <message>
-        <source>%2 sent %1 the instances of %3: %4.</source>
-        <translation>%2 告诉 %1，%3 的实例有：%4。</translation>
-    </message>
-    <message>
-        <source>%2 told %1 that %3 has no instances.</source>
-        <translation>%2 告诉 %1，%3 没有实例。</translation>
-    </message>
-    <message>
-        <source>%1 confirmed that it still holds %2.</source>
-        <translation>%1 再次确认自己持有 %2。</translation>
-    </message>
-    <message>
-        <source>%1 used its cached %2 list for %3: %4.</source>
-        <translation>%1 从本地缓存中取出 %2 的 %3 列表：%4。</translation>
-    </message>
-    <message>
-        <source>no instances</source>
-        <translation>没有实例</translation>
-    </message>
-    <message>
-        <source>A watch fired, and %1 sent %2 to %3.</source>
-        <translation>监听被触发，%1 向 %3 发送了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 applied the end of %2&apos;s session.</source>
-        <translation>%1 应用了结束 %2 会话的写入。</translation>
-    </message>
-    <message>
-        <source>%1 applied write %2.</source>
-        <translation>%1 应用了写入 %2。</translation>
-    </message>
-    <message>
-        <source>%1 lost its connection to %2.</source>
-        <translation>%1 与 %2 的连接断了。</translation>
-    </message>
-    <message>
-        <source>%1 created a znode under %2.</source>
-        <translation>%1 在 %2 下创建了 znode。</translation>
-    </message>
-    <message>
-        <source>%1 updated its copy of %2.</source>
-        <translation>%1 更新了自己缓存的 %2。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s watcher returned.</source>
-        <translation>%1 的 Watcher 返回了。</translation>
-    </message>
-    <message>
-        <source>%1 says that it holds %2.</source>
-        <translation>%1 声称自己持有 %2。</translation>
-    </message>
-    <message>
-        <source>%1 says that it no longer holds %2.</source>
-        <translation>%1 声称自己不再持有 %2。</translation>
-    </message>
-    <message>
-        <source>%1 cannot tell whether it still holds the lock on %2.</source>
-        <translation>%1 无法确定自己是否还持有 %2 上的锁。</translation>
-    </message>
-    <message>
-        <source>%1 is waiting for its turn at %2.</source>
-        <translation>%1 正在 %2 排队等候。</translation>
-    </message>
-    <message>
-        <source>%1 applied the end of %2&apos;s old session.</source>
-        <translation>%1 应用了 %2 旧会话的结束。</translation>
-    </message>
-    <message>
-        <source>%1 had heard nothing in %2&apos;s old session, so it decided to expire that.</source>
-        <translation>%1 一直没有收到 %2 旧会话的消息，于是决定让它过期。</translation>
-    </message>
-    <message>
-        <source>%1 got no instance from %2, so it called nobody.</source>
-        <translation>%1 没有从 %2 得到任何实例，所以没有发起调用。</translation>
-    </message>
-    <message>
-        <source>A guarantee is violated.</source>
-        <translation>一项保证被违反了。</translation>
-    </message>
-</context>
-<context>
     <name>Narration</name>
     <message>
         <source>%1 µs</source>
@@ -23652,10 +23656,6 @@ Screenshots: %1, saved in %2</source>
         <translation>逐个选择对象。Enter 打开它的菜单。</translation>
     </message>
     <message>
-        <source>Full screen, with large text for the back row</source>
-        <translation>全屏大字显示，最后一排也能看清</translation>
-    </message>
-    <message>
         <source>Blank the screen</source>
         <translation>遮住屏幕</translation>
     </message>
@@ -24143,6 +24143,38 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Choose the client and the znode</source>
         <translation>选择客户端和 znode</translation>
+    </message>
+    <message>
+        <source>Present on</source>
+        <translation>演示位置</translation>
+    </message>
+    <message>
+        <source>Another screen, if there is one</source>
+        <translation>另一块屏幕（如果有）</translation>
+    </message>
+    <message>
+        <source>The class gets the projector, and you keep this window</source>
+        <translation>学生看投影仪，这个窗口留给你</translation>
+    </message>
+    <message>
+        <source>This screen only</source>
+        <translation>仅这块屏幕</translation>
+    </message>
+    <message>
+        <source>This window fills its screen, and the class sees all of it</source>
+        <translation>这个窗口占满所在屏幕，学生能看到全部内容</translation>
+    </message>
+    <message>
+        <source>In a window</source>
+        <translation>在窗口中</translation>
+    </message>
+    <message>
+        <source>The class gets its own window, which you can share in a video call</source>
+        <translation>为学生单独打开一个窗口，可以在视频会议中共享</translation>
+    </message>
+    <message>
+        <source>Fills the projector or this screen, with large text for the back row</source>
+        <translation>占满投影仪或这块屏幕，字号大到后排也能看清</translation>
     </message>
 </context>
 <context>
@@ -34550,10 +34582,17 @@ zxid（1.4）或路径。省略时先给出最近一次实验的结果，再解�
     </message>
 </context>
 <context>
-    <name>zab::ClassCopy</name>
+    <name>zab::ClassScreens</name>
     <message>
-        <source>The class sees a blank screen.</source>
-        <translation>学生现在什么也看不到。</translation>
+        <source>%1 (%2×%3)</source>
+        <translation>%1（%2×%3）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ClassWindow</name>
+    <message>
+        <source>ZabLab – Class window</source>
+        <translation>ZabLab – 课堂窗口</translation>
     </message>
 </context>
 <context>
@@ -36934,33 +36973,37 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::PresenterVotes</name>
+    <name>zab::PresenterNotes</name>
     <message>
-        <source>Votes: %1 · phones: %2</source>
-        <translation>共 %1 票 · %2 部手机</translation>
+        <source>Presenter view</source>
+        <translation>演讲者视图</translation>
     </message>
     <message>
-        <source>Votes: %1</source>
-        <translation>%1 票</translation>
+        <source>Correct answer</source>
+        <translation>正确答案</translation>
     </message>
     <message>
-        <source> · Enter: count hands, V: vote again</source>
-        <translation> · Enter 清点举手，V 重新投票</translation>
+        <source>Notes</source>
+        <translation>备注</translation>
     </message>
     <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>Next caption</source>
+        <translation>下一段讲解</translation>
     </message>
     <message>
-        <source>Hands raised for %1</source>
-        <translation>举手选“%1”的人数</translation>
+        <source>Restarts the timer</source>
+        <translation>重新计时</translation>
     </message>
 </context>
 <context>
-    <name>zab::PresenterWindow</name>
+    <name>zab::PresenterStrip</name>
     <message>
-        <source>Step %1 of %2 · %3</source>
-        <translation>第 %1 步（共 %2 步） · %3</translation>
+        <source>Presenter view</source>
+        <translation>演讲者视图</translation>
+    </message>
+    <message>
+        <source>Hidden until the answer is revealed.</source>
+        <translation>揭晓答案前隐藏。</translation>
     </message>
     <message>
         <source>Notes</source>
@@ -36975,24 +37018,16 @@ S%1 多一次写入</translation>
         <translation>下一段讲解</translation>
     </message>
     <message>
+        <source>Correct answer</source>
+        <translation>正确答案</translation>
+    </message>
+    <message>
         <source>Reset</source>
         <translation>从头开始</translation>
     </message>
     <message>
-        <source>Reset (Home)</source>
-        <translation>从头开始（Home）</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>后退</translation>
-    </message>
-    <message>
-        <source>Back (←)</source>
-        <translation>后退（←）</translation>
-    </message>
-    <message>
-        <source>Reveal (PgDn)</source>
-        <translation>看结果（PgDn）</translation>
     </message>
     <message>
         <source>Next (PgDn)</source>
@@ -37007,20 +37042,46 @@ S%1 多一次写入</translation>
         <translation>黑屏（B）</translation>
     </message>
     <message>
+        <source>Hold for answer (I)</source>
+        <translation>按住看答案（I）</translation>
+    </message>
+    <message>
+        <source>Hold for notes (I)</source>
+        <translation>按住看备注（I）</translation>
+    </message>
+    <message>
         <source>Restarts the timer</source>
         <translation>重新计时</translation>
     </message>
+</context>
+<context>
+    <name>zab::PresenterVotes</name>
     <message>
-        <source>What the class sees</source>
-        <translation>学生看到的画面</translation>
+        <source>Votes: %1 · phones: %2</source>
+        <translation>共 %1 票 · %2 部手机</translation>
     </message>
     <message>
-        <source>Correct answer</source>
-        <translation>正确答案</translation>
+        <source>Votes: %1</source>
+        <translation>%1 票</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PresenterWords</name>
+    <message>
+        <source>Step %1 of %2 · %3</source>
+        <translation>第 %1 步（共 %2 步） · %3</translation>
+    </message>
+    <message>
+        <source>None. Press %1 for the next lesson.</source>
+        <translation>无。按 %1 进入下一课。</translation>
     </message>
     <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>%1 elapsed</source>
+        <translation>已用 %1</translation>
     </message>
     <message>
         <source>%1 elapsed · %2 left</source>
@@ -37031,32 +37092,8 @@ S%1 多一次写入</translation>
         <translation>已用 %1 · 超时 %2</translation>
     </message>
     <message>
-        <source>%1 elapsed</source>
-        <translation>已用 %1</translation>
-    </message>
-    <message>
         <source>This question: %1</source>
         <translation>本题：%1</translation>
-    </message>
-    <message>
-        <source>Hidden until the answer is revealed.</source>
-        <translation>揭晓答案前隐藏。</translation>
-    </message>
-    <message>
-        <source>Hold for answer (I)</source>
-        <translation>按住看答案（I）</translation>
-    </message>
-    <message>
-        <source>Hold for notes (I)</source>
-        <translation>按住看备注（I）</translation>
-    </message>
-    <message>
-        <source>Presenter view</source>
-        <translation>演讲者视图</translation>
-    </message>
-    <message>
-        <source>None. Press %1 for the next lesson.</source>
-        <translation>无。按 %1 进入下一课。</translation>
     </message>
 </context>
 <context>
@@ -37072,6 +37109,18 @@ S%1 多一次写入</translation>
     <message>
         <source>Exit</source>
         <translation>退出</translation>
+    </message>
+    <message>
+        <source>The class sees a blank screen.</source>
+        <translation>学生现在什么也看不到。</translation>
+    </message>
+    <message>
+        <source>Show (B)</source>
+        <translation>恢复（B）</translation>
+    </message>
+    <message>
+        <source>The class still sees the last picture.</source>
+        <translation>学生看到的仍是上一个画面。</translation>
     </message>
 </context>
 <context>
@@ -37569,6 +37618,25 @@ S%1 多一次写入</translation>
     <message>
         <source>It is %1 now.</source>
         <translation>当前版本为 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::RequestTarget</name>
+    <message>
+        <source>value %1</source>
+        <translation>值 %1</translation>
+    </message>
+    <message>
+        <source>by %1 on %2</source>
+        <translation>%1 操作 %2</translation>
+    </message>
+    <message>
+        <source>Create a znode…</source>
+        <translation>创建 znode…</translation>
+    </message>
+    <message>
+        <source>%1, connected to %2</source>
+        <translation>%1（连接到 %2）</translation>
     </message>
 </context>
 <context>
@@ -38736,25 +38804,6 @@ version %3，由 %4 创建，由 %5 修改</translation>
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-</context>
-<context>
-    <name>zab::RequestTarget</name>
-    <message>
-        <source>value %1</source>
-        <translation>值 %1</translation>
-    </message>
-    <message>
-        <source>by %1 on %2</source>
-        <translation>%1 操作 %2</translation>
-    </message>
-    <message>
-        <source>Create a znode…</source>
-        <translation>创建 znode…</translation>
-    </message>
-    <message>
-        <source>%1, connected to %2</source>
-        <translation>%1（连接到 %2）</translation>
     </message>
 </context>
 </TS>

@@ -10,6 +10,7 @@
 #include "ui/words/narration/narrator.h"
 #include "ui/words/narration/transcript.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/widgets/classroom/class_screens.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/widgets/window/main_window.h"
@@ -141,7 +142,7 @@ void showWindow(MainWindow& window, const PictureOptions& options) {
     window.show();
     if (!options.opened.empty()) window.shell().show("tree");
     for (const QString& id : {options.panel, options.view}) window.shell().showInstead(id.toStdString());
-    window.shell().mode.set(&WindowState::presents, options.projector);
+    if (options.projector) window.part<ClassScreens>().presentHere();
 }
 
 void goTo(MainWindow& window, const PictureOptions& options) {

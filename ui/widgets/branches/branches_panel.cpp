@@ -110,6 +110,7 @@ BranchesPanel::BranchesPanel(const Workbench& bench, BranchActions& actions)
     connect(m_tree, &QTreeWidget::itemClicked, this, [this] { m_actions.showAsB(current()); });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &BranchesPanel::openMenu);
     connect(&bench.feed, &TraceFeed::progressChanged, this, &BranchesPanel::follow);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &BranchesPanel::follow);
     showRows();
 }
 
@@ -125,6 +126,8 @@ void BranchesPanel::follow() {
         isUnopenedTour(branches))
         branches.erase(branches.begin());
     for (BranchInfo& branch : branches) branch.end = {};  // The end is ignored because it changes in every frame.
+    if (m_bench.appearance.projector())                   // Notes are for the lecturer.
+        for (BranchInfo& branch : branches) branch.note.clear();
     std::ranges::stable_sort(branches, {}, &BranchInfo::leftTime);
     const int beside = progress.comparison ? progress.comparison->beside : BranchInfo::kNone;
     if (branches == m_branches && m_shown == progress.branch.id && m_beside == beside) return;
@@ -150,7 +153,7 @@ void BranchesPanel::addBranchesOf(int parent, QTreeWidgetItem& row) {
         if (branch.parent != parent) continue;
         const bool onStage = branch.id == m_shown || branch.id == m_beside,
                    isB = branch.id == std::max(m_shown, m_beside);
-        QString name = branchName(branch);
+        QString name = publicBranchName(branch);
         if (onStage && m_beside != BranchInfo::kNone) name.prepend(isB ? QLatin1String("B: ") : QLatin1String("A: "));
         QStringList details{branch.kept ? tr("%1 · pinned").arg(branchOrigin(branch)) : branchOrigin(branch)};
         if (parent == BranchInfo::kNone && (branch.leftAt != kNoEvent || branch.variation))

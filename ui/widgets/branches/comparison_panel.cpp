@@ -6,6 +6,7 @@
 #include "ui/widgets/branches/comparison_axis.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/words/comparison/comparison_words.h"
@@ -118,6 +119,7 @@ void ComparisonPanel::openList() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->addActions({&m_actions.action("compare.next"), &m_actions.action("compare.first")});
     m_list = new QTreeWidget;
+    showToClass(*m_list);
     m_list->setRootIsDecorated(false);
     m_list->setWordWrap(true);
     m_list->header()->setSectionResizeMode(QHeaderView::Stretch);
@@ -133,7 +135,7 @@ void ComparisonPanel::openList() {
 
 void ComparisonPanel::fillList() {
     const auto nameOf = [this](std::size_t side) {
-        return ComparisonWords::of(side, branchName(twinAt(m_bench.feed, side).progress().branch));
+        return ComparisonWords::of(side, publicBranchName(twinAt(m_bench.feed, side).progress().branch));
     };
     m_list->setAccessibleName(tr("Current differences"));
     m_list->window()->setWindowTitle(m_list->accessibleName());

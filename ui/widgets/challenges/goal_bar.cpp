@@ -117,8 +117,8 @@ bool GoalBar::offersToDisableRule() const {
 
 void GoalBar::showNote(Note note) {
     m_note = note;
-    m_shell.refresh();
     showAttempt();
+    m_shell.refresh();
     if (m_attempt.challenge) m_shell.messages.announce(QTextDocumentFragment::fromHtml(noteText()).toPlainText());
 }
 
@@ -143,6 +143,7 @@ void GoalBar::refresh() {
 
 void GoalBar::showAttempt() {
     if (!m_attempt.challenge) {
+        m_wordsForClass.clear();
         hide();
         return;
     }
@@ -155,6 +156,8 @@ void GoalBar::showAttempt() {
     const QString remember =
         challenge.remember.empty() ? QString() : goalBarLine(tr("Remember:"), lessonText(challenge.remember));
     m_text->setText(isWon ? remember : statusText() + noteText());
+    const QString more = QTextDocumentFragment::fromHtml(isWon ? remember : noteText()).toPlainText();
+    m_wordsForClass = (m_goal->text() + QStringLiteral(" · ") + m_moves->text() + u'\n' + more).trimmed();
     m_text->setVisible(!m_text->text().isEmpty());
     setStyleProperty(*this, "won", isWon);
     m_hint->setVisible(!isWon && !challenge.hints.empty());

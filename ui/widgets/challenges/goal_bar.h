@@ -18,6 +18,9 @@ class GoalBar : public QFrame {
 public:
     explicit GoalBar(Shell& shell);
 
+    /// Returns the goal, the moves and the present hint as plain text, or nothing outside a challenge.
+    QString wordsForClass() const { return m_wordsForClass; }
+
 private:
     enum class Note : std::uint8_t { None, Hint, AboutImpossible };
 
@@ -35,6 +38,7 @@ private:
     FrameButton *m_hint = nullptr, *m_impossible = nullptr, *m_disable = nullptr, *m_why = nullptr, *m_share = nullptr,
                 *m_next = nullptr;
     Attempt m_attempt;  ///< as shown; without a challenge while the bar is hidden
+    QString m_wordsForClass;
     Note m_note = Note::None;
     std::size_t m_hintsShown = 0;
 };

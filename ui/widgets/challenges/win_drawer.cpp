@@ -87,7 +87,7 @@ void WinDrawer::showWin() {
         html += winSectionHtml(AnswerWords::of(answer.question, trace), facts);
     }
     setName(tr("Why you won"));
-    setPage(html, m_shell.mode.layout().textPixels * 8 / 7, true);
+    setPage(html, m_shell.mode.layout().panelTextPixels * 8 / 7, true);
     page().setAccessibleName(tr("Why you won"));
 }
 

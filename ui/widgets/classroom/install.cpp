@@ -1,27 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The presenter view and the phones of a class.
+// The class window, the presenter view, and the phones of a class.
 #include "engine/core/platform/browser.h"
-#include "ui/features/course/poll.h"
+#include "ui/widgets/classroom/class_screens.h"
 #include "ui/widgets/classroom/phone_votes.h"
-#include "ui/widgets/classroom/presenter_screens.h"
-#include "ui/widgets/classroom/presenter_window.h"
-#include "ui/widgets/questions/plan_menus.h"
+#include "ui/widgets/classroom/presenter_notes.h"
+#include "ui/widgets/classroom/presenter_strip.h"
+#include "ui/widgets/classroom/presenter_words.h"
 #include "ui/widgets/shell/features.h"
 
 namespace zab {
+namespace {
 
-void installClassroom(Shell& shell) {
-    Poll& poll = shell.part<Poll>();
-    if constexpr (platform::kHasSockets) addPhones(shell);
-    new PresenterScreens(shell, [&shell, &poll] {
-        auto presenter =
-            std::make_unique<PresenterWindow>(shell.bench, shell.window, shell.actions, poll, shell.part<PlanMenus>());
-        QObject::connect(presenter.get(), &PresenterWindow::said, &shell.messages, &Messages::announce);
-        if constexpr (platform::kHasSockets) showPhonesIn(*presenter, shell);
-        return presenter;
-    });
+void addPresenterView(Shell& shell) {
+    WindowMode& mode = shell.mode;
+    shell.actions.add(
+        {.id = "presenter",
+         .label = QT_TRANSLATE_NOOP("Shell", "Presenter view"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Shows notes, the correct answer, votes, and a timer on your own screen"),
+         .keys = "F7",
+         .menu = {"tools", 1},
+         .isChecked = [&mode] { return mode.state().hasPresenterView; }},
+        [&mode] {
+            const bool isWanted = !mode.state().hasPresenterView;
+            if (isWanted) mode.set(&WindowState::isHome, false);
+            mode.set(&WindowState::hasPresenterView, isWanted);
+        });
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Hold I"),
                              QT_TRANSLATE_NOOP("Shell", "Show the answer and notes in the presenter bar"));
+    const auto* words = new PresenterWords(shell);
+    shell.frame.setPresenterView(new PresenterStrip(shell, *words), new PresenterNotes(shell, *words));
+}
+
+}  // namespace
+
+void installClassroom(Shell& shell) {
+    new ClassScreens(shell);
+    addPresenterView(shell);
+    if constexpr (platform::kHasSockets) addPhones(shell);
 }
 
 }  // namespace zab

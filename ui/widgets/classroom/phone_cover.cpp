@@ -2,7 +2,6 @@
 #include "ui/widgets/classroom/phone_cover.h"
 
 #include "ui/features/phones/qr_code.h"
-#include "ui/widgets/classroom/presenter_window.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -41,6 +40,7 @@ void PhoneCover::setCovering(bool on) {
         qApp->removeEventFilter(this);
         if (m_focusBefore) m_focusBefore->setFocus();
         hide();
+        emit changed();
         return;
     }
     m_focusBefore = window()->focusWidget();
@@ -50,6 +50,7 @@ void PhoneCover::setCovering(bool on) {
     setFocus();
     // Qt asks the newest filter first, so this one gets a clicker's keys before Keyboard does.
     qApp->installEventFilter(this);
+    emit changed();
 }
 
 void PhoneCover::setPhones(int phones) {
@@ -66,13 +67,14 @@ void PhoneCover::retranslate() {
     setAccessibleName(tr("QR code for %1").arg(m_url));
     setAccessibleDescription(heading() + '\n' + count());
     update();
+    emit changed();
 }
 
 bool PhoneCover::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize && watched == parentWidget()) setGeometry(parentWidget()->rect());
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
     const QWidget* from = watched->isWidgetType() ? static_cast<QWidget*>(watched)->window() : nullptr;
-    if (from != window() && !qobject_cast<const PresenterWindow*>(from)) return false;  // the clicker may be at either
+    if (from != window()) return false;
     const auto& key = *static_cast<QKeyEvent*>(event);
     const bool modifier = (key.key() >= Qt::Key_Shift && key.key() <= Qt::Key_ScrollLock);
     if (modifier || (key.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier))) return false;
@@ -86,18 +88,23 @@ void PhoneCover::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
 }
 
-void PhoneCover::paintEvent(QPaintEvent*) {
-    QPainter painter(this);
-    painter.fillRect(rect(), Qt::white);
+void PhoneCover::paintCode(QPainter& painter, QSize size) const {
+    painter.fillRect(QRect({}, size), Qt::white);
     painter.setPen(Qt::black);
-    const int line = height() / 14, top = line * 5 / 4, bottom = height() - line * 5 / 2;
+    const int line = size.height() / 14, top = line * 5 / 4, bottom = size.height() - line * 5 / 2;
     // Whole pixels for each module, or some would be wider than others.
     const int modules = std::max(1, m_code.width());
-    const int side = std::max(1, std::min(width(), bottom - top) / modules) * modules;
-    painter.drawImage(QRect((width() - side) / 2, (top + bottom - side) / 2, side, side), m_code);
-    writeOnPhoneCover(painter, QRect(0, top - line, width(), line), heading(), QFont::Normal);
-    writeOnPhoneCover(painter, QRect(0, bottom, width(), line * 5 / 4), m_url, QFont::DemiBold);
-    writeOnPhoneCover(painter, QRect(0, bottom + line * 5 / 4, width(), line), count(), QFont::Normal);
+    const int side = std::max(1, std::min(size.width(), bottom - top) / modules) * modules;
+    painter.drawImage(QRect((size.width() - side) / 2, (top + bottom - side) / 2, side, side), m_code);
+    writeOnPhoneCover(painter, QRect(0, top - line, size.width(), line), heading(), QFont::Normal);
+    writeOnPhoneCover(painter, QRect(0, bottom, size.width(), line * 5 / 4), m_url, QFont::DemiBold);
+    writeOnPhoneCover(painter, QRect(0, bottom + line * 5 / 4, size.width(), line), count(), QFont::Normal);
+}
+
+void PhoneCover::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    paintCode(painter, size());
+    const int line = height() / 14;
     writeOnPhoneCover(painter, QRect(width() * 2 / 3, height() - line * 3 / 4, width() / 3, line / 2),
                       tr("Press Q to show or hide the QR code"), QFont::Normal);
 }

@@ -20,6 +20,12 @@ public:
     /// cannot step the hidden run.
     void setCovering(bool on);
     void setPhones(int phones);
+    /// Paints the sheet without its tip for the lecturer, at any size.
+    void paintCode(QPainter& painter, QSize size) const;
+
+signals:
+    /// The cover has appeared, disappeared or changed its text.
+    void changed();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

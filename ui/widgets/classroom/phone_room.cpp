@@ -53,6 +53,7 @@ PhoneRoom::PhoneRoom(Shell& shell)
 
 PhoneRoom::~PhoneRoom() {
     delete m_dialog;
+    if (m_cover) m_cover->setCovering(false);
     delete m_cover;
 }
 
@@ -79,6 +80,7 @@ void PhoneRoom::start(const QHostAddress& address) {
     publish();
     m_stale = true;
     m_cover = new PhoneCover(m_window, m_server->url(), address.isLoopback());
+    connect(m_cover, &PhoneCover::changed, this, &PhoneRoom::coverChanged);
     m_cover->setCovering(true);
     m_showCode->setEnabled(true);
     emit listeningChanged(true);
@@ -95,6 +97,8 @@ void PhoneRoom::stop() {
 }
 
 QString PhoneRoom::url() const { return m_server ? m_server->url() : QString(); }
+
+const PhoneCover* PhoneRoom::shownCover() const { return m_cover && !m_cover->isHidden() ? m_cover.data() : nullptr; }
 
 void PhoneRoom::setQuestion(const PhoneQuestion& question) {
     if (question == m_content.question) return;

@@ -44,12 +44,15 @@ public:
     int phones() const { return m_told.phones; }
     /// Returns the address in the QR code, or an empty string while the server is off.
     QString url() const;
+    /// Returns nullptr unless the QR code is shown.
+    const PhoneCover* shownCover() const;
 
 signals:
     /// All votes so far, one count for each option. At most ten times a second, so the last ones may come just after
     /// the question was closed.
     void voted(quint64 id, std::vector<int> counts);
     void phonesChanged();
+    void coverChanged();
     /// Phones can now join, or no longer.
     void listeningChanged(bool isListening);
 

@@ -2,8 +2,11 @@
 #include "ui/widgets/classroom/phone_votes.h"
 
 #include "ui/features/course/poll.h"
+#include "ui/widgets/classroom/class_screens.h"
+#include "ui/widgets/classroom/class_window.h"
+#include "ui/widgets/classroom/phone_cover.h"
 #include "ui/widgets/classroom/phone_room.h"
-#include "ui/widgets/classroom/presenter_window.h"
+#include "ui/widgets/classroom/presenter_notes.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
@@ -26,6 +29,18 @@ PhoneQuestion phoneQuestionOf(const Poll& poll) {
     return shown;
 }
 
+void showCodeToClass(const PhoneRoom& phones, const ClassScreens& screens) {
+    const auto show = [&phones, &screens] {
+        ClassWindow* window = screens.classWindow();
+        if (!window) return;
+        const PhoneCover* cover = phones.shownCover();
+        if (cover) window->setCover([cover](QPainter& painter, QSize size) { cover->paintCode(painter, size); });
+        else window->setCover({});
+    };
+    QObject::connect(&phones, &PhoneRoom::coverChanged, &screens, show);
+    QObject::connect(&screens, &ClassScreens::opened, &phones, show);
+}
+
 }  // namespace
 
 void addPhones(Shell& shell) {
@@ -39,13 +54,9 @@ void addPhones(Shell& shell) {
     QObject::connect(phones, &PhoneRoom::voted, &poll, &Poll::setPhones);
     QObject::connect(&shell.part<CaptionBar>(), &CaptionBar::captionChanged, phones, &PhoneRoom::setSentence);
     QObject::connect(&shell.actions.action("blank"), &QAction::toggled, phones, &PhoneRoom::setBlank);
-}
-
-void showPhonesIn(PresenterWindow& presenter, const Shell& shell) {
-    const PhoneRoom& phones = shell.part<PhoneRoom>();
-    const auto show = [&phones, &presenter] { presenter.setPhones(phones.phones()); };
-    QObject::connect(&phones, &PhoneRoom::phonesChanged, &presenter, show);
-    show();
+    auto* notes = &shell.part<PresenterNotes>();
+    QObject::connect(phones, &PhoneRoom::phonesChanged, notes, [phones, notes] { notes->setPhones(phones->phones()); });
+    showCodeToClass(*phones, shell.part<ClassScreens>());
 }
 
 }  // namespace zab

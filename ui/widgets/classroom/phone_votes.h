@@ -4,11 +4,9 @@
 
 namespace zab {
 
-class PresenterWindow;
 class Shell;
 
+/// Call this after the presenter view and the class window's screens are installed.
 void addPhones(Shell& shell);
-/// Keeps its count of phones current. Call addPhones() first.
-void showPhonesIn(PresenterWindow& presenter, const Shell& shell);
 
 }  // namespace zab

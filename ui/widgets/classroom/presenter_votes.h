@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The votes on the lecturer's own screen: numbers to type, and bars that the class does not see yet.
+// The votes on the lecturer's own screen, with those of the phones, which the class does not see yet.
 #pragma once
 
 #include "ui/widgets/controls/card.h"
@@ -8,7 +8,6 @@
 
 class QLabel;
 class QProgressBar;
-class QSpinBox;
 
 namespace zab {
 
@@ -18,20 +17,18 @@ class PresenterVotes : public Card {
     Q_OBJECT
 
 public:
-    /// `window` has the keyboard focus except while the lecturer enters a hand count.
-    PresenterVotes(Poll& poll, QWidget& window);
+    explicit PresenterVotes(const Poll& poll);
 
-    /// With `tellsRight`, the right option gets a check mark. `phones` is the number of connected phones.
-    void refresh(bool tellsRight, int phones);
+    /// `phones` is the number of connected phones.
+    void refresh(int phones);
 
 private:
     struct Row {
-        QLabel* text;
+        QLabel* option;
         QProgressBar* bar;
         QLabel* votes;
-        QSpinBox* hands;
     };
-    Poll& m_poll;
+    const Poll& m_poll;
     QLabel* m_head;
     std::vector<Row> m_rows;
 };

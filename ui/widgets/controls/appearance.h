@@ -26,6 +26,7 @@ public:
     QString language() const { return m_language; }
     /// The size of all letters. The projector has a size of its own: what suits one pair of eyes does not decide for the room.
     int textPercent() const { return m_projector ? m_projectorText : m_deskText; }
+    int deskTextPercent() const { return m_deskText; }
     static constexpr int kNormalText = 100, kLargestText = 200, kTextStep = 25;
     static Mode modeByName(const QString& name);
 

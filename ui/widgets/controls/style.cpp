@@ -44,6 +44,9 @@ QFrame#message[problem="true"] { background: {surface}; border: 2px solid {down}
 QFrame#goalBar { background: {surface}; border: 2px solid {accent}; border-radius: 12px; }
 QFrame#goalBar[won="true"] { border-color: {leading}; }
 QLabel#title { font-weight: 700; }
+QLabel#classMessage { background: {highlight}; }
+QLabel#classGoal, QLabel#classHeading { background: {raised}; }
+QLabel#classHeading { font-weight: 700; padding: 0 12px; }
 zab--FrameButton, QFrame#card zab--FrameButton { background: {surface}; color: {text}; border: 1px solid {border}; border-radius: 8px; padding: 0; font-weight: 600; }
 zab--FrameButton:hover { background: {raised}; border-color: {lineStrong}; }
 zab--FrameButton:checked { background: {accent}; border-color: {accent}; color: {onAccent}; }

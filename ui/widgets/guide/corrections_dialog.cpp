@@ -8,6 +8,7 @@
 #include "ui/features/course/link.h"
 #include "ui/features/files/paged_pdf.h"
 #include "ui/features/files/whole_file.h"
+#include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/save_dialog.h"
 
 #include <QBoxLayout>
@@ -28,6 +29,7 @@ CorrectionsDialog::CorrectionsDialog(QWidget& window, const Theme& theme)
       m_status(new QLabel) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Corrections"));
+    showToClass(*m_page);
     m_page->setOpenLinks(false);
     m_page->setAccessibleName(windowTitle());
     m_page->document()->setDocumentMargin(12);

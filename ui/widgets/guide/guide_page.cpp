@@ -6,6 +6,7 @@
 #include "ui/features/course/study_record.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/guide/corrections_dialog.h"
 #include "ui/widgets/guide/guide_run.h"
@@ -166,6 +167,7 @@ void GuidePage::build() {
 
 QWidget* GuidePage::makeEntryCard() {
     m_answer = new QTextBrowser;
+    showToClass(*m_answer);
     m_answer->setFrameShape(QFrame::NoFrame);
     m_answer->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
     auto* buttons = new QHBoxLayout;
@@ -214,7 +216,7 @@ void GuidePage::connectParts() {
 void GuidePage::dress() {
     if (!m_search) return;
     const WindowLayout& window = m_shell.mode.layout();
-    const int em = window.fullScreen ? window.textPixels : window.textPixels * 15 / 14;
+    const int em = window.isPresenting() ? window.panelTextPixels : window.textPixels * 15 / 14;
     const QString sheet = QStringLiteral(
                               "* { font-size: %1px; } QLabel#guideTitle { font-size: %2px; font-weight: 700; }"
                               "QTreeView::item { padding: 4px 8px; } QLineEdit { padding: 7px; }"
@@ -224,7 +226,7 @@ void GuidePage::dress() {
     if (sheet != styleSheet()) setStyleSheet(sheet);
     layout()->setContentsMargins(window.isPhone ? QMargins(8, 8, 8, 8) : QMargins(24, 14, 24, 20));
     m_body->setDirection(window.isUpright ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_body->setStretch(0, window.isUpright || window.fullScreen ? 2 : 3);
+    m_body->setStretch(0, window.isUpright || window.isPresenting() ? 2 : 3);
     // The window's messages appear at the bottom, where they would cover the buttons.
     m_answer->parentWidget()->layout()->setContentsMargins(16, 14, 16,
                                                            window.isUpright || window.fullScreen ? 16 : 7 * em);

@@ -83,7 +83,8 @@ void GuideRun::follow() {
 
 void GuideRun::tell(bool isAnswered) {
     const GuideEntry* entry = m_entry;
-    UserMessage message{.owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true};
+    UserMessage message{
+        .owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true, .isForClass = true};
     if (entry->grade) message.text = tr("Claim: %1").arg(message.text);
     if (!isAnswered) {
         message.text = paragraphText({message.text, tr("Click Next or Play to find out.")});

@@ -92,7 +92,10 @@ void installHelp(Shell& shell) {
                  .tip = QT_TRANSLATE_NOOP("Shell", "What the colors and symbols mean"),
                  .keys = "F2",
                  .menu = {"help", 11}},
-                [&shell] { (new LegendDialog(shell.bench.appearance.theme(), &shell.window))->open(); });
+                [&shell] {
+                    const bool isEnlarged = shell.mode.layout().hasClassWindow;
+                    (new LegendDialog(shell.bench.appearance.theme(), &shell.window, isEnlarged))->open();
+                });
     actions.add(
         {.id = "help.keys",
          .label = QT_TRANSLATE_NOOP("Shell", "Keyboard shortcuts"),

@@ -8,6 +8,7 @@
 #include "ui/views/kit/marks.h"
 #include "ui/views/timeline/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
+#include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/help/legend_terms.h"
 
 #include <QDialogButtonBox>
@@ -56,7 +57,8 @@ QPixmap serverSign(const Theme& theme, double ratio, const QString& word, const 
 }  // namespace
 
 // The signs have one size, whatever the size of the letters is.
-LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent), m_theme(theme.isDark() ? Theme::dark() : Theme::light()), m_grid(new QGridLayout) {
+LegendDialog::LegendDialog(const Theme& theme, QWidget* parent, bool isEnlarged)
+    : QDialog(parent), m_theme(theme.isDark() ? Theme::dark() : Theme::light()), m_grid(new QGridLayout), m_signRatio(devicePixelRatioF() * (isEnlarged ? 2 : 1)) {
     setWindowTitle(tr("Legend"));
     setAttribute(Qt::WA_DeleteOnClose);
     auto* column = new QVBoxLayout(this);
@@ -64,6 +66,7 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     page->setLayout(m_grid);
     m_grid->setContentsMargins(0, 0, 0, 0);
     auto* scroll = new QScrollArea;   // a small screen, or large letters
+    showToClass(*scroll);
     scroll->setAccessibleName(windowTitle());
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
@@ -72,13 +75,16 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     m_grid->setHorizontalSpacing(12);
     m_grid->setVerticalSpacing(5);
     addStates();
+    if (isEnlarged) addPackets();
     addProperties();
     const int below = m_row;
     addTimelineLines();
-    m_row = 0;
-    m_column = 3;
-    m_grid->setColumnMinimumWidth(2, 18);
-    addPackets();
+    if (!isEnlarged) {
+        m_row = 0;
+        m_column = 3;
+        m_grid->setColumnMinimumWidth(2, 18);
+        addPackets();
+    }
     addFutures();
     m_row = std::max(m_row, below);
     addTimelineMarks();
@@ -116,7 +122,7 @@ void LegendDialog::addRow(const QPixmap& sign, const QString& text) {
 }
 
 QPixmap LegendDialog::pill(const QString& word, Ink fill, Ink ink) const {
-    return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
+    return picture({kSignWidth, kSignHeight}, m_signRatio, [&](std::vector<ShapeGroup>& groups) {
         const ShapeBuilder draw(m_theme, 1);
         ShapeGroup g;
         const QRectF r(1, 2, kSignWidth - 2, kSignHeight - 4);
@@ -132,9 +138,9 @@ void LegendDialog::addStates() {
     addRow(pill(QStringLiteral("FOLLOWING"), Ink::Following, Ink::OnFollowing), tr("follows the leader, votes, and sends ACKs"));
     addRow(pill(QStringLiteral("LEADING"), Ink::Leading, Ink::OnLeading), tr("is the leader, or has just been elected; shown with a crown"));
     addRow(pill(QStringLiteral("OBSERVING"), Ink::Observing, Ink::OnObserving), tr("receives committed writes but does not vote"));
-    addRow(serverSign(m_theme, devicePixelRatioF(), StageText::tr("DOWN"), crashedColors(m_theme.isDark()), Ink::TextSoft, true),
+    addRow(serverSign(m_theme, m_signRatio, StageText::tr("DOWN"), crashedColors(m_theme.isDark()), Ink::TextSoft, true),
            tr("is not running; its disk contents are shown below it"));
-    addRow(serverSign(m_theme, devicePixelRatioF(), StageText::tr("FROZEN"), frozenColors(m_theme.isDark()), Ink::Text),
+    addRow(serverSign(m_theme, m_signRatio, StageText::tr("FROZEN"), frozenColors(m_theme.isDark()), Ink::Text),
            tr("does nothing until it thaws; its connections stay open"));
     addRow(pill(QStringLiteral("DISCOVERY"), Ink::Sync, Ink::OnSync), tr("ELECTION, DISCOVERY, SYNCHRONIZATION: recovery; BROADCAST: normal operation"));
 }
@@ -142,7 +148,7 @@ void LegendDialog::addStates() {
 void LegendDialog::addProperties() {
     addHeading(tr("Properties and disabled rules"));
     const auto chip = [&](bool violated) {
-        return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
+        return picture({kSignWidth, kSignHeight}, m_signRatio, [&](std::vector<ShapeGroup>& groups) {
             const ShapeBuilder draw(m_theme, 1);
             ShapeGroup g;
             const QRectF r((kSignWidth - 34) / 2.0, 1, 34, kSignHeight - 2);
@@ -154,8 +160,8 @@ void LegendDialog::addProperties() {
     };
     addRow(chip(false), tr("warning badge: this run has a rule disabled or includes a real ZooKeeper bug"));
     addRow(chip(true), tr("a protocol property is violated"));
-    QPixmap lamps(QSize(kSignWidth, kSignHeight) * devicePixelRatioF());
-    lamps.setDevicePixelRatio(devicePixelRatioF());
+    QPixmap lamps(QSize(kSignWidth, kSignHeight) * m_signRatio);
+    lamps.setDevicePixelRatio(m_signRatio);
     lamps.fill(Qt::transparent);
     QPainter painter(&lamps);
     paintPropertyMark(painter, QRectF(kSignWidth / 2.0 - 20, 5, 14, 14), true, m_theme);
@@ -166,7 +172,7 @@ void LegendDialog::addProperties() {
 
 void LegendDialog::addPackets() {
     addHeading(tr("Packets (the arrow shows the direction)"));
-    addRow(serverSign(m_theme, devicePixelRatioF(), tr("vote S3"), {candidateColor(ServerId{3}, m_theme.isDark()), {}, {}}, Ink::Surface),
+    addRow(serverSign(m_theme, m_signRatio, tr("vote S3"), {candidateColor(ServerId{3}, m_theme.isDark()), {}, {}}, Ink::Surface),
            tr("an election vote; in the views, each candidate has a color"));
     addRow(pill(tr("vote S3"), Ink::Stale, Ink::OnStale), tr("a vote from a round older than the receiver's"));
     addRow(pill(QStringLiteral("LEADERINFO"), Ink::Sync, Ink::OnSync), tr("discovery and synchronization"));
@@ -179,7 +185,7 @@ void LegendDialog::addPackets() {
 
 template <class Draw>
 void LegendDialog::addDrawn(const QString& text, Draw draw) {
-    addRow(picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) { draw(groups.emplace_back()); }), text);
+    addRow(picture({kSignWidth, kSignHeight}, m_signRatio, [&](std::vector<ShapeGroup>& groups) { draw(groups.emplace_back()); }), text);
 }
 
 void LegendDialog::addFutures() {

@@ -14,7 +14,8 @@ class LegendDialog : public QDialog {
     Q_OBJECT
 
 public:
-    explicit LegendDialog(const Theme& theme, QWidget* parent = nullptr);
+    /// For the class window, which enlarges it, the legend has one column and finer signs.
+    explicit LegendDialog(const Theme& theme, QWidget* parent = nullptr, bool isEnlarged = false);
 
 private:
     void addHeading(const QString& text);
@@ -32,6 +33,7 @@ private:
 
     Theme m_theme;
     QGridLayout* m_grid;
+    double m_signRatio;
     int m_row = 0;
     int m_column = 0;
 };

@@ -15,7 +15,7 @@ void installHome(Shell& shell) {
             shell.bench.client.post(Pause{});
             shell.messages.withdraw("run");
             shell.messages.expire(UserMessage::Until::NextRequest);
-            shell.mode.set(&WindowState::presents, false);
+            if (shell.mode.layout().fullScreen) shell.mode.set(&WindowState::presents, false);
             shell.mode.set(&WindowState::isGuide, false);
             shell.mode.set(&WindowState::isPathEnd, false);
             shell.mode.set(&WindowState::isHome, true);

@@ -2,6 +2,7 @@
 #include "ui/widgets/home/path_end_page.h"
 
 #include "ui/features/course/study_record.h"
+#include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
@@ -20,6 +21,7 @@ PathEndPage::PathEndPage(Shell& shell)
       m_challenge((new FrameButton)->asPrimary()),
       m_lessons(new FrameButton),
       m_again(new FrameButton) {
+    showToClass(*this);
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
     setProperty("keyboardPart", true);
@@ -85,7 +87,7 @@ void PathEndPage::refresh() {
 
 void PathEndPage::arrange() {
     const WindowLayout& window = m_shell.mode.layout();
-    const int em = window.fullScreen ? window.textPixels * 4 / 5 : window.textPixels;
+    const int em = window.isPresenting() ? window.panelTextPixels * 4 / 5 : window.textPixels;
     const QString sheet = QStringLiteral(
                               "* { font-size: %1px; } QLabel#pathHeading { font-size: %2px; font-weight: 800; }"
                               "QLabel#takeaway { font-size: %3px; font-weight: 600; }")

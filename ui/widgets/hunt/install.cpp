@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The search for violations.
+#include "ui/widgets/controls/for_class.h"
 #include "ui/widgets/hunt/hunt_dialog.h"
 #include "ui/widgets/shell/features.h"
 
@@ -10,6 +11,7 @@ namespace {
 HuntDialog& huntDialogOf(Shell& shell) {
     if (auto* made = shell.window.findChild<HuntDialog*>()) return *made;
     auto* dialog = new HuntDialog(&shell.window);
+    showToClass(*dialog);
     // The dialog keeps the focus after it opens a finding, so it must handle a clicker's keys too.
     for (const auto& [key, id] : {std::pair(Qt::Key_PageDown, "run.next"), std::pair(Qt::Key_PageUp, "run.back")})
         dialog->addAction(QString(), key, &shell.actions.action(id), &QAction::trigger);

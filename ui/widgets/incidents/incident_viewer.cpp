@@ -154,7 +154,7 @@ void IncidentViewer::show() {
     m_firstView.reset();
     for (const char* panel : {kDefaultView, "timeline", "summary"}) m_shell.show(panel);
     m_shell.mode.set(&WindowState::hasOnlySummary, !hasHistory());
-    if (!m_shell.mode.state().presents) m_firstView = m_shell.mode.layout().view;
+    if (!m_shell.mode.state().isPresenting()) m_firstView = m_shell.mode.layout().view;
     connect(&m_shell.bench.feed, &TraceFeed::batchArrived, this, &IncidentViewer::frameTimeline,
             Qt::SingleShotConnection);
     m_shell.refresh();
@@ -162,7 +162,8 @@ void IncidentViewer::show() {
 
 // The drawers belong to the first look at an incident. Another view, or a class, gets the whole window.
 void IncidentViewer::makeRoom() {
-    if (!m_isShown || !m_firstView || (m_shell.mode.layout().view == m_firstView && !m_shell.mode.state().presents))
+    if (!m_isShown || !m_firstView ||
+        (m_shell.mode.layout().view == m_firstView && !m_shell.mode.state().isPresenting()))
         return;
     m_firstView.reset();
     for (const char* drawer : {"timeline", "summary"}) m_shell.hide(drawer);

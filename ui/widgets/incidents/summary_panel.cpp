@@ -71,7 +71,7 @@ QString SummaryPanel::findingHtml(const real::SummaryLine& finding, int number) 
 void SummaryPanel::refresh() {
     if (!isVisible()) return;
     const Theme& theme = m_shell.bench.appearance.theme();
-    const int pixels = m_shell.mode.layout().textPixels;
+    const int pixels = m_shell.mode.layout().panelTextPixels;
     QString html =
         QStringLiteral(
             "<style>a { color: %1; text-decoration: none; } .plain { color: %2; } p { margin: 6px 0; }"

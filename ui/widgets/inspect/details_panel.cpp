@@ -176,7 +176,7 @@ void DetailsPanel::refresh() {
 }
 
 // An answer is for the whole class to read, while the lines of a real log need the room.
-int DetailsPanel::textPixels() const { return m_shell.mode.layout().textPixels * (m_evidence ? 7 : 8) / 7; }
+int DetailsPanel::textPixels() const { return m_shell.mode.layout().panelTextPixels * (m_evidence ? 7 : 8) / 7; }
 
 void DetailsPanel::showPage(bool keepsPlace) {
     setPage(html(), textPixels(), keepsPlace);

@@ -42,7 +42,7 @@ void closeDetailsWithTheirSubject(Shell& shell) {
     QObject::connect(&shell.documents, &Documents::opened, &shell, close);
     QObject::connect(&shell.bench.client, &LabClient::startedOver, &shell, close);
     QObject::connect(&shell, &Shell::refreshed, &shell, [&shell, close, presented = false, asked = false]() mutable {
-        const bool presents = shell.mode.state().presents, asks = hasOpenQuestion(shell.progress());
+        const bool presents = shell.mode.state().isPresenting(), asks = hasOpenQuestion(shell.progress());
         const bool hasBegun = (presents && !presented) || (asks && !asked);
         presented = presents;
         asked = asks;
@@ -91,9 +91,10 @@ void addSimulatorPanels(Shell& shell) {
                     .widget = new ConsolePanel(bench)});
     const auto hasRoom = [&shell] {
         constexpr int kLettersOfFullBar = 80;
-        const WindowState& state = shell.mode.state();
+        const WindowLayout& layout = shell.mode.layout();
         const bool isSandbox = shell.progress().start != RunPlace() && !shell.progress().attempt;
-        return isSandbox && !state.presents && state.size.width() >= kLettersOfFullBar * shell.mode.layout().textPixels;
+        return isSandbox && !layout.fullScreen &&
+               shell.mode.state().size.width() >= kLettersOfFullBar * layout.textPixels;
     };
     shell.actions.add({.id = "console",
                        .label = QT_TRANSLATE_NOOP("Shell", "Console"),

@@ -86,7 +86,7 @@ void FirstHourPath::offerWayBack() {
 // A lecturer without a plan may want to stay, and a clicker's spare press must not take the lesson away.
 bool FirstHourPath::leaveEndedLesson() {
     if (!m_lessons.endedLesson() || m_shell.bench.feed.waits()) return false;
-    if (m_shell.mode.state().presents && !m_lessons.plan()) return false;
+    if (m_shell.mode.state().isPresenting() && !m_lessons.plan()) return false;
     if (m_shell.mode.state().isRunOfGuide) return false;
     const CourseLesson* next = m_lessons.following();
     if (next) {

@@ -154,7 +154,7 @@ void LessonMenus::followRun() {
     UserMessage message{"lesson", {}};
     // For a newcomer, the last caption is the takeaway, and Next leads on.
     const bool leadsOn = m_plan == &firstHour() || (lesson && isStory(*lesson));
-    if (hasEnded && !state.presents && !state.isHome && !(lesson && leadsOn)) {
+    if (hasEnded && !state.isPresenting() && !state.isHome && !(lesson && leadsOn)) {
         message = endOfLesson(lesson);
     } else if (m_study.hasRepeated() && !state.isHome) {
         message.text = tr("That was a question you missed earlier.");

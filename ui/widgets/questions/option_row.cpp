@@ -58,7 +58,7 @@ void OptionRow::refresh() {
     QString status;
     if (m_poll.takesVotes() && phoneVotes() > 0) status = tr("Phone votes: %1").arg(phoneVotes());
     if (m_count->isCounting()) status = tr("Type the number of hands, then press Enter.");
-    m_shell.messages.post({"votes", status});
+    m_shell.messages.post({.owner = "votes", .text = status, .isForClass = !m_count->isCounting()});
     announce();
 }
 
@@ -102,10 +102,7 @@ void OptionRow::showTile(std::size_t option) {
 
 void OptionRow::fitTexts() {
     layout()->activate();
-    int pixels = height();
-    for (const OptionTile* tile : m_tiles)
-        if (!tile->isHidden()) pixels = std::min(pixels, tile->fittingPixels());
-    for (OptionTile* tile : m_tiles) tile->setTextPixels(pixels);
+    OptionTile::fitTexts(m_tiles);
 }
 
 void OptionRow::resizeEvent(QResizeEvent*) { fitTexts(); }

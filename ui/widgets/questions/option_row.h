@@ -21,6 +21,9 @@ class OptionRow : public QWidget {
 public:
     OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMode& study);
 
+    /// A tile without an option has no text.
+    const std::vector<OptionTile*>& tiles() const { return m_tiles; }
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
 

@@ -69,10 +69,15 @@ int OptionTile::fittingPixels() const {
     return pixels;
 }
 
-void OptionTile::setTextPixels(int pixels) {
-    m_pixels = pixels;
-    m_hands->setGeometry(votesBox());
-    update();
+void OptionTile::fitTexts(std::span<OptionTile* const> tiles) {
+    int pixels = tiles.front()->height();
+    for (const OptionTile* tile : tiles)
+        if (!tile->isHidden()) pixels = std::min(pixels, tile->fittingPixels());
+    for (OptionTile* tile : tiles) {
+        tile->m_pixels = pixels;
+        tile->m_hands->setGeometry(tile->votesBox());
+        tile->update();
+    }
 }
 
 void OptionTile::resizeEvent(QResizeEvent*) { m_hands->setGeometry(votesBox()); }

@@ -4,6 +4,8 @@
 
 #include <QAbstractButton>
 
+#include <span>
+
 class QSpinBox;
 
 namespace zab {
@@ -33,10 +35,8 @@ public:
 
     void setFace(const Face& face);
     const Face& face() const { return m_face; }
-    /// The largest size at which the whole text fits, or the smallest size that is tried.
-    int fittingPixels() const;
-    /// All options of a question get the same size.
-    void setTextPixels(int pixels);
+    /// Gives all options of a question the same text size, which is the largest that fits each.
+    static void fitTexts(std::span<OptionTile* const> tiles);
     QSpinBox& hands() const { return *m_hands; }
 
 protected:
@@ -44,6 +44,8 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    /// The largest size at which the whole text fits, or the smallest size that is tried.
+    int fittingPixels() const;
     QFont textFont(int pixels) const;
     QRect keyBox() const;
     QRect votesBox() const;

@@ -134,7 +134,7 @@ void QuestionActions::followPoll() {
 }
 
 void QuestionActions::showMessage() {
-    UserMessage message{"question", m_study.words()};
+    UserMessage message{.owner = "question", .text = m_study.words(), .isForClass = true};
     if (const std::optional<std::size_t> option = isAtAnswer() ? discussedOption() : std::nullopt) {
         const Question::Choice& choice = m_poll.question()->choices[*option];
         message.text =
@@ -147,7 +147,7 @@ void QuestionActions::showMessage() {
     const WindowState& state = m_shell.mode.state();
     if (state.isHome) m_shell.messages.withdraw("question");
     else m_shell.messages.post(std::move(message));
-    if (m_poll.takesVotes() && !m_study.isAlone() && !state.presents && !state.isHome) explainVoting();
+    if (m_poll.takesVotes() && !m_study.isAlone() && !state.isPresenting() && !state.isHome) explainVoting();
     else m_shell.messages.withdraw("voting");
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be done at a question, by the same keys in the class's window and in the presenter view.
+// What can be done at a question.
 #pragma once
 
 #include "engine/core/base/event.h"

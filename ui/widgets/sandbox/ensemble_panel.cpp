@@ -124,7 +124,7 @@ void EnsemblePanel::build() {
 void EnsemblePanel::applyTheme() {
     // The whole form fits, even where the text of the other drawers is larger.
     const WindowLayout& layout = m_shell.mode.layout();
-    const int pixels = layout.fullScreen ? std::max(14, m_window.height() / 48) : layout.textPixels;
+    const int pixels = layout.isPresenting() ? std::max(14, m_window.height() / 48) : layout.textPixels;
     const QString sheet =
         ensembleSheet(m_bench.appearance.theme()) +
         QStringLiteral("* { font-size: %1px; } QLabel#title { font-size: %2px; }").arg(pixels).arg(pixels * 4 / 3);

@@ -82,7 +82,7 @@ void SecondTry::send(const RequestPlan& plan) {
     const auto& connect = std::get<ConnectClient>(plan.preparation.front().front());
     const QString text = tr("%1 cannot open a session while it is cut off, so %2 was connected before the cut.")
                              .arg(actorText(connect.server, m_shell.bench.feed.myIds()), actorText(connect.client));
-    m_shell.messages.post({kSecondTry, text});
+    m_shell.messages.post({.owner = kSecondTry, .text = text, .isForClass = true});
 }
 
 void SecondTry::offerRetry(const RequestPlan& plan) {

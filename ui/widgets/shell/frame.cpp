@@ -67,6 +67,7 @@ Frame::Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Acti
       m_runPage(new QWidget),
       m_strip(framePart<QWidget>("actionStrip")),
       m_presenterSlot(framePart<QWidget>("presenterStrip")),
+      m_notesSlot(framePart<QWidget>("presenterNotes")),
       m_across(frameSplitter(Qt::Horizontal)),
       m_down(frameSplitter(Qt::Vertical)),
       m_overlay(new MessageOverlay(messages, *this)) {
@@ -85,7 +86,11 @@ Frame::Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Acti
     stripRows->addLayout(m_firstStripButtons = new QHBoxLayout);
     stripRows->addLayout(m_stripButtons = new QHBoxLayout);
     m_column->addWidget(m_strip);
-    m_column->addWidget(m_across, 1);
+    QHBoxLayout* middle = frameRow(nullptr);
+    middle->addWidget(m_across, 1);
+    middle->addWidget(m_notesSlot);
+    frameRow(m_notesSlot);
+    m_column->addLayout(middle, 1);
     m_column->addWidget(m_presenterSlot);
     frameRow(m_presenterSlot);
     m_down->addWidget(makeViewCard());
@@ -175,6 +180,10 @@ QStackedWidget& Frame::stackOf(PanelSpec::Area area) const {
 
 QWidget& Frame::viewArea() const { return *m_views; }
 
+QWidget& Frame::sidePanels() const { return *m_sidePanels; }
+
+QWidget& Frame::bottomPanels() const { return *m_bottomPanels; }
+
 int Frame::widthOfSideDrawer() const { return m_across->width() - m_down->width(); }
 
 void Frame::addPanel(PanelSpec spec) {
@@ -207,7 +216,10 @@ void Frame::setGoalBar(QWidget* bar) {
     m_column->insertWidget(m_column->indexOf(m_strip), bar);
 }
 
-void Frame::setPresenterStrip(QWidget* strip) { m_presenterSlot->layout()->addWidget(strip); }
+void Frame::setPresenterView(QWidget* strip, QWidget* notes) {
+    m_presenterSlot->layout()->addWidget(strip);
+    m_notesSlot->layout()->addWidget(notes);
+}
 
 void Frame::setTitle(const QString& title) { m_title->setText(title); }
 
@@ -230,7 +242,7 @@ void Frame::addButtons() {
     }
     for (const ActionSpec& spec : m_actions.specs()) {
         // The presenting controls have their own button that ends the presentation.
-        if (!(spec.button.leadsAway || spec.button.isEssential) || spec.id == "present") continue;
+        if (!(spec.button.leadsAway || spec.button.isEssential) || spec.id.starts_with("present")) continue;
         m_buttons.push_back({&spec, new FrameButton(m_actions.action(spec.id))});
         static_cast<QBoxLayout*>(m_presentingControls->layout())->insertWidget(0, m_buttons.back().widget);
     }
@@ -273,7 +285,7 @@ void Frame::refresh() {
 void Frame::apply(const WindowLayout& layout) {
     const std::optional<WindowLayout> before = std::exchange(m_applied, layout);
     const QWidget* focus = m_window.focusWidget();
-    if (m_home) m_home->setVisible(layout.home && !layout.guide && !layout.pathEnd);
+    if (m_home) m_home->setVisible(layout.isPlainHome());
     if (m_pathEnd) m_pathEnd->setVisible(layout.pathEnd);
     if (m_guide) m_guide->setVisible(layout.guide);
     m_runPage->setVisible(!layout.home);
@@ -288,18 +300,21 @@ void Frame::apply(const WindowLayout& layout) {
     m_viewSwitcher->setVisible(layout.hasRun && !layout.isQuiet);
     m_viewControls->setVisible(!layout.isQuiet);
     m_presenterSlot->setVisible(layout.presenterStrip);
+    m_notesSlot->setVisible(layout.presenterNotes);
     setTextPixels(*m_topBar, layout.textPixels);
     setTextPixels(*m_strip, layout.stripTextPixels);
     const int rowHeight = layout.controlTextPixels * 17 / 7;
     m_strip->setFixedHeight(layout.isPhone ? 2 * rowHeight + kFrameGap - 2 : rowHeight);
     wrapStrip(layout.isPhone);
     for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
-        setTextPixels(*drawer, layout.fullScreen ? layout.textPixels : 0);
+        setTextPixels(*drawer, layout.isPresenting() ? layout.panelTextPixels : 0);
     applyPanels(before.value_or(WindowLayout()));
     m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();
     // Presenting is applied last, because a new theme and a new window size change the state again.
-    if (!before || before->fullScreen != layout.fullScreen) applyPresenting(layout.fullScreen);
+    if (!before || before->fullScreen != layout.fullScreen) applyFullScreen(layout.fullScreen);
+    if (!before || before->isPresenting() != m_mode.layout().isPresenting())
+        m_appearance.setProjector(m_mode.layout().isPresenting());
 }
 
 void Frame::applyPanels(const WindowLayout& before) {
@@ -308,19 +323,25 @@ void Frame::applyPanels(const WindowLayout& before) {
         if (const PanelSpec* shown = panel(id)) stackOf(shown->area).setCurrentWidget(shown->widget);
     m_sidePanels->setVisible(!layout.sideDrawer.empty());
     m_bottomDrawer->setVisible(!layout.bottomDrawer.empty());
+    // A panel is no wider than its room in the class window, which would otherwise have to shrink the text.
+    const int widest = layout.hasClassWindow ? layout.classRoom.width() : QWIDGETSIZE_MAX;
+    const bool sharesRoom = layout.hasClassWindow && !layout.sideDrawer.empty();
+    m_bottomPanels->setMaximumWidth(sharesRoom ? widest - layout.sideWidth : widest);
+    m_sidePanels->setMaximumWidth(widest);
+    if (m_pathEnd) m_pathEnd->setMaximumWidth(widest);
     // A drawer keeps the size that the user drags it to for as long as it is open.
     if (before.sideDrawer.empty() || before.sideWidth != layout.sideWidth) m_across->setSizes({1, layout.sideWidth});
     if (before.bottomDrawer.empty() || before.bottomHeight != layout.bottomHeight)
         m_down->setSizes({1, layout.bottomHeight});
 }
 
-void Frame::applyPresenting(bool presents) {
-    if (presents) {
+void Frame::applyFullScreen(bool isOn) {
+    if (isOn) {
         m_statesBeforePresenting = m_window.windowState() & ~Qt::WindowFullScreen;
         m_window.showFullScreen();
+    } else if (m_window.isFullScreen()) {
+        m_window.setWindowState(m_statesBeforePresenting);
     }
-    m_appearance.setProjector(presents);
-    if (!presents && m_window.isFullScreen()) m_window.setWindowState(m_statesBeforePresenting);
 }
 
 }  // namespace zab

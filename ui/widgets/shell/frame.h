@@ -38,7 +38,8 @@ public:
     void setCaptionBar(QWidget* bar);
     /// Places the bar above the view. The bar controls its own visibility.
     void setGoalBar(QWidget* bar);
-    void setPresenterStrip(QWidget* strip);
+    /// Places the two forms of the presenter view: below the caption bar, and beside the view.
+    void setPresenterView(QWidget* strip, QWidget* notes);
     void setTitle(const QString& title);
     /// Shows a position such as "3 of 10" after the title. An empty string removes it.
     void setPlace(const QString& place);
@@ -49,6 +50,9 @@ public:
 
     /// Holds the view and nothing else.
     QWidget& viewArea() const;
+    /// These hold the open panel of each drawer, without tabs.
+    QWidget& sidePanels() const;
+    QWidget& bottomPanels() const;
     /// What the side drawer takes from the view; 0 if it is closed.
     int widthOfSideDrawer() const;
     /// What is left of the top bar while presenting. The caption bar gives it a place.
@@ -71,7 +75,7 @@ private:
     PanelTabs* makeTabs(PanelSpec::Area area);
     QStackedWidget& stackOf(PanelSpec::Area area) const;
     void apply(const WindowLayout& layout);
-    void applyPresenting(bool presents);
+    void applyFullScreen(bool isOn);
     void wrapStrip(bool hasTwoRows);
     void applyPanels(const WindowLayout& before);
 
@@ -90,7 +94,7 @@ private:
     QLabel *m_title = nullptr, *m_place = nullptr;
     QBoxLayout *m_waysOut = nullptr, *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
     QBoxLayout* m_firstStripButtons = nullptr;  ///< It is empty except on a phone.
-    QWidget *m_runPage, *m_strip, *m_presenterSlot;
+    QWidget *m_runPage, *m_strip, *m_presenterSlot, *m_notesSlot;
     QWidget *m_viewSwitcher = nullptr, *m_captionBar = nullptr;
     QWidget *m_topBar = nullptr, *m_presentingControls = nullptr, *m_bottomDrawer = nullptr;
     QWidget *m_home = nullptr, *m_guide = nullptr, *m_pathEnd = nullptr;

@@ -127,6 +127,7 @@ void Shell::refresh() {
 
 void Shell::followRun() {
     mode.set(&WindowState::textPercent, bench.appearance.textPercent());
+    mode.set(&WindowState::deskTextPercent, bench.appearance.deskTextPercent());
     if (m_isOpening) return;
     // The same for both sides of a comparison, so that nothing moves when the user acts in the other one.
     const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
@@ -182,7 +183,7 @@ void Shell::addPanel(PanelSpec spec) {
     if (spec.area == PanelSpec::Area::Side) action.isSearchable = false;  // its feature has an action with a button
     else action.menu = {isView ? "view" : "view.panels", spec.rank};
     actions.add(std::move(action), [this, isView, id = spec.id, widget = spec.widget] {
-        if (!isView && isShown(id) && (mode.state().presents || widget->isAncestorOf(window.focusWidget())))
+        if (!isView && isShown(id) && (mode.state().isPresenting() || widget->isAncestorOf(window.focusWidget())))
             return hide(id);
         show(id);
         emit panelEntered(widget);

@@ -10,7 +10,8 @@ void showMeaning(Messages& messages, const Term* term) {
     messages.post({.owner = "term",
                    .text = term ? term->definition() : QString(),
                    .until = UserMessage::Until::NextRequest,
-                   .hidesHints = true});
+                   .hidesHints = true,
+                   .isForClass = true});
 }
 
 }  // namespace zab

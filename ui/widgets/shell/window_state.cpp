@@ -6,30 +6,44 @@
 namespace zab {
 namespace {
 
-int frameTextPixels(const WindowState& state) {
+int textPixelsFor(QSize window, int percent, bool isForClass) {
     constexpr int kSmallest = 14;
     constexpr int kLettersAcross = 48;  // the top bar and the action strip need this many
-    const int height = state.size.height();
-    const int normal = std::max(kSmallest, state.presents ? (height + 39) / 40 : height / 64);
-    return std::max(kSmallest, std::min(normal * state.textPercent / 100, state.size.width() / kLettersAcross));
+    const int normal = std::max(kSmallest, isForClass ? (window.height() + 39) / 40 : window.height() / 64);
+    return std::max(kSmallest, std::min(normal * percent / 100, window.width() / kLettersAcross));
+}
+
+void chooseTextSizes(const WindowState& state, WindowLayout& layout) {
+    layout.textPixels = layout.panelTextPixels = textPixelsFor(state.size, state.textPercent, layout.isPresenting());
+    if (!layout.hasClassWindow) return;
+    layout.textPixels = textPixelsFor(state.size, state.deskTextPercent, false);
+    layout.classTextPixels = textPixelsFor(state.classSize, state.textPercent, true);
+    layout.classRoom = state.classSize * layout.panelTextPixels / layout.classTextPixels;
+}
+
+int sideWidthFor(QSize window, int textPixels) {
+    // The view needs a width of 44 times the text size, or it would have to draw everything smaller.
+    const int spare = window.width() - 46 * textPixels;
+    return std::min({25 * textPixels, window.width() * 2 / 5, std::max(spare, 20 * textPixels)});
 }
 
 }  // namespace
 
 WindowLayout layoutFor(const WindowState& state) {
     WindowLayout layout;
-    layout.textPixels = frameTextPixels(state);
+    layout.hasClassWindow = state.hasClassWindow();
+    layout.fullScreen = state.presents && !layout.hasClassWindow;
+    chooseTextSizes(state, layout);
     layout.guide = state.isHome && state.isGuide;
     layout.pathEnd = state.isHome && state.isPathEnd && !layout.guide;
-    layout.home = layout.guide || layout.pathEnd || (state.isHome && !state.presents);
+    layout.home = layout.guide || layout.pathEnd || (state.isHome && !layout.fullScreen);
     layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
     layout.isPhone = state.size.width() < 43 * layout.textPixels;
-    layout.fullScreen = state.presents;
-    layout.menuBar = !state.presents;
+    layout.menuBar = !layout.fullScreen;
     if (layout.home) return layout;
 
-    layout.topBar = !state.presents;
-    layout.controlTextPixels = state.presents ? std::max(13, state.size.height() / 72) : layout.textPixels;
+    layout.topBar = !layout.fullScreen;
+    layout.controlTextPixels = layout.fullScreen ? std::max(13, state.size.height() / 72) : layout.textPixels;
     layout.isQuiet = (state.isOnPath || state.isStory) && !state.showsEverything();
     layout.hasMessageRow = state.followsLesson;
     const bool hasRoomToSpare = state.bottomDrawer.empty() && state.size.height() >= 36 * layout.textPixels;
@@ -37,7 +51,8 @@ WindowLayout layoutFor(const WindowState& state) {
         layout.messageRowPixels = layout.isPhone ? layout.textPixels * 5 : layout.textPixels * 2 + 24;
     layout.actionStrip = !state.followsLesson;
     layout.options = state.hasQuestion;
-    layout.presenterStrip = state.presenter == WindowState::Presenter::Strip;
+    layout.presenterNotes = state.hasPresenterView && layout.hasClassWindow && state.isScreenPrivate;
+    layout.presenterStrip = state.hasPresenterView && !layout.presenterNotes;
     layout.view = !state.chosenView.empty() ? state.chosenView : state.heldView;
     if (layout.view.empty()) layout.view = state.neededView;
     if (layout.view.empty()) layout.view = kDefaultView;
@@ -48,10 +63,9 @@ WindowLayout layoutFor(const WindowState& state) {
         layout.sideDrawer = "summary";
         layout.bottomDrawer.clear();
     }
-    layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
-    // The view needs a width of 44 times the text size, or it would have to draw everything smaller.
-    const int spare = state.size.width() - 46 * layout.textPixels;
-    layout.sideWidth = std::min(layout.sideWidth, std::max(spare, 20 * layout.textPixels));
+    layout.sideWidth = sideWidthFor(state.size, layout.textPixels);
+    if (layout.hasClassWindow)
+        layout.sideWidth = std::min(sideWidthFor(layout.classRoom, layout.panelTextPixels), state.size.width() * 2 / 5);
     if (layout.isUpright) layout.sideWidth = state.size.height() / 3;
     constexpr int kLettersOfStrip = 84;
     layout.stripTextPixels = std::clamp(state.size.width() / kLettersOfStrip, 12, layout.controlTextPixels);
@@ -60,7 +74,7 @@ WindowLayout layoutFor(const WindowState& state) {
     // A real ensemble's timeline has no packets between its lanes, and no lanes for clients.
     if (state.realServers > 0)
         layout.bottomHeight =
-            std::min(layout.bottomHeight, (8 + 2 * std::max(3, state.realServers)) * layout.textPixels);
+            std::min(layout.bottomHeight, (8 + 2 * std::max(3, state.realServers)) * layout.panelTextPixels);
     return layout;
 }
 

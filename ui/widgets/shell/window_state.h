@@ -11,17 +11,14 @@ namespace zab {
 
 /// The fields are independent: a question can be open in a comparison while presenting.
 struct WindowState {
-    enum class Presenter : std::uint8_t {
-        Off,
-        Strip,      ///< below the caption bar, because there is only one screen
-        OwnScreen,  ///< a window of its own
-    };
-
     bool isHome = false;     ///< a page is shown instead of the run: Home, or one of the next two
     bool isGuide = false;    ///< that page is the study guide
     bool isPathEnd = false;  ///< that page ends the first hour
-    bool presents = false;
-    Presenter presenter = Presenter::Off;
+    bool presents = false;   ///< The user has chosen Present; see isPresenting().
+    bool hasPresenterView = false;
+    QSize classSize = {};  ///< The class window has this size, or would have. Empty: the class sees this window.
+    bool isScreenPrivate = false;  ///< Only the lecturer sees the screen that this window is on.
+    bool isBlank = false;
     bool wantsToStudy = false;  ///< the user's setting; see studies()
     bool isRunOfGuide = false;  ///< The study guide has opened the run, which is then shown like a lesson.
     bool hasPhones = false;     ///< Students can vote on their phones.
@@ -37,11 +34,15 @@ struct WindowState {
     std::string heldView = {};                     ///< Auto stays there for the action that was made in it.
     std::string sideDrawer = {}, bottomDrawer = {};
     QSize size{1366, 768};
-    int textPercent = 100;
+    int textPercent = 100;  ///< While presenting, this is the size for the class.
+    int deskTextPercent = 100;
     int realServers = 0;  ///< of a real ensemble, if one is shown
 
+    bool hasClassWindow() const { return (presents || hasPresenterView) && !classSize.isEmpty(); }
+    /// The class is watching, either this window in full screen or the class window.
+    bool isPresenting() const { return presents || hasClassWindow(); }
     /// Studying alone is suspended in front of a class.
-    bool studies() const { return wantsToStudy && !presents && presenter == Presenter::Off && !hasPhones; }
+    bool studies() const { return wantsToStudy && !presents && !hasPresenterView && !hasPhones; }
     /// The study guide's answers use all of ZooKeeper's terms, so its runs leave nothing out.
     bool showsEverything() const { return !hasDetailsLeftOut || wantsEverything || isRunOfGuide; }
     /// Such a story offers neither Why? nor Try it, because both answer in words that a newcomer has not met yet.
@@ -51,7 +52,7 @@ struct WindowState {
 
 struct WindowLayout {
     bool home = false, guide = false, pathEnd = false;  ///< The last two imply `home`.
-    bool fullScreen = false;
+    bool fullScreen = false, hasClassWindow = false;    ///< These two ways of presenting exclude each other.
     bool isQuiet = false;        ///< A newcomer sees only the controls that lead through the lesson.
     bool hasMessageRow = false;  ///< Messages have a row of their own below the view.
     int messageRowPixels = 0;    ///< That row keeps this height even while it is empty.
@@ -60,14 +61,19 @@ struct WindowLayout {
     bool hasRun = true;          ///< the views and the caption bar; without them, the side drawer fills the window
     bool hasWideStrip = false;   ///< The request buttons need not shrink, whichever others appear.
     bool menuBar = false, topBar = false;
-    bool actionStrip = false, options = false, presenterStrip = false;
+    bool actionStrip = false, options = false, presenterStrip = false, presenterNotes = false;
     std::string view, sideDrawer, bottomDrawer;
     int textPixels = 14;         ///< of the frame's buttons; its other sizes are multiples of this
     int stripTextPixels = 14;    ///< smaller while presenting, and beside a drawer
     int controlTextPixels = 14;  ///< smaller while presenting, because the controls are not for the class
+    int panelTextPixels = 14;    ///< Panels and pages use this size, which is large while presenting.
+    int classTextPixels = 0;     ///< The class window enlarges the panels' text to this size.
+    QSize classRoom = {};        ///< A panel of this size would fill the class window.
     int sideWidth = 0;           ///< This is the side drawer's width, or its height when it is below the view.
     int bottomHeight = 0;
 
+    bool isPresenting() const { return fullScreen || hasClassWindow; }
+    bool isPlainHome() const { return home && !guide && !pathEnd; }
     bool operator==(const WindowLayout&) const = default;
 };
 

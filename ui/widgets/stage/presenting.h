@@ -6,6 +6,7 @@
 
 namespace zab {
 
+class BlankCover;
 class Shell;
 
 class Presenting : public QObject {
@@ -14,9 +15,14 @@ public:
     explicit Presenting(Shell& shell);
 
 private:
+    void stop();
     void addBlankScreen();
+    void showBlank();
+    void sayWhatClassSees();
 
     Shell& m_shell;
+    BlankCover* m_cover = nullptr;
+    bool m_hadClassWindow = false;
 };
 
 }  // namespace zab

@@ -77,6 +77,11 @@ QAction& StageFrame::onlyAction() const {
     return m_actions.action(comparisonSideOf(m_feed) == 0 ? "compare.onlyA" : "compare.onlyB");
 }
 
+QString StageFrame::heading() const {
+    const bool hasOwnClock = m_feed.progress().comparison.value_or(SideBySide()).alignment != Alignment::Time;
+    return hasOwnClock ? accessibleName() + QStringLiteral(" · ") + m_origin->text() : accessibleName();
+}
+
 QString StageFrame::sentence() const { return m_words->text(); }
 
 QFont StageFrame::wordsFont(const Theme& theme) const {
@@ -109,7 +114,8 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     m_head->setVisible(progress.comparison.has_value());
     m_words->setVisible(progress.comparison.has_value());
     setStyleProperty(*this, "twin", progress.comparison && m_isShown ? letter : QString());
-    if (const QString name = progress.comparison ? ComparisonWords::of(side, branchName(progress.branch)) : QString();
+    if (const QString name =
+            progress.comparison ? ComparisonWords::of(side, publicBranchName(progress.branch)) : QString();
         name != accessibleName())
         setAccessibleName(name);
     if (!progress.comparison) return;
@@ -117,7 +123,7 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     setStyleProperty(*m_letter, "twin", letter);
     m_letter->setText(letter);
     m_letter->setFixedSize(QSize(3, 3) * m_name->fontInfo().pixelSize() / 2);
-    m_name->setText(branchName(progress.branch));
+    m_name->setText(publicBranchName(progress.branch));
     if (progress.comparison->alignment != Alignment::Time)
         m_origin->setText(timeText(m_feed.view()->now, m_feed.trace()));
     else m_origin->setText(wide ? branchOrigin(progress.branch) : QString());

@@ -22,6 +22,8 @@ public:
     StageFrame(const TraceFeed& feed, Actions& actions, bool isShown);
 
     StageView& stage() const { return *m_stage; }
+    /// In a comparison, these two return the branch's header as one line, and its caption.
+    QString heading() const;
     QString sentence() const;
     /// Returns the height that the lesson's longest caption needs in a frame of this width.
     int heightForWords(const Theme& theme, int width) const;

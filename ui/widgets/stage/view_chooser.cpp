@@ -38,7 +38,8 @@ ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_
 }
 
 bool ViewChooser::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) m_stages.setLostWidth(m_shell.frame.widthOfSideDrawer());
+    if (event->type() == QEvent::Resize && !m_shell.mode.layout().hasClassWindow)
+        m_stages.setLostWidth(m_shell.frame.widthOfSideDrawer());
     return QObject::eventFilter(watched, event);
 }
 
@@ -61,7 +62,9 @@ void ViewChooser::addSplitActions() {
 }
 
 bool ViewChooser::hasRoomFor(std::size_t panes) const {
-    const QSizeF pane = splitPane(0, panes, m_shell.mode.state().size - QSize(0, 200)).size();
+    const WindowState& state = m_shell.mode.state();
+    const QSize window = state.hasClassWindow() ? state.classSize : state.size;
+    const QSizeF pane = splitPane(0, panes, window - QSize(0, 200)).size();
     const QSizeF least = Canvas::kSmallestArea * Canvas::kSmallestPixels;
     return panes == 1 || (!m_shell.progress().comparison && pane.expandedTo(least) == pane);
 }

@@ -122,7 +122,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Escape) return QMainWindow::keyPressEvent(event);
     WindowMode& mode = m_shell->mode;
-    if (mode.state().sideDrawer.empty()) mode.set(&WindowState::presents, false);
+    if (mode.state().sideDrawer.empty()) m_shell->actions.action("present.stop").trigger();
     mode.set(&WindowState::sideDrawer, {});
     m_lens.select({});
     m_shell->frame.focusView();

@@ -32,21 +32,26 @@ QString BranchText::of(const Variation& variation) {
     return {};
 }
 
-}  // namespace
-
-QString branchName(const BranchInfo& branch) {
+QString nameOfBranch(const BranchInfo& branch, const QString& untitled) {
     if (!branch.name.empty() || !branch.script) return QString::fromStdString(branch.name);
     const Script& script = *branch.script;
     const std::string& title = script.branch.empty() ? script.title : script.branch;
     QStringList words;
     if (branch.variation) words << BranchText::of(*branch.variation);
     else if (branch.leftAt == kNoEvent)
-        words << (title.empty() ? QString::fromStdString(script.file)
-                                : QCoreApplication::translate("Lesson", title.c_str()));
+        words << (title.empty() ? untitled : QCoreApplication::translate("Lesson", title.c_str()));
     for (const BranchInfo::UserAction& deed : branch.deeds)
         words << actionWords(deed.command, deed.line, script.scenario.ensemble.myIds);
     return words.isEmpty() ? BranchText::tr("Just let time pass") : words.join(QStringLiteral(" · "));
 }
+
+}  // namespace
+
+QString branchName(const BranchInfo& branch) {
+    return nameOfBranch(branch, branch.script ? QString::fromStdString(branch.script->file) : QString());
+}
+
+QString publicBranchName(const BranchInfo& branch) { return nameOfBranch(branch, BranchText::tr("Untitled run")); }
 
 QString branchOrigin(const BranchInfo& branch) {
     if (branch.wasLesson) return BranchText::tr("Another lesson");

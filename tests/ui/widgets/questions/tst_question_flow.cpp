@@ -4,10 +4,8 @@
 #include "tests/ui/widgets/questions/question_window.h"
 #include "tests/waiting.h"
 #include "ui/features/course/curriculum.h"
-#include "ui/widgets/classroom/class_copy.h"
 #include "ui/widgets/classroom/phone_room.h"
-#include "ui/widgets/classroom/presenter_screens.h"
-#include "ui/widgets/classroom/presenter_window.h"
+#include "ui/widgets/classroom/presenter_strip.h"
 #include "ui/widgets/questions/plan_menus.h"
 #include "ui/words/narration/step_caption.h"
 
@@ -185,7 +183,7 @@ private slots:
     void theStripTellsTheAnswerWhileAKeyIsHeld() {
         toTheQuestion();
         press(Qt::Key_F7);
-        PresenterWindow& own = *part<PresenterScreens>().presenter();
+        auto& own = part<PresenterStrip>();
         QTest::keyPress(m_window->windowHandle(), Qt::Key_I);
         QVERIFY(wordsIn(own).contains("Equal logs"));
         QTest::keyRelease(m_window->windowHandle(), Qt::Key_I);
@@ -194,13 +192,12 @@ private slots:
         QVERIFY(own.isAncestorOf(QApplication::focusWidget()));
     }
 
-    void theClassSeesNothingOfTheLecturersScreen() {
+    void theStripHidesTheAnswerBelowTheOptions() {
         toTheQuestion();
         press(Qt::Key_F7);
-        PresenterWindow& own = *part<PresenterScreens>().presenter();
-        QVERIFY(own.isVisible() && own.isFolded() &&
-                !wordsIn(own).contains(
-                    QRegularExpression("Equal logs|Wait a minute")));  // on one screen the class may see the strip
+        auto& own = part<PresenterStrip>();
+        QVERIFY(own.isVisible() && !wordsIn(own).contains(QRegularExpression(
+                                       "Equal logs|Wait a minute")));  // on one screen the class may see the strip
         for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F5}) {
             press(key);
             QVERIFY(soon([&] {
@@ -208,30 +205,6 @@ private slots:
                        own.mapToGlobal(QPoint()).y() >= tile(1).mapToGlobal(tile(1).rect().bottomLeft()).y();
             }));
         }
-        own.setParent(nullptr);  // as with a second screen
-        own.setFolded(false);
-        own.show();
-        own.resize(1366, 700);
-        const QString secret = wordsIn(own), open = wordsIn(*m_window);
-        QVERIFY(open.contains("The second"));
-        for (const char* words : {"Wait a minute.", "Equal logs, larger id.", "Correct answer", " elapsed"})
-            QVERIFY2(secret.contains(words) && !open.contains(words), words);
-        for (const char* words : {"Small ids win.", "Compare the logs.", "The end."})
-            QVERIFY2(!open.contains(words), words);
-        QCOMPARE(tile(2).accessibleDescription(), tile(1).accessibleDescription());
-
-        own.activateWindow();
-        own.setFocus();
-        QVERIFY(QTest::qWaitForWindowActive(&own));
-        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_7, Qt::Key_PageDown}) press(key);
-        QCOMPARE(tile(1).accessibleDescription(), "wrong; Misconception: Small ids win.; 7 of 7");
-        const auto middle = [&] {
-            const QImage copy = own.findChild<ClassCopy*>()->picture().toImage();
-            return copy.isNull() ? QColor() : copy.pixelColor(copy.rect().center());
-        };
-        QVERIFY(soon([&] { return middle().isValid() && middle() != Qt::black; }));
-        click("blank", &own);
-        QVERIFY(soon([&] { return middle() == Qt::black; }));
     }
 
     void aPlanLeadsThroughItsLessonsByOneClock() {

@@ -8,8 +8,6 @@ using namespace zab;
 
 namespace {
 
-using Presenter = WindowState::Presenter;
-
 QString shownParts(const WindowLayout& layout) {
     const std::pair<bool, const char*> parts[] = {
         {layout.home, "home"},
@@ -19,6 +17,8 @@ QString shownParts(const WindowLayout& layout) {
         {layout.actionStrip, "actions"},
         {layout.options, "options"},
         {layout.presenterStrip, "presenter"},
+        {layout.presenterNotes, "notes"},
+        {layout.hasClassWindow, "class"},
     };
     QStringList shown;
     for (const auto& [isShown, name] : parts)
@@ -46,17 +46,23 @@ private slots:
         row("question", {.followsLesson = true, .hasQuestion = true}, "menus top options view=overview");
         row("home", {.isHome = true}, "home menus");
         row("home covers the run",
-            {.isHome = true, .presenter = Presenter::Strip, .hasQuestion = true, .sideDrawer = "details"},
-            "home menus");
+            {.isHome = true, .hasPresenterView = true, .hasQuestion = true, .sideDrawer = "details"}, "home menus");
         row("presenting a lesson", {.presents = true, .followsLesson = true}, "fullScreen view=overview");
         row("presenting the sandbox", {.presents = true}, "fullScreen actions view=overview");
         row("presenting a question", {.presents = true, .followsLesson = true, .hasQuestion = true},
             "fullScreen options view=overview");
         row("home is never presented", {.isHome = true, .presents = true}, "fullScreen actions view=overview");
-        row("presenter on one screen", {.presents = true, .presenter = Presenter::Strip, .followsLesson = true},
+        row("presenter on one screen", {.presents = true, .hasPresenterView = true, .followsLesson = true},
             "fullScreen presenter view=overview");
-        row("presenter on two screens", {.presents = true, .presenter = Presenter::OwnScreen, .followsLesson = true},
-            "fullScreen view=overview");
+        constexpr QSize kProjector(1024, 768);
+        row("a projector that is not used", {.classSize = kProjector}, "menus top actions view=overview");
+        row("presenting on a projector", {.presents = true, .classSize = kProjector, .isScreenPrivate = true},
+            "menus top actions class view=overview");
+        row("presenter on two screens", {.hasPresenterView = true, .classSize = kProjector, .isScreenPrivate = true},
+            "menus top actions notes class view=overview");
+        row("presenter on the class's screen", {.hasPresenterView = true, .classSize = kProjector},
+            "menus top actions presenter class view=overview");
+        row("home on the laptop", {.isHome = true, .presents = true, .classSize = kProjector}, "home menus class");
         row("the run needs a view", {.followsLesson = true, .neededView = "locks"}, "menus top view=locks");
         row("the user's view wins", {.followsLesson = true, .chosenView = "tree", .neededView = "locks"},
             "menus top view=tree");
@@ -98,7 +104,7 @@ private slots:
         QVERIFY(!WindowState().studies());
         QVERIFY((WindowState{.wantsToStudy = true}.studies()));
         QVERIFY(!(WindowState{.presents = true, .wantsToStudy = true}.studies()));
-        QVERIFY(!(WindowState{.presenter = Presenter::Strip, .wantsToStudy = true}.studies()));
+        QVERIFY(!(WindowState{.hasPresenterView = true, .wantsToStudy = true}.studies()));
     }
 };
 

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/classroom/presenter_notes.h"
+
+#include "ui/features/course/poll.h"
+#include "ui/widgets/classroom/presenter_votes.h"
+#include "ui/widgets/classroom/presenter_words.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QLabel>
+
+namespace zab {
+namespace {
+
+QLabel* wrappingNoteLabel(const char* name) {
+    auto* label = new QLabel;
+    label->setObjectName(QLatin1String(name));
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    return label;
+}
+
+}  // namespace
+
+PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
+    : m_shell(shell),
+      m_words(words),
+      m_poll(shell.part<Poll>()),
+      m_clock(new FrameButton),
+      m_place(wrappingNoteLabel("soft")),
+      m_answer(makeBox("rightAnswer")),
+      m_notes(makeBox("notes")),
+      m_next(makeBox("nextText")),
+      m_votes(new PresenterVotes(m_poll)) {
+    setFrameShape(QFrame::NoFrame);
+    setWidgetResizable(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setFocusPolicy(Qt::TabFocus);
+    m_clock->setObjectName(QStringLiteral("lectureClock"));
+    m_clock->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* content = new QWidget;
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins({});
+    for (QWidget* part :
+         std::initializer_list<QWidget*>{m_clock, m_answer.card, m_votes, m_notes.card, m_next.card, m_place})
+        column->addWidget(part);
+    column->addStretch();
+    setWidget(content);
+    connect(m_clock, &QToolButton::clicked, this, [this] {
+        m_words.restartLectureTime();
+        showClocks();
+    });
+    m_tick.setInterval(1000);
+    connect(&m_tick, &QTimer::timeout, this, &PresenterNotes::showClocks);
+    connect(&shell, &Shell::refreshed, this, &PresenterNotes::refresh);
+}
+
+PresenterNotes::Box PresenterNotes::makeBox(const char* name) {
+    const Box box{new Card, wrappingNoteLabel("soft"), wrappingNoteLabel(name)};
+    box.card->column()->setSpacing(2);
+    box.card->column()->addWidget(box.heading);
+    box.card->column()->addWidget(box.text);
+    return box;
+}
+
+void PresenterNotes::Box::show(const QString& title, const QString& words) const {
+    heading->setText(title);
+    text->setText(words);
+    card->setVisible(!words.isEmpty());
+}
+
+void PresenterNotes::setPhones(int phones) {
+    m_phones = phones;
+    refresh();
+}
+
+void PresenterNotes::refresh() {
+    const WindowLayout& layout = m_shell.mode.layout();
+    if (!layout.presenterNotes) return m_tick.stop();
+    if (!m_tick.isActive()) m_tick.start();
+    if (const QString name = tr("Presenter view"); name != accessibleName()) setAccessibleName(name);
+    m_answer.show(tr("Correct answer"), m_words.answer());
+    m_notes.show(tr("Notes"), m_words.notes().join(QStringLiteral("\n\n")));
+    // At a question, the next caption is usually the answer.
+    const QString next = m_words.nextCaption();
+    m_next.show(tr("Next caption"), m_words.answer().endsWith(next) ? QString() : next);
+    m_votes->setVisible(m_poll.question() != nullptr);
+    m_votes->refresh(m_phones);
+    m_clock->setToolTip(tr("Restarts the timer"));
+    showClocks();
+    // A lesson keeps the width between its notes, so that the picture does not move.
+    const bool hasBoxes = m_shell.mode.state().followsLesson || !m_notes.card->isHidden() || !m_next.card->isHidden();
+    setTextPixels(*this, layout.textPixels);
+    const int clockWidth = m_clock->fontMetrics().horizontalAdvance(m_clock->text()) / layout.textPixels + 3;
+    setFixedWidth((hasBoxes ? 23 : clockWidth) * layout.textPixels);
+}
+
+void PresenterNotes::showClocks() {
+    m_clock->setText(m_words.lectureTime());
+    const QString place = m_shell.mode.state().followsLesson ? m_words.place() : QString();
+    m_place->setText((m_words.questionTime() + u'\n' + place).trimmed());
+}
+
+}  // namespace zab

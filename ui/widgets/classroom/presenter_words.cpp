@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/classroom/presenter_words.h"
+
+#include "engine/script/player/caption_numbers.h"
+#include "ui/features/course/lecture_cues.h"
+#include "ui/features/course/poll.h"
+#include "ui/widgets/questions/plan_menus.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/words/text/branch_words.h"
+#include "ui/words/text/engine_text.h"
+
+namespace zab {
+namespace {
+
+QString minutesAndSeconds(qint64 seconds) { return QString::asprintf("%lld:%02lld", seconds / 60, seconds % 60); }
+
+}  // namespace
+
+PresenterWords::PresenterWords(Shell& shell)
+    : QObject(&shell), m_shell(shell), m_poll(shell.part<Poll>()), m_plans(shell.part<PlanMenus>()) {
+    connect(&m_poll, &Poll::changed, this, &PresenterWords::followPoll);
+}
+
+QString PresenterWords::place() const {
+    const Progress& progress = m_shell.progress();
+    if (!progress.branch.tells) return publicBranchName(progress.branch);
+    const auto number = [&progress](int beat) {
+        return QString::fromStdString(numberOfCaption(*progress.branch.script, beat));
+    };
+    return tr("Step %1 of %2 · %3")
+        .arg(number(progress.beat), number(progress.beats), publicBranchName(progress.branch));
+}
+
+QStringList PresenterWords::notes() const {
+    const Progress& progress = m_shell.progress();
+    QStringList notes = lectureCuesAt(progress).notes;
+    for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(progress.myIds.in(problem)));
+    return notes;
+}
+
+QString PresenterWords::nextCaption() const {
+    QString next = lectureCuesAt(m_shell.progress()).next;
+    if (!next.isEmpty() || !m_shell.mode.state().followsLesson) return next;
+    const QKeySequence key = m_shell.actions.action("lesson.next").shortcut();
+    return tr("None. Press %1 for the next lesson.").arg(key.toString(QKeySequence::NativeText));
+}
+
+QString PresenterWords::answer() const {
+    const Question* question = m_poll.question();
+    if (!question) return {};
+    return tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text)) + u'\n' +
+           lessonText(question->reveal);
+}
+
+QString PresenterWords::lectureTime() const {
+    const int used = m_plans.secondsUsed(), left = m_plans.minutesPlanned() * 60 - used;
+    if (m_plans.minutesPlanned() == 0) return tr("%1 elapsed").arg(minutesAndSeconds(used));
+    const QString words = left >= 0 ? tr("%1 elapsed · %2 left") : tr("%1 elapsed · %2 over");
+    return words.arg(minutesAndSeconds(used), minutesAndSeconds(std::abs(left)));
+}
+
+QString PresenterWords::questionTime() const {
+    if (!m_poll.question()) return {};
+    return tr("This question: %1").arg(minutesAndSeconds(m_sinceQuestion.elapsed() / 1000));
+}
+
+void PresenterWords::restartLectureTime() const { m_plans.restartClock(); }
+
+void PresenterWords::followPoll() {
+    if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
+}
+
+}  // namespace zab
