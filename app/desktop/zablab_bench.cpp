@@ -2,6 +2,7 @@
 #include "app/desktop/zablab_bench.h"
 
 #include "app/desktop/bench_figures.h"
+#include "app/desktop/zablab_bench_class.h"
 #include "app/desktop/zablab_bench_views.h"
 #include "app/desktop/zablab_headless.h"
 #include "engine/core/platform/console.h"
@@ -216,6 +217,7 @@ int benchWindow(Appearance& look, EventId events) {
                           {"frame", frame},
                           {"views", views},
                           {"chart", benchChart(look.theme(), frames)},
+                          {"classroom", benchClassroom(look, 3 * frames)},
                           {"traffic", trafficInWindow(look, events)},
                           {"timeline", timeline(look, events)},
                           {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
