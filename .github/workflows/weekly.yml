@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        check: [asan, tsan, dev, full-counts, newest, libcxx]
+        check: [asan, tsan, dev, full-counts, desktop, newest, libcxx]
     steps:
       - name: Install Git
         run: |
