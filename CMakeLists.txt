@@ -141,7 +141,7 @@ if(NOT ZAB_PURE_ENGINE)
     endif()
 
     file(GLOB lessons CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/questions/*.lab
-        resources/claims/*.lab resources/challenges/*.lab)
+        resources/claims/*.lab resources/challenges/*.lab translations/former_texts.txt)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lessons})
     include(translations/lesson_texts.cmake)
     zab_lesson_texts(OUTPUT "${PROJECT_BINARY_DIR}/lesson_texts.h" LESSONS ${lessons})

@@ -3,6 +3,7 @@
 """text_ids.py [COMMIT...]: adds the wordings of the shipped scripts to resources/text_ids.tsv.
 
 Those of the commits come first, oldest first, and those of the work tree last. A second run changes nothing.
+It also lists in translations/former_texts.txt the wordings that a release had and the work tree no longer has.
 """
 import dataclasses
 import difflib
@@ -20,6 +21,8 @@ TABLE = ROOT / "resources" / "text_ids.tsv"
 FOLDERS = ("lessons", "questions", "claims", "scenarios", "exhibits", "challenges")
 HEAD = "# Written by translations/text_ids.py: the id of each text, and the digests of its wordings, newest last.\n"
 REMOVED = "-"
+FORMER = ROOT / "translations" / "former_texts.txt"
+FORMER_HEAD = "# Written by translations/text_ids.py: saved lessons still have these texts, so they stay translated.\n"
 # Matches each string and each comment, as ui/words/text/text_ids.cpp does.
 TOKEN = re.compile(
     r'(?:(?<!\S)(title|branch|say|aside|ask|reveal|option|believes|try|hint|note|goal|remember|impossible)[ \t]+)?'
@@ -96,6 +99,26 @@ def read_table() -> dict[str, list[Text]]:
     return table
 
 
+def lines_of_texts(commit: str | None) -> dict[str, str]:
+    """Maps each text of the shipped scripts, as written between its quotes, to a line that has it."""
+    return {
+        literal: f'{kind} "{literal}"\n'
+        for path, script in sorted(scripts_of(commit))
+        if path.parent.name in FOLDERS
+        for kind, literal in TOKEN.findall(script)
+        if kind
+    }
+
+
+def write_former_texts() -> None:
+    """Each release has a folder of stored files, which is named after its commit."""
+    former: dict[str, str] = {}
+    for release in sorted((ROOT / "tests" / "compat").glob("[0-9a-f]" * 8)):
+        former |= lines_of_texts(release.name)
+    lines = sorted(former[literal] for literal in former.keys() - lines_of_texts(None).keys())
+    FORMER.write_text(FORMER_HEAD + "".join(lines), encoding="utf-8", newline="\n")
+
+
 def main(commits: list[str]) -> None:
     table = read_table()
     for commit in [*commits, None]:
@@ -108,6 +131,7 @@ def main(commits: list[str]) -> None:
         for text in table[script]
     ]
     TABLE.write_text(HEAD + "".join(rows), encoding="utf-8", newline="\n")
+    write_former_texts()
 
 
 if __name__ == "__main__":

@@ -17407,6 +17407,302 @@ Screenshots: %1, saved in %2</source>
         <source>Real systems do this: the HBase database picks its lead server, and Dubbo tracks running services.</source>
         <translation>真实的系统就这么做：HBase 数据库用它选出 Master，Dubbo 用它记录哪些服务在线。</translation>
     </message>
+    <message>
+        <source>Next, S1&apos;s site is cut off. After 12 seconds, C2, a customer there, looks up a shop. Which registry will reply?</source>
+        <translation>接下来 S1 的机房被隔开。12 秒后，那里的顾客 C2 查找商店。哪个注册中心会应答？</translation>
+    </message>
+    <message>
+        <source>Has any of these three processors changed the tree?</source>
+        <translation>这三个处理器中，有哪个修改过树吗？</translation>
+    </message>
+    <message>
+        <source>S3 will ask the others for their votes. Are they still LOOKING?</source>
+        <translation>S3 会向另外两台要选票。它们还处于 LOOKING 吗？</translation>
+    </message>
+    <message>
+        <source>The log is not the tree. How does a follower learn that a quorum has the write?</source>
+        <translation>日志不等于 znode 树。follower 怎么知道一次写入已经过半？</translation>
+    </message>
+    <message>
+        <source>When does a server vote: at any time, or only while it has no leader?</source>
+        <translation>服务器什么时候投票：随时都投，还是只在没有 leader 时才投？</translation>
+    </message>
+    <message>
+        <source>C2&apos;s gray replies are left over from the partition, and its session has expired. The bars cover only two lookups so far, so a longer round of lookups comes next.</source>
+        <translation>C2 的灰色应答来自网络分区期间，C2 的会话也已过期。条形图只统计了两次查找，所以接下来还有更长的一轮。</translation>
+    </message>
+    <message>
+        <source>Point to the bars. ZooKeeper&apos;s lists are also stale until a session expires. Ask whether a stale reply or no reply is worse, first for finding a shop and then for a lock.</source>
+        <translation>指着条形图。会话过期之前，ZooKeeper 的列表同样过时。问一问：找商店时哪种更糟？用锁时呢？</translation>
+    </message>
+    <message>
+        <source>Point to the bars. ZooKeeper&apos;s majority lists a dead shop until its session expires, but its servers agree on that. Ask whether an old reply or no reply is worse, first for finding a shop and then for a lock.</source>
+        <translation>指向统计条。ZooKeeper 的多数一侧在会话过期之前仍会列出已宕机的商店，但各服务器对此是一致的。问问学生：旧的应答和没有应答哪个更糟？先以找商店为例，再以锁为例。</translation>
+    </message>
+    <message>
+        <source>To be fair, a ZooKeeper client can cache the list too, as Curator does. It then always has a list, but one that may be just as stale.</source>
+        <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
+    </message>
+    <message>
+        <source>A write is committed as soon as any quorum has it on disk. The leader&apos;s own ACK is just one of the ACKs.</source>
+        <translation>任意过半服务器把写入落盘后，它就会提交。leader 自己的 ACK 只是其中之一。</translation>
+    </message>
+    <message>
+        <source>All three writes were committed without S1, because S2 and S3 form a quorum. The packets for S1 are queued in order.</source>
+        <translation>没有 S1，三次写入也都已提交：S2 和 S3 已过半。发给 S1 的数据包按顺序排队等待。</translation>
+    </message>
+    <message>
+        <source>C2 got 10. S1 replied from its own tree without asking anyone. That&apos;s why reads are fast, and why they can be stale.</source>
+        <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：因此读得快，但也可能读到旧值。</translation>
+    </message>
+    <message>
+        <source>C2 is not notified. The first event used up the watch, on both the server and the client.</source>
+        <translation>C2 收不到通知。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
+    </message>
+    <message>
+        <source>C2 still has 10. The notification contains a type, a path, and the connection state, but no data. C2 has to read again.</source>
+        <translation>仍是 10。通知里只有类型、路径和连接状态，没有数据。C2 必须重新读取。</translation>
+    </message>
+    <message>
+        <source>C4 is still waiting. It read the list again and is now watching C2&apos;s znode. Only the lowest sequence number gets the lock.</source>
+        <translation>C4 还要等。它重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
+    </message>
+    <message>
+        <source>In this run, only the leader&apos;s tree has /a. The followers have logged the write and will apply it when the COMMIT arrives.</source>
+        <translation>这里只有 leader 的树里有。follower 的日志里有这次写入，等 COMMIT 到达才应用。</translation>
+    </message>
+    <message>
+        <source>It gets 2.1. A new leader has a higher epoch, and the counter starts over, so no zxid is ever assigned twice.</source>
+        <translation>是 2.1：新 leader 的 epoch 更大，计数器重新开始。所以同一个 zxid 不会被分配两次。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. S3, S4, and the leader itself have the write on disk, and three out of five voters is a quorum.</source>
+        <translation>几十毫秒。S3、S4 和 leader 自己都已写入磁盘：五台投票服务器中的三台，已经过半。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. The leader has ACKs from two of the three servers, a quorum. So the write commits, and C1 has its reply.</source>
+        <translation>只要十几毫秒。leader 收到了三台服务器中两台的 ACK，已经过半，所以写入提交，C1 也收到了应答。</translation>
+    </message>
+    <message>
+        <source>Just milliseconds. Two of the three disks have the write. That is a quorum, so the write is committed, and C1 has its reply.</source>
+        <translation>只要十几毫秒。三块磁盘中有两块写完就过半了：leader 已提交，C1 得到了应答。</translation>
+    </message>
+    <message>
+        <source>Only C2 got 20. Its read waited for the reply to the sync, which arrived after the COMMIT. C3&apos;s read didn&apos;t wait.</source>
+        <translation>只有 C2。它的读请求等着 sync，而 sync 排在 COMMIT 之后返回。C3 的读请求没有等。</translation>
+    </message>
+    <message>
+        <source>Only C2 woke up, because only C2 was watching C1&apos;s znode. It read the list and is now first in line. There is no herd effect.</source>
+        <translation>只有一个。只有 C2 监听 C1 的节点：它被唤醒，读了列表，发现自己排第一。所以没有羊群效应。</translation>
+    </message>
+    <message>
+        <source>S1 is the leader, because epoch 2 is newer than epoch 1. S3 missed epoch 2, and being a former leader doesn&apos;t help.</source>
+        <translation>S1 当选：epoch 2 胜过 epoch 1。S3 错过了 epoch 2，以前当过 leader 也没有用。</translation>
+    </message>
+    <message>
+        <source>S1 is the leader. Votes are compared by the server&apos;s epoch, then by zxid, then by id. S2 lost on epoch, and S3 on zxid.</source>
+        <translation>S1 当选。选票先比服务器的 epoch，再比 zxid，最后比 myid：S2 输在 epoch，S3 输在 zxid。</translation>
+    </message>
+    <message>
+        <source>S2 is still the leader. Only LOOKING servers vote. The others just tell a newcomer who the leader is, so S3 is following S2.</source>
+        <translation>仍是 S2。不在 LOOKING 状态的服务器不再投票，只告诉新来的谁是 leader。于是 S3 跟随 S2。</translation>
+    </message>
+    <message>
+        <source>S2 is the leader, and S1 is a follower. Two of three votes is a majority, or quorum, and the larger id breaks the tie.</source>
+        <translation>S2 当选，S1 成为 follower。三票中得两票就已过半；历史相同时，myid 大的胜出。</translation>
+    </message>
+    <message>
+        <source>The payment is kept. S1 has won the election with its newer zxid and has sent the write to S2.</source>
+        <translation>付款还在。S1 凭较大的 zxid 当选，并把这次写入同步给了 S2。</translation>
+    </message>
+    <message>
+        <source>The write isn&apos;t committed yet. The leader counts itself only once the write is on its own disk. ACKs: 1 so far, 2 needed.</source>
+        <translation>还没有提交。leader 要等自己落盘，才把自己算进去。ACK：已有 1 个，需要 2 个。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper has dropped shop1: C1&apos;s session expired, and its znode was deleted. Eureka still lists both shops.</source>
+        <translation>ZooKeeper 已去掉 shop1：C1 的会话已过期，它的节点随之被删除。Eureka 仍然列出两家商店。</translation>
+    </message>
+    <message>
+        <source>A follower writes the PROPOSAL to its disk first. Only then does it send its ACK.</source>
+        <translation>follower 先把 PROPOSAL 写入磁盘，然后才发出 ACK。</translation>
+    </message>
+    <message>
+        <source>A server that is in both quorums never votes for a history older than its own. So a new leader has every committed write.</source>
+        <translation>既参与了提交、又参与了选举的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
+    </message>
+    <message>
+        <source>A watch works in three steps: a client sets it, the server triggers it, and the client calls its watcher.</source>
+        <translation>监听分三步：客户端注册，服务器触发，客户端回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>After 2 seconds, the write reached a second disk, and C1 got its reply. A write is safe once a quorum has it on disk.</source>
+        <translation>2 秒后，第二台服务器也把这次写入存到了磁盘，C1 才收到应答。过半服务器都已落盘，写入才算安全。</translation>
+    </message>
+    <message>
+        <source>All links are back. Eureka always replied, but its servers disagreed. ZooKeeper&apos;s majority agreed, but C2 got no reply.</source>
+        <translation>链路全部恢复。Eureka 始终有应答，但各服务器不一致。ZooKeeper 的多数一侧始终一致，但 C2 得不到应答。</translation>
+    </message>
+    <message>
+        <source>All links are back. Eureka always replied, but with stale lists. ZooKeeper was right more often, but left C2 without a reply.</source>
+        <translation>网络已恢复。Eureka 每次都应答，但列表过时。ZooKeeper 正确的次数更多，却让 C2 得不到应答。</translation>
+    </message>
+    <message>
+        <source>C1 has made a payment of 100 and received an OK. The write is on S1 and S3. S2 never got it, because its link to S3 is cut.</source>
+        <translation>C1 付了 100，并已得到应答。S1 和 S3 有这次写入。S2 毫不知情：它与 S3 的链路被切断了。</translation>
+    </message>
+    <message>
+        <source>C1 has raised the price from 10 to 20 and received an OK. C2 and C3 are connected to S1, which is 400 ms from the leader.</source>
+        <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 与 leader 之间的延迟是 400 毫秒。</translation>
+    </message>
+    <message>
+        <source>C1 holds a printer lock, and C2 is waiting. C1 printed a page with its fencing token, a number that goes up with each holder.</source>
+        <translation>C1 持有打印机的锁，C2 在等待。C1 打印了一页，并附上防护令牌（fencing token）：每换一个持有者，它就变大。</translation>
+    </message>
+    <message>
+        <source>C1 runs a shop and has registered it. A customer, C2, watches the list of shops and caches it, as Curator does.</source>
+        <translation>C1 运行着一家商店，并已注册。顾客 C2 关注着商店列表，并像 Curator 那样缓存了一份。</translation>
+    </message>
+    <message>
+        <source>C2 called exists to set a new watch and was notified when /price was created. getData and getChildren can set watches, too.</source>
+        <translation>C2 用 exists 重新设置了监听，并得知 /price 已创建。getData 和 getChildren 也可以设置监听。</translation>
+    </message>
+    <message>
+        <source>C2 has read the latest price, 30, and set a new watch. It never saw 20, but it will be notified of the next change.</source>
+        <translation>C2 读到了 30，并再次注册监听。它从未见过 20，但知道最新的价格，下次变化也会收到通知。</translation>
+    </message>
+    <message>
+        <source>C2 has read the price, 10, and set a watch. S2 records only which connection to notify. The watcher stays on the client.</source>
+        <translation>C2 读到价格 10，并注册了监听。S2 只记下该通知哪条连接；Watcher 对象留在 C2。</translation>
+    </message>
+    <message>
+        <source>C2 wants a newer value. Before it reads, it can send a sync: a request that goes to the leader and back.</source>
+        <translation>C2 想要较新的值。它可以在读取之前先发 sync：这个请求先到 leader，再返回。</translation>
+    </message>
+    <message>
+        <source>Clients elect a leader among themselves the same way. C1 has the lowest number under /boss and wins. C2 watches C1&apos;s znode.</source>
+        <translation>客户端之间选举 leader 也用同样的办法。在 /boss 下，C1 编号最小而当选，C2 监听 C1 的节点。</translation>
+    </message>
+    <message>
+        <source>Each write gets a zxid: a 32-bit epoch and a 32-bit counter. Creating C1&apos;s session was write 1.1, and the last write was 1.5.</source>
+        <translation>每次写入都有一个 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是写入 1.1，最后一次写入是 1.5。</translation>
+    </message>
+    <message>
+        <source>FinalRequestProcessor has applied the write and replied to C1. The four steps are: validate, log, await the commit, apply.</source>
+        <translation>FinalRequestProcessor 已应用写入，并向 C1 发出应答。四个环节依次是：校验、写日志、等待提交、应用。</translation>
+    </message>
+    <message>
+        <source>Four clients have each created an ephemeral sequential znode to get a lock. The lowest number wins, so C1 holds the lock.</source>
+        <translation>四个客户端争一把锁，各自创建了一个临时顺序节点。C1 的编号最小，所以持有锁。</translation>
+    </message>
+    <message>
+        <source>No better vote arrived. S5 is elected, but it cannot serve clients yet.</source>
+        <translation>没有更好的选票。S5 当选，但还不能对外服务。</translation>
+    </message>
+    <message>
+        <source>Now the write is proposal 1.2. Each server&apos;s SyncRequestProcessor logs it, while CommitProcessor waits for the commit.</source>
+        <translation>写入已成为提议 1.2。各服务器的 SyncRequestProcessor 正把它写入日志，同时 CommitProcessor 在等待提交。</translation>
+    </message>
+    <message>
+        <source>Round two: C2 has a new session, and both customers now query both registries every 2 seconds.</source>
+        <translation>第二轮。C2 有了新会话，两位顾客现在每 2 秒向两个注册中心各查找一次。</translation>
+    </message>
+    <message>
+        <source>S1 now has the write on disk, too. Its late ACK made no difference.</source>
+        <translation>现在 S1 也已落盘。它迟到的 ACK 没有改变任何结果。</translation>
+    </message>
+    <message>
+        <source>S2 crashed, so S1 and S3 went back to LOOKING and held a new election. This time S3 took part, and it won.</source>
+        <translation>S2 崩溃后，S1 和 S3 回到 LOOKING，像启动时一样投票。这一次 S3 参加了选举，并且胜出。</translation>
+    </message>
+    <message>
+        <source>S3 is back and is following S1. The payment is on all three servers.</source>
+        <translation>S3 回来了，跟随 S1。三台服务器上都有这笔付款。</translation>
+    </message>
+    <message>
+        <source>S3 is the leader and keeps a first-in, first-out queue for each follower. S1 and S2 replicate its writes, so all trees match.</source>
+        <translation>S3 是 leader，S1 和 S2 复制它的写入，使各台数据一致。leader 为每个 follower 准备一个队列：先进先出。</translation>
+    </message>
+    <message>
+        <source>S3 is the leader, and C1 is connected to S2. Every write goes to the leader, which broadcasts a PROPOSAL and counts the ACKs.</source>
+        <translation>S3 是 leader，C1 连接着 S2。写请求都转给 leader，由它向各台发出 PROPOSAL 并统计 ACK。</translation>
+    </message>
+    <message>
+        <source>S3 now has 2.1, too. Leaders come and go, but a single number orders all committed writes: the zxid.</source>
+        <translation>现在 S3 也有了 2.1。不管 leader 怎样更换，所有已提交的写入都按 zxid 排序。</translation>
+    </message>
+    <message>
+        <source>Since ZooKeeper 3.6, addWatch can set a persistent watch, which keeps firing. Its notifications carry no data either.</source>
+        <translation>从 ZooKeeper 3.6 起，addWatch 可以注册持久监听，但它的通知同样不带数据。</translation>
+    </message>
+    <message>
+        <source>That wasn&apos;t luck. A commit and an election each need two of the three servers, so at least one server takes part in both.</source>
+        <translation>这不是运气。提交需要三台中的两台，选举也一样：两者至少有一台重合。</translation>
+    </message>
+    <message>
+        <source>That&apos;s CAP. In a partition, ZooKeeper keeps writes consistent by stopping the minority (CP). Eureka stays available (AP).</source>
+        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 保证写入一致（C），少数派很快停止服务，属于 CP；Eureka 保持可用（A），属于 AP。</translation>
+    </message>
+    <message>
+        <source>That&apos;s CAP. Partitions happen (P), so ZooKeeper&apos;s minority gives up availability (A), and Eureka gives up consistency (C).</source>
+        <translation>这就是 CAP：分区容错性（P）不能不要，于是 ZooKeeper 的少数一侧放弃可用性（A），Eureka 放弃一致性（C）。</translation>
+    </message>
+    <message>
+        <source>The COMMIT has arrived, and all three trees contain /a. The link between S3 and S1 has just been cut.</source>
+        <translation>COMMIT 已到达，三棵树都有了 /a。S3 与 S1 之间的链路刚刚被切断。</translation>
+    </message>
+    <message>
+        <source>The customers, C2 and C4, query ZooKeeper every time, but they cache Eureka&apos;s list.</source>
+        <translation>顾客 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
+    </message>
+    <message>
+        <source>The extra znode is gone, and C1 has the lock. The UUID let C1 recognize both znodes as its own.</source>
+        <translation>多余的节点已删除，C1 获得了锁。靠着 UUID，C1 认出了两个节点都是自己的。</translation>
+    </message>
+    <message>
+        <source>The id only breaks a tie, and only during an election.</source>
+        <translation>myid 只在选举中起作用，而且只在历史相同时才比较。</translation>
+    </message>
+    <message>
+        <source>The leader has crashed, and S2 has taken over. Nothing has been written since.</source>
+        <translation>leader 崩溃了，S2 已经接任。此后还没有任何写入。</translation>
+    </message>
+    <message>
+        <source>The link has healed, and S1 has applied /b, /c, and /d, in that order. S1 lagged behind, but it never had /c without /b.</source>
+        <translation>链路已恢复，S1 依次应用了 /b、/c、/d。S1 虽然晚了，却从未出现有 /c 而没有 /b 的情况。</translation>
+    </message>
+    <message>
+        <source>The partition has healed, and the lists agree again. Stale data is better than none for finding a shop, but not for a lock.</source>
+        <translation>网络分区已恢复，两者又一致了。对服务发现来说，旧列表总比没有好；对锁来说则不然。</translation>
+    </message>
+    <message>
+        <source>The partition is back. At S1&apos;s site, Eureka wins: its stale list still leads C2 to shop1, while ZooKeeper doesn&apos;t reply.</source>
+        <translation>同样的网络分区。在 S1 的机房 Eureka 胜出：过时的列表仍让 C2 找到 shop1。ZooKeeper 没有给 C2 应答。</translation>
+    </message>
+    <message>
+        <source>The partition is back. S1&apos;s ZooKeeper served old reads until it noticed, and then stopped. Eureka still leads C2 to shop1.</source>
+        <translation>再次分区。S1 上的 ZooKeeper 察觉之前返回旧数据，察觉之后不再应答。Eureka 的旧列表仍让 C2 找到 shop1。</translation>
+    </message>
+    <message>
+        <source>Then both creates are applied, and C1 finds two znodes with its UUID. It keeps the one named in the reply and deletes the other, which would otherwise block everyone, including C1.</source>
+        <translation>随后两次 create 都执行了。C1 发现两个带有自己 uuid 的 znode，保留收到应答的那个，删除另一个。否则它会挡住所有人，包括 C1 自己。</translation>
+    </message>
+    <message>
+        <source>Three servers have empty disks, and only S1 has started. S1 is LOOKING and votes for itself with its id, zxid, and epoch.</source>
+        <translation>三台服务器，磁盘都是空的。只有 S1 已启动：它处于 LOOKING，投给自己，选票上有 myid、zxid 和 epoch。</translation>
+    </message>
+    <message>
+        <source>Writes go through the leader, but reads don&apos;t. A sync makes one client wait until its server has caught up with the leader.</source>
+        <translation>写请求经过 leader，读请求不经过。sync 只让这一个客户端等待，直到它的服务器跟上 leader。</translation>
+    </message>
+    <message>
+        <source>shop3 has crashed, and shop5 has opened. Here, ZooKeeper wins: it sends C4 to shop5. Eureka lists only shops C4 can&apos;t reach.</source>
+        <translation>shop3 崩溃了，shop5 开张了。这边 ZooKeeper 胜出：它让 C4 找到 shop5。按 Eureka 的列表，C4 一个也调不通。</translation>
+    </message>
+    <message>
+        <source>S1 crashes, and C2 is a new customer with no cached list</source>
+        <translation>S1 崩溃，而 C2 是新顾客，还没有缓存列表</translation>
+    </message>
 </context>
 <context>
     <name>Live</name>

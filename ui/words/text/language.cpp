@@ -10,7 +10,7 @@
 namespace zab {
 namespace {
 
-/// Gives a former wording of a lesson's text, which stored files still have, the translation of today's wording.
+/// Gives a former wording of a lesson's text the translation of today's wording, unless the catalog has kept its own.
 class FormerWordingTranslator : public QTranslator {
 public:
     explicit FormerWordingTranslator(QTranslator& catalog) : QTranslator(&catalog), m_catalog(catalog) {}

@@ -29,6 +29,45 @@ QString textOfLiteral(QString literal) {
     return literal;
 }
 
+/// Returns a script's lines from its title on, without their texts and comments. The choice of views is left out too,
+/// because it cannot take over anything that a caption said.
+QStringList statementsOf(const QString& script) {
+    QStringList statements;
+    for (QString line : script.split(u'\n')) {
+        if (statements.isEmpty() && !line.startsWith(u"title")) continue;
+        qsizetype removed = 0;
+        for (const QRegularExpressionMatch& string : stringsOfScript(line)) {
+            const bool isText = string.capturedLength(1) > 0, isComment = string.capturedStart(2) < 0;
+            if (!isText && !isComment) continue;
+            const int part = isText ? 2 : 0;
+            line.remove(string.capturedStart(part) - removed, string.capturedLength(part));
+            removed += string.capturedLength(part);
+        }
+        line = line.simplified();
+        if (!line.isEmpty() && line != u"end" && !line.startsWith(u"view ")) statements << line;
+    }
+    return statements;
+}
+
+/// The lines of one branch of a document, or those before the first branch.
+struct BranchText {
+    std::string_view bytes;
+    int number = 0, parent = 0;  ///< They are as in "future 2 of 1", and 0 if the line has none.
+    QString script;              ///< This shipped script gives it the current wording. If empty, it keeps its own.
+};
+
+std::vector<BranchText> branchTextsOf(std::string_view document) {
+    static const QRegularExpression head(QStringLiteral(R"(^future +(\d+)(?: +of +(\d+))?)"));
+    std::vector<BranchText> branches;
+    for (std::size_t begin = 0, end = 0; begin < document.size(); begin = end) {
+        end = std::min(document.find("\nfuture ", begin), document.size() - 1) + 1;
+        const std::string_view bytes = document.substr(begin, end - begin);
+        const auto numbers = head.match(QString::fromStdString(std::string(bytes.substr(0, bytes.find('\n')))));
+        branches.push_back({bytes, numbers.captured(1).toInt(), numbers.captured(2).toInt(), {}});
+    }
+    return branches;
+}
+
 QString contentOfResource(const QString& path) {
     QFile file(path);
     return file.open(QIODevice::ReadOnly | QIODevice::Text) ? QString::fromUtf8(file.readAll()) : QString();
@@ -36,7 +75,7 @@ QString contentOfResource(const QString& path) {
 
 }  // namespace
 
-TextIds::TextIds(const QString& table, const QHash<QString, QString>& scripts) {
+TextIds::TextIds(const QString& table, const QHash<QString, QString>& scripts) : m_scripts(scripts) {
     QHash<std::pair<QString, QString>, QString> literals;  // by script and digest
     for (auto script = scripts.begin(); script != scripts.end(); ++script)
         for (const QRegularExpressionMatch& string : stringsOfScript(*script))
@@ -106,35 +145,66 @@ QString TextIds::currentLiteral(const QString& idStart, const QString& literal, 
     return rows[std::min(nth, rows.size() - 1)]->literal;
 }
 
-std::string TextIds::withCurrentWording(const std::string& bytes) const {
-    if (!bytes.starts_with("version 3") && !bytes.starts_with("version 4")) return bytes;
-    const bool translates = bytes.find("translate \"") != std::string::npos;
+QString TextIds::scriptTitledIn(const QString& text) const {
+    for (const QRegularExpressionMatch& string : stringsOfScript(text)) {
+        if (string.captured(1) != u"title") continue;
+        const QStringList ids = idsOf(textOfLiteral(string.captured(2))).filter(QStringLiteral("/title"));
+        return ids.value(0).section(u'/', 0, -2);
+    }
+    return {};
+}
+
+std::string TextIds::reworded(std::string_view branch, const QString& script, std::string_view document) const {
+    const bool translates = document.find("translate \"") != std::string_view::npos;
     std::string result;
-    QString script;
+    bool isPastTitle = false;
     QHash<QString, std::size_t> seen;
-    for (std::size_t begin = 0, end = 0; begin < bytes.size(); begin = end) {
-        end = std::min(bytes.find('\n', begin), bytes.size() - 1) + 1;
-        std::string line = bytes.substr(begin, end - begin);
-        if (line.starts_with("future ")) script.clear();
-        const bool mayChange = line.find('"') != std::string::npos && (!script.isEmpty() || line.starts_with("title"));
+    for (std::size_t begin = 0, end = 0; begin < branch.size(); begin = end) {
+        end = std::min(branch.find('\n', begin), branch.size() - 1) + 1;
+        std::string line(branch.substr(begin, end - begin));
+        isPastTitle = isPastTitle || line.starts_with("title");
+        const bool mayChange = isPastTitle && line.find('"') != std::string::npos;
         std::size_t at = 0;
         for (const auto& string : stringsOfScript(mayChange ? QString::fromStdString(line) : QString())) {
             const QString literal = string.captured(2), word = string.captured(1);
             const std::string quoted = '"' + literal.toStdString() + '"';
             at = line.find(quoted, at);
             if (word.isEmpty() || at == std::string::npos) continue;
-            if (word == u"title") {
-                script = idsOf(textOfLiteral(literal)).filter(QStringLiteral("/title")).value(0).section(u'/', 0, -2);
-                seen.clear();
-            }
             const QString idStart = script + u'/' + (namesOtherBranch(word) ? QStringLiteral("branch") : word);
             const QString current = currentLiteral(idStart, literal, seen[word + literal]++);
-            if (current != literal && !(translates && bytes.find("translate " + quoted) != std::string::npos))
+            if (current != literal && !(translates && document.find("translate " + quoted) != std::string_view::npos))
                 line.replace(at + 1, quoted.size() - 2, current.toStdString());
             ++at;
         }
         result += line;
     }
+    return result;
+}
+
+std::string TextIds::withCurrentWording(const std::string& bytes) const {
+    if (!bytes.starts_with("version 3") && !bytes.starts_with("version 4")) return bytes;
+    std::vector<BranchText> branches = branchTextsOf(bytes);
+    QHash<int, std::vector<BranchText*>> children;
+    std::vector<BranchText*> updated;
+    for (BranchText& branch : branches) {
+        const QString text = QString::fromUtf8(branch.bytes.data(), static_cast<qsizetype>(branch.bytes.size()));
+        const QString script = scriptTitledIn(text);
+        if (!script.isEmpty() && statementsOf(text) == statementsOf(m_scripts.value(script))) {
+            branch.script = script;
+            updated.push_back(&branch);
+        } else if (branch.parent > 0) {
+            children[branch.parent].push_back(&branch);
+        }
+    }
+    // A branch stores only the lines that it has played, so it follows the lesson that it left.
+    for (std::size_t i = 0; i < updated.size(); ++i)
+        for (BranchText* child : children.take(updated[i]->number)) {
+            child->script = updated[i]->script;
+            updated.push_back(child);
+        }
+    std::string result;
+    for (const BranchText& branch : branches)
+        result += branch.script.isEmpty() ? std::string(branch.bytes) : reworded(branch.bytes, branch.script, bytes);
     return result;
 }
 

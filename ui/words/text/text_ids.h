@@ -7,6 +7,7 @@
 #include <QStringList>
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace zab {
@@ -30,7 +31,9 @@ public:
     /// Returns the current wording of a shipped text, given any of its wordings. It is empty for an unknown text.
     QString currentWording(const QString& text) const;
     /// Updates the copies of shipped scripts in a saved document to their current wording, and recognizes each script
-    /// by its title. Texts that a user wrote or translated are unchanged, and so is any other kind of file.
+    /// by its title. A copy with other statements than today's script keeps its wording, because what a caption said
+    /// may have moved to a line that the copy lacks. Texts that a user wrote or translated are unchanged, and so is any
+    /// other kind of file.
     std::string withCurrentWording(const std::string& bytes) const;
     /// Returns the shipped texts whose current wording is missing from the table, each as "script id: text".
     const QStringList& unlisted() const { return m_unlisted; }
@@ -46,7 +49,12 @@ private:
     /// Returns the current wording for the `nth` occurrence (from 0) of `literal` in a copy of a script. `idStart` is
     /// the start of the id, such as "lessons/no-answer/ask".
     QString currentLiteral(const QString& idStart, const QString& literal, std::size_t nth) const;
+    /// Returns the id of the shipped script that has or once had the title in `text`, or an empty string.
+    QString scriptTitledIn(const QString& text) const;
+    /// Returns one branch of the document with the current wording of that script.
+    std::string reworded(std::string_view branch, const QString& script, std::string_view document) const;
 
+    QHash<QString, QString> m_scripts;
     std::vector<Row> m_rows;
     QHash<QString, std::vector<std::size_t>> m_rowsByDigest;
     QStringList m_unlisted;

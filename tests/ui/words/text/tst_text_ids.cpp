@@ -20,6 +20,8 @@ QString textOfFile(const QString& path) {
 
 QString compatSample(const char* name) { return QStringLiteral(ZAB_SOURCE_DIR "/tests/compat/format-3/") + name; }
 
+QString lessonOfFirstRelease() { return textOfFile(ZAB_SOURCE_DIR "/tests/compat/lesson5-of-1.0.0.lab"); }
+
 const QRegularExpression& textPattern() {
     static const QRegularExpression pattern(
         R"re((?<!\S)(title|branch|say|aside|ask|reveal|option|believes|try|hint|note|goal|remember|impossible|than|as) "((?:[^"\\\n]|\\.)*)")re");
@@ -124,6 +126,40 @@ private slots:
             QVERIFY2(!document.damage, old.name.c_str());
             QVERIFY2(isSameScript(*document.futures.front().info.script, *m_later.shipped[i].script), old.name.c_str());
         }
+    }
+
+    /// Since 1.0.0, asides have taken over what these captions said about the PROPOSAL.
+    void aLessonWithOtherStatementsKeepsItsCaptions() {
+        const std::string saved = lessonOfFirstRelease().toStdString();
+        QVERIFY(saved.find("broadcasts a PROPOSAL") != std::string::npos);
+        QCOMPARE(TextIds::shipped().withCurrentWording(saved), saved);
+        QCOMPARE(TextIds(m_later.table, m_later.scripts).withCurrentWording(saved), saved);
+    }
+
+    void aBranchIsRewordedOnlyWithTheLessonThatItLeft() {
+        const QString old = lessonOfFirstRelease().remove(QRegularExpression("(?m)^end$"));
+        const QString branch =
+            "title \"Slow disks: which ones does a write wait for?\"\nservers 3\n"
+            "say \"S1 now has the write on disk, too. Its late ACK made no difference.\"\n";
+        const QString kept = old + "future 2 of 1\n" + branch + "future 3\n" + branch;
+        const QString saved = kept + "future 4 of 5\n" + branch + "future 5 of 6\n" + branch + "future 6\n" +
+                              textOfFile(":/lessons/05-majority-of-disks.lab") + "end\n";
+        const QString current = QString::fromStdString(TextIds::shipped().withCurrentWording(saved.toStdString()));
+        QVERIFY(current.startsWith(kept));
+        QVERIFY(!current.mid(kept.size()).contains("S1 now has the write"));
+    }
+
+    void aReleasedCaptionKeepsItsOwnChinese() {
+        Language language;
+        language.use("zh_CN");
+        QString chinese;
+        for (const QString& text : lessonTextsIn(lessonOfFirstRelease().toStdString())) {
+            const QString translation = QCoreApplication::translate("Lesson", qUtf8Printable(text));
+            if (text.contains("PROPOSAL")) chinese += translation;
+        }
+        language.use("en");
+        QVERIFY2(chinese.count("PROPOSAL") == 2 && chinese.contains(QRegularExpression("\\p{Han}")),
+                 qPrintable(chinese));
     }
 
     void whatAPersonWroteOrTranslatedStays() {
