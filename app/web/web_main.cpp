@@ -7,7 +7,6 @@
 #include "ui/features/course/link.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
-#include "ui/widgets/questions/first_hour_path.h"
 #include "ui/widgets/questions/study_mode.h"
 #include "ui/widgets/window/main_window.h"
 #include "ui/words/text/language.h"
@@ -49,7 +48,6 @@ void openFirstRun(Shell& shell, const QJsonObject& start) {
     const bool hadDraft = QFileInfo(QStringLiteral("/journal/%1.draft").arg(journal)).size() > 0;
     files.keepJournal(QStringLiteral("/journal"));
     const bool resumes = files.resumeJournal(journal, wasHome);
-    if (resumes) shell.part<FirstHourPath>().rejoinIfAtStop();
     if (resumes && hadDraft) reopenLessonEditor(shell);
     if (!resumes) shell.documents.openReadyLesson();
     const bool linkOpens = hasLink(link) && !std::holds_alternative<QString>(readLink(link));

@@ -34,7 +34,9 @@ void FirstHourPath::rejoin() {
     const std::optional<StudyRecord::Place> place = StudyRecord::place();
     const BranchInfo* opened = findBy(m_shell.progress().branches, BranchInfo::kLesson, &BranchInfo::id);
     if (!place || place->stop >= stops.size() || !opened || !opened->script) return;
-    if (courseLessonOf(opened->script->file) == stops[place->stop]) m_lessons.setPlan(&firstHour());
+    if (courseLessonOf(opened->script->file) != stops[place->stop]) return;
+    m_lessons.setPlan(&firstHour());
+    m_study.setOnUnlessChosen();
 }
 
 std::optional<std::size_t> FirstHourPath::shownStop() const { return stopOf(m_shell.progress().branch); }

@@ -4,8 +4,8 @@
 #include "tests/ui/widgets/questions/question_window.h"
 #include "tests/ui/widgets/questions/term_order.h"
 #include "ui/features/course/study_record.h"
+#include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/playback/caption_label.h"
-#include "ui/widgets/questions/first_hour_path.h"
 
 #include <QAbstractSlider>
 #include <QComboBox>
@@ -276,16 +276,25 @@ private slots:
         }
     }
 
-    void aLessonThatComesBackAfterAReloadIsStillOnThePath() {
+    void aRecoveredLessonIsStillOnThePath() {
         for (const int number : {6, 5}) {
             dropWindow();
             StudyRecord::notePlace({2, 1});
+            const QTemporaryDir folder;
+            QFile lesson(courseLessons().at(number - 1).path), journal(folder.filePath("left.lab"));
+            QVERIFY(lesson.open(QIODevice::ReadOnly) && journal.open(QIODevice::WriteOnly));
+            journal.write("# \nversion 3\nfuture 1\n bookmark 0s after 0\n" + lesson.readAll() + "end\n");
+            journal.close();
             makeWindow();
-            QVERIFY(m_window->documents().open(courseLessons().at(number - 1).path));
-            part<FirstHourPath>().rejoinIfAtStop();
+            trigger("home");
+            part<DocumentActions>().keepJournal(folder.path());
             rest();
+            clickText("Recover");
             QCOMPARE(state().isOnPath, number == 5);
+            QCOMPARE(action("study").isChecked(), number == 5);
         }
+        press(Qt::Key_PageDown), press(Qt::Key_PageDown);
+        QCOMPARE(StudyRecord::place().value_or(StudyRecord::Place()).caption, 2);
     }
 
     void thePathStudiesAloneUnlessTheUserHasTurnedThatOff() {
