@@ -263,14 +263,19 @@ bool Branches::continueReplayOf(const ToldRun& told, Replay& replay, const std::
     if (replay.legs == 1) {
         answerQuestions(givesUp);
         if (givesUp()) return false;
-        if (!goToStep(shown(), told.leftAt.value_or(0), givesUp)) return false;
-        if (replay.isSandbox && m_shownId != BranchInfo::kLesson) {
+        const bool isSandbox = replay.isSandbox && m_shownId != BranchInfo::kLesson;
+        const std::int64_t readyStep = isSandbox ? readyStepOf(told).value_or(0) : 0;
+        if (!goToStep(shown(), told.leftAt.value_or(readyStep), givesUp)) return false;
+        if (isSandbox && (told.leftAt || !shown().player.tells())) {
             adoptAsSandbox();
+        } else if (isSandbox) {
+            markStart();  // The script goes on, because it may still have to start the servers.
         } else if (told.leftAt) {
             fork();
             shown().player.leave();
         }
         beginLeg();
+        if (!told.leftAt) replay.legStart = 0;  // The way to the cursor then counts from the beginning.
     }
     for (;; beginLeg()) {
         const std::size_t action = replay.legs - 2;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/document/sandbox.h"
 
+#include <algorithm>
+
 // The engine has no Qt, but lupdate finds its texts by this name.
 #define QT_TRANSLATE_NOOP(context, text) text
 
@@ -14,10 +16,22 @@ constexpr const char* kEmptyRunTitle = QT_TRANSLATE_NOOP("Lesson", "Empty run");
 const char* const kSandboxTitle = QT_TRANSLATE_NOOP("Lesson", "Sandbox");
 const char* const kCustomEnsembleTitle = QT_TRANSLATE_NOOP("Lesson", "Custom ensemble");
 
+std::optional<std::int64_t> readyStepOf(const ToldRun& run) {
+    const std::vector<Statement>& statements = run.script().statements;
+    const auto isCaption = [](const Statement& statement) { return textOf(statement) != nullptr; };
+    const auto captions = std::ranges::count_if(statements, isCaption);
+    if (captions == 0) return run.cursor.steps;
+    if (captions > 1 || run.script().title != kCustomEnsembleTitle) return std::nullopt;
+    const auto caption = std::ranges::find_if(statements, isCaption);
+    const RunUntil* shownAt = caption == statements.begin() ? nullptr : script::momentOf(*std::prev(caption));
+    if (!shownAt) return std::nullopt;
+    return std::max<std::int64_t>(shownAt->count, 0) + 1;  // A count of -1 stands for step 0.
+}
+
 bool isOfSandbox(const SharedMoment& moment) {
     const ToldRun& run = moment.runs.at(0);
     const std::string& title = run.script().title;
-    return moment.runs.size() == 1 && run.shipped.empty() && run.leftAt &&
+    return moment.runs.size() == 1 && run.shipped.empty() && (run.leftAt || readyStepOf(run)) &&
            (title == kSandboxTitle || title == kCustomEnsembleTitle);
 }
 

@@ -9,6 +9,9 @@ namespace zab {
 extern const char* const kSandboxTitle;
 extern const char* const kCustomEnsembleTitle;
 
+/// Returns the step at which the setup of an untouched sandbox ends: after a custom ensemble's only caption, or else at
+/// the cursor. It is empty if the script has captions of its own, as a lesson does.
+std::optional<std::int64_t> readyStepOf(const ToldRun& run);
 /// Whether the share code holds a sandbox, with all its actions in its script.
 bool isOfSandbox(const SharedMoment& moment);
 

@@ -5,6 +5,7 @@
 #include "ui/widgets/inspect/tree_panel.h"
 
 #include <QSpinBox>
+#include <QTemporaryDir>
 #include <QTreeView>
 
 using namespace zab;
@@ -52,6 +53,48 @@ private slots:
         QCOMPARE(view().leader, ServerId{5});
         click("sandbox.newExperiment");
         QVERIFY(view().leader && view().clients.empty());
+    }
+
+    void theCodeOfAnUntouchedCustomEnsembleOpensAsASandbox_data() {
+        QTest::addColumn<QList<Qt::Key>>("keys");
+        QTest::newRow("running") << QList{Qt::Key_Return};
+        QTest::newRow("paused") << QList{Qt::Key_P, Qt::Key_Return};
+        QTest::newRow("started by Space") << QList{Qt::Key_P, Qt::Key_Return, Qt::Key_Space};
+    }
+    void theCodeOfAnUntouchedCustomEnsembleOpensAsASandbox() {
+        const QFETCH(QList<Qt::Key>, keys);
+        press(Qt::Key_N, Qt::ControlModifier);
+        for (const Qt::Key key : keys) press(key);
+        const RunPlace start = progress().start;
+        const std::int64_t step = view().step;
+        const QString sentence = caption();
+        QVERIFY(start != RunPlace());
+        trigger("share.copy");
+        dropWindow();
+        makeWindow();
+        playAtFullSpeed();
+        trigger("share.paste");
+        QVERIFY(progress().start == start);
+        QCOMPARE(view().step, step);
+        QCOMPARE(caption(), sentence);
+        QCOMPARE(message("lesson"), QString());
+        QVERIFY(button("race") && button("console") && !button("branch.back"));
+        if (!view().leader) press(Qt::Key_Space);
+        QCOMPARE(view().leader, ServerId{5});
+    }
+
+    void theCodeOfAnUntouchedSandboxFromAFileOpensAsASandbox() {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath("untouched.lab");
+        m_window->documents().save(file);
+        QTRY_COMPARE(m_window->documents().path(), file);
+        QVERIFY(m_window->documents().open(file));
+        rest();
+        trigger("share.copy");
+        dropWindow();
+        makeWindow();
+        trigger("share.paste");
+        QVERIFY(view().leader && button("race") && button("console"));
     }
 
     void theKeyLStaysInASandboxWithoutALesson() {
