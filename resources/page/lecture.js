@@ -44,6 +44,12 @@ function markChoice() {
   });
 }
 
+// A caption's own number outlasts new asides, unlike its slide's. But it names only the first slide that has it.
+function addressOf(slide) {
+  const {text, stop} = slide.dataset;
+  return text && slides.find(each => each.dataset.text === text) === slide ? "#text" + text : "#slide" + stop;
+}
+
 function show(index) {
   clearTimeout(playing);
   if (!slides.length) return;
@@ -59,7 +65,7 @@ function show(index) {
   if (hadFocus && !slide.contains(document.activeElement)) button("on").focus({preventScroll: true});
   page.querySelector(".spoken").textContent = [...[...slide.querySelectorAll(".verdict.chosen, .says, .note, .earlier")].map(part => part.innerText), ...[...slide.querySelectorAll(".options li")].map((item, i) => `${i + 1}. ${item.innerText}`)].join("\n");
   try {
-    if (isText(at)) history.replaceState(null, "", "#slide" + stop);
+    if (isText(at)) history.replaceState(null, "", addressOf(slide));
   } catch {
     // some viewers of attachments have no history
   }

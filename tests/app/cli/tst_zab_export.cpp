@@ -244,6 +244,23 @@ private slots:
         QCOMPARE(phone.valueOf("document.title"), markup());
         QCOMPARE(phone.valueOf("faults + document.images.length"), 0);
     }
+
+    void theAddressBarNamesTheCaption() {
+        const QString chromium = QStandardPaths::findExecutable("chromium");
+        if (chromium.isEmpty()) QSKIP("chromium is not on PATH");
+        BrowserPhone phone(chromium);
+        open(phone, fileWith(m_folder,
+                             "servers 1\nbranch \"A\"\nsay \"One.\"\naside \"More.\"\nsay \"Two.\"\n"
+                             "branch \"B\"\nsay \"Again.\"\n"));
+        // Each branch begins with a slide without a caption, and has a caption 1.
+        for (const char* address : {"#slide1", "#text1", "#text1.1", "#text2", "#slide5", "#slide6"}) {
+            QCOMPARE(phone.valueOf("location.hash"), address);
+            phone.call("Input.dispatchKeyEvent", {{"type", "keyDown"}, {"key", "PageDown"}});
+        }
+        phone.valueOf("location.hash = '#slide3'");
+        QTRY_COMPARE_WITH_TIMEOUT(phone.valueOf("location.hash"), "#text1.1", kPhonePatienceMs);
+        QCOMPARE(phone.text(".page.shown section.shown .says"), "More.");
+    }
 };
 
 QTEST_GUILESS_MAIN(TestZabExport)
