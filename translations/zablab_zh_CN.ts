@@ -19202,6 +19202,10 @@ Screenshots: %1, saved in %2</source>
         <translation>讲解这么多句之后截图。</translation>
     </message>
     <message>
+        <source>In screenshots, also show the details that a lesson leaves out.</source>
+        <translation>在截图中同时显示课程省略的细节。</translation>
+    </message>
+    <message>
         <source>Start in presentation mode.</source>
         <translation>启动后进入演示模式。</translation>
     </message>

@@ -50,6 +50,7 @@ bool saveScreenshot(MainWindow& window, const QString& file) {
 void prepare(MainWindow& window, const PictureOptions& options) {
     qInstallMessageHandler(quietOffscreen);
     window.resize(options.size);
+    window.shell().mode.set(&WindowState::wantsEverything, options.everything);
     showWindow(window, options);
     holdStill(window);
     if (options.projector) {

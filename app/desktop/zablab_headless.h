@@ -23,6 +23,7 @@ struct PictureOptions {
     std::vector<ClientId> opened;   ///< clients whose cards are open
     QString panel;                  ///< to be brought to the front; empty: none
     QString view;                   ///< empty: the run chooses
+    bool everything = false;        ///< Pictures also show what a lesson leaves out.
 };
 
 /// "1920x1080"; empty if it is no size a window can have (200 to 8192 each way).

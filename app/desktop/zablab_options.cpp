@@ -53,6 +53,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("size"), Text::tr("Window size for screenshots, such as 1920x1080."), QStringLiteral("WxH"), QStringLiteral("1920x1080")});
     parser.addOption({QStringLiteral("at"), Text::tr("Open the run, or take the screenshot, after this many steps. Use 'violation' for the first property violation."), QStringLiteral("STEP"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("beat"), Text::tr("Take the screenshot after this many captions."), QStringLiteral("BEAT"), QStringLiteral("0")});
+    parser.addOption({QStringLiteral("everything"), Text::tr("In screenshots, also show the details that a lesson leaves out.")});
     parser.addOption({QStringLiteral("open"), Text::tr("Show these clients' threads in the Tree view, such as C1,C2."), QStringLiteral("CLIENTS")});
     parser.addOption({QStringLiteral("view"), Text::tr("Show this view: %1.").arg(viewChoices()), QStringLiteral("VIEW")});
     parser.addOption({QStringLiteral("panel"), Text::tr("Open this panel: details, timeline, event, console, plot, property, branches, or znodes."), QStringLiteral("PANEL")});
@@ -138,7 +139,7 @@ std::optional<int> readOptions(const QStringList& arguments, Options& options) {
     options.bench = parser.value(QStringLiteral("bench")).toInt();
     options.pictures = {*parsePictureSize(parser.value(QStringLiteral("size"))), parser.value(QStringLiteral("at")) == kViolation ? PictureOptions::kViolation : parser.value(QStringLiteral("at")).toLongLong(),
                         parser.value(QStringLiteral("beat")).toInt(), parser.isSet(QStringLiteral("projector")), *parseClients(parser.value(QStringLiteral("open"))),
-                        parser.value(QStringLiteral("panel")), parser.value(QStringLiteral("view"))};
+                        parser.value(QStringLiteral("panel")), parser.value(QStringLiteral("view")), parser.isSet(QStringLiteral("everything"))};
     if (options.pictures.panel == QLatin1String("branches")) options.pictures.panel = QStringLiteral("future");   // the id in saved documents
     return std::nullopt;
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`zablab --screenshot` takes the same picture, however fast the machine is."""
+"""`zablab --screenshot` takes the picture that its options ask for, however fast the machine is."""
 import hashlib
 import os
 import pathlib
@@ -12,7 +12,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
 from serving import ZAB, Case, main  # noqa: E402
 
 
-class BusyMachine(Case):
+class Screenshots(Case):
     def picture(self, words, stall):
         """The app gets 30 ms at a time, and then stalls for that many seconds. These sleeps are the input."""
         folder = self.folder()
@@ -35,6 +35,10 @@ class BusyMachine(Case):
 
     def test_the_ensemble_on_home_does_not_move(self):
         self.check()
+
+    def test_everything_changes_only_a_lesson_that_leaves_details_out(self):
+        for lesson, pictures in [("#lesson=5&step=1", 2), ("#lesson=9&step=1", 1)]:
+            self.assertEqual(len({self.picture([lesson, *more], 0) for more in ([], ["--everything"])}), pictures)
 
 
 main()
