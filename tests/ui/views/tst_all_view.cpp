@@ -27,11 +27,40 @@ class TestAllView : public ViewFixture {
         }
         return moments;
     }
-    const tests::Moments m_seven = failover(7);
+    const tests::Moments m_five = failover(5), m_seven = failover(7);
+
+    /// The pictures of a window and of three projectors.
+    static std::vector<StageScene> classScenesOf(const tests::Moment& moment) {
+        constexpr std::array kProjectors{std::pair(QSize(1024, 620), 768), std::pair(QSize(1366, 620), 768),
+                                         std::pair(QSize(1920, 880), 1080)};
+        std::vector<StageScene> scenes{sceneOf(ViewKind::All, moment)};
+        for (const auto& [size, screen] : kProjectors)
+            scenes.push_back(sceneOf(ViewKind::All, moment, size, Theme::light(true).onScreen(screen)));
+        return scenes;
+    }
 
 private slots:
     void isLegibleInRandomRuns() { expectLegible(ViewKind::All, tests::randomMoments()); }
     void isLegibleUnderTraffic() { expectLegible(ViewKind::All, m_seven); }
+    void isLegibleWithFiveServers() { expectLegible(ViewKind::All, m_five); }
+
+    void theChartStaysWithItsTitleAndKeepsItsButtons() {
+        const tests::Moment oneClient = tests::momentAfter("servers 5\nstart all\nrun 1s\nC1 connect S1\nrun 1s\n");
+        for (const tests::Moment& moment : {oneClient, m_five.front(), tests::momentAfter(busy(15))}) {
+            std::vector<StageScene> scenes = classScenesOf(moment);
+            scenes.push_back(sceneOf(ViewKind::All, moment, {1260, 415}));
+            for (const StageScene& scene : scenes) {
+                const ShapeGroup* chart = chartIn(scene);
+                if (!chart) continue;
+                const std::vector<const Shape*> shapes = tests::shapesOf(scene);
+                const auto title = std::ranges::find(shapes, QStringLiteral("Commits per second"), &Shape::text);
+                QVERIFY(title != shapes.end());
+                const double em = 16 * scene.scale;
+                QVERIFY(chart->bounds.adjusted(0, -em, 0, em).intersects((*title)->rect));
+                QCOMPARE(thingsOf(scene, HitKind::Toggle).size(), 2U);
+            }
+        }
+    }
 
     void sevenServersKeepTheirRows() {
         const StageScene first = sceneOf(ViewKind::All, m_seven.front());

@@ -50,16 +50,31 @@ QString runChartWords(const ChartMarks& marks) {
 
 constexpr QLatin1String kChartKey("chart");
 
-/// Returns the x after it.
-double drawChartToggle(Canvas& canvas, const QRectF& line, const char* toggle, const QString& label) {
+/// Draws the buttons that fit at one end of `line`, and returns the rest of it.
+QRectF drawChartToggles(Canvas& canvas, const ViewInput& in, QRectF line, bool isAtRightEnd) {
+    constexpr double kGap = 0.4;
     const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
-    const QRectF button(line.topLeft(), QSizeF(canvas.widthOf(label, type) + 1.2, line.height()));
-    if (button.right() > line.right()) return line.left();
-    canvas.begin({}, {.kind = HitKind::Toggle, .path = toggle}, button);
-    canvas.describe(label);
-    canvas.box(button, canvas.plain(), Edge::Thin, 0.4);
-    canvas.text(button, {label}, type);
-    return button.right() + 0.4;
+    const bool isLatency = in.options.toggled.contains(kLatencyToggle),
+               isWhole = in.options.toggled.contains(kWholeRunToggle);
+    std::array toggles{
+        std::pair(kLatencyToggle, isLatency ? ViewText::tr("Show commits") : ViewText::tr("Show latency")),
+        std::pair(kWholeRunToggle, isWhole ? ViewText::tr("Last 20 s") : ViewText::tr("Whole run"))};
+    if (isAtRightEnd) std::ranges::reverse(toggles);
+    for (const auto& [toggle, label] : toggles) {
+        QRectF button(line.topLeft(), QSizeF(canvas.widthOf(label, type) + 1.2, line.height()));
+        if (button.width() > line.width()) continue;
+        if (isAtRightEnd) {
+            button.moveRight(line.right());
+            line.setRight(button.left() - kGap);
+        } else {
+            line.setLeft(button.right() + kGap);
+        }
+        canvas.begin({}, {.kind = HitKind::Toggle, .path = toggle}, button);
+        canvas.describe(label);
+        canvas.box(button, canvas.plain(), Edge::Thin, 0.4);
+        canvas.text(button, {label}, type);
+    }
+    return line;
 }
 
 /// Things without shapes, which lie over the chart and make it clickable.
@@ -98,28 +113,25 @@ RunChart shownChartOf(const ClusterView& cluster, const Trace& trace, const Stag
     return chart;
 }
 
-double drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area, const QRectF& line) {
-    const bool isLatency = in.options.toggled.contains(kLatencyToggle),
-               isWhole = in.options.toggled.contains(kWholeRunToggle);
+QRectF drawAllChart(Canvas& canvas, const ViewInput& in, QRectF area, QRectF footer) {
+    constexpr double kTitleHeight = 1.3;
+    const bool isLatency = in.options.toggled.contains(kLatencyToggle);
     const QString commits = ViewText::tr("Commits per second"), latency = ViewText::tr("Commit latency (ms)");
     const Type type{TextSize::Small, FontRole::Strong};
-    QRectF rest = line;
+    // In the right column, a chart without a title above it would seem to belong to the lock waiters.
+    const bool isInColumn = area.left() > footer.left() + 1;
     canvas.begin({});
-    canvas.text(rest, {isLatency ? latency : commits}, type);
-    rest.setLeft(rest.left() + std::max(canvas.widthOf(commits, type), canvas.widthOf(latency, type)) + 0.7);
-    if (in.options.powerButtons) {
-        rest.setLeft(drawChartToggle(canvas, rest, kLatencyToggle,
-                                     isLatency ? ViewText::tr("Show commits") : ViewText::tr("Show latency")));
-        rest.setLeft(drawChartToggle(canvas, rest, kWholeRunToggle,
-                                     isWhole ? ViewText::tr("Last 20 s") : ViewText::tr("Whole run")));
-    }
+    canvas.text(isInColumn ? lineOf(area, 0, kTitleHeight) : footer, {isLatency ? latency : commits}, type);
+    if (isInColumn) area.setTop(area.top() + kTitleHeight);
+    else footer.setLeft(footer.left() + std::max(canvas.widthOf(commits, type), canvas.widthOf(latency, type)) + 0.7);
+    if (in.options.powerButtons) footer = drawChartToggles(canvas, in, footer, isInColumn);
     const RunChart chart = shownChartOf(in.cluster, in.trace, in.options);
     canvas.begin(kChartKey, {}, area);
     canvas.backdrop();
     if (canvas.hasWords()) canvas.describe(isLatency ? latency : commits, runChartWords(chart.marks));
     if (!in.options.hasChartWidget) drawRunChart(canvas, chart, area);
     if (!in.options.isFile) addChartTargets(canvas, chart.marks, area - RunChart::kMargins);
-    return rest.left() - line.left();
+    return isInColumn ? footer.adjusted(0, 0, -1, 0) : footer.adjusted(1, 0, 0, 0);
 }
 
 }  // namespace zab

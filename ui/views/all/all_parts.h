@@ -18,7 +18,7 @@ void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QSt
 void drawAllServers(Canvas& canvas, const ViewInput& in, const Roster& roster, double right);
 void drawAllZnodes(Canvas& canvas, const ViewInput& in, const QRectF& area);
 void drawAllWaiters(Canvas& canvas, const ViewInput& in, const QRectF& area);
-/// The chart fills `area`, and its title and buttons are at the left end of `line`. Returns their width.
-double drawAllChart(Canvas& canvas, const ViewInput& in, const QRectF& area, const QRectF& line);
+/// The chart fills `area`. Its title and buttons stay with it, in `footer` or in `area`. Returns the rest of `footer`.
+QRectF drawAllChart(Canvas& canvas, const ViewInput& in, QRectF area, QRectF footer);
 
 }  // namespace zab

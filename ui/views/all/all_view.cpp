@@ -42,7 +42,7 @@ void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QSt
 }
 
 void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster) {
-    constexpr double kLowestChart = 5, kChartBesideRows = 8, kWaitersHeight = 5.2;
+    constexpr double kLowestChart = 5, kChartBesideRows = 9, kWaitersHeight = 5.2;
     const double side = std::clamp(roster.lanes.width() * 0.29, 10.5, 20.5),
                  divider = roster.lanes.right() - side - 0.9;
     const bool isChartBelow = roster.below.height() >= kLowestChart;
@@ -67,7 +67,7 @@ void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster) {
     drawAllZnodes(canvas, in, right.adjusted(0, 0, 0, -waiters - 0.2));
     if (waiters > 0) drawAllWaiters(canvas, in, right.adjusted(0, right.height() - waiters, 0, 0));
     QRectF footer = roster.footer;
-    if (!chart.isNull()) footer.adjust(drawAllChart(canvas, in, chart, footer) + 1, 0, 0, 0);
+    if (!chart.isNull()) footer = drawAllChart(canvas, in, chart, footer);
     footer.adjust(drawBadge(canvas, in, footer), 0, 0, 0);
     if (in.cluster.traffic.isOn) drawTrafficPace(canvas, in, footer);
 }
