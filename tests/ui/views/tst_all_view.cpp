@@ -44,6 +44,26 @@ private slots:
     void isLegibleUnderTraffic() { expectLegible(ViewKind::All, m_seven); }
     void isLegibleWithFiveServers() { expectLegible(ViewKind::All, m_five); }
 
+    void theHolderAndBothWaitersFormAChain() {
+        const auto isWaiting = [](const RecipePartView& part) { return static_cast<bool>(part.waitsFor); };
+        const auto isArrow = [](const ShapeGroup& thing) { return thing.key.startsWith(u"all waits"); };
+        int chains = 0;
+        for (const tests::Moment& moment : m_five) {
+            const std::vector<RecipePartView>& parts = moment.cluster.recipes.at(0).parts;
+            if (std::ranges::count(parts, RecipeState::Holding, &RecipePartView::state) != 1 ||
+                std::ranges::count_if(parts, isWaiting) != 2)
+                continue;
+            for (const StageScene& scene : classScenesOf(moment)) {
+                QStringList states;
+                for (const ShapeGroup* card : thingsOf(scene, HitKind::RecipePart)) states << textOf(*card).mid(3);
+                QCOMPARE(states, QStringList({"HOLDS", "waiting", "waiting"}));
+                QCOMPARE(std::ranges::count_if(scene.things, isArrow), 2);
+            }
+            ++chains;
+        }
+        QVERIFY(chains > 0);
+    }
+
     void theChartStaysWithItsTitleAndKeepsItsButtons() {
         const tests::Moment oneClient = tests::momentAfter("servers 5\nstart all\nrun 1s\nC1 connect S1\nrun 1s\n");
         for (const tests::Moment& moment : {oneClient, m_five.front(), tests::momentAfter(busy(15))}) {

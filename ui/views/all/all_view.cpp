@@ -42,7 +42,7 @@ void drawAllHeading(Canvas& canvas, const QRectF& area, ViewKind view, const QSt
 }
 
 void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster) {
-    constexpr double kLowestChart = 5, kChartBesideRows = 9, kWaitersHeight = 5.2;
+    constexpr double kLowestChart = 5, kChartBesideRows = 9;
     const double side = std::clamp(roster.lanes.width() * 0.29, 10.5, 20.5),
                  divider = roster.lanes.right() - side - 0.9;
     const bool isChartBelow = roster.below.height() >= kLowestChart;
@@ -63,7 +63,7 @@ void drawAll(Canvas& canvas, const ViewInput& in, const Roster& roster) {
         chart = lineOf(right, right.height() - kChartBesideRows, kChartBesideRows);
         right.setBottom(chart.top() - 0.2);
     }
-    const double waiters = right.height() >= 2 * kWaitersHeight ? kWaitersHeight : 0;
+    const double waiters = allWaitersHeight(right.size());
     drawAllZnodes(canvas, in, right.adjusted(0, 0, 0, -waiters - 0.2));
     if (waiters > 0) drawAllWaiters(canvas, in, right.adjusted(0, right.height() - waiters, 0, 0));
     QRectF footer = roster.footer;

@@ -8,6 +8,16 @@
 namespace zab {
 namespace {
 
+/// A holder and two waiters are the shortest chain that shows one waiter behind another.
+constexpr std::size_t kShortestChain = 3;
+constexpr double kNarrowestWaiter = 4.5, kWidestWaiter = 6.1, kWaiterGap = 1.05, kWaiterRowHeight = 5.2;
+constexpr double kStairPitch = 1.75, kStairIndent = 1.4;
+constexpr double kStairsHeight = kAllHeading + kStairPitch * kShortestChain;
+
+std::size_t waitersInRow(double width) {
+    return static_cast<std::size_t>((width + kWaiterGap) / (kNarrowestWaiter + kWaiterGap));
+}
+
 /// Returns the lock of the traffic, or else that of the participants, or else the one that changed last.
 const RecipeView* lockOfAllView(const ClusterView& cluster) {
     if (cluster.traffic.isOn) return recipeIn(cluster, kTrafficLock);
@@ -51,25 +61,45 @@ void drawAllWaiter(Canvas& canvas, const ViewInput& in, const RecipeView& lock, 
     if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), status.full);
     canvas.box(card, !client.alive || client.frozen ? toneOf(canvas, client) : status.card,
                in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
-    const bool isWide = card.width() >= 5.6;
-    const double margin = isWide ? 0.6 : 0.3;
-    canvas.userText(lineOf(card, 0.15, 1.4, margin), id, {TextSize::Body, FontRole::Strong});
     QString state = status.brief.isEmpty() ? status.full : status.brief;
     const Countdown* timeout = shownCountdown(in, client.id);
     if (timeout && timeout->kind == Countdown::Kind::SessionExpires && column.exists())
         state = ViewText::tr("%1 left").arg(countdownWord(timeout->deadline - in.cluster.now));
-    canvas.userText(lineOf(card, 1.5, 1.4, margin), state, {isWide ? TextSize::Body : TextSize::Small});
+    const bool isWide = card.width() >= 5.6, isOneLine = card.height() < kStairPitch;
+    const double margin = isWide ? 0.5 : 0.3;
+    const QRectF first = isOneLine ? lineOf(card, 0, card.height(), margin) : lineOf(card, 0.15, 1.4, margin);
+    const double used = canvas.userText(first, id, {TextSize::Body, FontRole::Strong});
+    canvas.userText(isOneLine ? first.adjusted(used + 0.5, 0, 0, 0) : lineOf(card, 1.5, 1.4, margin), state,
+                    {isWide ? TextSize::Body : TextSize::Small});
+}
+
+/// The arrow from a waiter's card to the one before it in the chain.
+void drawAllWait(Canvas& canvas, ClientId waiter, const QRectF& card, const QRectF& before) {
+    const QColor& color = canvas.color(Ink::OnClient);
+    const QPointF from(card.left(), card.center().y());
+    canvas.begin(keyOf("all waits", waiter.value), {}, card);
+    if (card.top() < before.bottom()) return canvas.arrow(from, {before.right() + 0.05, from.y()}, color);
+    const QPointF bend(before.left() + kStairIndent / 2, from.y());
+    canvas.line({from, bend}, color);
+    canvas.arrow(bend, {bend.x(), before.bottom() + 0.05}, color);
 }
 
 }  // namespace
 
+double allWaitersHeight(QSizeF column) {
+    constexpr double kLeastForZnodes = 5.2;
+    const double spare = column.height() - kLeastForZnodes;
+    if (waitersInRow(column.width()) < kShortestChain && spare >= kStairsHeight) return kStairsHeight;
+    return spare >= kWaiterRowHeight ? kWaiterRowHeight : 0;
+}
+
 void drawAllWaiters(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    constexpr double kNarrowest = 4.3, kWidest = 6.1, kGap = 1.05;
+    // Where a row is too short for a chain, the cards go down like stairs.
+    const bool hasStairs = area.height() > kWaiterRowHeight + 1;
     const RecipeView none;
     const RecipeView* found = lockOfAllView(in.cluster);
     const RecipeView& lock = found ? *found : none;
-    const AllWaiters waiters =
-        allWaitersOf(in, lock, static_cast<std::size_t>((area.width() + kGap) / (kNarrowest + kGap)));
+    const AllWaiters waiters = allWaitersOf(in, lock, hasStairs ? kShortestChain : waitersInRow(area.width()));
     drawAllHeading(
         canvas, area, ViewKind::Locks, ViewText::tr("Lock waiters"),
         waiters.hidden > 0 ? ViewText::tr("%1 more").arg(waiters.hidden) : QString::fromStdString(lock.path));
@@ -79,17 +109,17 @@ void drawAllWaiters(Canvas& canvas, const ViewInput& in, const QRectF& area) {
         canvas.text(lineOf(card, 0, 1.5), {ViewText::tr("none")}, softType(canvas));
         return;
     }
-    card.setWidth(std::min(kWidest, (area.width() + kGap) / static_cast<double>(waiters.shown.size()) - kGap));
+    const auto count = static_cast<double>(waiters.shown.size());
+    if (hasStairs) card.setSize({area.width() - kStairIndent * (kShortestChain - 1), kStairPitch - 0.3});
+    else card.setWidth(std::min(kWidestWaiter, (area.width() + kWaiterGap) / count - kWaiterGap));
+    const QPointF step = hasStairs ? QPointF(kStairIndent, kStairPitch) : QPointF(card.width() + kWaiterGap, 0);
     ClientId ahead;
     for (const LockColumn& column : waiters.shown) {
-        if (ahead && column.part && column.part->waitsFor == ahead) {
-            canvas.begin(keyOf("all waits", column.client.value), {}, card);
-            const QPointF from(card.left(), card.center().y());
-            canvas.arrow(from, from - QPointF(kGap - 0.05, 0), canvas.color(Ink::OnClient));
-        }
+        if (ahead && column.part && column.part->waitsFor == ahead)
+            drawAllWait(canvas, column.client, card, card.translated(-step));
         drawAllWaiter(canvas, in, lock, column, card);
         ahead = column.client;
-        card.translate(card.width() + kGap, 0);
+        card.translate(step);
     }
 }
 
