@@ -29192,6 +29192,10 @@ Screenshots: %1, saved in %2</source>
         <translation>第 %1 轮</translation>
     </message>
     <message>
+        <source>Candidates</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
         <source>Ballot boxes</source>
         <translation>票箱</translation>
     </message>

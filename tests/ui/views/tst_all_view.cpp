@@ -5,6 +5,8 @@
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/stage_words.h"
 
+#include <span>
+
 using namespace zab;
 
 class TestAllView : public ViewFixture {
@@ -38,6 +40,17 @@ class TestAllView : public ViewFixture {
             scenes.push_back(sceneOf(ViewKind::All, moment, size, Theme::light(true).onScreen(screen)));
         return scenes;
     }
+    /// The labels of the three vote fields in a server's row.
+    static QStringList voteFieldsOf(const StageScene& scene, ServerId server) {
+        const QRectF card = scene.find({HitKind::Server, server})->bounds;
+        QStringList fields;
+        for (const ShapeGroup& thing : scene.things)
+            for (const Shape& shape : thing.shapes)
+                if (thing.key.startsWith(u"field") && shape.kind == ShapeKind::Label &&
+                    std::abs(shape.rect.center().y() - card.center().y()) < 1)
+                    fields << shape.text;
+        return fields;
+    }
 
 private slots:
     void isLegibleInRandomRuns() { expectLegible(ViewKind::All, tests::randomMoments()); }
@@ -62,6 +75,26 @@ private slots:
             ++chains;
         }
         QVERIFY(chains > 0);
+    }
+
+    void anElectionShowsTheNumbersThatItCompares() {
+        for (const char* fault : {"crash S5\n", "freeze S5\n", "partition S5 | S1 S2 S3 S4\n"}) {
+            tests::OwnPlayer player(tests::scriptOf(busy(5) + fault));
+            QVERIFY(player.play());
+            Lab& lab = player.own;
+            const auto isLooking = [](const ServerView& server) { return server.state == ServerState::Looking; };
+            for (ClusterView now = lab.view(); !std::ranges::all_of(std::span(now.servers).first(4), isLooking);
+                 now = lab.view())
+                QVERIFY(lab.stepInput());
+            const tests::Moment moment = tests::momentOf(lab, "election");
+            for (const StageScene& scene : classScenesOf(moment))
+                for (const ServerView& server : std::span(moment.cluster.servers).first(4)) {
+                    const QStringList fields = voteFieldsOf(scene, server.id);
+                    QCOMPARE(fields.mid(0, 2), QStringList({"1", zxidWord(server.lastProcessed)}));
+                    QCOMPARE(fields, voteFieldsOf(sceneOf(ViewKind::Election, moment), server.id));
+                    QVERIFY(scene.find({HitKind::HeardLamp, server.id, server.id}));
+                }
+        }
     }
 
     void theChartStaysWithItsTitleAndKeepsItsButtons() {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/simulator/lab/view_voting.h"
 #include "ui/views/all/all_parts.h"
+#include "ui/views/election/election_parts.h"
 #include "ui/views/kit/ballot_box.h"
 #include "ui/views/kit/leadership.h"
 #include "ui/views/writes/writes_facts.h"
@@ -16,11 +18,14 @@ public:
         : m_canvas(canvas), m_in(in), m_roster(roster) {
         findLeader();
         placeColumns(right);
+        if (hasElection()) makeRoomForCandidates();
     }
 
     void draw() {
         if (runsStandalone(m_in.cluster)) return;  // It has no queue, and counts no ACKs.
         drawHeadings();
+        if (hasCandidates())
+            drawVoteFields(m_canvas, m_in, m_roster, electionRaceOf(m_in), {m_candidates.left(), m_candidates.width()});
         for (const ServerRow& row : m_roster.servers) {
             const ServerView& server = *row.server;
             const double height = std::min(3.0, row.lane.height());
@@ -29,13 +34,26 @@ public:
             else if (isLeading(server)) drawLeaderNote(server, lane);
             else if (isRunning(server)) drawQueue(server, lane);
         }
-        if (m_leader) drawAcks();
+        if (m_leader && hasAcks()) drawAcks();
     }
 
 private:
+    static constexpr double kNarrowestTally = 5.6, kWordyTally = 10.8, kGoodBallot = 1.7;
+
     static bool isElecting(const ServerView& server) {
         return isRunning(server) && server.state == ServerState::Looking;
     }
+
+    /// A quorum can elect while a leader that it cannot reach still leads. Fewer servers only ask who leads.
+    bool hasElection() const {
+        ServerIds electing;
+        for (const ServerView& server : m_in.cluster.servers)
+            if (isElecting(server)) electing.push_back(server.id);
+        return !electing.empty() && (!m_in.cluster.leader || quorumOfSide(m_in.cluster, electing).isEnough);
+    }
+    bool hasCandidates() const { return !m_candidates.isNull(); }
+    bool hasAcks() const { return m_acks.width() > 0; }
+    double serverCount() const { return static_cast<double>(m_in.cluster.servers.size()); }
 
     // Of two leaders, the ACKs of the newer one are shown.
     void findLeader() {
@@ -54,9 +72,24 @@ private:
         m_acks = area.adjusted(area.width() - acks, 0, 0, 0);
     }
 
+    /// An election's caption compares epoch, zxid and myid. The ACKs give way to these numbers, but the ballots don't.
+    void makeRoomForCandidates() {
+        constexpr double kGap = 0.5, kNarrowestBallot = 1.25;
+        const double all = m_acks.right() - m_lanes.left();
+        // Between these widths, only some of the three headings would have room for their numbers.
+        const double width = all >= 34 ? 13 : std::clamp(all * 0.4, 9.6, 10.7);
+        const double ballots = ballotPitch() > 0 ? kNarrowestBallot * serverCount() : 0;
+        if (all - width - kGap < ballots + kNarrowestTally) return;
+        m_candidates = {m_lanes.topLeft(), QSizeF(width, m_lanes.height())};
+        m_lanes.setLeft(m_candidates.right() + kGap);
+        if (m_lanes.width() >= kGoodBallot * serverCount() + kNarrowestTally) return;
+        m_lanes.setRight(m_acks.right());
+        m_acks = {m_acks.topRight(), QSizeF(0, 0)};
+    }
+
     void drawHeadings() {
         const ClusterView& cluster = m_in.cluster;
-        const bool isElection = !cluster.leader && std::ranges::any_of(cluster.servers, isElecting);
+        const bool isElection = hasElection();
         QStringList leaders;
         for (const ServerView& server : cluster.servers)
             if (isLeading(server)) leaders << serverWord(server.id, cluster.myIds);
@@ -64,26 +97,30 @@ private:
         else
             drawAllHeading(m_canvas, m_lanes, ViewKind::Writes, ViewText::tr("FIFO queues"),
                            leaders.isEmpty() ? QString() : ViewText::tr("from %1").arg(listText(leaders)));
-        if (m_leader || !isElection)
+        if (hasAcks() && (m_leader || !isElection))
             drawAllHeading(
                 m_canvas, m_acks.adjusted(0.6, 0, 0, 0), ViewKind::Writes, ViewText::tr("ACKs"),
                 m_leader ? ViewText::tr("received by %1").arg(serverWord(m_leader->id, cluster.myIds)) : QString());
     }
 
     void drawBallotHeading() {
+        if (hasCandidates()) drawAllHeading(m_canvas, m_candidates, ViewKind::Election, ViewText::tr("Candidates"));
         drawAllHeading(m_canvas, m_lanes, ViewKind::Election, ViewText::tr("Ballot boxes"));
         m_canvas.begin({});
         for (const ServerView& voter : m_in.cluster.servers)
             if (voter.votes() && ballotPitch() > 0)
                 m_canvas.text(
                     ballot(lineOf(m_lanes, m_roster.columnHeads.bottom() - m_lanes.top() - 1.2, 1.2), voter.id),
-                    {serverWord(voter.id, m_in.cluster.myIds), {}},
+                    {serverWord(voter.id, m_in.cluster.myIds), shortIdWord(voter.id, m_in.cluster.myIds), {}},
                     softType(m_canvas, TextSize::Small, Qt::AlignHCenter));
     }
 
     /// 0 if there is only room for the tally.
     double ballotPitch() const {
-        const double pitch = (m_lanes.width() - 5.6) / static_cast<double>(m_in.cluster.servers.size());
+        const auto pitchBeside = [this](double tally) { return (m_lanes.width() - tally) / serverCount(); };
+        // Without the room of the ACKs to spread into, the tally needs its own for its words.
+        const bool sparesRoom = !hasAcks() && pitchBeside(kWordyTally) >= kGoodBallot;
+        const double pitch = pitchBeside(sparesRoom ? kWordyTally : kNarrowestTally);
         return pitch < 0.9 ? 0 : std::min(3.4, pitch);
     }
     QRectF ballot(const QRectF& lane, ServerId from) const {
@@ -97,7 +134,7 @@ private:
         if (!box) return;
         for (const ServerId from : server.counts)
             if (ballotPitch() > 0) drawBallot(m_canvas, m_in, server, *box, from, ballot(lane, from));
-        QRectF rest = lane.adjusted(ballotPitch() * static_cast<double>(m_in.cluster.servers.size()) + 0.3, 0, 0, 0);
+        QRectF rest = lane.adjusted(ballotPitch() * serverCount() + 0.3, 0, 0, 0);
         if (!m_leader) rest.setRight(m_acks.right());
         drawTally(m_canvas, m_in, server, *box, rest);
     }
@@ -106,7 +143,8 @@ private:
         const QRectF lane = room.adjusted(0.9, 0, 0, 0);
         const LinkView* link = linkBetween(m_in.cluster, server.leader, server.id);
         if (!link) return;
-        const QPointF from(lane.left(), lane.center().y()), to(room.left() - 0.9, from.y());
+        const double reach = hasCandidates() ? 0.4 : 0.9;
+        const QPointF from(lane.left(), lane.center().y()), to(room.left() - reach, from.y());
         m_canvas.begin(keyOf("all lane", server.id.value), {}, lane);
         m_canvas.backdrop();
         m_canvas.box(lane, {m_canvas.color(Ink::Raised), m_canvas.color(Ink::Line), {}}, Edge::Thin, 0.4);
@@ -159,7 +197,7 @@ private:
     Canvas& m_canvas;
     const ViewInput& m_in;
     const Roster& m_roster;
-    QRectF m_lanes, m_acks;
+    QRectF m_candidates, m_lanes, m_acks;
     const ServerView* m_leader = nullptr;
     double m_ackPitch = 0;
     std::size_t m_ackColumns = 0;
