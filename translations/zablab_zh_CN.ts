@@ -29938,6 +29938,26 @@ Screenshots: %1, saved in %2</source>
         <translation>还剩 %1</translation>
     </message>
     <message>
+        <source>%1 · waits for Play</source>
+        <translation>%1 · 等待播放</translation>
+    </message>
+    <message>
+        <source>Playing</source>
+        <translation>播放中</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Countdown waits for Play</source>
+        <translation>倒计时在等待播放</translation>
+    </message>
+    <message>
+        <source>Waiting for Play</source>
+        <translation>等待播放</translation>
+    </message>
+    <message>
         <source>%1 waiting</source>
         <translation>%1 个在等待</translation>
     </message>

@@ -7,6 +7,7 @@
 #include "ui/views/cleared_servers.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
+#include "ui/views/kit/countdown.h"
 #include "ui/views/kit/fault_mark.h"
 #include "ui/views/kit/leftovers.h"
 #include "ui/views/kit/lost_messages.h"
@@ -17,6 +18,7 @@
 #include "ui/views/overview/overview_view.h"
 #include "ui/views/roster/roster_cards.h"
 #include "ui/views/sequence/sequence_view.h"
+#include "ui/views/time_mark.h"
 #include "ui/views/tree/tree_view.h"
 #include "ui/views/writes/writes_view.h"
 #include "ui/words/narration/step_caption.h"
@@ -87,10 +89,15 @@ void drawOnlySimulated(Canvas& canvas, ViewKind kind, const QRectF& area) {
 void drawAloneWithBadge(Canvas& canvas, const ViewSpec& spec, const ViewInput& in, const QRectF& area) {
     constexpr double kLeastHeightForBadge = 29;
     const QRectF line = lineOf(area, area.height() + 0.4 - kBadgeLineHeight, kBadgeLineHeight);
-    const bool hasLine = in.options.badge.hasRow && area.height() >= kLeastHeightForBadge;
+    // The bars of the CAP view would fill the corner of the time mark.
+    const bool needsLine = in.options.badge.hasRow || (spec.kind == ViewKind::Cap && tellsIfTimeRuns(in));
+    const bool hasLine = needsLine && area.height() >= kLeastHeightForBadge;
     const bool hasRoster = spec.kind == ViewKind::Cap && !hasRegistries(in.cluster);
     spec.drawAlone(canvas, in, hasLine && !hasRoster ? area.adjusted(0, 0, 0, -kBadgeLineHeight - 0.1) : area);
-    if (!hasRoster) drawBadge(canvas, in, line);
+    if (hasRoster) return;
+    const QRectF besideMark = line.adjusted(timeMarkWidth(canvas, in), 0, 0, 0);
+    if (badgeWidth(canvas, in) > besideMark.width() || drawBadge(canvas, in, besideMark) == 0)
+        drawBadge(canvas, in, line);
 }
 
 /// A badge that is too long for the footer begins below the cards, unless chips are there.
@@ -138,6 +145,7 @@ void makeReadable(StageScene& scene) {
 
 StageScene sceneOfView(ViewKind kind, const ViewInput& in, const Theme& theme, QSizeF size, double zoom) {
     Canvas canvas(theme, size, in.options.words, in.options.lostWidth, zoom, scalingOf(kind, in.options));
+    Canvas overlay = canvas;
     const double margin = canvas.isNarrow() ? 0.4 : 1;
     const QRectF area = QRectF({}, canvas.size()).adjusted(margin, 0.6, -margin, -0.8);
     const ViewSpec& spec = specOf(kind);
@@ -145,7 +153,9 @@ StageScene sceneOfView(ViewKind kind, const ViewInput& in, const Theme& theme, Q
     else if (!in.cluster.servers.empty())
         (spec.drawAlone ? drawAloneWithBadge : drawWithRoster)(canvas, spec, in, drawAlerts(canvas, in, area));
     markLostMessages(canvas, in);
-    return canvas.finish();
+    StageScene scene = canvas.finish();
+    addTimeMark(scene, overlay, in);
+    return scene;
 }
 
 ShapeGroup paneDividers(std::size_t panes, QSizeF size, const QColor& color) {
@@ -231,6 +241,8 @@ StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& clu
         ofPane.lostWidth = options.lostWidth / 2;
         const QRectF pane = splitPane(i, kinds.size(), size);
         for (ShapeGroup& thing : buildView(kinds[i], cluster, trace, ofPane, theme, pane.size()).things) {
+            // All panes share one time, which the pane in the bottom left corner tells.
+            if (isTimeMark(thing) && i != (kinds.size() > 2 ? 2U : 0U)) continue;
             thing.translate(pane.topLeft());
             if (!thing.key.isEmpty()) thing.key += QLatin1Char('@') + QString::number(i);
             all.things.push_back(std::move(thing));

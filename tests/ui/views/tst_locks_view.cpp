@@ -209,7 +209,7 @@ private slots:
             for (const int client : {1, 3}) {
                 const SessionId session = moment.cluster.clients.at(client - 1).lastSession;
                 const SimTime end = std::ranges::find(expiries, session, &std::pair<SessionId, SimTime>::first)->second;
-                QCOMPARE(countdownOf(moment, client), QStringLiteral("session expires in %1 s")
+                QCOMPARE(countdownOf(moment, client), QStringLiteral("session expires in %1 s · waits for Play")
                                                           .arg(((end - moment.cluster.now).us + 999'999) / 1'000'000));
             }
             QCOMPARE(countdownOf(moment, 2), "");

@@ -20,16 +20,16 @@ void drawCountdownOn(Canvas& canvas, const ViewInput& in, ActorId owner, const Q
     const QString words = countdownText(*countdown, in.cluster.now, in.cluster.myIds);
     const QString time = countdownWord(left < sec(1) ? left : sec((left.us + 999'999) / 1'000'000));
     canvas.begin(keyOf("countdown", owner.server().value, owner.client().value), {}, card);
-    canvas.describe(words);
+    canvas.describe(withWaitForPlay(in, words));
     // A client has two timeouts, and only that of its session costs it a lock.
     QString brief = ViewText::tr("timeout in %1");
     if (owner.isClient())
         brief = countdown->kind == Countdown::Kind::SessionExpires ? ViewText::tr("expires in %1")
                                                                    : ViewText::tr("notices in %1");
     if (room.height() >= 1 && room.width() >= 2)
-        return drawCountdown(canvas, room, {words, brief.arg(time), time, {}}, share);
+        return drawCountdown(canvas, in, room, {words, brief.arg(time), time, {}}, share);
     const double thickness = card.height() < 1.7 ? 0.26 : 0.45;
-    drawCountdown(canvas, lineOf(card, card.height() - thickness / 2, thickness, 0.5), {QString()}, share);
+    drawCountdown(canvas, in, lineOf(card, card.height() - thickness / 2, thickness, 0.5), {QString()}, share);
 }
 
 }  // namespace zab

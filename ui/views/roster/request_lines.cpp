@@ -3,6 +3,7 @@
 
 #include "engine/simulator/trace/event_fields.h"
 #include "ui/views/kit/client_words.h"
+#include "ui/views/kit/countdown.h"
 #include "ui/views/kit/owner_countdown.h"
 #include "ui/views/kit/plain_words.h"
 #include "ui/views/kit/queue_cells.h"
@@ -153,7 +154,8 @@ void drawRequestLine(Canvas& canvas, const ViewInput& in, const Roster& roster, 
     }
     if (const Countdown* countdown = shownCountdown(in, row.client->id)) {
         canvas.begin(keyOf("timeout of", row.client->id.value));
-        canvas.text(line, {countdownText(*countdown, in.cluster.now, in.cluster.myIds), {}},
+        const QString words = countdownText(*countdown, in.cluster.now, in.cluster.myIds);
+        canvas.text(line, {withWaitForPlay(in, words), words, {}},
                     {TextSize::Small, FontRole::Strong, Qt::AlignLeft, canvas.color(Ink::DownText)});
     }
 }

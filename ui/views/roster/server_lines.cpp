@@ -140,7 +140,7 @@ void drawCardWords(Canvas& canvas, const ServerCondition& words, const QRectF& l
 
 void drawWaitForBetterVote(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& line) {
     const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
-    drawCountdown(canvas, line, {ViewText::tr("waits %1 ms").arg((left.us + 999) / 1000), {}},
+    drawCountdown(canvas, in, line, {ViewText::tr("waits %1 ms").arg((left.us + 999) / 1000), {}},
                   static_cast<double>(left.us) / static_cast<double>(server.finalizeWait.us), Ink::Leading);
 }
 
