@@ -71,6 +71,24 @@ private slots:
         for (const ViewKind kind : {ViewKind::Tree, ViewKind::Locks, ViewKind::All}) expectLegible(kind, {moment});
     }
 
+    void aProjectorHasNoThinLabel() {
+        // The lock is left over from an earlier experiment, so it is grayed out.
+        const tests::Moment moment = tests::momentAfter(
+            "servers 5\nstart all\nrun 1s\nC1-C2 connect S2\nrun 1s\nC1 lock /old\nrun 1s\n"
+            "crash S1\nrun 3s\nstart S1\nrun 3s\nC2 create /new\nrun 2s\n");
+        const auto hasThinLabel = [](const StageScene& scene) {
+            return std::ranges::any_of(tests::shapesOf(scene), [](const Shape* shape) {
+                const bool isThin = shape->font == FontRole::Body || shape->font == FontRole::Mono;
+                return shape->kind == ShapeKind::Label && isThin;
+            });
+        };
+        for (const ViewKind kind : kAllViews) {
+            const StageScene projected = sceneOf(kind, moment, {1366, 620}, Theme::light(true).onScreen(768));
+            QVERIFY2(!hasThinLabel(projected), viewName(kind).data());
+            QVERIFY2(hasThinLabel(sceneOf(kind, moment)), viewName(kind).data());
+        }
+    }
+
     void aPathLosesWhatTellsLeast() {
         for (const auto& [text, wanted] :
              {std::pair("create /app/workers/w3", "create …/w3"), std::pair("/locks/lock-0000000007", "…/lock-…0007"),

@@ -43,6 +43,13 @@ double emsOf(TextSize size) {
     return 1.0;
 }
 
+/// From the last row, a thin stroke blurs into its ground long before a bold one of the same size does.
+FontRole legibleFontOf(const Type& type, const Theme& theme) {
+    if (!theme.projector()) return type.font;
+    const bool isMono = type.font == FontRole::Mono || type.font == FontRole::MonoStrong;
+    return isMono ? FontRole::MonoStrong : FontRole::Strong;
+}
+
 }  // namespace
 
 QColor mixed(const QColor& from, const QColor& to, double share) {
@@ -207,7 +214,7 @@ void Canvas::icon(QPointF center, double side, const char* name, const QColor& c
 int Canvas::pixelsOf(TextSize size) const { return std::max(m_smallest, qRound(m_em * emsOf(size))); }
 
 double Canvas::widthOf(const QString& text, const Type& type) const {
-    return textWidth(type.font, pixelsOf(type.size), text) / m_em;
+    return textWidth(legibleFontOf(type, m_theme), pixelsOf(type.size), text) / m_em;
 }
 
 // The label's rectangle is only as large as its letters, so that the tests can look for overlaps.
@@ -224,7 +231,7 @@ Shape& Canvas::write(const QRectF& box, const QString& text, const Type& type) {
     Shape& label = add(ShapeKind::Label, Edge::Thin);
     label.rect = place;
     label.text = text;
-    label.font = type.font;
+    label.font = legibleFontOf(type, m_theme);
     label.fontPixels = pixelsOf(type.size);
     label.color = type.color.isValid() ? type.color : ink;
     label.on = on;
@@ -245,7 +252,8 @@ double Canvas::userText(const QRectF& box, const QString& text, const Type& type
     if (text.isEmpty()) return 0;
     constexpr qsizetype kEnd = 200;  // no view has room for more, and measuring a megabyte would take a frame
     const QString line = (text.size() > 2 * kEnd ? text.left(kEnd) + text.right(kEnd) : text).simplified();
-    const QString fitted = shortenedToFit(type.font, pixelsOf(type.size), line, std::max(0.0, box.width()) * m_em);
+    const QString fitted =
+        shortenedToFit(legibleFontOf(type, m_theme), pixelsOf(type.size), line, std::max(0.0, box.width()) * m_em);
     Shape& label = write(box, fitted, type);
     label.elided = fitted != line;
     return label.rect.width() / m_em;
@@ -254,7 +262,8 @@ double Canvas::userText(const QRectF& box, const QString& text, const Type& type
 double Canvas::paragraph(const QRectF& box, const QString& text, const Type& type) {
     const double pitch = 1.35 * pixelsOf(type.size) / m_em;
     const int most = std::max(1, static_cast<int>(box.height() / pitch));
-    const WrappedText wrapped = wrapText(type.font, pixelsOf(type.size), text, box.width() * m_em, most);
+    const WrappedText wrapped =
+        wrapText(legibleFontOf(type, m_theme), pixelsOf(type.size), text, box.width() * m_em, most);
     QRectF row(box.topLeft(), QSizeF(box.width(), pitch));
     for (const QString& words : wrapped.lines) {
         Shape& label = write(row, words, type);

@@ -26,7 +26,7 @@ enum class TextSize : std::uint8_t {
 
 struct Type {
     TextSize size = TextSize::Body;
-    FontRole font = FontRole::Body;  ///< Body, Strong, Mono or MonoStrong
+    FontRole font = FontRole::Body;  ///< Body, Strong, Mono or MonoStrong. A projector makes all text strong.
     Qt::Alignment align = Qt::AlignLeft;
     /// By default, text takes the color that goes with the current thing's last box, or the ordinary text color.
     QColor color = {};

@@ -130,6 +130,7 @@ void grayOut(ShapeGroup& thing, const Theme& theme) {
         } else if (shape.color == theme.color(Ink::Text) && shape.on == surface) {
             shape.color = soft;
         }
+        if (theme.projector()) continue;  // The last row cannot read text that is both pale and thin.
         if (shape.font == FontRole::Strong) shape.font = FontRole::Body;
         if (shape.font == FontRole::MonoStrong) shape.font = FontRole::Mono;
     }

@@ -89,7 +89,7 @@ void showChartMarks(QCustomPlot& plot, const ChartMarks& marks, double top, int 
 
 void showRunChart(QCustomPlot& plot, const RunChart& chart, const Theme& theme, double em) {
     applyThemeTo(plot, theme);
-    QFont numbers = theme.font(FontRole::Body);
+    QFont numbers = theme.font(theme.projector() ? FontRole::Strong : FontRole::Body);
     const int smallest = std::max(qRound(Canvas::kSmallestPixels * theme.textScale()), theme.leastPixels());
     numbers.setPixelSize(std::clamp(smallest, qRound(em * 0.875), qRound(em)));
     for (QCPAxis* axis : {plot.xAxis, plot.yAxis}) axis->setTickLabelFont(numbers);
