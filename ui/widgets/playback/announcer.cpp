@@ -2,6 +2,7 @@
 #include "ui/widgets/playback/announcer.h"
 
 #include "ui/bridge/trace_feed.h"
+#include "ui/widgets/controls/reader_filter.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/comparison/comparison_words.h"
@@ -30,6 +31,7 @@ Announcer::Announcer(Shell& shell, const CaptionBar& captions)
     : QWidget(&shell.window), m_bench(shell.bench), m_captions(captions) {
     const Workbench& bench = shell.bench;
     QAccessible::installFactory(accessOfAnnouncer);
+    filterReaderEvents();
     setFixedSize(1, 1);
     setAttribute(Qt::WA_TransparentForMouseEvents);
     connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
