@@ -19,6 +19,8 @@ namespace zab {
 namespace {
 
 constexpr EventId kAnnouncedEvents = 400;  ///< The search for a decision covers only this many recent events.
+/// A reader fetches the words some time after it is told of them, so they must stay for at least this long.
+constexpr int kAnnouncementPauseMs = 150;
 
 QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
     auto* announcer = qobject_cast<Announcer*>(object);
@@ -28,12 +30,15 @@ QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
 }  // namespace
 
 Announcer::Announcer(Shell& shell, const CaptionBar& captions)
-    : QWidget(&shell.window), m_bench(shell.bench), m_captions(captions) {
+    : QWidget(&shell.window), m_bench(shell.bench), m_captions(captions), m_pause(this) {
     const Workbench& bench = shell.bench;
     QAccessible::installFactory(accessOfAnnouncer);
     filterReaderEvents();
     setFixedSize(1, 1);
     setAttribute(Qt::WA_TransparentForMouseEvents);
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(kAnnouncementPauseMs);
+    connect(&m_pause, &QTimer::timeout, this, &Announcer::speak);
     connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
     connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
     connect(&bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasBatch = true; });
@@ -43,9 +48,16 @@ Announcer::Announcer(Shell& shell, const CaptionBar& captions)
     connect(&shell.messages, &Messages::announced, this, &Announcer::say);
 }
 
-/// Qt 6.4 has no event for an announcement. On Linux readers speak a notification that appears, on Windows an alert.
 void Announcer::say(const QString& words) {
-    setAccessibleName(words);
+    const QStringList lines = words.split(QLatin1Char('\n'));
+    m_unspoken.removeIf([&lines](const QString& line) { return lines.contains(line); });
+    m_unspoken << lines;
+    if (!m_pause.isActive()) m_pause.start();
+}
+
+/// Qt 6.4 has no event for an announcement. On Linux readers speak a notification that appears, on Windows an alert.
+void Announcer::speak() {
+    setAccessibleName(std::exchange(m_unspoken, {}).join(QLatin1Char('\n')));
     for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
         QAccessibleEvent event(this, kind);
         QAccessible::updateAccessibility(&event);

@@ -86,6 +86,15 @@ private slots:
         QCOMPARE(noise(), QString());
     }
 
+    void anAnnouncementDoesNotReplaceTheOneBefore() {
+        for (const char* words : {"one", "two", "two\nthree"}) shell().messages.announce(words);
+        rest();
+        QCOMPARE(reader.spoken, QStringList("one\ntwo\nthree"));
+        shell().messages.announce("one\ntwo\nthree");
+        rest();
+        QCOMPARE(reader.spoken.size(), 2);
+    }
+
     void changesOfAHiddenWidgetAreReportedWhenItAppears() {
         QWidget panel(m_window.get());
         QCheckBox box(&panel);

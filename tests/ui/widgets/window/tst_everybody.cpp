@@ -169,14 +169,20 @@ private slots:
     void aTextADecisionAndAViolationAreAnnounced() {
         auto* announcer = m_window->findChild<Announcer*>();
         QCOMPARE(QAccessible::queryAccessibleInterface(announcer)->role(), QAccessible::Notification);
-        type("Ctrl+0, Alt+7");
+        const auto typeAndListen = [this](std::initializer_list<const char*> keys) {
+            for (const char* key : keys) {
+                type(key);
+                tests::finishDeferredWork(*m_window);
+            }
+        };
+        typeAndListen({"Ctrl+0", "Alt+7"});
         QVERIFY(progress().asks);
-        QVERIFY2(spokenName(announcer).startsWith(caption() + "\n1. "), qPrintable(spokenName(announcer)));
-        type("Right, Alt+3, Right");
+        QVERIFY2(spokenName(announcer).contains(caption() + "\n1. "), qPrintable(spokenName(announcer)));
+        typeAndListen({"Right", "Alt+3", "Right"});
         QVERIFY2(spokenName(announcer).contains(QRegularExpression("(^|\n)S\\d: .+")),
                  qPrintable(spokenName(announcer)));
         QVERIFY(shell().documents.open(":/exhibits/rule-fsync-before-ack.lab"));
-        type("Ctrl+G");
+        typeAndListen({"Ctrl+G"});
         QVERIFY2(spokenName(announcer).contains(QRegularExpression("^The property \\S+ is violated")),
                  qPrintable(spokenName(announcer)));
     }
