@@ -14,7 +14,7 @@ plugins=$(qtpaths6 --query QT_INSTALL_PLUGINS)
 wayland=(platforms/libqwayland)  # Qt 6.10 has replaced two plugins with this one.
 [ -f "$plugins/platforms/libqwayland.so" ] || wayland=(platforms/libqwayland-{generic,egl})
 for plugin in platforms/libq{xcb,offscreen} "${wayland[@]}" xcbglintegrations/lib{qxcb-glx,qxcb-egl}-integration \
-    platforminputcontexts/lib{compose,ibus}platforminputcontextplugin \
+    platforminputcontexts/lib{compose,ibus,fcitx5}platforminputcontextplugin \
     wayland-shell-integration/libxdg-shell wayland-graphics-integration-client/libqt-plugin-wayland-egl \
     wayland-decoration-client/libbradient; do
     install -D "$plugins/$plugin.so" "$folder/plugins/$plugin.so"
