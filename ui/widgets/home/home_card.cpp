@@ -5,6 +5,7 @@
 #include "ui/widgets/controls/appearance.h"
 
 #include <QPainter>
+#include <QResizeEvent>
 
 namespace zab {
 
@@ -15,8 +16,10 @@ HomeCard::HomeCard(const Appearance& appearance) : m_appearance(appearance) {
 }
 
 void HomeCard::setTexts(const QString& title, const QString& line) {
+    if (title == text() && line == accessibleDescription()) return;
     setText(title);
     setAccessibleDescription(line);
+    updateGeometry();
     update();
 }
 
@@ -25,8 +28,35 @@ void HomeCard::setPicture(const QString& icon, Ink ink) {
     m_ink = ink;
 }
 
+HomeCard::Words HomeCard::words() const {
+    const int em = fontInfo().pixelSize();
+    const bool hasPicture = !m_icon.isEmpty();
+    const int left = hasPicture ? em * 9 / 10 : em * 8 / 5, room = width() - left - (hasPicture ? em * 3 / 5 : em);
+    const auto block = [&](const QString& text, FontRole role, int pixels) {
+        QFont font = m_appearance.theme().font(role);
+        font.setPixelSize(std::max(1, pixels));
+        const int height = QFontMetrics(font).boundingRect(0, 0, room, 0, Qt::TextWordWrap, text).height();
+        return TextBlock{font, QRect(left, 0, room, height)};
+    };
+    const int ofPlainTitle = m_isPrimary ? em * 8 / 5 : em * 6 / 5;
+    Words all{block(text(), FontRole::Title, hasPicture ? em * 11 / 10 : ofPlainTitle),
+              block(accessibleDescription(), FontRole::Body, em)};
+    const int needed = all.title.box.height() + em / 4 + all.line.box.height();
+    all.title.box.moveTop(hasPicture ? height() - needed - em * 7 / 8 : (height() - needed) / 2);
+    all.line.box.moveTop(all.title.box.bottom() + 1 + em / 4);
+    return all;
+}
+
+// The height follows the current width, because Qt ignores heightForWidth() of a card that holds a button.
 QSize HomeCard::minimumSizeHint() const {
-    return fontInfo().pixelSize() * (m_icon.isEmpty() ? QSize(16, m_isPrimary ? 6 : 4) : QSize(8, 10));
+    const int em = fontInfo().pixelSize();
+    const Words all = words();
+    const int needed = (all.title.box | all.line.box).height() + (m_icon.isEmpty() ? em : 5 * em);
+    return (em * (m_icon.isEmpty() ? QSize(16, m_isPrimary ? 6 : 4) : QSize(8, 10))).expandedTo({0, needed});
+}
+
+void HomeCard::resizeEvent(QResizeEvent* event) {
+    if (event->size().width() != event->oldSize().width()) updateGeometry();
 }
 
 void HomeCard::paintEvent(QPaintEvent*) {
@@ -38,10 +68,10 @@ void HomeCard::paintEvent(QPaintEvent*) {
     painter.setBrush(theme.color(m_isPrimary ? Ink::Text : Ink::Surface));
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 12, 12);
 
-    QRect words = rect().adjusted(em * 8 / 5, 0, -em, 0);
+    const auto [title, line] = words();
     if (!m_icon.isEmpty()) {
-        words = QRect(em * 9 / 10, height() - em * 21 / 4, width() - em * 3 / 2, em * 21 / 4);
-        const QRectF picture(em * 0.6, em * 0.6, width() - em * 1.2, words.top() - em * 0.6);
+        const int wordsTop = std::min(height() - em * 21 / 4, title.box.top() - em / 5);
+        const QRectF picture(em * 0.6, em * 0.6, width() - em * 1.2, wordsTop - em * 0.6);
         QColor tint = theme.color(m_ink);
         tint.setAlpha(42);
         painter.setPen(Qt::NoPen);
@@ -51,20 +81,13 @@ void HomeCard::paintEvent(QPaintEvent*) {
         painter.drawPixmap(picture.center() - QPointF(side, side) / 2,
                            iconPixmap(m_icon, theme.color(m_ink), side, devicePixelRatioF()));
     }
-    const auto write = [&](const QString& line, FontRole role, int pixels, Ink ink, const QRect& box,
-                           Qt::Alignment edge) {
-        QFont font = theme.font(role);
-        font.setPixelSize(pixels);
-        painter.setFont(font);
+    const auto write = [&](const QString& text, const TextBlock& block, Ink ink) {
+        painter.setFont(block.font);
         painter.setPen(theme.color(m_isPrimary ? Ink::Surface : ink));
-        painter.drawText(box, static_cast<int>(edge) | Qt::TextWordWrap, line);
+        painter.drawText(block.box, Qt::TextWordWrap, text);
     };
-    const int split = m_icon.isEmpty() ? words.center().y() : words.bottom() - em * 7 / 3;
-    const int ofPlainTitle = m_isPrimary ? em * 8 / 5 : em * 6 / 5;
-    write(text(), FontRole::Title, m_icon.isEmpty() ? ofPlainTitle : em * 11 / 10, Ink::Text,
-          QRect(words.topLeft(), QPoint(words.right(), split)), Qt::AlignBottom);
-    write(accessibleDescription(), FontRole::Body, em, Ink::TextSoft,
-          QRect(QPoint(words.left(), split + em / 4), words.bottomRight()), Qt::AlignTop);
+    write(text(), title, Ink::Text);
+    write(accessibleDescription(), line, Ink::TextSoft);
 }
 
 }  // namespace zab

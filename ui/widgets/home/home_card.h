@@ -25,8 +25,20 @@ public:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
+    struct TextBlock {
+        QFont font;
+        QRect box;
+    };
+    struct Words {
+        TextBlock title, line;
+    };
+
+    /// Wraps the texts to the current width.
+    Words words() const;
+
     const Appearance& m_appearance;
     QString m_icon;
     Ink m_ink = Ink::Accent;

@@ -218,8 +218,6 @@ void HomePage::stack(int em) {
         (holder == m_ways ? widget()->layout() : m_ways)->removeWidget(m_path);
         holder->insertWidget(holder == m_ways ? 0 : 1, m_path);
     }
-    for (HomeCard* card : {m_path, m_tour, m_challenges, m_guide, m_open})
-        card->setMinimumHeight(window.isPhone ? 7 * em : 0);
     m_status->setMinimumHeight(window.isPhone ? 5 * em : 0);
 }
 

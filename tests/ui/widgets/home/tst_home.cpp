@@ -2,6 +2,7 @@
 // Home: a live ensemble, and the shortest way from there through what ZooKeeper does.
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/features/course/study_record.h"
+#include "ui/widgets/home/home_card.h"
 #include "ui/widgets/home/live_picture.h"
 #include "ui/widgets/questions/study_map.h"
 
@@ -25,6 +26,20 @@ private slots:
         QCOMPARE(std::ranges::count(live().servers, ServerState::Following, &ServerView::state), 4);
         const SimTime before = live().now;
         QTRY_VERIFY(live().now > before);
+    }
+
+    void theCardsGrowWithTheirTexts() {
+        for (const QSize size : {QSize(1024, 700), QSize(960, 500), QSize(390, 760)}) {
+            m_window->resize(size);
+            rest();
+            for (const HomeCard* card : m_window->findChildren<HomeCard*>()) {
+                const int em = card->fontInfo().pixelSize();
+                const QRect room(0, 0, card->width() - em * 13 / 5, 0);
+                const QRect line =
+                    card->fontMetrics().boundingRect(room, Qt::TextWordWrap, card->accessibleDescription());
+                QVERIFY2(card->height() >= line.height() + em * 5 / 2, qPrintable(card->text()));
+            }
+        }
     }
 
     void leftAloneThePictureFinishesItsElectionAndRests() {
