@@ -4,6 +4,7 @@
 #include "ui/features/course/lecture_cues.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/controls/row_folding.h"
 #include "ui/widgets/playback/caption_label.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/playback/scrubber.h"
@@ -88,6 +89,7 @@ CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
     column->setSpacing(2);
     column->addWidget(m_caption);
     column->addWidget(m_row);
+    foldWhenCrowded(shell.frame.presentingControls(), *m_row, *column);
     connect(&shell, &Shell::refreshed, this, &CaptionBar::refresh);
 }
 

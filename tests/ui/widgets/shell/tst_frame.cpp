@@ -216,6 +216,19 @@ private slots:
         QVERIFY(part<CaptionBar>().height() <= size.height() / 8);
     }
 
+    void onASmallProjectorTheControlsFold() {
+        constexpr QSize kEnlargedProjector(683, 512);  // This is 1024x768 at 150%.
+        goTo("question");
+        present(kEnlargedProjector);
+        QCOMPARE(crampedControls(), QString());
+        QVERIFY(placeOf(*button("present")).top() > placeOf(*button("run.next")).bottom());
+        QCOMPARE(button("present")->font().pixelSize(), button("run.next")->font().pixelSize());
+        m_window->resize(kDesignSize);
+        rest();
+        QCOMPARE(placeOf(*button("present")).top(), placeOf(*button("run.next")).top());
+        QCOMPARE(crampedControls(), QString());
+    }
+
     void whilePresentingTheMouseChoosesAndSplitsViews() {
         goTo("sandbox");
         const auto choose = [this](const char* name, int entry) {
