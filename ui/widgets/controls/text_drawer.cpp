@@ -28,14 +28,16 @@ TextDrawer::TextDrawer() : m_head(new QHBoxLayout), m_name(new ElidedLabel(Qt::E
     FrameButton* close = FrameButton::closer();
     m_head->addWidget(m_name);
     m_head->addWidget(close);
-    column()->setContentsMargins(16, 8, 8, 8);
+    constexpr int kRoomForFocusRing = 6;  // The ring is drawn inside the page.
+    m_head->setContentsMargins(kRoomForFocusRing, 0, kRoomForFocusRing, 0);
+    column()->setContentsMargins(QMargins(16, 8 + kRoomForFocusRing, 8, 8) - kRoomForFocusRing);
     column()->addLayout(m_head);
     column()->addWidget(m_page, 1);
     m_page->setOpenLinks(false);
     m_page->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     m_page->setFrameShape(QFrame::NoFrame);
     m_page->setFocusPolicy(Qt::TabFocus);
-    m_page->document()->setDocumentMargin(0);
+    m_page->document()->setDocumentMargin(kRoomForFocusRing);
     connect(close, &QToolButton::clicked, this, &TextDrawer::closeWanted);
     connect(m_page, &QTextBrowser::anchorClicked, this, &TextDrawer::linkClicked);
     connect(m_page->verticalScrollBar(), &QScrollBar::valueChanged, this, &TextDrawer::placeButtons);

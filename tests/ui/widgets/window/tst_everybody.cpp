@@ -6,6 +6,7 @@
 
 #include <QAccessible>
 #include <QCheckBox>
+#include <QFocusFrame>
 #include <QLineEdit>
 #include <QMenu>
 #include <QMenuBar>
@@ -13,6 +14,7 @@
 #include <QSlider>
 #include <QTabBar>
 #include <QTableView>
+#include <QTextBrowser>
 #include <QToolButton>
 
 using namespace zab;
@@ -207,6 +209,17 @@ private slots:
         m_window = std::make_unique<MainWindow>(m_look);
         m_window->restoreSettings();
         QCOMPARE(m_look.theme().textScale(), 1.5);
+    }
+
+    void theFocusRingCoversNoLetterOfTheDetails() {
+        play(kServing);
+        type("Alt+W");
+        const auto* page = qobject_cast<QTextBrowser*>(focused());
+        QVERIFY(page && page->findChild<QFocusFrame*>());
+        constexpr int kRingPixels = 3;
+        const QPoint firstLetter =
+            page->viewport()->mapTo(page, page->cursorRect(QTextCursor(page->document())).topLeft());
+        QVERIFY(firstLetter.x() > kRingPixels && firstLetter.y() > kRingPixels);
     }
 
     void theProjectorShowsWhatTheLessonNeeds() {
