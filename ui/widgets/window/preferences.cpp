@@ -5,7 +5,11 @@
 #include "ui/drawing/theme/fonts.h"
 #include "ui/widgets/shell/shell.h"
 
+#include <QFontDatabase>
+#include <QFontInfo>
 #include <QSettings>
+
+#include <algorithm>
 
 namespace zab {
 namespace {
@@ -86,6 +90,11 @@ void saveLook(const Appearance& look) {
 
 }  // namespace
 
+int textPercentFor(const QFont& systemFont) {
+    const int percent = 100 * QFontInfo(systemFont).pixelSize() / Theme::light().font(FontRole::Body).pixelSize();
+    return std::clamp(percent - percent % Appearance::kTextStep, Appearance::kNormalText, Appearance::kLargestText);
+}
+
 void installPreferences(Shell& shell) {
     addTextSizes(shell);
     addThemesAndLanguages(shell);
@@ -93,11 +102,13 @@ void installPreferences(Shell& shell) {
     reportMissingFont(shell);
     QObject::connect(&look, &Appearance::languageChanged, &shell, [&shell] { reportMissingFont(shell); });
     QObject::connect(&shell, &Shell::restoringSettings, &shell, [&shell, &look] {
-        const QString key = QStringLiteral("window/textPercent");
-        look.setTextPercent(QSettings().value(key, Appearance::kNormalText).toInt());
+        const QString key = QStringLiteral("window/textPercent");  // Without it, the size follows the system's font.
+        const int ofSystem = textPercentFor(QFontDatabase::systemFont(QFontDatabase::GeneralFont));
+        look.setTextPercent(QSettings().value(key, ofSystem).toInt());
         // Saved at once: a user who needs large text also needs it for the recovery offer after a crash.
-        QObject::connect(&look, &Appearance::themeChanged, &shell, [&look, key] {
-            if (!look.projector()) QSettings().setValue(key, look.textPercent());
+        QObject::connect(&look, &Appearance::themeChanged, &shell, [&look, key, ofSystem] {
+            if (look.projector()) return;
+            look.textPercent() == ofSystem ? QSettings().remove(key) : QSettings().setValue(key, look.textPercent());
         });
         if (!platform::kIsBrowser) return;
         // The browser saves each change at once, because other tabs may open, and a tablet closes tabs without warning.

@@ -3,6 +3,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/inspect/event_panel.h"
 #include "ui/widgets/playback/announcer.h"
+#include "ui/widgets/window/preferences.h"
 
 #include <QAccessible>
 #include <QCheckBox>
@@ -209,6 +210,19 @@ private slots:
         m_window = std::make_unique<MainWindow>(m_look);
         m_window->restoreSettings();
         QCOMPARE(m_look.theme().textScale(), 1.5);
+    }
+
+    void theSystemsFontSetsTheFirstTextSize() {
+        for (const auto& [pixels, percent] :
+             {std::pair(9, 100), {15, 100}, {16, 100}, {19, 125}, {24, 175}, {48, 200}}) {
+            QFont font;
+            font.setPixelSize(pixels);
+            QCOMPARE(textPercentFor(font), percent);
+        }
+        QSettings().remove("window/textPercent");
+        m_window->restoreSettings();
+        type("F5, F5");
+        QVERIFY(!QSettings().contains("window/textPercent"));  // A later change of the system's font still counts.
     }
 
     void theFocusRingCoversNoLetterOfTheDetails() {
