@@ -87,6 +87,9 @@ else()
         target_compile_definitions(LibArchive::LibArchive INTERFACE LIBARCHIVE_STATIC)
     endif()
     pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
+    if(UNIX AND NOT APPLE)
+        pkg_check_modules(SCREEN_SAVERS REQUIRED IMPORTED_TARGET dbus-1 xcb xcb-screensaver)
+    endif()
     if(NOT ZAB_QCUSTOMPLOT_SOURCE AND DEFINED ENV{ZAB_QCUSTOMPLOT_SOURCE})
         set_property(CACHE ZAB_QCUSTOMPLOT_SOURCE PROPERTY VALUE "$ENV{ZAB_QCUSTOMPLOT_SOURCE}")
     endif()
@@ -178,7 +181,8 @@ if(EMSCRIPTEN)  # these need sockets or processes, and no group gets them
     zab_take_sources(ui/features/phones/* ui/widgets/classroom/phone_* ui/widgets/attach/* ui/widgets/sandbox/gateway_panel
         ui/widgets/files/export_process ui/features/export/video ui/features/export/lecture* ui/features/export/web_page
         ui/features/export/sequences
-        engine/core/platform/posix/child_process engine/core/platform/posix/event_loop engine/core/platform/posix/signals)
+        engine/core/platform/posix/child_process engine/core/platform/posix/event_loop engine/core/platform/posix/signals
+        engine/core/platform/posix/screen_awake)
 endif()
 
 # zab_library(name header library...)
@@ -231,6 +235,11 @@ if(NOT ZAB_PURE_ENGINE)
     zab_group(zab_host incident COOL engine/real_ensemble/diagnosis/* engine/real_ensemble/incident/*
         engine/real_ensemble/observed/*)
     zab_group(zab_host real_ensemble COLD engine/real_ensemble/*)
+    if(TARGET PkgConfig::SCREEN_SAVERS)  # Only the window links the desktop's libraries.
+        add_library(zab_screen_awake STATIC)
+        target_link_libraries(zab_screen_awake PRIVATE Qt6::Core Threads::Threads PkgConfig::SCREEN_SAVERS)
+        zab_group(zab_screen_awake screen_awake COOL engine/core/platform/posix/screen_awake)
+    endif()
     # A group of its own keeps the macros of the system's headers away from other code.
     if(WIN32)
         zab_group(zab_host platform WARM engine/core/platform/windows/*)
@@ -258,6 +267,7 @@ if(NOT ZAB_PURE_ENGINE)
         ui/features/worksheet/*)
 
     zab_library(zab_ui qt_header zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    target_link_libraries(zab_ui PRIVATE $<TARGET_NAME_IF_EXISTS:zab_screen_awake>)
     zab_group(zab_ui phone_server COLD ui/features/phones/phone_server)  # its library includes the system's headers
     zab_group(zab_ui widgets COLD ui/features/phones/* ui/widgets/*)
 endif()

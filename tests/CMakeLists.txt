@@ -17,7 +17,7 @@ if(TARGET Qt6::lupdate)
     set(lupdate "$<TARGET_FILE:Qt6::lupdate>")
 endif()
 
-# A test whose name ends in _posix or _windows is for that system alone. A cross-build runs its tests under Wine, which
+# A test whose name ends in _posix, _linux or _windows is for that system alone. A cross-build runs its tests under Wine, which
 # cannot start the build's own tools; the tests that do so check the sources, and not a system.
 if(WIN32)
     set(otherSystems "_posix\\.cpp$")
@@ -83,9 +83,9 @@ function(zab_tests)
         if(source MATCHES "/tests/(engine|ui/views|tidy)/" AND NOT name IN_LIST searches)
             set_tests_properties(${name} PROPERTIES LABELS quick)
         endif()
-        # No screen, no settings of the person who runs them, one language to start from.
+        # No screen, no session bus, no settings of the person who runs them, one language to start from.
         set_tests_properties(${name} PROPERTIES TIMEOUT ${hangSeconds} ENVIRONMENT
-            "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=${hangSeconds}000;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
+            "QT_QPA_PLATFORM=offscreen;DBUS_SESSION_BUS_ADDRESS=disabled:;QTEST_FUNCTION_TIMEOUT=${hangSeconds}000;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
     endforeach()
 endfunction()
 
@@ -108,7 +108,11 @@ std::string QString::toStdString() const { return toUtf8().toStdString(); }
     zab_tests(GLOB ${scriptTests} EXCEPT "/runs/(branches|playback)/" LINK ${engine} SHARED script_tests)
     zab_tests(GLOB ${protocolTests} EXCEPT "/core/(files|platform)/" LINK ${engine} SHARED protocol_tests)
 else()
-    zab_tests(GLOB ui/widgets/tst_*.cpp LINK zab_ui RUNS zab zablab SHARED window_tests)
+    zab_tests(GLOB ui/widgets/tst_*.cpp EXCEPT "_linux\\.cpp$" LINK zab_ui RUNS zab zablab SHARED window_tests)
+    if(TARGET zab_screen_awake)
+        find_package(Qt6 REQUIRED COMPONENTS DBus)
+        zab_tests(GLOB ui/widgets/tst_*_linux.cpp LINK zab_ui Qt6::DBus)
+    endif()
     zab_tests(GLOB ui/tst_*.cpp app/tst_*.cpp mutation/tst_*.cpp translations/tst_*.cpp EXCEPT "/tests/ui/widgets/"
         LINK zab_ui zab_export RUNS zab zablab SHARED view_tests)
     zab_tests(GLOB ${scriptTests} engine/runtime/tst_*.cpp LINK zab_host SHARED script_tests)

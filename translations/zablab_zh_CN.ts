@@ -24476,6 +24476,10 @@ Screenshots: %1, saved in %2</source>
         <source>Fills the projector or this screen, with large text for the back row</source>
         <translation>占满投影仪或这块屏幕，字号大到后排也能看清</translation>
     </message>
+    <message>
+        <source>Presenting a lecture</source>
+        <translation>正在演示</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>

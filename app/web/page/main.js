@@ -7,6 +7,7 @@ import { canWriteOver, chooseFiles, chooseName, handOver, openFiles } from "./fi
 import { adaptInput, setTyping } from "./input.js";
 import { askOtherTabs, beforeReload, loadJournals, rememberTab, storage, storeJournal } from "./storage.js";
 import { languageInAddress, linkInAddress, say, startLanguage } from "./texts.js";
+import { keepScreenAwake } from "./wake_lock.js";
 import createProgram from "./zablab.js";
 
 const screen = document.querySelector("#screen");
@@ -56,7 +57,8 @@ const services = {
         return name === "en" ? null : downloads.loadChineseFont();
     },
     loadImages: downloads.loadImages,
-    canWriteOver, chooseFiles, chooseName, fileChanged, readClipboard, setFullScreen, setTyping, writeClipboard,
+    canWriteOver, chooseFiles, chooseName, fileChanged, keepScreenAwake, readClipboard, setFullScreen, setTyping,
+    writeClipboard,
 };
 
 /** Returns the compiled program, and the other files by their paths. */

@@ -19,6 +19,7 @@ void installHome(Shell& shell);
 void installHunt(Shell& shell);
 void installIncidents(Shell& shell);
 void installInspect(Shell& shell);
+void installKeepAwake(Shell& shell);
 void installPlayback(Shell& shell);
 void installQuestions(Shell& shell);
 void installRecipes(Shell& shell);

@@ -28,6 +28,7 @@ void installAttachIfPossible([[maybe_unused]] Shell& shell) {
 /// A feature may use the parts of those before it.
 constexpr void (*kFeatures[])(Shell&) = {
     installPreferences,
+    installKeepAwake,
     installStage,
     installPlayback,
     installElectionControls,
