@@ -58,14 +58,14 @@ class Screen:
 
     def words(self):
         """Reads the screen. Returns each word with the position of its middle."""
-        image = self.capture("-colorspace", "gray", "-filter", "catrom", "-resize", "200%", "-threshold", "70%", "pbm:-")
-        table = self.desktop.run("tesseract", "-", "-", "--psm", "11", "--dpi", "192", "-c", "tessedit_do_invert=0",
+        image = self.capture("-colorspace", "gray", "-depth", "8", "pgm:-")
+        table = self.desktop.run("tesseract", "-", "-", "--psm", "11", "--dpi", "96", "-c", "tessedit_do_invert=0",
                                  "tsv", given=image).decode()
         found = []
         for row in table.splitlines()[1:]:
             *_, left, top, width, height, _, word = row.split("\t")
             if word.strip():
-                found.append((word, self.left + (int(left) + int(width) // 2) // 2, (int(top) + int(height) // 2) // 2))
+                found.append((word, self.left + int(left) + int(width) // 2, int(top) + int(height) // 2))
         return found
 
     def expect(self, *shown, hidden=()):
