@@ -88,7 +88,7 @@ else()
     endif()
     pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
     if(UNIX AND NOT APPLE)
-        pkg_check_modules(SCREEN_SAVERS REQUIRED IMPORTED_TARGET dbus-1 xcb xcb-screensaver)
+        pkg_check_modules(DESKTOP REQUIRED IMPORTED_TARGET dbus-1 xcb xcb-randr xcb-screensaver)
     endif()
     if(NOT ZAB_QCUSTOMPLOT_SOURCE AND DEFINED ENV{ZAB_QCUSTOMPLOT_SOURCE})
         set_property(CACHE ZAB_QCUSTOMPLOT_SOURCE PROPERTY VALUE "$ENV{ZAB_QCUSTOMPLOT_SOURCE}")
@@ -182,7 +182,7 @@ if(EMSCRIPTEN)  # these need sockets or processes, and no group gets them
         ui/widgets/files/export_process ui/features/export/video ui/features/export/lecture* ui/features/export/web_page
         ui/features/export/sequences
         engine/core/platform/posix/child_process engine/core/platform/posix/event_loop engine/core/platform/posix/signals
-        engine/core/platform/posix/screen_awake)
+        engine/core/platform/posix/screen_awake engine/core/platform/posix/x11_monitors)
 endif()
 
 # zab_library(name header library...)
@@ -235,10 +235,10 @@ if(NOT ZAB_PURE_ENGINE)
     zab_group(zab_host incident COOL engine/real_ensemble/diagnosis/* engine/real_ensemble/incident/*
         engine/real_ensemble/observed/*)
     zab_group(zab_host real_ensemble COLD engine/real_ensemble/*)
-    if(TARGET PkgConfig::SCREEN_SAVERS)  # Only the window links the desktop's libraries.
-        add_library(zab_screen_awake STATIC)
-        target_link_libraries(zab_screen_awake PRIVATE Qt6::Core Threads::Threads PkgConfig::SCREEN_SAVERS)
-        zab_group(zab_screen_awake screen_awake COOL engine/core/platform/posix/screen_awake)
+    if(TARGET PkgConfig::DESKTOP)  # Only the window links the desktop's libraries.
+        add_library(zab_screens STATIC)
+        target_link_libraries(zab_screens PRIVATE Qt6::Core Threads::Threads PkgConfig::DESKTOP)
+        zab_group(zab_screens screens COOL engine/core/platform/posix/screen_awake engine/core/platform/posix/x11_monitors)
     endif()
     # A group of its own keeps the macros of the system's headers away from other code.
     if(WIN32)
@@ -267,7 +267,7 @@ if(NOT ZAB_PURE_ENGINE)
         ui/features/worksheet/*)
 
     zab_library(zab_ui qt_header zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    target_link_libraries(zab_ui PRIVATE $<TARGET_NAME_IF_EXISTS:zab_screen_awake>)
+    target_link_libraries(zab_ui PRIVATE $<TARGET_NAME_IF_EXISTS:zab_screens>)
     zab_group(zab_ui phone_server COLD ui/features/phones/phone_server)  # its library includes the system's headers
     zab_group(zab_ui widgets COLD ui/features/phones/* ui/widgets/*)
 endif()

@@ -109,7 +109,7 @@ std::string QString::toStdString() const { return toUtf8().toStdString(); }
     zab_tests(GLOB ${protocolTests} EXCEPT "/core/(files|platform)/" LINK ${engine} SHARED protocol_tests)
 else()
     zab_tests(GLOB ui/widgets/tst_*.cpp EXCEPT "_linux\\.cpp$" LINK zab_ui RUNS zab zablab SHARED window_tests)
-    if(TARGET zab_screen_awake)
+    if(TARGET zab_screens)
         find_package(Qt6 REQUIRED COMPONENTS DBus)
         zab_tests(GLOB ui/widgets/tst_*_linux.cpp LINK zab_ui Qt6::DBus)
     endif()

@@ -69,13 +69,13 @@ class Screen:
         return found
 
     def expect(self, *shown, hidden=()):
-        """Waits until one look finds all of the `shown` phrases, and none of the `hidden` ones."""
+        """Waits until one look finds all of the `shown` phrases, and none of the `hidden` ones, in any case."""
         text = ""
 
         def matches():
             nonlocal text
-            text = " ".join(word for word, _, _ in self.words())
-            return all(phrase in text for phrase in shown) and not any(phrase in text for phrase in hidden)
+            text = " ".join(word for word, _, _ in self.words()).lower()
+            return all(one.lower() in text for one in shown) and not any(one.lower() in text for one in hidden)
 
         try:
             until(f"the {self.name} shows {shown} without {hidden}", matches)
@@ -84,7 +84,7 @@ class Screen:
 
     def click(self, wanted, button=1):
         _, x, y = until(f"the {self.name} shows {wanted}",
-                        lambda: next((word for word in self.words() if re.fullmatch(wanted, word[0])), None))
+                        lambda: next((word for word in self.words() if word[0].lower() == wanted.lower()), None))
         self.desktop.run("xdotool", "mousemove", str(x), str(y), "click", str(button))
 
 

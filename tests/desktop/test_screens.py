@@ -42,7 +42,7 @@ class OnEachDesktop:
         self.desktop.arrange(layout)
         self.app = self.desktop.start(ZABLAB, "-platform", self.desktop.platform, *(arguments or ["quiz.lab"]))
         self.addCleanup(self.stop, self.app)
-        self.laptop.expect("Three servers", "DOWN")
+        self.laptop.expect("No server is running")
         self.desktop.press("Next")
         self.laptop.expect(QUESTION)
 
@@ -111,10 +111,11 @@ class OnEachDesktop:
         self.start("mirror")
         self.desktop.press("F7")
         self.expect_strip()
-        self.desktop.arrange("extend")
-        self.expect_class_on(self.projector, self.laptop, has_notes=True)
-        self.desktop.arrange("mirror")
-        self.expect_strip()
+        for _ in range(2):
+            self.desktop.arrange("extend")
+            self.expect_class_on(self.projector, self.laptop, has_notes=True)
+            self.desktop.arrange("mirror")
+            self.expect_strip()
 
     def test_the_projector_flag_fills_the_screen_of_the_main_window(self):
         self.start("extend", "--projector", "quiz.lab")

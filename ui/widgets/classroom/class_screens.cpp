@@ -19,20 +19,6 @@ constexpr QLatin1String kPresentOnKey("window/presentOn"), kClassScreenKey("wind
 /// Wayland neither tells a program where its windows are, nor lets it move them.
 bool canPositionWindows() { return !QGuiApplication::platformName().startsWith(QLatin1String("wayland")); }
 
-ScreenInfo screenInfoOf(const QScreen& screen) { return {screen.name(), screen.geometry()}; }
-
-QList<ScreenInfo> connectedScreens() {
-    QList<ScreenInfo> screens;
-    for (const QScreen* screen : QGuiApplication::screens()) screens << screenInfoOf(*screen);
-    return screens;
-}
-
-QScreen* findScreen(const ScreenInfo& wanted) {
-    for (QScreen* screen : QGuiApplication::screens())
-        if (screenInfoOf(*screen) == wanted) return screen;
-    return nullptr;
-}
-
 ScreenChoice storedScreenChoice() {
     const int kind =
         std::clamp(QSettings().value(kPresentOnKey).toInt(), 0, int{qToUnderlying(ScreenChoice::Kind::Window)});
@@ -55,10 +41,35 @@ ClassScreens::ClassScreens(Shell& shell) : QObject(&shell), m_shell(shell) {
     });
     connect(&shell, &Shell::refreshed, this, &ClassScreens::followMode);
     shell.window.installEventFilter(this);
+    if constexpr (platform::kMayHaveX11)
+        if (QGuiApplication::platformName() == QLatin1String("xcb"))
+            platform::watchX11Monitors(*this, [this](const platform::X11Monitors& monitors) {
+                m_monitors = monitors;
+                plan();
+            });
     plan();
 }
 
 ClassScreens::~ClassScreens() = default;
+
+// Qt scales a screen's size, but not its position.
+ScreenInfo ClassScreens::infoOf(const QScreen& screen) const {
+    const QRect real = m_monitors.value(screen.name());
+    if (real.isEmpty()) return {screen.name(), screen.geometry()};
+    return {screen.name(), {real.topLeft(), real.size() / screen.devicePixelRatio()}};
+}
+
+QList<ScreenInfo> ClassScreens::connectedScreens() const {
+    QList<ScreenInfo> screens;
+    for (const QScreen* screen : QGuiApplication::screens()) screens << infoOf(*screen);
+    return screens;
+}
+
+QScreen* ClassScreens::findScreen(const ScreenInfo& wanted) const {
+    for (QScreen* screen : QGuiApplication::screens())
+        if (infoOf(*screen) == wanted) return screen;
+    return nullptr;
+}
 
 void ClassScreens::addActions() {
     using enum ScreenChoice::Kind;
@@ -175,8 +186,8 @@ void ClassScreens::openClassWindow() {
         m_window->installEventFilter(this);
         emit opened();
     }
-    if (m_plan.kind == ScreenChoice::Kind::Window) m_window->showAsWindow(m_windowSize);
-    if (QScreen* screen = findScreen(m_plan.ofClass)) m_window->fill(*screen);
+    if (m_plan.kind == ScreenChoice::Kind::Window) m_window->showAsWindow(*m_shell.window.screen(), m_windowSize);
+    if (QScreen* screen = findScreen(m_plan.ofClass)) m_window->fill(*screen, m_plan.ofClass.geometry);
     if (QScreen* screen = findScreen(m_plan.ofLecturer); screen && !m_shell.mode.state().isScreenPrivate)
         moveMainWindowTo(*screen);
     if (!m_shell.window.isMinimized()) m_shell.window.activateWindow();
@@ -191,7 +202,7 @@ void ClassScreens::moveMainWindowTo(QScreen& screen) {
     main.setWindowState(Qt::WindowNoState);
     main.setScreen(&screen);
     constexpr QMargins kForFrame(20, 40, 20, 20);
-    main.setGeometry(screen.availableGeometry() - kForFrame);
+    main.setGeometry(infoOf(screen).geometry - kForFrame);
     if (canPositionWindows()) main.showMaximized();
     else main.showFullScreen();
 }

@@ -2,6 +2,7 @@
 // Follows the screens and the user's choice, and puts the class window and the main window where the plan says.
 #pragma once
 
+#include "engine/core/platform/x11_monitors.h"
 #include "ui/widgets/classroom/screen_plan.h"
 #include "ui/widgets/shell/action_spec.h"
 
@@ -38,6 +39,9 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    ScreenInfo infoOf(const QScreen& screen) const;
+    QList<ScreenInfo> connectedScreens() const;
+    QScreen* findScreen(const ScreenInfo& wanted) const;
     void addActions();
     std::vector<MenuEntry> screenEntries();
     void chooseAndStore(const ScreenChoice& choice);
@@ -49,6 +53,7 @@ private:
     void moveMainWindowTo(QScreen& screen);
 
     Shell& m_shell;
+    platform::X11Monitors m_monitors;
     ScreenChoice m_choice;
     ScreenPlan m_plan;
     std::optional<ScreenPlan> m_placed;  ///< The windows were last placed by this plan.

@@ -19,6 +19,7 @@
 #include <QApplication>
 #include <QPainter>
 #include <QScreen>
+#include <QStyle>
 
 namespace zab {
 namespace {
@@ -102,21 +103,23 @@ ClassWindow::Branch ClassWindow::makeBranch(const StageFrame& frame) {
 }
 
 // Wayland puts a window on the wanted screen only if it is full screen from the start, so the window is created again.
-void ClassWindow::fill(QScreen& screen) {
+void ClassWindow::fill(QScreen& screen, const QRect& place) {
     hide();
     destroy();
     setWindowState(Qt::WindowNoState);
     setScreen(&screen);
-    setGeometry(screen.geometry());
+    setGeometry(place);
     showFullScreen();
 }
 
-void ClassWindow::showAsWindow(QSize size) {
+void ClassWindow::showAsWindow(QScreen& screen, QSize size) {
     if (isVisible() && !isFullScreen()) return;
     hide();
     destroy();
     setWindowState(Qt::WindowNoState);
-    resize(size);
+    setScreen(&screen);
+    const QRect room = screen.availableGeometry();
+    setGeometry(QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, size.boundedTo(room.size() * 0.9), room));
     showNormal();
 }
 

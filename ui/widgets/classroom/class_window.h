@@ -34,12 +34,12 @@ class ClassWindow : public QWidget {
 public:
     explicit ClassWindow(Shell& shell);
 
-    void fill(QScreen& screen);
-    void showAsWindow(QSize size);
+    void fill(QScreen& screen, const QRect& place);
+    void showAsWindow(QScreen& screen, QSize size);
     /// Hides the window for good, and lets the views fill the main window again.
     void putAway();
-    /// Call this before the main window gives way to Home, while its panels are still there.
-    void holdPictureForHome();
+    /// Call this before the main window gives way to a private page, while its panels are still there.
+    void holdPicture();
     /// Covers everything with what `paint` draws, such as the QR code. An empty function lifts the cover.
     using Painting = std::function<void(QPainter&, QSize)>;
     void setCover(Painting paint);
