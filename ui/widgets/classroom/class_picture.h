@@ -2,13 +2,10 @@
 // Paints a view's picture for the class, with a ring where the lecturer points. Clicks on it go to that view.
 #pragma once
 
-#include "engine/runtime/host/animation_timer.h"
 #include "ui/drawing/paint/frame_painter.h"
+#include "ui/widgets/classroom/pointer_ring.h"
 
-#include <QTimer>
 #include <QWidget>
-
-#include <optional>
 
 namespace zab {
 
@@ -23,8 +20,7 @@ public:
 
     /// Takes this place in the class window, and has the view laid out for it. An empty place gives the view back.
     void place(const QRect& rect);
-    /// Returns the ring's center, unless it has faded.
-    std::optional<QPointF> ring() const;
+    const PointerRing& ring() const { return m_ring; }
 
 protected:
     bool event(QEvent* event) override;
@@ -32,19 +28,11 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void pointAt(QPointF point, bool isPressed);
-    double ringOpacity() const;
-    void fadeRing();
-    void paintRing(QPainter& painter) const;
     void passOn(const QSinglePointEvent& event);
 
     StageView& m_stage;
-    const Appearance& m_appearance;
     FramePainter m_frames;
-    std::optional<QPointF> m_pointer;
-    bool m_isPressed = false;
-    AnimationTimer m_sincePointed;
-    QTimer m_fade;
+    PointerRing m_ring{*this};
 };
 
 }  // namespace zab

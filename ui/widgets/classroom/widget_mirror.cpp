@@ -42,9 +42,16 @@ bool WidgetMirror::eventFilter(QObject* watched, QEvent* event) {
     if (type == QEvent::Resize && widget == m_source) emit sourceResized();
     // A minimized window gets no paint events, but it still asks for them.
     if (type == QEvent::UpdateRequest && widget == m_source->window() && widget->isMinimized()) update();
-    if (type != QEvent::Paint || (widget != m_source && !m_source->isAncestorOf(widget))) return false;
+    const bool isOfPointer = PointerRing::isOfPointer(*event);
+    if ((type != QEvent::Paint && !isOfPointer) || (widget != m_source && !m_source->isAncestorOf(widget)))
+        return false;
+    const QPoint origin = widget->mapTo(m_source, QPoint());
+    if (isOfPointer) {
+        m_ring.follow(*event, sourceTransform().translate(origin.x(), origin.y()));
+        return false;
+    }
     if (m_isRendering) return qobject_cast<const FrameButton*>(widget) || qobject_cast<const QFocusFrame*>(widget);
-    const QRect painted = static_cast<QPaintEvent*>(event)->rect().translated(widget->mapTo(m_source, QPoint()));
+    const QRect painted = static_cast<QPaintEvent*>(event)->rect().translated(origin);
     update(painted == m_source->rect() ? rect() : sourceTransform().mapRect(painted).adjusted(-2, -2, 2, 2));
     return false;
 }
@@ -55,11 +62,12 @@ void WidgetMirror::paintEvent(QPaintEvent* event) {
     if (!m_source) return;
     const QTransform transform = sourceTransform();
     const QRect wanted = transform.inverted().mapRect(event->rect()).adjusted(-2, -2, 2, 2) & m_source->rect();
-    if (wanted.isEmpty()) return;
     painter.setTransform(transform);
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     const QScopedValueRollback rendering(m_isRendering, true);
-    m_source->render(&painter, wanted.topLeft(), wanted, QWidget::DrawChildren);
+    if (!wanted.isEmpty()) m_source->render(&painter, wanted.topLeft(), wanted, QWidget::DrawChildren);
+    painter.resetTransform();
+    m_ring.paint(painter);
 }
 
 }  // namespace zab

@@ -2,6 +2,8 @@
 // Paints a widget of the lecturer's window again, at another scale and without its buttons.
 #pragma once
 
+#include "ui/widgets/classroom/pointer_ring.h"
+
 #include <QPointer>
 #include <QWidget>
 
@@ -17,6 +19,7 @@ public:
     /// With nullptr, the mirror hides.
     void setSource(QWidget* source);
     QWidget* source() const { return m_source; }
+    const PointerRing& ring() const { return m_ring; }
     /// Maps the source's coordinates to the mirror's.
     QTransform sourceTransform() const;
 
@@ -30,6 +33,7 @@ protected:
 private:
     Qt::Alignment m_alignment;
     QPointer<QWidget> m_source;
+    PointerRing m_ring{*this};
     bool m_isRendering = false;
 };
 

@@ -133,8 +133,34 @@ private slots:
         present();
         const QPointF server = centerOf({HitKind::Server, ServerId{2}});
         clickOnLaptop(server);
-        QVERIFY(QLineF(picture().ring().value(), server).length() < 2);
-        QVERIFY(fastForwardUntil([this] { return !picture().ring(); }));
+        QVERIFY(QLineF(picture().ring().center().value(), server).length() < 2);
+        QVERIFY(fastForwardUntil([this] { return !picture().ring().center(); }));
+    }
+
+    void theRingAlsoPointsAtPanels() {
+        trigger("sandbox.open");
+        present();
+        trigger("details");
+        const QWidget& panel = shell().frame.sidePanels();
+        QTest::mouseMove(m_window->windowHandle(), panel.mapTo(m_window.get(), QPoint(100, 200)));
+        const auto* mirror = wall().findChild<WidgetMirror*>();
+        QCOMPARE(mirror->source(), &panel);
+        QCOMPARE(mirror->ring().center(), mirror->sourceTransform().map(QPointF(100, 200)));
+    }
+
+    void escapeClosesAMeaningAndLeavesAPanelBeforeItStopsPresenting() {
+        trigger("sandbox.open");
+        present();
+        showMeaning(shell().messages, termsToMarkIn("a quorum").at(0).term);
+        rest();
+        QVERIFY(seen().contains(message("term")));
+        press(Qt::Key_Escape);
+        QVERIFY(message("term").isEmpty());
+        trigger("show.event");
+        press(Qt::Key_Escape);
+        QVERIFY(part<ClassScreens>().classWindow());
+        press(Qt::Key_Escape);
+        QVERIFY(!part<ClassScreens>().classWindow());
     }
 
     void theClassSeesTheQuestionAndTheLecturerTheAnswer() {
