@@ -9,6 +9,7 @@
 #include "ui/widgets/shell/shell.h"
 
 #include <QLabel>
+#include <QMenuBar>
 
 namespace zab {
 namespace {
@@ -39,12 +40,12 @@ PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::TabFocus);
     m_clock->setObjectName(QStringLiteral("lectureClock"));
-    m_clock->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_clock->setStyleSheet(QStringLiteral("border: 0;"));
+    shell.window.menuBar()->setCornerWidget(m_clock);  // There, it takes no room from the picture.
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins({});
-    for (QWidget* part :
-         std::initializer_list<QWidget*>{m_clock, m_answer.card, m_votes, m_notes.card, m_next.card, m_place})
+    for (QWidget* part : std::initializer_list<QWidget*>{m_answer.card, m_votes, m_notes.card, m_next.card, m_place})
         column->addWidget(part);
     column->addStretch();
     setWidget(content);
@@ -78,6 +79,7 @@ void PresenterNotes::setPhones(int phones) {
 
 void PresenterNotes::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
+    m_clock->setVisible(layout.presenterNotes);
     if (!layout.presenterNotes) return m_tick.stop();
     if (!m_tick.isActive()) m_tick.start();
     if (const QString name = tr("Presenter view"); name != accessibleName()) setAccessibleName(name);
@@ -90,15 +92,17 @@ void PresenterNotes::refresh() {
     m_votes->refresh(m_phones);
     m_clock->setToolTip(tr("Restarts the timer"));
     showClocks();
-    // A lesson keeps the width between its notes, so that the picture does not move.
-    const bool hasBoxes = m_shell.mode.state().followsLesson || !m_notes.card->isHidden() || !m_next.card->isHidden();
+    // A lesson keeps the column between its notes, so that the picture does not move.
+    setVisible(m_shell.mode.state().followsLesson || !m_notes.card->isHidden() || !m_next.card->isHidden());
     setTextPixels(*this, layout.textPixels);
-    const int clockWidth = m_clock->fontMetrics().horizontalAdvance(m_clock->text()) / layout.textPixels + 3;
-    setFixedWidth((hasBoxes ? 23 : clockWidth) * layout.textPixels);
+    setFixedWidth(23 * layout.textPixels);
 }
 
 void PresenterNotes::showClocks() {
+    const QSize before = m_clock->sizeHint();
     m_clock->setText(m_words.lectureTime());
+    // The menu bar places its corner again only when it is given one.
+    if (m_clock->sizeHint() != before) m_shell.window.menuBar()->setCornerWidget(m_clock);
     const QString place = m_shell.mode.state().followsLesson ? m_words.place() : QString();
     m_place->setText((m_words.questionTime() + u'\n' + place).trimmed());
 }

@@ -168,7 +168,7 @@ private slots:
         present({1024, 768}, Qt::Key_F7);
         const QRect place = picture().geometry();
         for (const Qt::Key key : {Qt::Key_Return, Qt::Key_7, Qt::Key_Escape}) press(key);
-        const tests::PaintedText own(part<PresenterNotes>());
+        const tests::PaintedText own(*m_window);
         for (const char* words : {"Wait a minute.", "Equal logs, larger id.", "Correct answer", "elapsed"})
             QVERIFY2(own.contains(words) && !seen().contains(words), words);
         QVERIFY(seen().contains("Who leads then?") && seen().contains("The first 7") &&
