@@ -123,7 +123,11 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Escape) return QMainWindow::keyPressEvent(event);
     WindowMode& mode = m_shell->mode;
-    if (mode.state().sideDrawer.empty()) m_shell->actions.action("present.stop").trigger();
+    // Esc first closes what it can, because the end of presenting shows the class the lecturer's desktop.
+    const bool leavesPanel = mode.layout().hasClassWindow && m_shell->frame.bottomPanels().isAncestorOf(focusWidget());
+    const bool closesMeaning = m_shell->messages.find("term") != nullptr;
+    m_shell->messages.withdraw("term");
+    if (mode.state().sideDrawer.empty() && !leavesPanel && !closesMeaning) m_shell->actions.action("present.stop").trigger();
     mode.set(&WindowState::sideDrawer, {});
     m_lens.select({});
     m_shell->frame.focusView();

@@ -9,7 +9,9 @@
 #include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/classroom/presenter_notes.h"
 #include "ui/widgets/classroom/widget_mirror.h"
+#include "ui/widgets/shell/term_message.h"
 #include "ui/widgets/stage/stage_frame.h"
+#include "ui/words/glossary/glossary.h"
 
 #include <QDialog>
 #include <QInputDialog>
