@@ -156,7 +156,8 @@ void GoalBar::showAttempt() {
     const QString remember =
         challenge.remember.empty() ? QString() : goalBarLine(tr("Remember:"), lessonText(challenge.remember));
     m_text->setText(isWon ? remember : statusText() + noteText());
-    const QString more = QTextDocumentFragment::fromHtml(isWon ? remember : noteText()).toPlainText();
+    const QString allowed = goalBarLine(tr("Allowed:"), engineSentence(challenge.allowedWords()));
+    const QString more = QTextDocumentFragment::fromHtml(isWon ? remember : allowed + noteText()).toPlainText();
     m_wordsForClass = (m_goal->text() + QStringLiteral(" · ") + m_moves->text() + u'\n' + more).trimmed();
     m_text->setVisible(!m_text->text().isEmpty());
     setStyleProperty(*this, "won", isWon);

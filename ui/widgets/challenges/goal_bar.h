@@ -18,7 +18,7 @@ class GoalBar : public QFrame {
 public:
     explicit GoalBar(Shell& shell);
 
-    /// Returns the goal, the moves and the present hint as plain text, or nothing outside a challenge.
+    /// Returns the goal, the moves, what is allowed and the present hint as plain text, or nothing outside a challenge.
     QString wordsForClass() const { return m_wordsForClass; }
 
 private:

@@ -204,13 +204,14 @@ ClassParts ClassWindow::parts() const {
     const auto enlarged = [&main, em](int pixels) { return pixels * em / main.panelTextPixels; };
     const auto hasText = [](const OptionTile* tile) { return !tile->face().text.isEmpty(); };
     const bool compares = m_shell.progress().comparison.has_value();
+    const int goalHeight = heightOf(m_goalBar.wordsForClass(), FontRole::Strong, width - em);
     return {.window = size(),
             .textPixels = em,
             .keepsRoomForQuestion = m_shell.mode.state().followsLesson && !compares,
             .compares = compares,
             .hasPicture = main.hasRun,
             .options = main.options ? static_cast<int>(std::ranges::count_if(m_optionRow.tiles(), hasText)) : 0,
-            .goalHeight = heightOf(m_goalBar.wordsForClass(), FontRole::Strong, width - em),
+            .goalHeight = goalHeight > 0 ? goalHeight + em / 2 : 0,
             .messageHeight = heightOf(message(), FontRole::Strong, width - em),
             .captionHeight = heightOf(m_captions.forClass().caption, FontRole::Title, classCaptionWidth(size(), em)),
             .sideWidth = main.sideDrawer.empty() ? 0 : enlarged(m_shell.frame.sidePanels().width()),
