@@ -56,7 +56,7 @@ public:
         m_progress->setRange(0, message.percent.value_or(0) < 0 ? 0 : 100);
         m_progress->setValue(message.percent.value_or(0));
         m_progress->setAccessibleName(message.text);
-        m_close->setVisible(!message.percent);
+        m_close->setVisible(message.isClosable && !message.percent);
         for (std::size_t i = 0; i < m_offers.size(); ++i) {
             if (i < message.offers.size()) m_offers.at(i)->setText(message.offers[i].label);
             m_offers.at(i)->setVisible(i < message.offers.size());

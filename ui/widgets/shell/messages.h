@@ -41,6 +41,7 @@ struct UserMessage {
     bool takesRoom = false;   ///< The view makes room for the message instead of being covered by it.
     bool hidesHints = false;  ///< The message responds to a gesture, and replaces other hints while it lasts.
     bool isForClass = false;  ///< The class window shows the text too. All other messages stay with the lecturer.
+    bool isClosable = true;
 };
 
 class Messages : public QObject {

@@ -77,10 +77,13 @@ void Presenting::sayWhatClassSees() {
     if (layout.hasClassWindow && m_shell.mode.state().isBlank) {
         message.text = tr("The class sees a blank screen.");
         message.level = UserMessage::Level::Problem;
+        message.isClosable = false;
         message.offers = {{tr("Show (B)"), [this] { m_shell.actions.action("blank").trigger(); }}};
-    } else if (layout.hasClassWindow && layout.isPlainHome()) {
+    } else if (layout.holdsClassPicture) {
+        const auto pickEntry = [this] { m_shell.mode.set(&WindowState::isEntryPicked, true); };
         message.text = tr("The class still sees the last picture.");
-        message.offers = {{tr("Stop presenting"), [this] { stop(); }}};
+        if (layout.guide) message.offers = {{tr("Show this entry"), pickEntry}};
+        else message.offers = {{tr("Stop presenting"), [this] { stop(); }}};
     }
     m_shell.messages.post(std::move(message));
 }
