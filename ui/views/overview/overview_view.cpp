@@ -95,7 +95,7 @@ void drawOmissions(Canvas& canvas, const QRectF& line, UndrawnMessages messages,
     const QString shortest =
         total == messages.held ? ViewText::tr("%n packets held", nullptr, total) : ViewText::tr("%1 hidden").arg(total);
     canvas.begin({});
-    canvas.text(line, {all.join(QStringLiteral(" · ")), all.first(), shortest, {}},
+    canvas.text(line, {all.join(QStringLiteral(" · ")), all.last(), shortest, {}},
                 softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 
