@@ -306,8 +306,9 @@ void Frame::apply(const WindowLayout& layout) {
     const int rowHeight = layout.controlTextPixels * 17 / 7;
     m_strip->setFixedHeight(layout.isPhone ? 2 * rowHeight + kFrameGap - 2 : rowHeight);
     wrapStrip(layout.isPhone);
-    for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
+    for (QWidget* drawer : {m_sidePanels, m_bottomPanels})
         setTextPixels(*drawer, layout.isPresenting() ? layout.panelTextPixels : 0);
+    setTextPixels(*m_bottomDrawer, layout.fullScreen ? layout.textPixels : 0);
     applyPanels(before.value_or(WindowLayout()));
     m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();

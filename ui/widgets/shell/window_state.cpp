@@ -70,7 +70,8 @@ WindowLayout layoutFor(const WindowState& state) {
     constexpr int kLettersOfStrip = 84;
     layout.stripTextPixels = std::clamp(state.size.width() / kLettersOfStrip, 12, layout.controlTextPixels);
     layout.hasWideStrip = state.size.width() >= kLettersOfStrip * layout.stripTextPixels;
-    layout.bottomHeight = state.size.height() * 36 / 100;
+    // Beside a class window, the laptop's picture has to share its height with more bars.
+    layout.bottomHeight = state.size.height() * (layout.hasClassWindow ? 33 : 36) / 100;
     // A real ensemble's timeline has no packets between its lanes, and no lanes for clients.
     if (state.realServers > 0)
         layout.bottomHeight =
