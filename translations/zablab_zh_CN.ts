@@ -37450,6 +37450,10 @@ S%1 多一次写入</translation>
         <source>The class still sees the last picture.</source>
         <translation>学生看到的仍是上一个画面。</translation>
     </message>
+    <message>
+        <source>Show this entry</source>
+        <translation>显示这一条</translation>
+    </message>
 </context>
 <context>
     <name>zab::ProgressFile</name>

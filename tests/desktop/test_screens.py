@@ -156,7 +156,7 @@ class OnX11(OnEachDesktop, unittest.TestCase):
         self.laptop.expect("Study guide")
         self.desktop.type("Why do we need an odd number of servers? banana")
         self.laptop.expect("banana")
-        self.projector.expect("odd number", hidden=("banana",))
+        self.projector.expect(QUESTION, hidden=("banana", "odd number"))
         self.desktop.press("ctrl+a", "BackSpace", "Escape", "alt+c")
         self.laptop.expect("Enter a command")
         self.desktop.type("create /banana")

@@ -37,7 +37,7 @@ ClassScreens::ClassScreens(Shell& shell) : QObject(&shell), m_shell(shell) {
         connect(qGuiApp, signal, this, &ClassScreens::plan);
     connect(&shell, &Shell::restoringSettings, this, [this] { choose(storedScreenChoice()); });
     connect(&shell.mode, &WindowMode::changed, this, [this] {  // The frame follows the mode only after the features.
-        if (m_window) m_window->holdPictureForHome();
+        if (m_window) m_window->holdPicture();
     });
     connect(&shell, &Shell::refreshed, this, &ClassScreens::followMode);
     shell.window.installEventFilter(this);

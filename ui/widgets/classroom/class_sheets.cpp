@@ -37,7 +37,7 @@ ClassSheets::ClassSheets(Shell& shell) : m_shell(shell) {
 QWidget* ClassSheets::shown() const {
     if (m_ofDialog) return m_ofDialog;
     const WindowLayout& layout = m_shell.mode.layout();
-    return layout.guide || layout.pathEnd ? partForClassIn(m_shell.frame) : nullptr;
+    return layout.home && !layout.holdsClassPicture ? partForClassIn(m_shell.frame) : nullptr;
 }
 
 bool ClassSheets::eventFilter(QObject* watched, QEvent* event) {

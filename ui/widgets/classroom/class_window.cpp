@@ -153,16 +153,16 @@ void ClassWindow::refresh() {
     m_bottom->setSource(layout.bottom.isEmpty() ? nullptr : &m_shell.frame.bottomPanels());
 }
 
-void ClassWindow::holdPictureForHome() {
-    if (!m_shell.mode.layout().isPlainHome() || !m_held.isNull() || !isVisible()) return;
+void ClassWindow::holdPicture() {
+    if (!m_shell.mode.layout().holdsClassPicture || !m_held.isNull() || !isVisible()) return;
     m_cover->hide();
     m_held = grab();
     showCovers();
 }
 
 void ClassWindow::showCovers() {
-    const bool isHome = m_shell.mode.layout().isPlainHome();
-    if (!isHome) m_held = {};
+    const bool holdsPicture = m_shell.mode.layout().holdsClassPicture;
+    if (!holdsPicture) m_held = {};
     QWidget* sheet = m_sheets.shown();
     m_sheet->setGeometry(rect());
     m_sheet->setContentsMargins(QMargins() + height() / 96);
@@ -175,7 +175,7 @@ void ClassWindow::showCovers() {
     };
     if (m_coverPainting) m_cover->setPainting(m_coverPainting);
     else if (m_shell.mode.state().isBlank) m_cover->setPainting(paintBlank);
-    else if (isHome && !sheet) m_cover->setPainting(paintHeld);
+    else if (holdsPicture && !sheet) m_cover->setPainting(paintHeld);
     else m_cover->setPainting({});
 }
 

@@ -78,7 +78,7 @@ private:
     WidgetMirror *m_side, *m_bottom, *m_sheet;
     Cover* m_cover;
     Painting m_coverPainting;
-    QPixmap m_held;  ///< The class keeps seeing this picture while the lecturer is on Home.
+    QPixmap m_held;  ///< The class keeps seeing this picture while the lecturer is on a private page.
     bool m_isPutAway = false;
 };
 

@@ -193,7 +193,11 @@ QWidget* GuidePage::makeEntryCard() {
 void GuidePage::connectParts() {
     connect(m_back, &QToolButton::clicked, this, &GuidePage::leave);
     connect(m_corrections, &QToolButton::clicked, this, &GuidePage::showCorrections);
-    connect(m_search, &QLineEdit::textChanged, this, [this] { fill(nullptr); });
+    connect(m_search, &QLineEdit::textChanged, this, [this] {
+        m_shell.mode.set(&WindowState::isEntryPicked, false);
+        fill(nullptr);
+    });
+    connect(m_list, &QTreeWidget::itemClicked, this, [this] { m_shell.mode.set(&WindowState::isEntryPicked, true); });
     connect(
         m_search, &QLineEdit::textEdited, this,
         [this](const QString& text) {
@@ -259,6 +263,7 @@ void GuidePage::open(const GuideEntry* entry) {
     }
     m_shell.bench.client.post(Pause{});
     m_shell.messages.withdraw("run");
+    m_shell.mode.set(&WindowState::isEntryPicked, entry != nullptr);
     m_shell.mode.set(&WindowState::isGuide, true);
     m_shell.mode.set(&WindowState::isHome, true);
     dress();

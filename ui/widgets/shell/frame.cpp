@@ -285,7 +285,7 @@ void Frame::refresh() {
 void Frame::apply(const WindowLayout& layout) {
     const std::optional<WindowLayout> before = std::exchange(m_applied, layout);
     const QWidget* focus = m_window.focusWidget();
-    if (m_home) m_home->setVisible(layout.isPlainHome());
+    if (m_home) m_home->setVisible(layout.home && !layout.guide && !layout.pathEnd);
     if (m_pathEnd) m_pathEnd->setVisible(layout.pathEnd);
     if (m_guide) m_guide->setVisible(layout.guide);
     m_runPage->setVisible(!layout.home);

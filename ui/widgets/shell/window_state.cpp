@@ -37,6 +37,8 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.guide = state.isHome && state.isGuide;
     layout.pathEnd = state.isHome && state.isPathEnd && !layout.guide;
     layout.home = layout.guide || layout.pathEnd || (state.isHome && !layout.fullScreen);
+    const bool isPageForClass = layout.pathEnd || (layout.guide && state.isEntryPicked);
+    layout.holdsClassPicture = layout.hasClassWindow && layout.home && !isPageForClass;
     layout.isUpright = state.size.height() > state.size.width() && state.size.width() < 70 * layout.textPixels;
     layout.isPhone = state.size.width() < 43 * layout.textPixels;
     layout.menuBar = !layout.fullScreen;

@@ -14,7 +14,9 @@ struct WindowState {
     bool isHome = false;     ///< a page is shown instead of the run: Home, or one of the next two
     bool isGuide = false;    ///< that page is the study guide
     bool isPathEnd = false;  ///< that page ends the first hour
-    bool presents = false;   ///< The user has chosen Present; see isPresenting().
+    bool isEntryPicked =
+        false;              ///< The user has picked the study guide's entry, which is no longer just a search result.
+    bool presents = false;  ///< The user has chosen Present; see isPresenting().
     bool hasPresenterView = false;
     QSize classSize = {};  ///< The class window has this size, or would have. Empty: the class sees this window.
     bool isScreenPrivate = false;  ///< Only the lecturer sees the screen that this window is on.
@@ -53,13 +55,14 @@ struct WindowState {
 struct WindowLayout {
     bool home = false, guide = false, pathEnd = false;  ///< The last two imply `home`.
     bool fullScreen = false, hasClassWindow = false;    ///< These two ways of presenting exclude each other.
-    bool isQuiet = false;        ///< A newcomer sees only the controls that lead through the lesson.
-    bool hasMessageRow = false;  ///< Messages have a row of their own below the view.
-    int messageRowPixels = 0;    ///< That row keeps this height even while it is empty.
-    bool isUpright = false;      ///< what is usually side by side is stacked
-    bool isPhone = false;        ///< controls that are not needed for a lesson are left out
-    bool hasRun = true;          ///< the views and the caption bar; without them, the side drawer fills the window
-    bool hasWideStrip = false;   ///< The request buttons need not shrink, whichever others appear.
+    bool holdsClassPicture = false;  ///< The lecturer is on a private page, so the class keeps its last picture.
+    bool isQuiet = false;            ///< A newcomer sees only the controls that lead through the lesson.
+    bool hasMessageRow = false;      ///< Messages have a row of their own below the view.
+    int messageRowPixels = 0;        ///< That row keeps this height even while it is empty.
+    bool isUpright = false;          ///< what is usually side by side is stacked
+    bool isPhone = false;            ///< controls that are not needed for a lesson are left out
+    bool hasRun = true;              ///< the views and the caption bar; without them, the side drawer fills the window
+    bool hasWideStrip = false;       ///< The request buttons need not shrink, whichever others appear.
     bool menuBar = false, topBar = false;
     bool actionStrip = false, options = false, presenterStrip = false, presenterNotes = false;
     std::string view, sideDrawer, bottomDrawer;
@@ -73,7 +76,6 @@ struct WindowLayout {
     int bottomHeight = 0;
 
     bool isPresenting() const { return fullScreen || hasClassWindow; }
-    bool isPlainHome() const { return home && !guide && !pathEnd; }
     bool operator==(const WindowLayout&) const = default;
 };
 

@@ -222,6 +222,8 @@ private slots:
         press(Qt::Key_F4);
         type("Why do we need an odd number of servers?");
         QVERIFY(shell().mode.layout().guide && !shell().mode.state().isBlank);
+        QVERIFY(!seen().contains("odd number") && message("class") == "The class still sees the last picture.");
+        clickText("Show this entry");
         QVERIFY(seen().contains("odd number"));
         type(" xyzzy");
         QVERIFY(tests::PaintedText(*m_window).contains("xyzzy") && !seen().contains("xyzzy"));
