@@ -262,8 +262,11 @@ private slots:
         const QImage slide(folder.filePath("slide.png"));
         QCOMPARE(slide.size(), screen.size());
         int inked = 0, other = 0;
-        const auto fromAfar = [](const QImage& image) {
-            return image.scaled(image.size() / 6, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+        // A file has no Play, so its last line lacks the mark that says whether time runs, and the rest moves left.
+        const auto mark = std::ranges::find(stage().scene().things, QString("time mark"), &ShapeGroup::key);
+        QVERIFY(mark != stage().scene().things.end());
+        const auto fromAfar = [above = QSize(screen.width(), qFloor(mark->bounds.top()))](const QImage& image) {
+            return image.copy(QRect({}, above)).scaled(above / 6, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
         };  // letters are hinted on a screen
         const QImage seen = fromAfar(screen), shown = fromAfar(slide);
         for (int y = 0; y < seen.height(); ++y)
