@@ -20,7 +20,7 @@ public:
 
     /// Takes this place in the class window, and has the view laid out for it. An empty place gives the view back.
     void place(const QRect& rect);
-    const PointerRing& ring() const { return m_ring; }
+    PointerRing& ring() { return m_ring; }
 
 protected:
     bool event(QEvent* event) override;

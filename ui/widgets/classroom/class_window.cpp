@@ -156,6 +156,8 @@ void ClassWindow::refresh() {
 void ClassWindow::holdPicture() {
     if (!m_shell.mode.layout().holdsClassPicture || !m_held.isNull() || !isVisible()) return;
     m_cover->hide();
+    for (const Branch& branch : m_branches) branch.picture->ring().hide();
+    for (WidgetMirror* mirror : {m_side, m_bottom, m_sheet}) mirror->ring().hide();
     m_held = grab();
     showCovers();
 }

@@ -29,14 +29,19 @@ bool PointerRing::isOfPointer(const QEvent& event) {
 }
 
 void PointerRing::follow(const QEvent& event, const QTransform& toCanvas) {
-    repaint();
-    if (event.type() == QEvent::Leave) return m_pointer.reset();
+    hide();
+    if (event.type() == QEvent::Leave) return;
     const auto& mouse = static_cast<const QMouseEvent&>(event);
     m_pointer = toCanvas.map(mouse.position());
     m_isPressed = mouse.buttons().testFlag(Qt::LeftButton);
     m_sincePointed.start();
     m_fade.start(kRingRestMs);
     repaint();
+}
+
+void PointerRing::hide() {
+    repaint();
+    m_pointer.reset();
 }
 
 double PointerRing::opacity() const {

@@ -26,6 +26,8 @@ public:
     static bool isOfPointer(const QEvent& event);
     /// Returns the ring's center, unless it has faded.
     std::optional<QPointF> center() const;
+    /// Takes the ring away until the pointer moves again.
+    void hide();
     void paint(QPainter& painter) const;
 
 private:

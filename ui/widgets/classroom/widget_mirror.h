@@ -19,7 +19,7 @@ public:
     /// With nullptr, the mirror hides.
     void setSource(QWidget* source);
     QWidget* source() const { return m_source; }
-    const PointerRing& ring() const { return m_ring; }
+    PointerRing& ring() { return m_ring; }
     /// Maps the source's coordinates to the mirror's.
     QTransform sourceTransform() const;
 

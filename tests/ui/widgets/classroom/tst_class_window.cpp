@@ -145,7 +145,7 @@ private slots:
         trigger("details");
         const QWidget& panel = shell().frame.sidePanels();
         QTest::mouseMove(m_window->windowHandle(), panel.mapTo(m_window.get(), QPoint(100, 200)));
-        const auto* mirror = wall().findChild<WidgetMirror*>();
+        auto* mirror = wall().findChild<WidgetMirror*>();
         QCOMPARE(mirror->source(), &panel);
         QCOMPARE(mirror->ring().center(), mirror->sourceTransform().map(QPointF(100, 200)));
     }
@@ -204,14 +204,14 @@ private slots:
         present(projector);
         trigger("show.console");
         type("create /b typed");
-        press(Qt::Key_Return);
         QVERIFY(!shell().mode.state().isBlank && !poll().question());
-        QVERIFY(pixelsOf("create /b typed") >= least);
+        QCOMPARE_GE(pixelsOf("create /b typed"), least);
+        press(Qt::Key_Return);
         clickOnLaptop(centerOf({HitKind::Server, ServerId{5}}));
-        QVERIFY(pixelsOf("Created /b") >= least);
-        QVERIFY(pixelsOf("Why") >= least);
+        QCOMPARE_GE(pixelsOf("Created /b"), least);
+        QCOMPARE_GE(pixelsOf("Why"), least);
         trigger("help.legend");
-        QVERIFY(pixelsOf("Server states") >= least);
+        QCOMPARE_GE(pixelsOf("Server states"), least);
         closeDialogs();
         QVERIFY(!seen().contains("Server states"));
     }
@@ -222,9 +222,9 @@ private slots:
         press(Qt::Key_F4);
         type("Why do we need an odd number of servers?");
         QVERIFY(shell().mode.layout().guide && !shell().mode.state().isBlank);
-        QVERIFY(!seen().contains("odd number") && message("class") == "The class still sees the last picture.");
+        QVERIFY(!seen().contains("2n+1") && message("class") == "The class still sees the last picture.");
         clickText("Show this entry");
-        QVERIFY(seen().contains("odd number"));
+        QVERIFY(seen().contains("2n+1"));
         type(" xyzzy");
         QVERIFY(tests::PaintedText(*m_window).contains("xyzzy") && !seen().contains("xyzzy"));
     }
