@@ -28,7 +28,11 @@ void addPresenterView(Shell& shell) {
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Hold I"),
                              QT_TRANSLATE_NOOP("Shell", "Show the answer and notes in the presenter bar"));
     const auto* words = new PresenterWords(shell);
-    shell.frame.setPresenterView(new PresenterStrip(shell, *words), new PresenterNotes(shell, *words));
+    // The widgets are made when they are first wanted, because every widget slows down each change of theme.
+    QObject::connect(&mode, &WindowMode::changed, &shell, [&shell, words, isMade = false]() mutable {
+        if (!shell.mode.state().hasPresenterView || std::exchange(isMade, true)) return;
+        shell.frame.setPresenterView(new PresenterStrip(shell, *words), new PresenterNotes(shell, *words));
+    });
 }
 
 }  // namespace

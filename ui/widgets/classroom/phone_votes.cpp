@@ -6,7 +6,7 @@
 #include "ui/widgets/classroom/class_window.h"
 #include "ui/widgets/classroom/phone_cover.h"
 #include "ui/widgets/classroom/phone_room.h"
-#include "ui/widgets/classroom/presenter_notes.h"
+#include "ui/widgets/classroom/presenter_words.h"
 #include "ui/widgets/playback/caption_bar.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/engine_text.h"
@@ -54,8 +54,8 @@ void addPhones(Shell& shell) {
     QObject::connect(phones, &PhoneRoom::voted, &poll, &Poll::setPhones);
     QObject::connect(&shell.part<CaptionBar>(), &CaptionBar::captionChanged, phones, &PhoneRoom::setSentence);
     QObject::connect(&shell.actions.action("blank"), &QAction::toggled, phones, &PhoneRoom::setBlank);
-    auto* notes = &shell.part<PresenterNotes>();
-    QObject::connect(phones, &PhoneRoom::phonesChanged, notes, [phones, notes] { notes->setPhones(phones->phones()); });
+    auto* words = &shell.part<PresenterWords>();
+    QObject::connect(phones, &PhoneRoom::phonesChanged, words, [phones, words] { words->setPhones(phones->phones()); });
     showCodeToClass(*phones, shell.part<ClassScreens>());
 }
 

@@ -4,12 +4,12 @@
 #include "ui/features/course/poll.h"
 #include "ui/widgets/classroom/presenter_votes.h"
 #include "ui/widgets/classroom/presenter_words.h"
-#include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QLabel>
 #include <QMenuBar>
+#include <QToolButton>
 
 namespace zab {
 namespace {
@@ -29,7 +29,7 @@ PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
     : m_shell(shell),
       m_words(words),
       m_poll(shell.part<Poll>()),
-      m_clock(new FrameButton),
+      m_clock(new QToolButton),
       m_place(wrappingNoteLabel("soft")),
       m_answer(makeBox("rightAnswer")),
       m_notes(makeBox("notes")),
@@ -40,7 +40,7 @@ PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::TabFocus);
     m_clock->setObjectName(QStringLiteral("lectureClock"));
-    m_clock->setStyleSheet(QStringLiteral("border: 0;"));
+    m_clock->setStyleSheet(QStringLiteral("QToolButton { border: 0; padding: 0 8px; font-weight: 600; }"));
     shell.window.menuBar()->setCornerWidget(m_clock);  // There, it takes no room from the picture.
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);
@@ -72,11 +72,6 @@ void PresenterNotes::Box::show(const QString& title, const QString& words) const
     card->setVisible(!words.isEmpty());
 }
 
-void PresenterNotes::setPhones(int phones) {
-    m_phones = phones;
-    refresh();
-}
-
 void PresenterNotes::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
     m_clock->setVisible(layout.presenterNotes);
@@ -89,7 +84,7 @@ void PresenterNotes::refresh() {
     const QString next = m_words.nextCaption();
     m_next.show(tr("Next caption"), m_words.answer().endsWith(next) ? QString() : next);
     m_votes->setVisible(m_poll.question() != nullptr);
-    m_votes->refresh(m_phones);
+    m_votes->refresh(m_words.phones());
     m_clock->setToolTip(tr("Restarts the timer"));
     showClocks();
     // A lesson keeps the column between its notes, so that the picture does not move.

@@ -22,8 +22,6 @@ class PresenterNotes : public QScrollArea {
 public:
     PresenterNotes(Shell& shell, const PresenterWords& words);
 
-    void setPhones(int phones);
-
 private:
     /// A box is hidden while it has no text.
     struct Box {
@@ -43,7 +41,6 @@ private:
     Box m_answer, m_notes, m_next;
     PresenterVotes* m_votes;
     QTimer m_tick;
-    int m_phones = 0;
 };
 
 }  // namespace zab

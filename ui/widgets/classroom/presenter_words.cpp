@@ -66,6 +66,11 @@ QString PresenterWords::questionTime() const {
 
 void PresenterWords::restartLectureTime() const { m_plans.restartClock(); }
 
+void PresenterWords::setPhones(int phones) {
+    m_phones = phones;
+    m_shell.refresh();
+}
+
 void PresenterWords::followPoll() {
     if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
 }

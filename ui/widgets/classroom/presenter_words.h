@@ -28,6 +28,8 @@ public:
     QString lectureTime() const;
     QString questionTime() const;
     void restartLectureTime() const;
+    int phones() const { return m_phones; }
+    void setPhones(int phones);
 
 private:
     void followPoll();
@@ -37,6 +39,7 @@ private:
     PlanMenus& m_plans;
     QElapsedTimer m_sinceQuestion;
     quint64 m_round = 0;
+    int m_phones = 0;
 };
 
 }  // namespace zab
