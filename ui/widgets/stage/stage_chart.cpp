@@ -21,6 +21,7 @@ void StageView::Private::showChartSoon() {
 }
 
 void StageView::Private::showChart() {
+    if (q->window()->isMinimized()) return;  // Qt stops painting widgets then, but a plot paints into its own buffer.
     build(Built::Picture);
     const ShapeGroup* room = options.hasChartWidget ? chartIn(scene) : nullptr;
     if (!room) {

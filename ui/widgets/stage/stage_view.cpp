@@ -240,6 +240,7 @@ void StageView::changeEvent(QEvent* e) {
 }
 
 bool StageView::event(QEvent* e) {
+    if (e->type() == QEvent::Show) d->showChartSoon();
     if (e->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(e);
         const ShapeGroup* group = scene().at(toScene(help->pos()));
