@@ -190,7 +190,6 @@ void ClassScreens::openClassWindow() {
     if (QScreen* screen = findScreen(m_plan.ofClass)) m_window->fill(*screen, m_plan.ofClass.geometry);
     if (QScreen* screen = findScreen(m_plan.ofLecturer); screen && !m_shell.mode.state().isScreenPrivate)
         moveMainWindowTo(*screen);
-    if (!m_shell.window.isMinimized()) m_shell.window.activateWindow();
 }
 
 // A window manager keeps a maximized window on its screen, so the window is hidden while it moves.

@@ -276,6 +276,12 @@ bool ClassWindow::event(QEvent* event) {
         case QEvent::KeyPress:
         case QEvent::KeyRelease: return passOnKey(*event);
         case QEvent::Resize: refresh(); break;
+        case QEvent::Show:
+            if (!event->spontaneous()) m_returnsFocus = true;
+            break;
+        case QEvent::WindowActivate:
+            if (std::exchange(m_returnsFocus, false) && !m_shell.window.isMinimized()) m_shell.window.activateWindow();
+            break;
         case QEvent::Close:
             if (event->spontaneous()) m_shell.actions.action("present.stop").trigger();
             break;

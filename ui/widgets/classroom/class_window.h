@@ -80,6 +80,7 @@ private:
     Painting m_coverPainting;
     QPixmap m_held;  ///< The class keeps seeing this picture while the lecturer is on a private page.
     bool m_isPutAway = false;
+    bool m_returnsFocus = false;  ///< Most desktops give a new window the focus, whether it asks for it or not.
 };
 
 }  // namespace zab
