@@ -3,6 +3,7 @@
 
 #include "engine/core/platform/browser.h"
 #include "ui/widgets/classroom/class_window.h"
+#include "ui/widgets/controls/wayland.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QGuiApplication>
@@ -15,9 +16,6 @@ namespace zab {
 namespace {
 
 constexpr QLatin1String kPresentOnKey("window/presentOn"), kClassScreenKey("window/classScreen");
-
-/// Wayland neither tells a program where its windows are, nor lets it move them.
-bool canPositionWindows() { return !QGuiApplication::platformName().startsWith(QLatin1String("wayland")); }
 
 ScreenChoice storedScreenChoice() {
     const int kind =
@@ -145,7 +143,7 @@ void ClassScreens::plan() {
 // The notes depend on where the main window really is, because the user or the desktop may have moved it.
 void ClassScreens::checkPrivacy() {
     const QWidget& main = m_shell.window;
-    const QRect area = canPositionWindows() ? main.geometry() : main.screen()->geometry();
+    const QRect area = isWayland() ? main.screen()->geometry() : main.geometry();
     m_shell.mode.set(&WindowState::isScreenPrivate, m_plan.isPrivate(area));
 }
 
@@ -176,7 +174,7 @@ void ClassScreens::followMode() {
     m_closed = std::move(m_window);  // It may still be passing on the key that has ended the presentation.
     QTimer::singleShot(0, this, [this] { m_closed.reset(); });
     const std::optional<Qt::WindowStates> atDesk = std::exchange(m_stateAtDesk, std::nullopt);
-    if (atDesk && !m_shell.mode.layout().fullScreen) m_shell.window.setWindowState(*atDesk);
+    if (atDesk && !m_shell.mode.layout().fullScreen) leaveFullScreen(m_shell.window, *atDesk);
     m_shell.window.activateWindow();
 }
 
@@ -196,14 +194,14 @@ void ClassScreens::openClassWindow() {
 void ClassScreens::moveMainWindowTo(QScreen& screen) {
     QWidget& main = m_shell.window;
     if (!main.isVisible()) return;
-    if (!canPositionWindows() && !m_stateAtDesk) m_stateAtDesk = main.windowState() & ~Qt::WindowFullScreen;
+    if (isWayland() && !m_stateAtDesk) m_stateAtDesk = main.windowState() & ~Qt::WindowFullScreen;
     main.hide();
     main.setWindowState(Qt::WindowNoState);
     main.setScreen(&screen);
     constexpr QMargins kForFrame(20, 40, 20, 20);
     main.setGeometry(infoOf(screen).geometry - kForFrame);
-    if (canPositionWindows()) main.showMaximized();
-    else main.showFullScreen();
+    if (isWayland()) main.showFullScreen();
+    else main.showMaximized();
 }
 
 }  // namespace zab

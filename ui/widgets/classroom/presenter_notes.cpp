@@ -40,7 +40,7 @@ PresenterNotes::PresenterNotes(Shell& shell, const PresenterWords& words)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::TabFocus);
     m_clock->setObjectName(QStringLiteral("lectureClock"));
-    m_clock->setStyleSheet(QStringLiteral("QToolButton { border: 0; padding: 0 8px; font-weight: 600; }"));
+    m_clock->setStyleSheet(QStringLiteral("QToolButton { border: 0; padding: 3px 8px 0 8px; font-weight: 600; }"));
     shell.window.menuBar()->setCornerWidget(m_clock);  // There, it takes no room from the picture.
     auto* content = new QWidget;
     auto* column = new QVBoxLayout(content);

@@ -5,6 +5,7 @@
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/controls/wayland.h"
 #include "ui/widgets/shell/actions.h"
 #include "ui/widgets/shell/message_overlay.h"
 #include "ui/widgets/shell/view_switcher.h"
@@ -341,7 +342,7 @@ void Frame::applyFullScreen(bool isOn) {
         m_statesBeforePresenting = m_window.windowState() & ~Qt::WindowFullScreen;
         m_window.showFullScreen();
     } else if (m_window.isFullScreen()) {
-        m_window.setWindowState(m_statesBeforePresenting);
+        leaveFullScreen(m_window, m_statesBeforePresenting);
     }
 }
 
