@@ -50,15 +50,15 @@ QStringList statementsOf(const QString& script) {
 }
 
 /// The lines of one branch of a document, or those before the first branch.
-struct BranchText {
+struct SavedBranch {
     std::string_view bytes;
     int number = 0, parent = 0;  ///< They are as in "future 2 of 1", and 0 if the line has none.
     QString script;              ///< This shipped script gives it the current wording. If empty, it keeps its own.
 };
 
-std::vector<BranchText> branchTextsOf(std::string_view document) {
+std::vector<SavedBranch> savedBranchesOf(std::string_view document) {
     static const QRegularExpression head(QStringLiteral(R"(^future +(\d+)(?: +of +(\d+))?)"));
-    std::vector<BranchText> branches;
+    std::vector<SavedBranch> branches;
     for (std::size_t begin = 0, end = 0; begin < document.size(); begin = end) {
         end = std::min(document.find("\nfuture ", begin), document.size() - 1) + 1;
         const std::string_view bytes = document.substr(begin, end - begin);
@@ -183,10 +183,10 @@ std::string TextIds::reworded(std::string_view branch, const QString& script, st
 
 std::string TextIds::withCurrentWording(const std::string& bytes) const {
     if (!bytes.starts_with("version 3") && !bytes.starts_with("version 4")) return bytes;
-    std::vector<BranchText> branches = branchTextsOf(bytes);
-    QHash<int, std::vector<BranchText*>> children;
-    std::vector<BranchText*> updated;
-    for (BranchText& branch : branches) {
+    std::vector<SavedBranch> branches = savedBranchesOf(bytes);
+    QHash<int, std::vector<SavedBranch*>> children;
+    std::vector<SavedBranch*> updated;
+    for (SavedBranch& branch : branches) {
         const QString text = QString::fromUtf8(branch.bytes.data(), static_cast<qsizetype>(branch.bytes.size()));
         const QString script = scriptTitledIn(text);
         if (!script.isEmpty() && statementsOf(text) == statementsOf(m_scripts.value(script))) {
@@ -198,12 +198,12 @@ std::string TextIds::withCurrentWording(const std::string& bytes) const {
     }
     // A branch stores only the lines that it has played, so it follows the lesson that it left.
     for (std::size_t i = 0; i < updated.size(); ++i)
-        for (BranchText* child : children.take(updated[i]->number)) {
+        for (SavedBranch* child : children.take(updated[i]->number)) {
             child->script = updated[i]->script;
             updated.push_back(child);
         }
     std::string result;
-    for (const BranchText& branch : branches)
+    for (const SavedBranch& branch : branches)
         result += branch.script.isEmpty() ? std::string(branch.bytes) : reworded(branch.bytes, branch.script, bytes);
     return result;
 }
