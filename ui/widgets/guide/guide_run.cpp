@@ -83,11 +83,13 @@ void GuideRun::follow() {
 
 void GuideRun::tell(bool isAnswered) {
     const GuideEntry* entry = m_entry;
-    UserMessage message{
-        .owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true, .isForClass = true};
+    UserMessage message{.owner = kGuideMessage, .text = guideWords(entry->question), .takesRoom = true};
+    // Until the answer, the class needs only a claim. The run asks its own question.
+    message.isForClass = isAnswered || entry->grade;
     if (entry->grade) message.text = tr("Claim: %1").arg(message.text);
     if (!isAnswered) {
-        message.text = paragraphText({message.text, tr("Click Next or Play to find out.")});
+        const bool isSeenByClass = message.isForClass && m_shell.mode.layout().hasClassWindow;
+        if (!isSeenByClass) message.text = paragraphText({message.text, tr("Click Next or Play to find out.")});
     } else if (const auto& grade = entry->grade) {
         const bool isRight = grade->truth == Truth::Right;
         message.text +=

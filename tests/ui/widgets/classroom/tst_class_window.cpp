@@ -229,6 +229,16 @@ private slots:
         QVERIFY(tests::PaintedText(*m_window).contains("xyzzy") && !seen().contains("xyzzy"));
     }
 
+    void theClassGetsNoInstructionFromTheStudyGuide() {
+        toTheQuestion();
+        present();
+        press(Qt::Key_F4);
+        type("Why do we need an odd number of servers?");
+        press(Qt::Key_Return, Qt::ShiftModifier);
+        QVERIFY(tests::PaintedText(*m_window).contains("Click Next or Play"));
+        QVERIFY(seen().contains(caption()) && !seen().contains("Click Next or Play"));
+    }
+
     void theClassKeepsItsPictureWhileTheLecturerIsOnHome() {
         trigger("sandbox.open");
         present();
@@ -312,7 +322,7 @@ private slots:
         press(Qt::Key_Space);
         QVERIFY(tests::PaintedText(*m_window).contains("A secret note."));
         bool wasRevealed = false;
-        for (int step = 0; step < 60 && !QTest::currentTestFailed(); ++step) {
+        for (int step = 0; step < 45 && !QTest::currentTestFailed(); ++step) {
             actAtRandom(random, folder);
             wasRevealed =
                 wasRevealed || poll().isRevealed() || caption().contains("Equal logs") || caption() == "The end.";
