@@ -178,13 +178,21 @@ void ClassScreens::followMode() {
     m_shell.window.activateWindow();
 }
 
+// On another screen, the window covers none of the lecturer's controls.
+QScreen& ClassScreens::screenForWindow() const {
+    QScreen& own = *m_shell.window.screen();
+    for (QScreen* screen : QGuiApplication::screens())
+        if (!infoOf(*screen).geometry.intersects(infoOf(own).geometry)) return *screen;
+    return own;
+}
+
 void ClassScreens::openClassWindow() {
     if (!m_window) {
         m_window = std::make_unique<ClassWindow>(m_shell);
         m_window->installEventFilter(this);
         emit opened();
     }
-    if (m_plan.kind == ScreenChoice::Kind::Window) m_window->showAsWindow(*m_shell.window.screen(), m_windowSize);
+    if (m_plan.kind == ScreenChoice::Kind::Window) m_window->showAsWindow(screenForWindow(), m_windowSize);
     if (QScreen* screen = findScreen(m_plan.ofClass)) m_window->fill(*screen, m_plan.ofClass.geometry);
     if (QScreen* screen = findScreen(m_plan.ofLecturer); screen && !m_shell.mode.state().isScreenPrivate)
         moveMainWindowTo(*screen);

@@ -49,6 +49,7 @@ private:
     void plan();
     void checkPrivacy();
     void followMode();
+    QScreen& screenForWindow() const;
     void openClassWindow();
     void moveMainWindowTo(QScreen& screen);
 
