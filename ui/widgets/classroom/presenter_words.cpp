@@ -40,9 +40,9 @@ QStringList PresenterWords::notes() const {
 
 QString PresenterWords::nextCaption() const {
     QString next = lectureCuesAt(m_shell.progress()).next;
-    if (!next.isEmpty() || !m_shell.mode.state().followsLesson) return next;
-    const QKeySequence key = m_shell.actions.action("lesson.next").shortcut();
-    return tr("None. Press %1 for the next lesson.").arg(key.toString(QKeySequence::NativeText));
+    const QAction& nextLesson = m_shell.actions.action("lesson.next");
+    if (!next.isEmpty() || !m_shell.mode.state().followsLesson || !nextLesson.isEnabled()) return next;
+    return tr("None. Press %1 for the next lesson.").arg(nextLesson.shortcut().toString(QKeySequence::NativeText));
 }
 
 QString PresenterWords::answer() const {
