@@ -7,6 +7,8 @@
 
 #include <QWidget>
 
+class QSinglePointEvent;
+
 namespace zab {
 
 class Appearance;
