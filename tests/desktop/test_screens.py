@@ -40,10 +40,9 @@ class OnEachDesktop:
 
     def start(self, layout, *arguments):
         self.desktop.arrange(layout)
-        self.app = self.desktop.start(ZABLAB, "-platform", self.desktop.platform, *(arguments or ["quiz.lab"]))
+        # The question is step 1. Nested Mutter sometimes withholds a press of PgDown from a new window.
+        self.app = self.desktop.start(ZABLAB, "-platform", self.desktop.platform, "--at", "1", *arguments, "quiz.lab")
         self.addCleanup(self.stop, self.app)
-        self.laptop.expect("No server is running")
-        self.desktop.press("Next")
         self.laptop.expect(QUESTION)
 
     def stop(self, app):
@@ -118,7 +117,7 @@ class OnEachDesktop:
             self.expect_strip()
 
     def test_the_projector_flag_fills_the_screen_of_the_main_window(self):
-        self.start("extend", "--projector", "quiz.lab")
+        self.start("extend", "--projector")
         self.laptop.expect(QUESTION, hidden=(MENUS,))
         self.projector.expect(hidden=(QUESTION,))
 
