@@ -40,7 +40,7 @@ class OnEachDesktop:
 
     def start(self, layout, *arguments):
         self.desktop.arrange(layout)
-        # The question is step 1. Nested Mutter sometimes withholds a press of PgDown from a new window.
+        # The question is step 1.
         self.app = self.desktop.start(ZABLAB, "-platform", self.desktop.platform, "--at", "1", *arguments, "quiz.lab")
         self.addCleanup(self.stop, self.app)
         self.laptop.expect(QUESTION)
