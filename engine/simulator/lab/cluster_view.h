@@ -286,6 +286,7 @@ struct ClusterView {
     SimTime now;
     SimTime lastAction;                 ///< when a user or a script last did something
     ExperimentOutline experiment;
+    std::vector<ClientId> administrators;  ///< These clients came only to change the members.
     std::vector<Countdown> countdowns;  ///< the earliest first
     bool playing = false;
     ServerId leader;                    ///< established, and not replaced; it may be frozen or cut off; 0 = none

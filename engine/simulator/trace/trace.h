@@ -20,6 +20,7 @@
 namespace zab {
 
 struct Command;
+struct ReadRecord;
 struct Verdict;
 
 /// A value: a copy shares all events and texts, for a few pointers. Copies may be read and go on in different threads.
@@ -100,6 +101,10 @@ public:
     std::size_t actionsBefore(EventId id) const;
     /// None for an event that is no action, and where steps are not tracked. O(log actions).
     CommandRole roleOf(EventId id) const;
+    /// What a read returned is kept beside its events, and is no part of the digest.
+    void addRead(ReadRecord read);
+    /// Returns the record that was added for this event, or nullptr.
+    const ReadRecord* readAt(EventId id) const;
     /// Forgets the verdicts, actions and key moments from that event on.
     void forgetDerived(EventId first);
     /// StepTracker marks the event with which a step begins. Like a verdict, that is no part of the digest.
@@ -129,6 +134,7 @@ private:
     SharedLog<std::shared_ptr<const Verdict>, 6> m_verdicts;    ///< and these
     SharedLog<EventId, 10> m_keyMoments;                        ///< and these
     SharedLog<ActionMark, 8> m_actions;                         ///< and these
+    SharedLog<std::shared_ptr<const ReadRecord>, 6> m_reads;    ///< and these
     SharedLog<Text, 8> m_texts;
     PersistentMap<std::uint64_t, std::int32_t> m_textIndex;   ///< by digest
     PersistentMap<std::int32_t, std::shared_ptr<const Command>> m_commands;   ///< by the index of their text
