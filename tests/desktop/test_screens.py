@@ -40,6 +40,9 @@ class OnEachDesktop:
 
     def start(self, layout, *arguments):
         self.desktop.arrange(layout)
+        # Mutter shows the last program's window for a while. If that passed for the new one, keys would be lost.
+        for screen in (self.laptop, self.projector) if layout == "extend" else (self.laptop,):
+            screen.expect(hidden=(QUESTION,))
         # The question is step 1.
         self.app = self.desktop.start(ZABLAB, "-platform", self.desktop.platform, "--at", "1", *arguments, "quiz.lab")
         self.addCleanup(self.stop, self.app)
