@@ -18,4 +18,22 @@ ServerId mostAdvanced(const Reach& reach);
 /// known.
 Zxid writeMissingAt(const Reach& reach, ServerId server, std::string_view path, bool isOfChildren);
 
+/// How many readable records of the file have a zxid up to this one. O(log records).
+std::size_t recordsUpTo(const LogFile& file, Zxid zxid);
+/// Returns nullptr if the log has no readable record with that zxid.
+TxnRef recordOf(const TxnLog& log, Zxid zxid);
+
+enum class ZnodeEdit : std::uint8_t { Created, Set, Deleted };
+using EditFilter = std::function<bool(std::string_view path, ZnodeEdit edit)>;
+/// Whether the transaction does something to a znode that `fits` accepts.
+bool changesAny(const Txn& txn, const EditFilter& fits);
+/// Whether it creates, sets or deletes that znode, or else one of its children.
+bool changes(const Txn& txn, std::string_view path, bool isOfChildren);
+inline auto changing(std::string_view path, bool isOfChildren = false) {
+    return [path, isOfChildren](const Txn& txn) { return changes(txn, path, isOfChildren); };
+}
+bool deletes(const Txn& txn, std::string_view path);
+/// Whether the transaction changes the reply to that read, and so would fire its watch.
+bool changesRead(const Txn& txn, OpCode read, std::string_view path);
+
 }  // namespace zab

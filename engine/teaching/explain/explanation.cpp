@@ -292,7 +292,7 @@ bool isPathOfRun(const Lab& lab, const std::string& path) {
     return any(serversWith(q.all, hasIt)) || why::lastMultiWith(q, path) ||
            q.trace.newest({{EventKind::ClientRequest, EventKind::ClientReply}},
                           [&](const Event& e) { return q.textOf(e) == path; }) ||
-           why::lastCommitted(q, {}, Zxid{INT64_MAX}, why::changing(path));
+           why::lastCommitted(q, {}, Zxid{INT64_MAX}, changing(path));
 }
 
 }  // namespace zab

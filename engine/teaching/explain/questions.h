@@ -51,8 +51,6 @@ Answers aboutServer(const Explainer& q, ServerId s);
 Answers aboutEnsemble(const Explainer& q);
 
 // writes.cpp
-/// Returns nullptr if the log has no readable record with that zxid.
-TxnRef recordOf(const TxnLog& log, Zxid zxid);
 /// What is known of one zxid.
 struct Write {
     Write(const Explainer& q, Zxid zxid);
@@ -75,11 +73,6 @@ struct Write {
 /// The newest committed write that `fits`, in (after, upTo]. `isComplete`: all writes in that range were looked at.
 TxnRef lastCommitted(const Explainer& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
                      bool* isComplete = nullptr);
-/// Whether it creates, sets or deletes that znode, or else one of its children.
-bool changes(const Txn& txn, std::string_view path, bool isOfChildren);
-inline auto changing(std::string_view path, bool isOfChildren = false) {
-    return [path, isOfChildren](const Txn& txn) { return changes(txn, path, isOfChildren); };
-}
 /// Why the server has not applied that committed write.
 Facts whyBehind(const Explainer& q, ServerId s, Zxid zxid);
 Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder = {}, ServerId voter = {});

@@ -1,24 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Why a write is committed, lost or still open, and why a server lacks it.
 #include "engine/teaching/explain/questions.h"
-#include "engine/zookeeper/ops/multi.h"
-#include "engine/zookeeper/ops/sessions.h"
 
 #include <algorithm>
 
 namespace zab::why {
 namespace {
-
-/// How many readable records of the file have a zxid up to this one. O(log records).
-std::size_t recordsUpTo(const LogFile& file, Zxid zxid) {
-    std::size_t low = 0, high = file.readable();
-    while (low < high) {
-        const std::size_t middle = low + (high - low) / 2;
-        if (file.records[middle]->zxid <= zxid) low = middle + 1;
-        else high = middle;
-    }
-    return low;
-}
 
 /// A leader's zxids ascend, so its events are bisected. `term` is its LeaderEstablished event.
 const Event* eventOfWrite(const Explainer& q, EventKind kind, Zxid zxid, const Event& term) {
@@ -34,20 +21,6 @@ const Event* eventOfWrite(const Explainer& q, EventKind kind, Zxid zxid, const E
 bool hasOnDisk(const Explainer& q, ServerId s, Zxid zxid) {
     const TxnLog& log = q.replica(s).disk().log;
     return recordOf(log, zxid) && log.lastSynced() >= zxid;
-}
-
-bool bodyChanges(const TxnBody& body, std::string_view path, bool isOfChildren) {
-    const auto isHit = [&](std::string_view changed) {
-        return isOfChildren ? changed != "/" && parentPath(changed) == path : changed == path;
-    };
-    if (body.error() != ErrorCode::Ok) return false;
-    if (const auto* multi = body.as<ops::MultiTxn>())
-        return std::ranges::any_of(multi->parts,
-                                   [&](const TxnBody& part) { return bodyChanges(part, path, isOfChildren); });
-    if (const auto* close = body.as<ops::CloseSessionTxn>()) return std::ranges::any_of(close->paths, isHit);
-    const OpCode op = body.op();
-    const bool isStructural = isCreate(op) || op == OpCode::Delete || op == OpCode::DeleteContainer;
-    return (isStructural || (op == OpCode::SetData && !isOfChildren)) && isHit(body.path());
 }
 
 /// Where the ACKs of these servers are. All of them follow the leader and are in touch with it.
@@ -154,13 +127,6 @@ Answers aboutMissingAck(const Explainer& q, const Write& w, ServerId voter) {
 
 }  // namespace
 
-TxnRef recordOf(const TxnLog& log, Zxid zxid) {
-    for (const LogFile& file : log.files())
-        if (const std::size_t count = recordsUpTo(file, zxid); count > 0 && file.records[count - 1]->zxid == zxid)
-            return file.records[count - 1];
-    return nullptr;
-}
-
 Write::Write(const Explainer& q, Zxid zxid) : zxid(zxid) {
     if (zxid.value <= 0 || zxid.counter() == 0) return;
     q.all.forEach([&](ServerId s) {
@@ -227,10 +193,6 @@ Facts Write::fate(const Explainer& q) const {
     if (isCommitted) return whyCommitted(q, *this);
     if (successor) return whyLost(q, *this);
     return outstanding ? whyOutstanding(q, *this) : whyUndecided(q, *this);
-}
-
-bool changes(const Txn& txn, std::string_view path, bool isOfChildren) {
-    return bodyChanges(bodyOf(txn), path, isOfChildren);
 }
 
 TxnRef lastCommitted(const Explainer& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
