@@ -102,10 +102,10 @@ Found anomalyOfWrite(const Explainer& q, Anomaly anomaly, const Write& w, const 
 /// Looks at the writes whose fate the event may have settled. A new leader settles all that it inherits or lacks.
 Found anomalyOfWrites(const Explainer& q, Anomaly anomaly, const Event& e) {
     if (e.kind == K::ClientReply) return anomalyOfWrite(q, anomaly, writeBehind(q, e), e);
-    if (e.kind != K::LeaderEstablished) return anomalyOfWrite(q, anomaly, Write(q, fields::Write{e}.zxid()), e);
+    if (e.kind != K::LeaderEstablished) return anomalyOfWrite(q, anomaly, Write(q, e), e);
     Found found;
     q.trace.newest({{K::ProposalMade}, {}, e.id}, [&](const Event& proposed) {
-        const Write write(q, fields::Write{proposed}.zxid());
+        const Write write(q, proposed);
         if (write.committed && write.isCommitted) return true;  // so are all older ones
         if (write.successor && write.successor->id == e.id) found = anomalyOfWrite(q, anomaly, write, e);
         return found.has_value();

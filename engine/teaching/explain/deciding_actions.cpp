@@ -208,7 +208,7 @@ std::optional<CallName> callBehind(const Explainer& q, const Subject& subject) {
         if (!e || e->kind != K::ClientReply) return {};
         return CallName{e->actor.client(), fields::Call{*e}.xid()};
     }
-    const Write write(q, subject.zxid);
+    const Write write(q, subject.zxid, subject.actor.server());
     if (!write.proposed) return {};
     const fields::Proposal proposal{{*write.proposed}};
     const ClientId client = q.ownerOf(proposal.session());

@@ -281,7 +281,7 @@ Answers aboutSynchronization(const Explainer& q, const Event* planned) {
         case RuleId::SyncSnap: facts = told(SnapWithoutBase); break;
         default: facts = decided(rule);
     }
-    if (const Write last(q, sync.peerLast()); last.proposed && last.isLost() && !last.committed)
+    if (const Write last(q, sync.peerLast(), s.server()); last.proposed && last.isLost() && !last.committed)
         facts += fact(last.proposed, NeverCommitted, last.zxid, last.proposed->actor);
     if (!isEmptySynchronization(*planned)) {
         const Event* looking = lastLooking(q, s.server(), planned);

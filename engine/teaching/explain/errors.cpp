@@ -141,7 +141,7 @@ private:
         });
         const ClientId creator = txn ? q.ownerOf(txn->session) : ClientId();
         if (!creator) return {};
-        const Event* proposed = Write(q, txn->zxid).proposed;
+        const Event* proposed = Write(q, txn).proposed;
         return fact(proposed, CreatedEarlier, creator, path, txn->zxid) + raceWith(creator, proposed);
     }
 
@@ -183,7 +183,7 @@ private:
     Facts whyNoNode() const {
         const std::string missing = isCreate(m_op) ? parent() : m_path;
         bool isComplete = false;
-        if (const TxnRef last = earlier(changing(missing), &isComplete)) return whyDeleted(q, *last, missing);
+        if (const TxnRef last = earlier(changing(missing), &isComplete)) return whyDeleted(q, last, missing);
         return (isComplete ? fact(NotCreatedByThen, missing) : Facts()) +
                (isCreate(m_op) ? fact(MakesNoParents) : Facts());
     }
@@ -197,7 +197,7 @@ private:
             return part && (part->op() == counted || isCreate(part->op()));
         });
         if (!last) return {};
-        const Write write(q, last->zxid);
+        const Write write(q, last);
         const std::optional<int> expected = versionExpectedBy(m_request);
         if (!expected) return write.origin(q);
         const TxnBody& part = *partAbout(bodyOf(*last), m_path);

@@ -88,6 +88,15 @@ const Event* Explainer::last(EventKind kind, ActorId actor, const Event* before,
     return trace.newest({{kind}, actor, before ? before->id : trace.size()}, fits);
 }
 
+const Event* Explainer::firstAfter(EventKind kind, ActorId actor, const Event& after) const {
+    const Event* first = nullptr;
+    trace.newest({{kind}, actor, trace.size(), after.id + 1}, [&first](const Event& e) {
+        first = &e;
+        return false;
+    });
+    return first;
+}
+
 const Event* Explainer::among(const Event& e, const Fits& fits) const {
     constexpr int kLongestChain = 24;
     const Event* link = &e;

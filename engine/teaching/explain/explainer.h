@@ -78,6 +78,7 @@ struct Explainer : Reach {
     // The past
     using Fits = std::function<bool(const Event&)>;
     const Event* last(EventKind kind, ActorId actor = {}, const Event* before = nullptr, const Fits& fits = {}) const;
+    const Event* firstAfter(EventKind kind, ActorId actor, const Event& after) const;
     /// The newest decision by that rule.
     const Event* lastBy(RuleId rule, ActorId actor = {}, const Event* before = nullptr) const {
         return last(K::Decided, actor, before, [rule](const Event& e) { return e.rule == rule; });

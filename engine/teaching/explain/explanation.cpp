@@ -185,8 +185,7 @@ Answers aboutThingOf(const Explainer& q, const Event& e) {
                        : Answers();
         }
         default:
-            return hasTrait(e.kind, trait::OfWrite) && e.rule == RuleId::None ? aboutWrite(q, fields::Write{e}.zxid())
-                                                                              : Answers();
+            return hasTrait(e.kind, trait::OfWrite) && e.rule == RuleId::None ? aboutWrite(q, Write(q, e)) : Answers();
     }
 }
 
@@ -195,7 +194,7 @@ Answers aboutEvent(const Explainer& q, EventId id) {
     if (!e) return id >= 0 && id < q.trace.size() ? q.answer(clauseOf(WhyHappened), {}) : Answers();
     Answers answers = aboutThingOf(q, *e);
     if (answers.empty()) answers = aboutAnyEvent(q, *e);
-    return hasTrait(e->kind, trait::OfWrite) ? answers + aboutWrite(q, fields::Write{*e}.zxid()) : answers;
+    return hasTrait(e->kind, trait::OfWrite) ? answers + aboutWrite(q, Write(q, *e)) : answers;
 }
 
 std::vector<Fact> mainFactsOf(const Answer& answer) {
@@ -217,7 +216,8 @@ Answers answersAbout(const Explainer& q, const Subject& subject) {
         case Kind::Reply: return c ? aboutLastReply(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Link: return s && subject.other && s != subject.other ? aboutLink(q, s, subject.other) : Answers();
         case Kind::Vote: return s && subject.other ? aboutBallot(q, s, subject.other) + aboutServer(q, s) : Answers();
-        case Kind::Write: return aboutWrite(q, subject.zxid, s, subject.other) + aboutStartOfEpoch(q, subject.zxid);
+        case Kind::Write:
+            return aboutWrite(q, Write(q, subject.zxid, s), s, subject.other) + aboutStartOfEpoch(q, subject.zxid);
         case Kind::Znode: return aboutHolder(q, subject.path) + aboutZnode(q, s, subject.path);
         case Kind::Waiter: return c ? aboutWaiter(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Watch:

@@ -30,7 +30,7 @@ WriteFate fateOfOwnWrite(const Explainer& q, const Event& decision) {
                 return fields::Proposal{{e}}.session() == session && fields::Proposal{{e}}.xid() == 0;
             });
     if (!proposed) return !session || isSessionAlive(q, session) ? WriteFate::Open : WriteFate::Lost;
-    const Write write(q, fields::Write{*proposed}.zxid());
+    const Write write(q, *proposed);
     if (write.isCommitted || write.committed) return WriteFate::Committed;
     return write.isLost() ? WriteFate::Lost : WriteFate::Open;
 }
@@ -102,10 +102,13 @@ void addWhatCameLater(const Explainer& q, Fact& fact) {
         const ClientId c = std::get<ActorId>(fact.clause.values.front()).client();
         if (q.client(c).lastSession() != fields::Session{*e}.session()) fact.clause.id = OldNotHeard;
     }
-    if (e->kind == K::LeaderEstablished && wasNamed(*e, q, q.trace)) fact.clause.id = withoutElection(fact.clause.id);
+    const bool isStandalone = e->peer == e->actor;
+    if (e->kind == K::LeaderEstablished && (isStandalone || wasNamed(*e, q, q.trace)))
+        fact.clause.id = withoutElection(fact.clause.id);
     if (fact.clause.id != Lost) return;
-    const Event* proposed = Write(q, std::get<Zxid>(fact.clause.values.front())).proposed;
-    if (proposed && proposed->id > e->id) fact.clause = continued(fact.clause, BeforeProposal, proposed->actor);
+    const Write write(q, std::get<Zxid>(fact.clause.values.front()));
+    if (write.proposed && write.successor && write.successor->id == e->id && write.proposed->id > e->id)
+        fact.clause = continued(fact.clause, BeforeProposal, write.proposed->actor);
 }
 
 }  // namespace

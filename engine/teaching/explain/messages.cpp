@@ -117,7 +117,7 @@ Answers aboutSending(const Explainer& q, const Event& sent) {
         return aboutSynchronization(q, q.last(K::SyncPlanned, sent.actor, &sent, withPeer(sent.peer)));
     const ClauseId purpose = purposeOf(sent);
     const bool isOfWrite = purpose == Proposes || purpose == Acknowledges || purpose == Commits;
-    const Write write(q, isOfWrite ? fields::Write{sent}.zxid() : Zxid());
+    const Write write = isOfWrite ? Write(q, sent) : Write();
     const Event* cause = q.causeOf(sent);
     Facts facts = write.origin(q);
     if (purpose == Commits) facts += write.fate(q).first();
@@ -130,7 +130,7 @@ Answers aboutSending(const Explainer& q, const Event& sent) {
     const Event* lost = q.trace.newest({{K::PacketLost}, sent.actor, q.trace.size(), sent.id},
                                        [&](const Event& e) { return e.cause == sent.id; });
     return q.answer(clauseOf(WhySent, sent.actor, sent.peer, sent.message), facts.first(2) + decided(lost) + facts) +
-           aboutWrite(q, write.zxid);
+           aboutWrite(q, write);
 }
 
 }  // namespace

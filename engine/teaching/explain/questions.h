@@ -51,11 +51,21 @@ Answers aboutServer(const Explainer& q, ServerId s);
 Answers aboutEnsemble(const Explainer& q);
 
 // writes.cpp
-/// What is known of one zxid.
+/// What is known of one proposal. Its zxid alone does not identify it: zxids repeat after disks were wiped, and where
+/// two leaders share an epoch.
 struct Write {
-    Write(const Explainer& q, Zxid zxid);
+    Write() = default;
+    Write(const Explainer& q, const TxnRef& record);
+    /// Takes the write that the event is about. The event must fit fields::Write.
+    Write(const Explainer& q, const Event& about);
+    /// Takes the write that `holder` has under this zxid, or else that of the reference server, or else the newest one.
+    Write(const Explainer& q, Zxid zxid, ServerId holder = {});
     explicit operator bool() const { return txn || proposed; }
     bool isLost() const;
+    /// Whether a record with this write's zxid is this write.
+    bool is(const Txn& record) const;
+    /// Whether the server's log has another write under this zxid.
+    bool isReplacedOn(const Explainer& q, ServerId s) const;
     /// Whose request it is.
     Facts origin(const Explainer& q) const;
     /// Why it is committed, lost or still open.
@@ -69,13 +79,19 @@ struct Write {
     ServerId leader;  ///< The write is outstanding at this leader.
     const Outstanding* outstanding = nullptr;
     bool isCommitted = false;
+
+private:
+    /// Finds the newest proposal of the zxid that fits, and fills in all the rest.
+    void identify(const Explainer& q, const Explainer::Fits& fits);
+    void findRecord(const Explainer& q);
+    void findSuccessor(const Explainer& q, const Event* term);
 };
 /// The newest committed write that `fits`, in (after, upTo]. `isComplete`: all writes in that range were looked at.
 TxnRef lastCommitted(const Explainer& q, Zxid after, Zxid upTo, const std::function<bool(const Txn&)>& fits,
                      bool* isComplete = nullptr);
 /// Why the server has not applied that committed write.
 Facts whyBehind(const Explainer& q, ServerId s, Zxid zxid);
-Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder = {}, ServerId voter = {});
+Answers aboutWrite(const Explainer& q, const Write& w, ServerId holder = {}, ServerId voter = {});
 
 // sessions.cpp
 /// The fault, and then how the connection ended. `lost` is a ClientDisconnected event.
@@ -119,8 +135,8 @@ Answers aboutReply(const Explainer& q, const Event* reply);
 
 /// The newest command for a multi that has an operation on the znode.
 const Event* lastMultiWith(const Explainer& q, const std::string& path);
-/// `deletion` is the committed write that removed the znode.
-Facts whyDeleted(const Explainer& q, const Txn& deletion, const std::string& path);
+/// Nothing unless the committed write `deletion` has removed the znode.
+Facts whyDeleted(const Explainer& q, const TxnRef& deletion, const std::string& path);
 /// The client's last read of the znode asked for a watch, and failed.
 Answers aboutWatchNeverSet(const Explainer& q, ClientId c, const std::string& path);
 /// The client's last watch on the znode, or on any if `path` is empty, ended with its session before it fired.

@@ -70,13 +70,13 @@ Facts whyLineMoved(const Explainer& q, const RecipePart& part, const Event* acqu
     });
     if (!gone) return {};
     const ClientId before = bodyOf(*gone).op() == OpCode::CloseSession ? q.ownerOf(gone->session) : ClientId();
-    return before ? whySessionEnded(q, before, gone->session) : Write(q, gone->zxid).origin(q);
+    return before ? whySessionEnded(q, before, gone->session) : Write(q, gone).origin(q);
 }
 
 /// A server without a leader may lack the client's znode, or have a change to the line that is not committed.
 bool knowsLine(const Explainer& q, ServerId s, const RecipePart& part) {
     const Znode* parent = q.workingLeader ? nullptr : q.server(s).tree().find(part.path);
-    const Write change(q, parent ? parent->pzxid : Zxid());
+    const Write change(q, parent ? parent->pzxid : Zxid(), s);
     return q.server(s).applied() >= part.token && (!change || change.isCommitted);
 }
 

@@ -20,7 +20,7 @@ Write writeOf(const Explainer& q, const Event* request, SessionId session) {
     };
     const Event* proposed =
         request ? q.trace.newest({{K::ProposalMade}, {}, q.trace.size(), request->id}, isIt) : nullptr;
-    return {q, proposed ? fields::Write{*proposed}.zxid() : Zxid()};
+    return proposed ? Write(q, *proposed) : Write();
 }
 
 /// The newest thing of that kind that the server has done with the request.
@@ -43,7 +43,7 @@ Facts whereRequestIs(const Explainer& q, ClientId c, const Event* request, const
     if (write && !write.isCommitted) return write.fate(q);
     if (write && q.server(s).applied() < write.zxid) return whyBehind(q, s, write.zxid);
     if (const std::optional<Clause> obstacle = obstacleOf(q, c); obstacle && obstacle->id == BehindWrite)
-        return Facts(nullptr, *obstacle) + Write(q, std::get<Zxid>(obstacle->values.back())).fate(q);
+        return Facts(nullptr, *obstacle) + Write(q, std::get<Zxid>(obstacle->values.back()), leader).fate(q);
     if (const Event* forwarded = lastStep(K::RequestForwarded); forwarded && leader)
         return fact(forwarded, AwaitsLeader, s, leader) + q.apart(s, only(leader)) + q.timeoutOf(c);
     return fact(received, StillWorking, s);
@@ -75,7 +75,7 @@ Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
         return Goal{Goal::Kind::ReadNew, c, zxid, path, static_cast<std::int64_t>(call.op())};
     };
     if (const TxnRef missed = writeMissedBy(q, sent, path, isOfChildren)) {
-        const Write write(q, missed->zxid);
+        const Write write(q, missed);
         const Event* decision = write.committed ? write.committed : write.successor;
         Facts cause = decision ? q.faultsBefore(sent, s, only(decision->actor.server()), write.proposed) : Facts();
         if (cause.empty()) cause = fact(decision, CommitCameLater, s, write.zxid);
@@ -92,9 +92,9 @@ Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
     const TxnRef later = lastCommitted(q, call.zxid(), Zxid{INT64_MAX}, isChange);
     if (const TxnRef source = lastCommitted(q, {}, call.zxid(), isChange);
         source && (!later || call.error() == ErrorCode::Ok))
-        facts += call.error() == ErrorCode::NoNode && !isOfChildren ? whyDeleted(q, *source, path).last(1)
-                                                                    : Write(q, source->zxid).origin(q);
-    if (later) facts += fact(Write(q, later->zxid).committed, ChangedSince, path, later->zxid);
+        facts += call.error() == ErrorCode::NoNode && !isOfChildren ? whyDeleted(q, source, path).last(1)
+                                                                    : Write(q, source).origin(q);
+    if (later) facts += fact(Write(q, later).committed, ChangedSince, path, later->zxid);
     return q.answer(clauseOf(WhyRead, c, path), facts, later ? goalOf(later->zxid) : Goal());
 }
 
@@ -148,8 +148,7 @@ Write writeBehind(const Explainer& q, const Event& e) {
     const ClientId c = e.actor.client();
     const fields::Call call{e};
     const Event* request = e.kind == K::ClientRequest ? &e : requestOf(q, c, call.xid(), &e);
-    return isWrite(call.op()) ? writeOf(q, request, call.session() ? call.session() : q.client(c).session())
-                              : Write(q, {});
+    return isWrite(call.op()) ? writeOf(q, request, call.session() ? call.session() : q.client(c).session()) : Write();
 }
 
 Answers aboutOpenRequest(const Explainer& q, ClientId c) {
@@ -169,7 +168,7 @@ Answers aboutOpenRequest(const Explainer& q, ClientId c) {
     const bool isOpen = write && !write.isCommitted && !write.isLost();
     return q.answer(question, whereRequestIs(q, c, request, write),
                     isOpen ? Goal{Goal::Kind::Commit, c, write.zxid} : reply) +
-           aboutWrite(q, write.zxid);
+           aboutWrite(q, write);
 }
 
 Answers aboutReply(const Explainer& q, const Event* reply) {
@@ -183,7 +182,7 @@ Answers aboutReply(const Explainer& q, const Event* reply) {
     const Event* sent = sendingOf(q, *reply);
     if (const Facts injected = injectedError(q, *reply, request); !injected.empty()) return q.answer(failed, injected);
     if (call.error() == ErrorCode::ConnectionLoss || (call.error() == ErrorCode::SessionExpired && !sent))
-        return q.answer(failed, whyUnanswered(q, *reply)) + aboutWrite(q, write.zxid);
+        return q.answer(failed, whyUnanswered(q, *reply)) + aboutWrite(q, write);
     const ServerId s = sent ? sent->actor.server() : ServerId();
     if (sent && readsZnode(call.op()) && (call.error() == ErrorCode::Ok || call.error() == ErrorCode::NoNode))
         return aboutRead(q, *reply, *sent);

@@ -179,7 +179,7 @@ Answers aboutNotLeading(const Explainer& q, ServerId s) {
 /// The oldest write that a leader has not committed.
 Answers aboutOpenWrite(const Explainer& q, ServerId s) {
     const Leading* role = q.leading(s);
-    return role && !role->outstanding.empty() ? aboutWrite(q, role->outstanding.front().txn->zxid) : Answers();
+    return role && !role->outstanding.empty() ? aboutWrite(q, Write(q, role->outstanding.front().txn)) : Answers();
 }
 
 /// Of those that may win, the one with the best vote.
@@ -290,8 +290,8 @@ Answers aboutEnsemble(const Explainer& q) {
     });
     if (const ServerId s = firstOf(absent - (q.all - q.up))) answers += aboutRole(q, s);
     const Event* proposed = q.world.traffic().isOn ? nullptr : q.last(K::ProposalMade);
-    const Zxid newest = proposed ? fields::Write{*proposed}.zxid() : Zxid();
-    return leader || !Write(q, newest).isCommitted ? answers + aboutWrite(q, newest) : answers;
+    const Write newest = proposed ? Write(q, *proposed) : Write();
+    return leader || !newest.isCommitted ? answers + aboutWrite(q, newest) : answers;
 }
 
 }  // namespace zab::why

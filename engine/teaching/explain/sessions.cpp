@@ -223,7 +223,7 @@ bool isSessionAlive(const Explainer& q, SessionId session) {
     bool isAlive = isInTree;
     q.last(K::ProposalMade, {}, nullptr, [&](const Event& e) {
         if (fields::Proposal{{e}}.session() != session) return false;
-        const Write close(q, fields::Write{e}.zxid());
+        const Write close(q, e);
         if (!close.txn || bodyOf(*close.txn).op() != OpCode::CloseSession) return true;
         isAlive = !close.isCommitted;
         return close.isCommitted;
@@ -261,7 +261,7 @@ Facts whySessionEnded(const Explainer& q, ClientId c, SessionId session) {
     const TxnRef close = lastCommitted(q, {}, Zxid{INT64_MAX}, [session](const Txn& txn) {
         return txn.session == session && bodyOf(txn).op() == OpCode::CloseSession;
     });
-    const Event* proposed = close ? Write(q, close->zxid).proposed : nullptr;
+    const Event* proposed = close ? Write(q, close).proposed : nullptr;
     if (close && close->xid != 0) return fact(proposed, ClosedItself, c);
     // A deposed leader expires sessions too, so only the expiry behind the committed write counts.
     const Event* expired =

@@ -42,7 +42,7 @@ bool isTurningRule(RuleId rule) {
 class StoryReader {
 public:
     StoryReader(const Lab& lab, const Subject& subject) : q(lab), m_subject(subject) {
-        if (subject.kind == Subject::Kind::Write) m_proposed = Write(q, subject.zxid).proposed;
+        if (subject.kind == Subject::Kind::Write) m_write = Write(q, subject.zxid, subject.actor.server());
         if (subject.kind == Subject::Kind::Znode) m_sessions = {ephemeralOwnerOf(subject.path)};
         else if (const ClientId client = subject.actor.client()) m_sessions = {q.client(client).lastSession()};
         m_sessions.erase(SessionId());
@@ -100,9 +100,9 @@ private:
     }
 
     bool involvesWrite(const Event& e) const {
-        if (!m_proposed || e.id < m_proposed->id) return false;
-        if (e.kind == K::ProposalMade || e.kind == K::Committed) return fields::Write{e}.zxid() == m_subject.zxid;
-        const fields::Proposal proposal{{*m_proposed}};
+        if (!m_write.proposed || e.id < m_write.proposed->id) return false;
+        if (e.id == m_write.proposed->id || (m_write.committed && e.id == m_write.committed->id)) return true;
+        const fields::Proposal proposal{{*m_write.proposed}};
         if (e.kind == K::ClientReply)
             return fields::Call{e}.session() == proposal.session() && fields::Call{e}.xid() == proposal.xid();
         return e.kind == K::LeaderEstablished || (lacksWrites(e) && fields::Sync{e}.mode() != SyncMode::Diff);
@@ -204,8 +204,8 @@ private:
 
     const Explainer q;
     const Subject& m_subject;
-    std::set<SessionId> m_sessions;     ///< those of the client, or of the znode's owner
-    const Event* m_proposed = nullptr;  ///< of the write
+    std::set<SessionId> m_sessions;  ///< those of the client, or of the znode's owner
+    Write m_write;
     ServerSet m_together;
     std::vector<StoryLine> m_lines;
 };

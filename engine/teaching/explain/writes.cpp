@@ -7,9 +7,11 @@
 namespace zab::why {
 namespace {
 
-/// A leader's zxids ascend, so its events are bisected. `term` is its LeaderEstablished event.
+/// Within a term, a leader's zxids ascend, so its events are bisected. `term` is its LeaderEstablished event.
 const Event* eventOfWrite(const Explainer& q, EventKind kind, Zxid zxid, const Event& term) {
-    for (EventId low = term.id, high = q.trace.size(), middle = high; low < high; middle = low + (high - low + 1) / 2) {
+    const Event* next = q.firstAfter(K::LeaderEstablished, term.actor, term);
+    const EventId end = next ? next->id : q.trace.size();
+    for (EventId low = term.id, high = end, middle = high; low < high; middle = low + (high - low + 1) / 2) {
         const Event* e = q.trace.newest({{kind}, term.actor, middle, low});
         if (e && fields::Write{*e}.zxid() == zxid) return e;
         if (e && fields::Write{*e}.zxid() > zxid) high = e->id;
@@ -18,9 +20,22 @@ const Event* eventOfWrite(const Explainer& q, EventKind kind, Zxid zxid, const E
     return nullptr;
 }
 
-bool hasOnDisk(const Explainer& q, ServerId s, Zxid zxid) {
+bool isProposalOf(const Event& proposed, const Txn& record) {
+    const fields::Proposal proposal{{proposed}};
+    return proposal.payload() == record.digest && proposal.session() == record.session && proposal.xid() == record.xid;
+}
+
+bool hasOnDisk(const Explainer& q, ServerId s, const Write& w) {
     const TxnLog& log = q.replica(s).disk().log;
-    return recordOf(log, zxid) && log.lastSynced() >= zxid;
+    const TxnRef record = recordOf(log, w.zxid);
+    return record && w.is(*record) && log.lastSynced() >= w.zxid;
+}
+
+/// The checker keeps one history, so it does not know the commits of a second one.
+bool isCommittedRecord(const Explainer& q, const TxnRef& record) {
+    const SafetyChecker& checker = q.lab.checker();
+    return checker.wasCommitted(record->zxid, record->digest) ||
+           (!checker.violations().empty() && Write(q, record).committed);
 }
 
 /// Where the ACKs of these servers are. All of them follow the leader and are in touch with it.
@@ -60,7 +75,7 @@ Facts whyOutstanding(const Explainer& q, const Write& w) {
     const ServerSet acks = w.outstanding->other ? w.outstanding->acks : votersOf(config, w.outstanding->acks);
     const AckTally tally = ackTally(config, w.outstanding->other.get(), acks);
     if (const Zxid oldest = q.leading(w.leader)->outstanding.front().txn->zxid; tally.counted >= tally.needed)
-        return oldest < w.zxid ? fact(WaitsForOlder, w.zxid, oldest) + Write(q, oldest).fate(q) : Facts();
+        return oldest < w.zxid ? fact(WaitsForOlder, w.zxid, oldest) + Write(q, oldest, w.leader).fate(q) : Facts();
     const Facts count = any(acks) ? fact(w.proposed, HasAcks, acks, w.zxid, tally.needed)
                                   : fact(w.proposed, HasNoAcks, w.zxid, tally.needed);
     return count + whyNoAcks(q, w, q.votersFor(w.leader) - acks);
@@ -98,16 +113,15 @@ Facts whyLost(const Explainer& q, const Write& w) {
         return fact(w.committed, LostCommitted, w.zxid) +
                (wipe ? fact(wipe, Wiped, std::get<WipeDisk>(*q.trace.command(*wipe)).server) : Facts()) + lost;
     }
-    const ServerSet holders = serversWith(q.all, [&](ServerId s) {
-        return hasOnDisk(q, s, w.zxid) && q.replica(s).disk().currentEpoch == w.zxid.epoch();
-    });
+    const ServerSet holders = serversWith(
+        q.all, [&](ServerId s) { return hasOnDisk(q, s, w) && q.replica(s).disk().currentEpoch == w.zxid.epoch(); });
     const Facts never = w.proposed ? fact(w.proposed, NeverCommitted, w.zxid, w.proposed->actor) : Facts();
     return whyTermEnded(q, w.proposed, w.successor).first() + lost +
            (any(holders) ? fact(StillHolds, holders, w.zxid) : never);
 }
 
 Facts whyUndecided(const Explainer& q, const Write& w) {
-    const ServerSet holders = serversWith(q.all, [&](ServerId s) { return hasOnDisk(q, s, w.zxid); });
+    const ServerSet holders = serversWith(q.all, [&](ServerId s) { return hasOnDisk(q, s, w); });
     return whyTermEnded(q, w.proposed, w.successor).first() + fact(w.proposed, Undecided, w.zxid) +
            (any(holders) ? fact(LoggedBy, holders, w.zxid) : fact(LoggedByNobody, w.zxid));
 }
@@ -127,42 +141,101 @@ Answers aboutMissingAck(const Explainer& q, const Write& w, ServerId voter) {
 
 }  // namespace
 
-Write::Write(const Explainer& q, Zxid zxid) : zxid(zxid) {
-    if (zxid.value <= 0 || zxid.counter() == 0) return;
+Write::Write(const Explainer& q, const TxnRef& record) : zxid(record->zxid), txn(record) {
+    identify(q, [&record](const Event& e) { return isProposalOf(e, *record); });
+}
+
+Write::Write(const Explainer& q, const Event& about) : zxid(fields::Write{about}.zxid()) {
+    // The server's own leader has proposed the write, unless that leader inherited it.
+    const Event* role = q.last(K::StateChanged, about.actor, &about);
+    const ServerId ownLeader = role ? fields::State{*role}.leader() : ServerId();
+    const auto isEarlier = [&about](const Event& e) { return e.id <= about.id; };
+    identify(q, [&](const Event& e) { return isEarlier(e) && (e.actor == about.actor || e.actor == ownLeader); });
+    if (proposed) return;
+    txn = nullptr;
+    identify(q, isEarlier);
+}
+
+Write::Write(const Explainer& q, Zxid zxid, ServerId holder) : zxid(zxid) {
+    for (const ServerId s : {holder, q.reference()})
+        if (s && !txn) txn = recordOf(q.replica(s).disk().log, zxid);
+    identify(q, [this](const Event& e) { return !txn || isProposalOf(e, *txn); });
+}
+
+void Write::identify(const Explainer& q, const Explainer::Fits& fits) {
+    if (zxid.value <= 0 || zxid.counter() == 0) {
+        txn = nullptr;
+        return;
+    }
+    bool isEpochKnown = false;
+    const Event* term = q.last(K::LeaderEstablished, {}, nullptr, [&](const Event& e) {
+        if (fields::Established{e}.epoch() != zxid.epoch()) return false;
+        isEpochKnown = true;
+        const Event* found = eventOfWrite(q, K::ProposalMade, zxid, e);
+        if (found && fits(*found)) proposed = found;
+        return proposed != nullptr;
+    });
+    if (term) committed = eventOfWrite(q, K::Committed, zxid, *term);
+    if (!isEpochKnown) {
+        const auto hasZxid = [this](const Event& e) { return fields::Write{e}.zxid() == zxid; };
+        proposed = q.last(K::ProposalMade, {}, nullptr, hasZxid);
+        committed = q.last(K::Committed, {}, nullptr, hasZxid);
+    }
+    findRecord(q);
+    if (!*this) return;
+    findSuccessor(q, term);
+    const SafetyChecker& checker = q.lab.checker();
+    if (!successor) {
+        isCommitted = committed || (!outstanding && zxid <= checker.lastCommitted());
+        return;
+    }
+    const ServerId heir = successor->actor.server();
+    const bool isInHistory = checker.wasCommitted(zxid, txn ? txn->digest : fields::Proposal{{*proposed}}.payload()) ||
+                             (!checker.violations().empty() && hasOnDisk(q, heir, *this));
+    const bool isInherited =
+        fields::Established{*successor}.lastZxid() >= zxid && isInHistory && !isReplacedOn(q, heir);
+    isCommitted = isInherited || (committed && committed->id > successor->id);
+}
+
+void Write::findRecord(const Explainer& q) {
+    outstanding = nullptr;
     q.all.forEach([&](ServerId s) {
-        if (!txn) txn = recordOf(q.replica(s).disk().log, zxid);
+        if (const TxnRef record = txn ? nullptr : recordOf(q.replica(s).disk().log, zxid); record && is(*record))
+            txn = record;
         const Leading* role = q.runs(s) ? q.leading(s) : nullptr;
         if (!role) return;
         const auto found =
             std::ranges::lower_bound(role->outstanding, zxid, {}, [](const Outstanding& o) { return o.txn->zxid; });
-        if (found != role->outstanding.end() && found->txn->zxid == zxid)
+        if (found != role->outstanding.end() && found->txn->zxid == zxid && is(*found->txn))
             leader = s, outstanding = &*found, txn = found->txn;
     });
-    // After a wiped disk or a recovery bug, a later leader can lack what the next one still had.
+}
+
+// After a wiped disk or a recovery bug, a later leader can lack what the next one still had, and can even have an
+// epoch that is no higher.
+void Write::findSuccessor(const Explainer& q, const Event* term) {
     const Event* firstWithout = nullptr;
     bool isBack = false;
-    const Event* term = q.last(K::LeaderEstablished, {}, nullptr, [&](const Event& e) {
+    q.last(K::LeaderEstablished, {}, nullptr, [&](const Event& e) {
         const fields::Established later{e};
-        if (later.epoch() <= zxid.epoch()) return true;
-        successor = &e;
-        if (later.lastZxid() < zxid && !isBack) firstWithout = &e;
-        isBack = isBack || (later.lastZxid() >= zxid && later.lastZxid().epoch() == zxid.epoch());
+        const bool hasHigherEpoch = later.epoch() > zxid.epoch(), lacksIt = later.lastZxid() < zxid;
+        if (term ? e.id == term->id : !hasHigherEpoch) return true;
+        if (hasHigherEpoch) successor = &e;
+        if (lacksIt && !isBack && (hasHigherEpoch || (proposed && e.id > proposed->id))) firstWithout = &e;
+        isBack = isBack || (!lacksIt && later.lastZxid().epoch() == zxid.epoch() && !isReplacedOn(q, e.actor.server()));
         return false;
     });
     if (firstWithout) successor = firstWithout;
-    const bool isOfTerm = term && fields::Established{*term}.epoch() == zxid.epoch();
-    const auto find = [&](EventKind kind) {
-        return isOfTerm ? eventOfWrite(q, kind, zxid, *term)
-                        : q.last(kind, {}, nullptr, [zxid](const Event& e) { return fields::Write{e}.zxid() == zxid; });
-    };
-    proposed = find(K::ProposalMade);
-    committed = find(K::Committed);
-    if (!*this) return;
-    const bool isInherited =
-        successor && fields::Established{*successor}.lastZxid() >= zxid &&
-        q.lab.checker().wasCommitted(zxid, txn ? txn->digest : fields::Proposal{{*proposed}}.payload());
-    isCommitted = successor ? isInherited || (committed && committed->id > successor->id)
-                            : committed || (!outstanding && zxid <= q.lab.checker().lastCommitted());
+}
+
+bool Write::is(const Txn& record) const {
+    if (proposed) return isProposalOf(*proposed, record);
+    return !txn || (txn->digest == record.digest && txn->session == record.session);
+}
+
+bool Write::isReplacedOn(const Explainer& q, ServerId s) const {
+    const TxnRef record = recordOf(q.replica(s).disk().log, zxid);
+    return record && !is(*record);
 }
 
 bool Write::isLost() const { return *this && successor && !isCommitted; }
@@ -217,7 +290,7 @@ TxnRef lastCommitted(const Explainer& q, Zxid after, Zxid upTo, const std::funct
             if (txn->zxid <= after || ++records > kMostRecords) return nullptr;
             hasGap = hasGap || (txn->zxid.next() < oldest && oldest.counter() > 1);
             oldest = txn->zxid;
-            if ((!fits || fits(*txn)) && q.lab.checker().wasCommitted(txn->zxid, txn->digest)) return txn;
+            if ((!fits || fits(*txn)) && isCommittedRecord(q, txn)) return txn;
         }
     }
     // A snapshot from a leader or a purge leaves a gap in the log.
@@ -243,9 +316,9 @@ Facts whyBehind(const Explainer& q, ServerId s, Zxid zxid) {
     return facts;
 }
 
-Answers aboutWrite(const Explainer& q, Zxid zxid, ServerId holder, ServerId voter) {
-    const Write w(q, zxid);
+Answers aboutWrite(const Explainer& q, const Write& w, ServerId holder, ServerId voter) {
     if (!w) return {};
+    const Zxid zxid = w.zxid;
     const Answers ofAck = voter ? aboutMissingAck(q, w, voter) : Answers();
     const Facts fate = w.fate(q);
     const Facts withOrigin = (fate + w.origin(q)).first(Answer::kMostFacts) + w.origin(q).attached();

@@ -12,8 +12,12 @@ namespace {
 
 constexpr EventId kRecentEvents = 100'000;  ///< under traffic, an older reply or notification is not worth the search
 
+Facts whyReplaced(const Explainer& q, const Write& write, ServerId s) {
+    return write.origin(q) + write.fate(q).first() + fact(write.proposed, HasOtherWrite, s, write.zxid);
+}
+
 /// `isLogComplete`: the log has all committed writes, and none of them is of that znode.
-Facts whyNotCreated(const Explainer& q, const std::string& path, bool isLogComplete) {
+Facts whyNotCreated(const Explainer& q, ServerId s, const std::string& path, bool isLogComplete) {
     const Event* attempt = q.trace.newest({{K::ClientRequest, K::ClientReply}}, [&](const Event& e) {
         const OpCode op = fields::Call{e}.op();
         return op == OpCode::Multi || (isCreate(op) && path.starts_with(q.textOf(e)) &&
@@ -32,8 +36,9 @@ Facts whyNotCreated(const Explainer& q, const std::string& path, bool isLogCompl
         if (hasFailed && multi && request && request->cause == multi->id) return never + Facts(aboutReply(q, attempt));
     }
     if (!attempt || q.textOf(*attempt) != path) return never;
-    if (const Write write = writeBehind(q, *attempt); write && !write.isCommitted)
-        return write.origin(q) + write.fate(q);
+    const Write write = writeBehind(q, *attempt);
+    if (write && !write.isCommitted) return write.origin(q) + write.fate(q);
+    if (write && write.isReplacedOn(q, s)) return whyReplaced(q, write, s);
     if (attempt->kind == K::ClientRequest) return never + Facts(aboutOpenRequest(q, attempt->actor.client()));
     return fields::Call{*attempt}.error() == ErrorCode::Ok
                ? never
@@ -48,21 +53,23 @@ Write openWriteTo(const Explainer& q, ServerId s, const std::string& path) {
         if (!role) continue;
         const auto open =
             std::ranges::find_if(role->outstanding, [&](const Outstanding& o) { return changes(*o.txn, path, false); });
-        if (open != role->outstanding.end()) return {q, open->txn->zxid};
+        if (open != role->outstanding.end()) return {q, open->txn};
     }
-    return {q, Zxid()};
+    return {};
 }
 
 Facts whyZnodeIsMissing(const Explainer& q, ServerId s, const std::string& path) {
     bool isComplete = false;
     const TxnRef last = lastCommitted(q, {}, Zxid{INT64_MAX}, changing(path), &isComplete);
-    if (!last) return whyNotCreated(q, path, isComplete);
-    const Write write(q, last->zxid);
+    if (!last) return whyNotCreated(q, s, path, isComplete);
+    const Write write(q, last);
     if (last->zxid > q.server(s).applied())
         return fact(write.committed, LacksWrite, s, path, last->zxid) + whyBehind(q, s, last->zxid);
-    const OpCode op = bodyOf(*last).op();
-    if (isCreate(op) || op == OpCode::SetData) return fact(LoadedUncommitted, s, q.server(s).applied());
-    return whyDeleted(q, *last, path);
+    if (write.isReplacedOn(q, s)) return whyReplaced(q, write, s);
+    if (deletes(*last, path)) return whyDeleted(q, last, path);
+    const Write loaded(q, q.server(s).applied(), s);
+    return loaded && !loaded.isCommitted ? fact(LoadedUncommitted, s, loaded.zxid)
+                                         : fact(write.committed, LacksWrite, s, path, last->zxid);
 }
 
 /// For a znode that belongs to no known client.
@@ -74,10 +81,10 @@ Facts lifetimeOf(const std::string& path, const Znode& znode, const Event* creat
 }
 
 /// Nothing unless the leader has appended the number to the name that the client asked for.
-Answers aboutSequenceNumber(const Explainer& q, const std::string& path, const Znode& znode) {
+Answers aboutSequenceNumber(const Explainer& q, ServerId s, const std::string& path, const Znode& znode) {
     const int number = sequenceNumberOf(path);
     if (number < 0) return {};
-    const Write write(q, znode.czxid);
+    const Write write(q, znode.czxid, s);
     const auto* create = write.txn ? bodyOf(*write.txn).as<ops::CreateTxn>() : nullptr;
     if (!create || create->parentCVersion - std::int64_t{1} != number) return {};
     return q.answer(clauseOf(WhyNumbered, path),
@@ -87,12 +94,12 @@ Answers aboutSequenceNumber(const Explainer& q, const std::string& path, const Z
 Answers aboutExistingZnode(const Explainer& q, ServerId s, const std::string& path, const Znode& znode) {
     const Clause question = clauseOf(WhyValue, s, path);
     if (znode.mzxid.value == 0) return q.answer(question, fact(BuiltIn, path));
-    const Write write(q, znode.mzxid);
+    const Write write(q, znode.mzxid, s);
     if (write && !write.isCommitted)
         return q.answer(question, fact(LoadedUncommitted, s, write.zxid) + write.origin(q) + write.fate(q)) +
-               aboutWrite(q, write.zxid);
+               aboutWrite(q, write);
     const ClientId owner = znode.isEphemeral() ? q.ownerOf(znode.ephemeralOwner) : ClientId();
-    const Event* created = Write(q, znode.czxid).committed;
+    const Event* created = Write(q, znode.czxid, s).committed;
     const bool isOfOldSession = owner && q.client(owner).lastSession() != znode.ephemeralOwner;
     const Facts kind = owner ? fact(created, isOfOldSession ? BelongsToOldSession : BelongsTo, path, owner)
                              : lifetimeOf(path, znode, created);
@@ -102,8 +109,8 @@ Answers aboutExistingZnode(const Explainer& q, ServerId s, const std::string& pa
                                                 ? fact(write.committed, LastApplied, s, path, write.zxid)
                                                 : Facts()) +
                                            kind);
-    if (!owner) return aboutSequenceNumber(q, path, znode) + value;
-    value += aboutSequenceNumber(q, path, znode);
+    if (!owner) return aboutSequenceNumber(q, s, path, znode) + value;
+    value += aboutSequenceNumber(q, s, path, znode);
     const Goal deleted{Goal::Kind::Delete, owner, {}, path};
     if (isOfOldSession) {  // its process has come back with a new session
         const Event* crash = q.crashOf(owner);
@@ -153,12 +160,13 @@ const Event* lastMultiWith(const Explainer& q, const std::string& path) {
     });
 }
 
-Facts whyDeleted(const Explainer& q, const Txn& deletion, const std::string& path) {
-    const Write write(q, deletion.zxid);
-    const OpCode op = bodyOf(deletion).op();
-    const ClientId owner = op == OpCode::CloseSession ? q.ownerOf(deletion.session) : ClientId();
-    const Facts deleted = fact(write.committed ? write.committed : write.successor, DeletedBy, path, deletion.zxid);
-    if (owner) return whySessionEnded(q, owner, deletion.session).first(2) + deleted;
+Facts whyDeleted(const Explainer& q, const TxnRef& deletion, const std::string& path) {
+    if (!deletes(*deletion, path)) return {};
+    const Write write(q, deletion);
+    const OpCode op = bodyOf(*deletion).op();
+    const ClientId owner = op == OpCode::CloseSession ? q.ownerOf(deletion->session) : ClientId();
+    const Facts deleted = fact(write.committed ? write.committed : write.successor, DeletedBy, path, deletion->zxid);
+    if (owner) return whySessionEnded(q, owner, deletion->session).first(2) + deleted;
     const auto isCleanUp = [](const Event& e) {
         return e.rule == RuleId::ContainerIsEmpty || e.rule == RuleId::TtlIsOver;
     };
@@ -206,7 +214,7 @@ Answers aboutZnode(const Explainer& q, ServerId s, const std::string& path) {
                         : q.answer(clauseOf(WhyMissing, s, path),
                                    open ? open.origin(q) + open.fate(q) : whyZnodeIsMissing(q, s, path),
                                    open ? Goal{Goal::Kind::Commit, {}, open.zxid} : Goal());
-    answers += aboutWrite(q, open.zxid);
+    answers += aboutWrite(q, open);
     constexpr int kMostWatchers = 3;
     int watchers = 0;
     for (const auto& host : q.world.clients()) {
@@ -227,7 +235,7 @@ Answers aboutNotification(const Explainer& q, const Event& received) {
     const auto [fired, zxid] = firingOf(q, received);
     Facts facts = decided(fired);
     if (zxid.value != 0)
-        facts = Write(q, zxid).origin(q) +
+        facts = Write(q, *q.last(K::TxnApplied, fired->actor, fired)).origin(q) +
                 fact(fired, WatchFiredAt, c, path, zxid, std::string(watchEventName(fields::Watch{{received}}.type())));
     const Event* restored = fired ? q.lastBy(RuleId::ClientSendsWatches, c, fired) : nullptr;
     if (restored && !q.trace.newest({{K::ClientReply}, c, received.id, restored->id}, [&](const Event& e) {
@@ -254,7 +262,7 @@ Answers aboutSpentWatch(const Explainer& q, const Event* received) {
     const OpCode read = isOfChildren ? OpCode::GetChildren : OpCode::GetData;
     return q.answer(
         continued(clauseOf(WhyNotNotified, c, path), AskedAgain),
-        fact(fired, WatchSpent, c, zxid) + fact(Write(q, missed->zxid).committed, NotSetAgain, c, path, missed->zxid),
+        fact(fired, WatchSpent, c, zxid) + fact(Write(q, missed).committed, NotSetAgain, c, path, missed->zxid),
         {Goal::Kind::ReadNew, c, missed->zxid, path, static_cast<std::int64_t>(read)});
 }
 
@@ -290,7 +298,7 @@ Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path) {
                             fact(Write(q, missed).committed, LacksWrite, s, path, missed) + whyBehind(q, s, missed),
                             goal);
     }
-    if (const Write open = ofData ? openWriteTo(q, s, path) : Write(q, Zxid()))
+    if (const Write open = ofData ? openWriteTo(q, s, path) : Write())
         return q.answer(question, open.origin(q) + open.fate(q), goal);
     const WatchTable::Table& table =
         ofData ? q.server(s).watches().dataWatches() : q.server(s).watches().childWatches();
