@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/lab/answer_view.h"
 
+#include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/replies.h"
 #include "engine/zookeeper/tree/access.h"
 
 namespace zab {
@@ -46,6 +48,22 @@ AnswerView answerView(OpCode op, const std::string& path, const Reply& reply) {
         if (beginsLetter) break;
     }
     return {op, reply.path.empty() ? path : reply.path, reply.error, std::move(value), isCut};
+}
+
+void recordRead(const Event& reply, const World& world, const SafetyChecker& checker, Trace& trace) {
+    const fields::Call call{reply};
+    if (isWrite(call.op()) || (call.error() != ErrorCode::Ok && call.error() != ErrorCode::NoNode)) return;
+    const Event* sent = sendingOf(trace, reply);
+    if (!sent) return;
+    const Client& client = world.clients()[static_cast<std::size_t>(reply.actor.client().value - 1)]->client;
+    const bool isLast = !trace.newest({{EventKind::ClientReply}, reply.actor, trace.size(), reply.id + 1});
+    const Reply* whole = isLast ? &client.lastReply() : client.keptReplies().find(reply.time, call.xid());
+    if (!whole) return;
+    AnswerView answer = answerView(call.op(), {}, *whole);
+    const bool isOfZnode = readsZnode(call.op());
+    if (!isOfZnode && answer.value.empty()) return;
+    trace.addRead({reply.id, std::move(answer.value), answer.isCut,
+                   isOfZnode ? freshnessOf(*sent, trace, world, checker) : Freshness()});
 }
 
 }  // namespace zab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/lab/lab.h"
 
+#include "engine/simulator/lab/answer_view.h"
 #include "engine/simulator/lab/goal_observer.h"
 #include "engine/simulator/lab/mark.h"
 #include "engine/simulator/lab/step_ends.h"
@@ -86,7 +87,11 @@ void Lab::endStep(EventId first, const Command* command) {
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
     if (m_checks && m_trace.keeps())
-        for (EventId id = std::max(first, m_trace.firstKept()); id < m_trace.size(); ++id) m_commits.observe(m_trace.at(id), m_world);
+        for (EventId id = std::max(first, m_trace.firstKept()); id < m_trace.size(); ++id) {
+            const Event& e = m_trace.at(id);
+            m_commits.observe(e, m_world);
+            if (e.kind == EventKind::ClientReply) recordRead(e, m_world, m_checker, m_trace);
+        }
     if (m_checks && m_steps) m_referee.observe(refereeInput(m_step - 1, first, command), m_trace);
     if (m_steps) {
         if (!isSole(m_steps)) m_steps = std::make_shared<StepTracker>(*m_steps);

@@ -1,9 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/trace/verdict.h"
 
+#include "engine/simulator/trace/read_record.h"
 #include "engine/simulator/trace/trace.h"
 
 namespace zab {
+namespace {
+
+std::size_t readsBefore(const auto& reads, EventId id) {
+    return reads.partitionPoint([id](const auto& read) { return read->reply < id; });
+}
+
+}  // namespace
 
 std::size_t Trace::verdictsBefore(EventId id) const {
     return m_verdicts.partitionPoint([id](const auto& verdict) { return verdict->event < id; });
@@ -39,7 +47,21 @@ CommandRole Trace::roleOf(EventId id) const {
     return place < m_actions.end() && m_actions[place].event == id ? m_actions[place].role : CommandRole::None;
 }
 
+void Trace::addRead(ReadRecord read) {
+    const std::size_t place = readsBefore(m_reads, read.reply);
+    if (place < m_reads.end() && *m_reads[place] == read) return;  // replayed after going back
+    m_reads.truncate(place);
+    m_reads.push_back(std::make_shared<const ReadRecord>(std::move(read)));
+    m_reads.keepNewest(m_reads.end() - readsBefore(m_reads, firstKept()));
+}
+
+const ReadRecord* Trace::readAt(EventId id) const {
+    const std::size_t place = readsBefore(m_reads, id);
+    return id < m_size && place < m_reads.end() && m_reads[place]->reply == id ? m_reads[place].get() : nullptr;
+}
+
 void Trace::forgetDerived(EventId first) {
+    m_reads.truncate(readsBefore(m_reads, first));
     m_verdicts.truncate(verdictsBefore(first));
     m_actions.truncate(actionsBefore(first));
     m_keyMoments.truncate(keyMomentsBefore(first));

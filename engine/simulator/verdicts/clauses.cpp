@@ -71,6 +71,7 @@ ClauseId usualWordingOf(ClauseId id) {
         case WaitsForItself: return Waits;
         case Offered:
         case TookElement: return Finished;
+        case DeletedSince: return ChangedSince;
         default: return id;
     }
 }

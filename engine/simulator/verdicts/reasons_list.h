@@ -217,9 +217,11 @@ ZAB_CLAUSE(StillWorking, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has received 
 ZAB_CLAUSE(OutcomeUnknown, (Error), QT_TRANSLATE_NOOP("Verdict", "%1 does not tell the client whether its request took effect."))
 ZAB_CLAUSE(RepliedAfterApply, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied after it had applied write %2 itself."))
 ZAB_CLAUSE(ReadLocally, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, without asking any other server."))
+ZAB_CLAUSE(ReadWaited, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "The read waited %3 behind %1's own %2 request, because a session's requests keep their order."))
 ZAB_CLAUSE(ReadLackedWrite, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, which lacked the committed write %2."))
-ZAB_CLAUSE(CommitCameLater, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 was committed a moment before %1 heard of it, and reads do not wait for that."))
+ZAB_CLAUSE(CommitCameLater, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 was committed before %1 had applied it, and reads do not wait for that."))
 ZAB_CLAUSE(ChangedSince, (Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 has changed %1 since then."))
+ZAB_CLAUSE(DeletedSince, (Path, Zxid), QT_TRANSLATE_NOOP("Verdict", "Write %2 has deleted %1 since then."))
 
 // Errors
 ZAB_CLAUSE(ErrorInjected, (Error), QT_TRANSLATE_NOOP("Verdict", "An injected fault made the server reply with %1, without carrying out the request."))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/replies.h"
 
+#include "engine/simulator/trace/event_fields.h"
 #include "engine/zookeeper/ops/multi.h"
 #include "engine/zookeeper/ops/sessions.h"
 
@@ -19,6 +20,33 @@ bool bodyChanges(const TxnBody& body, const EditFilter& fits) {
     if (isCreate(op)) return fits(body.path(), ZnodeEdit::Created);
     if (op == OpCode::SetData) return fits(body.path(), ZnodeEdit::Set);
     return (op == OpCode::Delete || op == OpCode::DeleteContainer) && fits(body.path(), ZnodeEdit::Deleted);
+}
+
+Zxid committedBefore(const Event& e, const Trace& trace) {
+    const Event* term = trace.lastMoment(EventKind::LeaderEstablished, e.id);
+    if (!term) return {};
+    const Event* commit = trace.newest({{EventKind::Committed}, term->actor, e.id, term->id});
+    return commit ? fields::Write{*commit}.zxid() : fields::Established{*term}.lastZxid();
+}
+
+/// Searches the records in (seen, committed]. Only a log that has all of them proves that nothing was missed.
+Freshness freshnessByLog(const TxnLog& log, Zxid seen, Zxid committed,
+                         const std::function<bool(const Txn&)>& isMissed) {
+    constexpr int kMostRecords = 20'000;  // about a millisecond
+    int records = 0;
+    Zxid oldest = committed.next();
+    bool hasGap = false;
+    for (auto file = log.files().rbegin(); file != log.files().rend(); ++file) {
+        for (std::size_t i = recordsUpTo(*file, committed); i-- > 0;) {
+            const Txn& txn = *file->records[i];
+            hasGap = hasGap || (txn.zxid.next() < oldest && oldest.counter() > 1);
+            oldest = txn.zxid;
+            if (txn.zxid <= seen) return {.isFresh = !hasGap};
+            if (++records > kMostRecords) return {};
+            if (isMissed(txn)) return {.missed = txn.zxid};
+        }
+    }
+    return {};
 }
 
 }  // namespace
@@ -97,6 +125,49 @@ bool changesRead(const Txn& txn, OpCode read, std::string_view path) {
         return edit != ZnodeEdit::Set && changed == path;
     };
     return changes(txn, path, true) || changesAny(txn, isOfItself);
+}
+
+const Event* sendingOf(const Trace& trace, const Event& reply) {
+    constexpr int kLongestChain = 24;
+    const Event* e = &reply;
+    for (int links = 0; e && links < kLongestChain; ++links, e = trace.find(e->cause))
+        if (e->kind == EventKind::ReplySent && fields::Call{*e}.xid() == fields::Call{reply}.xid()) return e;
+    return nullptr;
+}
+
+Freshness freshnessOf(const Event& sent, const Trace& trace, const World& world, const SafetyChecker& checker) {
+    const fields::Call call{sent};
+    const Zxid seen = call.zxid();
+    const bool hasOneHistory = checker.violations().empty();
+    const Zxid committed = hasOneHistory && seen == checker.lastCommitted() ? seen : committedBefore(sent, trace);
+    // A read-only server may be ahead, with writes from its log that were never committed.
+    if (seen >= committed) return {.isFresh = hasOneHistory && (seen == committed || seen.counter() == 0)};
+    const auto isMissed = [&](const Txn& txn) {
+        return changesRead(txn, call.op(), trace.text(sent.text)) && checker.wasCommitted(txn.zxid, txn.digest);
+    };
+    Freshness all;
+    for (int s = 1; s <= world.config().serverCount(); ++s) {
+        const TxnLog& log = world.host(ServerId{s}).server.replica().disk().log;
+        const Freshness one = freshnessByLog(log, std::max(seen, all.missed), committed, isMissed);
+        all.missed = std::max(all.missed, one.missed);
+        all.isFresh = all.isFresh || (one.isFresh && (seen.counter() == 0 || recordOf(log, seen)));
+    }
+    all.isFresh = all.isFresh && hasOneHistory && all.missed == Zxid();
+    return all;
+}
+
+ReadWait waitOfRead(const Event& sent, const Trace& trace) {
+    const fields::Call read{sent};
+    const Event* behind = nullptr;
+    const Event* received =
+        trace.newest({{EventKind::RequestReceived, EventKind::ReplySent}, sent.actor, sent.id}, [&](const Event& e) {
+            const fields::Call call{e};
+            if (call.session() != read.session()) return false;
+            if (e.kind == EventKind::RequestReceived) return call.xid() == read.xid();
+            if (!behind && (isWrite(call.op()) || call.op() == OpCode::Sync)) behind = &e;
+            return false;
+        });
+    return received ? ReadWait{sent.time - received->time, behind} : ReadWait();
 }
 
 }  // namespace zab

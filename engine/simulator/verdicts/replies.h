@@ -2,7 +2,10 @@
 // What is wrong with a reply: its error, or a write that it misses.
 #pragma once
 
+#include "engine/simulator/check/safety.h"
 #include "engine/simulator/facts/reach.h"
+#include "engine/simulator/trace/read_record.h"
+#include "engine/simulator/trace/trace.h"
 #include "engine/simulator/verdicts/clauses.h"
 
 namespace zab {
@@ -35,5 +38,16 @@ inline auto changing(std::string_view path, bool isOfChildren = false) {
 bool deletes(const Txn& txn, std::string_view path);
 /// Whether the transaction changes the reply to that read, and so would fire its watch.
 bool changesRead(const Txn& txn, OpCode read, std::string_view path);
+
+/// The ReplySent behind a ClientReply; nullptr if the client's own library has made the reply.
+const Event* sendingOf(const Trace& trace, const Event& reply);
+/// `sent` is the ReplySent of a read of one znode.
+Freshness freshnessOf(const Event& sent, const Trace& trace, const World& world, const SafetyChecker& checker);
+
+struct ReadWait {
+    SimTime length = {};            ///< from the read's arrival at the server to its reply
+    const Event* behind = nullptr;  ///< the ReplySent of the session's own write or sync, if that held the read back
+};
+ReadWait waitOfRead(const Event& sent, const Trace& trace);
 
 }  // namespace zab

@@ -34,8 +34,8 @@ TxnRef changeOfRead(const Explainer& q, const Event& reply, Zxid after, Zxid upT
 Found anomalyOfRead(const Explainer& q, Anomaly anomaly, const Event& reply) {
     if (!isReadResult(reply)) return {};
     if (anomaly == Anomaly::StaleRead) {
-        const Event* sent = sendingOf(q, reply);
-        if (!sent || !writeMissedBy(q, *sent, q.textOf(reply), isGetChildren(fields::Call{reply}.op()))) return {};
+        const Event* sent = sendingOf(q.trace, reply);
+        if (!sent || freshnessOf(*sent, q.trace, q.world, q.lab.checker()).missed == Zxid()) return {};
         return AnomalyFound{reply.id, {subjectOfEvent(reply)}};
     }
     const Event* before = previousRead(q, reply);

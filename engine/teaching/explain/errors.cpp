@@ -38,7 +38,7 @@ public:
     FailedRequest(const Explainer& q, const Event& reply, const Event* request)
         : q(q),
           m_reply(reply),
-          m_sent(sendingOf(q, reply)),
+          m_sent(sendingOf(q.trace, reply)),
           m_since(request ? request->id : 0),
           m_write(writeBehind(q, reply)),
           m_client(reply.actor.client()),

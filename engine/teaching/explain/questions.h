@@ -122,10 +122,6 @@ Facts whyAuthFailed(const Explainer& q, ClientId c);
 // requests.cpp
 /// Why the client's own library has failed a request.
 Facts whyUnanswered(const Explainer& q, const Event& reply);
-/// The ReplySent behind a ClientReply; nullptr if the client's own library has made the reply.
-const Event* sendingOf(const Explainer& q, const Event& reply);
-/// The newest write to the znode that was committed when the server replied without it.
-TxnRef writeMissedBy(const Explainer& q, const Event& sent, const std::string& path, bool isOfChildren);
 /// The write of a ClientRequest or ClientReply event; not valid if no leader has made one.
 Write writeBehind(const Explainer& q, const Event& e);
 Answers aboutOpenRequest(const Explainer& q, ClientId c);

@@ -65,6 +65,31 @@ Answers aboutDelay(const Explainer& q, const Event* request, const Event& reply,
                     cause.first() + (repair ? fact(repair, Acted) : Facts()) + write.fate(q).first());
 }
 
+/// `sent` is the ReplySent of a sync.
+Facts howSyncEnded(const Explainer& q, const Event& sent) {
+    const ClientId c = sent.peer.client();
+    const ServerId s = sent.actor.server();
+    const fields::Call call{sent};
+    const Event* request = requestOf(q, c, call.xid(), &sent);
+    if (const Event* forwarded = request ? stepOf(q, K::RequestForwarded, s, *request, call.session()) : nullptr)
+        return fact(&sent, Synced, c, s, forwarded->peer);
+    const bool hasSameRole = q.last(K::StateChanged, s, &sent) == q.last(K::StateChanged, s);
+    return q.leading(s) && hasSameRole ? fact(&sent, SyncedAtLeader, c, s) : fact(&sent, ReadLocally, s, call.zxid());
+}
+
+/// Names the session's own request that the read waited for, and a sync that came just before it.
+Facts whatPrecededRead(const Explainer& q, const Event& sent) {
+    const ReadWait wait = waitOfRead(sent, q.trace);
+    Facts facts;
+    if (wait.behind)
+        facts = fact(&sent, ReadWaited, sent.peer, std::string(opName(fields::Call{*wait.behind}.op())), wait.length);
+    const auto isOwn = [&sent](const Event& e) { return fields::Call{e}.session() == fields::Call{sent}.session(); };
+    const Event* previous = wait.behind ? wait.behind : q.last(K::ReplySent, sent.actor, &sent, isOwn);
+    if (previous && fields::Call{*previous}.op() == OpCode::Sync && fields::Call{*previous}.error() == ErrorCode::Ok)
+        facts += howSyncEnded(q, *previous);
+    return facts.attached();
+}
+
 Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
     const ClientId c = reply.actor.client();
     const ServerId s = sent.actor.server();
@@ -74,27 +99,31 @@ Answers aboutRead(const Explainer& q, const Event& reply, const Event& sent) {
     const auto goalOf = [&](Zxid zxid) {
         return Goal{Goal::Kind::ReadNew, c, zxid, path, static_cast<std::int64_t>(call.op())};
     };
-    if (const TxnRef missed = writeMissedBy(q, sent, path, isOfChildren)) {
+    if (const Zxid missed = freshnessOf(sent, q.trace, q.world, q.lab.checker()).missed; missed != Zxid()) {
         const Write write(q, missed);
         const Event* decision = write.committed ? write.committed : write.successor;
         Facts cause = decision ? q.faultsBefore(sent, s, only(decision->actor.server()), write.proposed) : Facts();
         if (cause.empty()) cause = fact(decision, CommitCameLater, s, write.zxid);
-        return q.answer(clauseOf(WhyOldRead, c, path),
-                        fact(&sent, ReadLackedWrite, s, write.zxid) + cause + write.origin(q), goalOf(write.zxid));
+        return q.answer(
+            clauseOf(WhyOldRead, c, path),
+            whatPrecededRead(q, sent) + fact(&sent, ReadLackedWrite, s, write.zxid) + cause + write.origin(q),
+            goalOf(write.zxid));
     }
     const auto isChange = changing(path, isOfChildren);
     Facts facts =
         call.error() == ErrorCode::Ok ? Facts() : Facts(&reply, rejectionOf(c, call.op(), path, s, call.error()));
-    facts += fact(&sent, ReadLocally, s, call.zxid());
+    facts += whatPrecededRead(q, sent) + fact(&sent, ReadLocally, s, call.zxid());
     const Event* heard = q.trace.newest({{K::ClientReply, K::ClientWatchEvent}, c, reply.id});
     if (heard && heard->kind == K::ClientWatchEvent && !q.textOf(*heard).empty() && !isOfRecipe(q.client(c), path))
         facts += fact(heard, NotifiedFirst, c, q.textOf(*heard)).attached();
     const TxnRef later = lastCommitted(q, call.zxid(), Zxid{INT64_MAX}, isChange);
     if (const TxnRef source = lastCommitted(q, {}, call.zxid(), isChange);
-        source && (!later || call.error() == ErrorCode::Ok))
+        source && !Write(q, source).isReplacedOn(q, s) && (!later || call.error() == ErrorCode::Ok))
         facts += call.error() == ErrorCode::NoNode && !isOfChildren ? whyDeleted(q, source, path).last(1)
                                                                     : Write(q, source).origin(q);
-    if (later) facts += fact(Write(q, later).committed, ChangedSince, path, later->zxid);
+    if (later)
+        facts +=
+            fact(Write(q, later).committed, deletes(*later, path) ? DeletedSince : ChangedSince, path, later->zxid);
     return q.answer(clauseOf(WhyRead, c, path), facts, later ? goalOf(later->zxid) : Goal());
 }
 
@@ -132,18 +161,6 @@ Facts whyUnanswered(const Explainer& q, const Event& reply) {
     return cause.first(2) + fact(OutcomeUnknown, call.error());
 }
 
-TxnRef writeMissedBy(const Explainer& q, const Event& sent, const std::string& path, bool isOfChildren) {
-    const Event *commit = q.last(K::Committed, {}, &sent), *term = q.last(K::LeaderEstablished, {}, &sent);
-    const Zxid committed = std::max(commit ? fields::Write{*commit}.zxid() : Zxid(),
-                                    term ? fields::Established{*term}.lastZxid() : Zxid());
-    return lastCommitted(q, fields::Call{sent}.zxid(), committed, changing(path, isOfChildren));
-}
-
-const Event* sendingOf(const Explainer& q, const Event& reply) {
-    const std::int64_t xid = fields::Call{reply}.xid();
-    return q.among(reply, [xid](const Event& e) { return e.kind == K::ReplySent && fields::Call{e}.xid() == xid; });
-}
-
 Write writeBehind(const Explainer& q, const Event& e) {
     const ClientId c = e.actor.client();
     const fields::Call call{e};
@@ -179,7 +196,7 @@ Answers aboutReply(const Explainer& q, const Event* reply) {
                  succeeded = clauseOf(WhySucceeded, c, std::string(opName(call.op())));
     const Event* request = requestOf(q, c, call.xid(), reply);
     const Write write = writeBehind(q, *reply);
-    const Event* sent = sendingOf(q, *reply);
+    const Event* sent = sendingOf(q.trace, *reply);
     if (const Facts injected = injectedError(q, *reply, request); !injected.empty()) return q.answer(failed, injected);
     if (call.error() == ErrorCode::ConnectionLoss || (call.error() == ErrorCode::SessionExpired && !sent))
         return q.answer(failed, whyUnanswered(q, *reply)) + aboutWrite(q, write);
@@ -197,12 +214,7 @@ Answers aboutReply(const Explainer& q, const Event* reply) {
                q.answer(succeeded,
                         write.origin(q) + write.fate(q).first() + fact(sent, RepliedAfterApply, s, write.zxid));
     if (call.op() != OpCode::Sync) return q.answer(succeeded, fact(sent, ReadLocally, s, call.zxid()));
-    const Event* forwarded = request ? stepOf(q, K::RequestForwarded, s, *request, call.session()) : nullptr;
-    const Event* state = q.last(K::StateChanged, s, sent);
-    if (forwarded) return q.answer(succeeded, fact(sent, Synced, c, s, forwarded->peer));
-    return q.answer(succeeded, q.leading(s) && state == q.last(K::StateChanged, s)
-                                   ? fact(sent, SyncedAtLeader, c, s)
-                                   : fact(sent, ReadLocally, s, call.zxid()));
+    return q.answer(succeeded, howSyncEnded(q, *sent));
 }
 
 }  // namespace zab::why

@@ -78,7 +78,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t kMostLines = 10, kMostAttached = 2;
+    static constexpr std::size_t kMostLines = 10, kMostAttached = 6;
 
     const Event& eventOf(const StoryLine& line) const { return *q.trace.find(line.fact.event); }
     bool isAction(const StoryLine& line) const { return eventOf(line).kind == K::Command; }
@@ -175,12 +175,18 @@ private:
         return one.clause == other.clause;
     }
 
-    /// Two reads are alike only if their znode did not change between them.
-    bool readsNewerTree(const Event& e, const Event& earlier) const {
-        const fields::Call call{e};
-        if (e.kind != K::ClientReply || isWrite(call.op()) || q.world.traffic().isOn) return false;
-        const Zxid before = fields::Call{earlier}.zxid();
-        return before < call.zxid() && lastCommitted(q, before, call.zxid(), changing(q.textOf(e)));
+    /// Two reads are alike only if their lines would say the same, and their znode did not change between them.
+    bool isDifferentRead(const Event& e, const Event& earlier) const {
+        const ReadRecord *read = q.trace.readAt(e.id), *other = q.trace.readAt(earlier.id);
+        if (!read || !other || q.world.traffic().has(e.actor.client())) return false;
+        if (read->value != other->value || read->freshness != other->freshness) return true;
+        const auto hasWaited = [this](const Event& reply) {
+            const Event* sent = sendingOf(q.trace, reply);
+            return sent && waitOfRead(*sent, q.trace).behind;
+        };
+        const Zxid before = fields::Call{earlier}.zxid(), now = fields::Call{e}.zxid();
+        return hasWaited(e) != hasWaited(earlier) ||
+               (before < now && lastCommitted(q, before, now, changing(q.textOf(e))));
     }
 
     void addDecision(const Event& e) {
@@ -195,7 +201,7 @@ private:
                     std::tie(e.kind, e.rule, e.actor, e.peer, e.text) ||
                 outcomeOf(told) != outcomeOf(e) || !hasSameFate(told, e))
                 continue;
-            if (readsNewerTree(e, told)) return add(e, clauseOfEvent(e), true);
+            if (isDifferentRead(e, told)) return add(e, clauseOfEvent(e), true);
             ++line->repeats;
             return;
         }

@@ -17,6 +17,7 @@ QString AnswerWords::of(const Fact& fact, const Trace& trace) {
     if (!e ||
         (id != ClauseId::Decided && id != ClauseId::Acted && id != ClauseId::Followed && id != ClauseId::Happened))
         return of(fact.clause, trace);
+    if (id == ClauseId::Happened && trace.readAt(e->id)) return Narrator(trace).read(*e);
     const Naming naming = Narrator(trace).namingAt(e->id, true);
     const QString quoted =
         id == ClauseId::Decided ? ruleWords(*e, trace, naming) : Narrator(trace).sentence(*e, Voice::Headline);

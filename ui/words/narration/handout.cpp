@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The voice Handout: key moments as sentences for a reader, who may have no picture beside them.
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/verdicts/replies.h"
 #include "engine/simulator/world/command.h"
 #include "ui/words/narration/key_moments.h"
 #include "ui/words/narration/narrator.h"
@@ -42,7 +43,10 @@ QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& tr
     if (e.kind == EventKind::RecipeLearned) return filled(KeyMomentText::tr("%1 saw a change at %2: “%4”."), words);
     if (answer.error != ErrorCode::Ok && value.isEmpty()) return {};
     switch (answer.op) {
-        case OpCode::GetData: return filled(KeyMomentText::tr("%1 read %2 from %3: “%4”."), words);
+        case OpCode::GetData:
+            return filled(value.isEmpty() ? KeyMomentText::tr("%1 read %2 from %3: no data.")
+                                          : KeyMomentText::tr("%1 read %2 from %3: “%4”."),
+                          words);
         case OpCode::GetChildren:
         case OpCode::GetChildren2:
             return filled(value.isEmpty()
@@ -101,6 +105,37 @@ QString Narrator::handout(const Event& event) const {
         event.kind == EventKind::Committed ? KeyMomentText::tr("%1 committed write %2: %3.")
                                            : KeyMomentText::tr("%1 proposed write %2: %3."),
         {actorText(event.actor, m_trace), operandText(fields::Write{event}.zxid().value, OperandType::Zxid), subject});
+}
+
+QStringList Narrator::readDetails(const Event& reply) const {
+    const ReadRecord* record = m_trace.readAt(reply.id);
+    ZAB_CHECK(record);
+    const fields::Call call{reply};
+    const QString server = actorText(reply.peer, m_trace);
+    QStringList sentences{sentenceOfRead(reply, {call.op(), {}, call.error(), record->value, record->isCut}, m_trace)};
+    if (const Zxid missed = record->freshness.missed; missed != Zxid())
+        sentences << KeyMomentText::tr("That was stale, because %1 lacked the committed write %2.")
+                         .arg(server, operandText(missed.value, OperandType::Zxid));
+    if (record->freshness.isFresh) sentences << KeyMomentText::tr("That was up to date when %1 replied.").arg(server);
+    const Event* sent = sendingOf(m_trace, reply);
+    const ReadWait wait = sent ? waitOfRead(*sent, m_trace) : ReadWait();
+    if (wait.behind)
+        sentences << KeyMomentText::tr("The read had waited %1 behind %2's own %3 request.")
+                         .arg(outageText(wait.length), actorText(reply.actor, m_trace), opTextOf(*wait.behind));
+    else if (wait.length >= msec(1))
+        sentences << KeyMomentText::tr("The read had waited %1 for %2 to finish earlier requests.")
+                         .arg(outageText(wait.length), server);
+    sentences.removeAll(QString());
+    return sentences;
+}
+
+QString Narrator::read(const Event& reply) const {
+    const ReadRecord* record = m_trace.readAt(reply.id);
+    if (!record) return {};
+    QStringList sentences = readDetails(reply);
+    if (fields::Call{reply}.error() != ErrorCode::Ok && record->value.empty())
+        sentences.prepend(sentence(reply, Voice::Headline));
+    return paragraphText(sentences);
 }
 
 QString Narrator::momentSentence(const KeyMoment& moment) const {

@@ -14,6 +14,8 @@
 namespace zab {
 
 QString Narrator::sentence(const Event& event, Voice voice) const {
+    if (voice == Voice::Log && m_trace.readAt(event.id))
+        return paragraphText(QStringList(narrate(event, m_trace)) + readDetails(event));
     if (voice == Voice::Log || m_trace.observedSince()) return narrate(event, m_trace);
     const QString own = voice == Voice::Handout ? handout(event) : QString();
     return own.isEmpty() ? headline(event, namingAt(event.id, false)) : own;

@@ -41,6 +41,8 @@ public:
     QString sentence(const Event& event, Voice voice) const;
     /// The voice Headline, but empty where that would have to quote the log.
     QString ownSentence(const Event& event, const Naming& naming) const;
+    /// Says what a read returned, whether that was stale, and what it waited for. It is empty for any other event.
+    QString read(const Event& reply) const;
     /// Sums up a step, in the voice Headline. Empty if its event is no longer kept.
     QString stepSentence(const StepSubject& step) const;
     /// Commands, told in one go: crashes in a row are one sentence. Of more sentences than kMostActionsTold the middle
@@ -59,6 +61,8 @@ private:
     QString inStory(const Event& event, bool goesOn) const;
     /// Empty where the headline says it all.
     QString handout(const Event& event) const;
+    /// These are the sentences of read() that add to the error code.
+    QStringList readDetails(const Event& reply) const;
     QString momentSentence(const KeyMoment& moment) const;
 
     const Trace& m_trace;
