@@ -69,24 +69,13 @@ const Event* callOf(const Explainer& q, const Write& w) {
     });
 }
 
-/// The servers that had fsynced the write before that event.
-ServerSet disksWith(const Explainer& q, const Write& w, EventId before) {
-    ServerSet servers;
-    q.trace.newest({{K::FsyncDone}, {}, before, w.proposed->id}, [&](const Event& e) {
-        const Zxid synced = fields::Write{e}.zxid();
-        if (synced.epoch() == w.zxid.epoch() && synced >= w.zxid) servers.add(e.actor.server());
-        return false;
-    });
-    return servers;
-}
-
 Found anomalyOfWrite(const Explainer& q, Anomaly anomaly, const Write& w, const Event& at) {
     const bool hasFate = anomaly == Anomaly::UnacknowledgedWrite ? w.isCommitted : w.isLost();
     const Event* call = hasFate && w.proposed ? callOf(q, w) : nullptr;
     if (!call || (w.txn && bodyOf(*w.txn).error() != ErrorCode::Ok)) return {};
     const Subject write{.kind = Subject::Kind::Write, .zxid = w.zxid};
     if (anomaly == Anomaly::LostWrite) {
-        const ServerId logged = firstOf(disksWith(q, w, q.trace.size()));
+        const ServerId logged = firstOf(w.disksBefore(q, q.trace.size()));
         return logged ? Found({at.id, {write}, say::loggedWriteIsLost(w.zxid, logged)}) : Found();
     }
     if (call->kind != K::ClientReply) return {};
@@ -95,7 +84,7 @@ Found anomalyOfWrite(const Explainer& q, Anomaly anomaly, const Write& w, const 
         return !isOk && w.txn ? Found({at.id, {subjectOfEvent(*call), write}}) : Found();
     return isOk ? Found({at.id,
                          {write},
-                         say::acknowledgedWriteIsLost(call->actor, w.zxid, disksWith(q, w, call->id).count())})
+                         say::acknowledgedWriteIsLost(call->actor, w.zxid, w.disksBefore(q, call->id).count())})
                 : Found();
 }
 

@@ -175,6 +175,47 @@ Facts howLeaderWon(const Explainer& q, ServerId leader) {
                 static_cast<int>(second->peerEpoch));
 }
 
+Facts whyVoteWasMissed(const Explainer& q, ServerId s, const Event& won) {
+    const ServerId winner = won.actor.server();
+    const Event *state = q.last(K::StateChanged, s, &won), *round = q.last(K::RoundStarted, winner, &won);
+    if (!round || q.trace.newest({{K::VoteRecorded}, winner, won.id, round->id}, [s](const Event& e) {
+            return e.peer == s && fields::Vote{e}.state() == ServerState::Looking;
+        }))
+        return {};
+    const Event* life = q.trace.newest(
+        {{K::ServerStarted, K::ServerThawed, K::ServerCrashed, K::ServerExited, K::ServerFrozen}, s, won.id});
+    if (!life || (life->kind != K::ServerStarted && life->kind != K::ServerThawed))
+        return fact(&won, StoppedInElection, s, winner);
+    if (const Facts faults = q.faultsBefore(won, s, only(winner), &won);
+        faults.has(WereCut) || faults.has(WerePartitioned))
+        return fact(&won, CutOffInElection, s, winner);
+    if (!state) return {};
+    if (!isLooking(*state)) return fact(&won, BusyInElection, s, winner);
+    const Event* heard = q.trace.newest({{K::Decided, K::Ignored}, winner, won.id, state->id}, [&](const Event& e) {
+        const Event* packet = e.peer == s ? q.among(e, ofKind(K::PacketDelivered)) : nullptr;
+        return packet && packet->time == e.time && packet->peer == s && packet->message == MessageType::Notification;
+    });
+    if (!heard) return fact(&won, VoteCameLate, s, winner);
+    if (heard->rule == RuleId::NotificationLookingAnswered) return fact(&won, VoteCameEarly, s, winner);
+    return heard->rule == RuleId::RoundOlderIgnored ? decided(heard) : Facts();
+}
+
+Facts whyNewerLogLost(const Explainer& q, ServerId s, ServerId leader) {
+    const Event* won = leader ? presentDecision(q, leader) : nullptr;
+    const std::optional<Vote> own = firstVote(q, s, nullptr);
+    if (!won || !own || fields::Vote{*won}.candidate() != leader) return {};
+    const Vote winner = fields::Vote{*won}.value();
+    if (own->zxid <= winner.zxid || own->zxid.counter() == 0 ||
+        !compareVotes(q.world.configOf(s), *own, winner).firstWins)
+        return {};
+    // The server may have got its last write only after the election. One from a `disk` line has no proposal.
+    const Write last(q, own->zxid, s);
+    const bool hadIt = last.proposed ? last.disksBefore(q, won->id).has(s) : q.trace.firstKept() == 0;
+    const Facts missed = hadIt ? whyVoteWasMissed(q, s, *won) : Facts();
+    if (missed.empty()) return {};
+    return (fact(won, HadNewerLog, s, leader, own->zxid, winner.zxid) + missed).attached();
+}
+
 Facts whyChosen(const Explainer& q, ServerId s) {
     if (q.replica(s).state() == ServerState::Looking) {
         const Event* changed = q.trace.newest({{K::VoteChanged, K::StateChanged}, s});
@@ -184,7 +225,8 @@ Facts whyChosen(const Explainer& q, ServerId s) {
     if (Facts given = roleWithoutElection(q, s); !given.empty() || !elected) return given;
     const Event* rule = q.causeOf(*elected);
     if (rule && (rule->rule == RuleId::ElectionJoinsRunningRound || rule->rule == RuleId::ElectionJoinsOutOfElection))
-        return fact(elected, JoinedLeader, s, fields::Vote{*elected}.candidate());
+        return whyNewerLogLost(q, s, fields::Vote{*elected}.candidate()) +
+               fact(elected, JoinedLeader, s, fields::Vote{*elected}.candidate());
     const Facts ranked = ranking(q, *elected, s);
     return ranked.empty() ? decided(rule) : ranked;
 }

@@ -18,6 +18,10 @@ Facts faultsOfQuorum(const Explainer& q, ServerId leader, const Event& at);
 /// What ended the term in which a leader did `inTerm`. `successor`: the next LeaderEstablished, if there is one.
 Facts whyTermEnded(const Explainer& q, const Event* inTerm, const Event* successor);
 Facts howLeaderWon(const Explainer& q, ServerId leader);
+/// Why the winner had not counted the server's vote by `won`, its own LeaderElected event. Nothing if it had.
+Facts whyVoteWasMissed(const Explainer& q, ServerId s, const Event& won);
+/// Nothing unless the server had a newer history than the leader when that was elected. All facts are attached.
+Facts whyNewerLogLost(const Explainer& q, ServerId s, ServerId leader);
 /// Why the server has chosen its present leader or candidate.
 Facts whyChosen(const Explainer& q, ServerId s);
 Facts electionProgress(const Explainer& q, ServerId s);
@@ -66,6 +70,8 @@ struct Write {
     bool is(const Txn& record) const;
     /// Whether the server's log has another write under this zxid.
     bool isReplacedOn(const Explainer& q, ServerId s) const;
+    /// Returns the servers that had fsynced the write before that event. The proposal must be known.
+    ServerSet disksBefore(const Explainer& q, EventId before) const;
     /// Whose request it is.
     Facts origin(const Explainer& q) const;
     /// Why it is committed, lost or still open.

@@ -168,8 +168,9 @@ Answers aboutNotLeading(const Explainer& q, ServerId s) {
     Facts facts = whyChosen(q, s);
     if (q.replica(s).state() == ServerState::Looking) {
         const bool isInElection = !q.workingLeader && q.lackOfQuorum(s).empty();
-        facts = isInElection ? facts + electionProgress(q, s) : whyLooking(q, s);
-    } else if (!facts.empty() && facts.all().front().clause.id == JoinedLeader) {
+        facts =
+            isInElection ? facts + electionProgress(q, s) : whyNewerLogLost(q, s, q.workingLeader) + whyLooking(q, s);
+    } else if (facts.has(JoinedLeader)) {
         facts = triggerOf(q, s) + facts;
         if (q.workingLeader == q.replica(s).leader() && s > q.workingLeader) facts += fact(LeaderStays);
     }

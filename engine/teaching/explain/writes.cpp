@@ -106,6 +106,17 @@ Facts whyCommitted(const Explainer& q, const Write& w) {
     return fact(w.successor, Survived, w.zxid, w.successor->actor) + fact(AdoptsHistory);
 }
 
+/// A follower that has a write would beat a candidate without it, so its vote must have been missed.
+Facts whyNoHolderWon(const Explainer& q, const Write& w) {
+    const ServerId winner = w.successor->actor.server();
+    const Event* won = q.last(K::LeaderElected, winner, w.successor);
+    if (!won || !w.proposed || fields::Vote{*won}.candidate() != winner) return {};
+    const ServerSet holders =
+        votersOf(q.world.configOf(winner), w.disksBefore(q, won->id)) - (only(winner) + w.proposed->actor.server());
+    if (!any(holders)) return {};
+    return (fact(w.proposed, HadLogged, holders, w.zxid) + whyVoteWasMissed(q, firstOf(holders), *won)).attached();
+}
+
 Facts whyLost(const Explainer& q, const Write& w) {
     const Facts lost = fact(w.successor, Lost, w.zxid, w.successor->actor);
     if (w.committed) {
@@ -116,7 +127,7 @@ Facts whyLost(const Explainer& q, const Write& w) {
     const ServerSet holders = serversWith(
         q.all, [&](ServerId s) { return hasOnDisk(q, s, w) && q.replica(s).disk().currentEpoch == w.zxid.epoch(); });
     const Facts never = w.proposed ? fact(w.proposed, NeverCommitted, w.zxid, w.proposed->actor) : Facts();
-    return whyTermEnded(q, w.proposed, w.successor).first() + lost +
+    return whyTermEnded(q, w.proposed, w.successor).first() + lost + whyNoHolderWon(q, w) +
            (any(holders) ? fact(StillHolds, holders, w.zxid) : never);
 }
 
@@ -236,6 +247,17 @@ bool Write::is(const Txn& record) const {
 bool Write::isReplacedOn(const Explainer& q, ServerId s) const {
     const TxnRef record = recordOf(q.replica(s).disk().log, zxid);
     return record && !is(*record);
+}
+
+ServerSet Write::disksBefore(const Explainer& q, EventId before) const {
+    ZAB_CHECK(proposed);
+    ServerSet servers;
+    q.trace.newest({{K::FsyncDone}, {}, before, proposed->id}, [&](const Event& e) {
+        const Zxid synced = fields::Write{e}.zxid();
+        if (synced.epoch() == zxid.epoch() && synced >= zxid) servers.add(e.actor.server());
+        return false;
+    });
+    return servers;
 }
 
 bool Write::isLost() const { return *this && successor && !isCommitted; }
