@@ -72,6 +72,7 @@ ClauseId usualWordingOf(ClauseId id) {
         case Offered:
         case TookElement: return Finished;
         case DeletedSince: return ChangedSince;
+        case WhyWatchEnded: return WhyNotNotified;
         default: return id;
     }
 }

@@ -135,16 +135,12 @@ const Event* sendingOf(const Trace& trace, const Event& reply) {
     return nullptr;
 }
 
-Freshness freshnessOf(const Event& sent, const Trace& trace, const World& world, const SafetyChecker& checker) {
-    const fields::Call call{sent};
-    const Zxid seen = call.zxid();
+Freshness freshnessAt(Zxid seen, Zxid committed, const std::function<bool(const Txn&)>& matters, const World& world,
+                      const SafetyChecker& checker) {
     const bool hasOneHistory = checker.violations().empty();
-    const Zxid committed = hasOneHistory && seen == checker.lastCommitted() ? seen : committedBefore(sent, trace);
     // A read-only server may be ahead, with writes from its log that were never committed.
     if (seen >= committed) return {.isFresh = hasOneHistory && (seen == committed || seen.counter() == 0)};
-    const auto isMissed = [&](const Txn& txn) {
-        return changesRead(txn, call.op(), trace.text(sent.text)) && checker.wasCommitted(txn.zxid, txn.digest);
-    };
+    const auto isMissed = [&](const Txn& txn) { return matters(txn) && checker.wasCommitted(txn.zxid, txn.digest); };
     Freshness all;
     for (int s = 1; s <= world.config().serverCount(); ++s) {
         const TxnLog& log = world.host(ServerId{s}).server.replica().disk().log;
@@ -154,6 +150,13 @@ Freshness freshnessOf(const Event& sent, const Trace& trace, const World& world,
     }
     all.isFresh = all.isFresh && hasOneHistory && all.missed == Zxid();
     return all;
+}
+
+Freshness freshnessOf(const Event& sent, const Trace& trace, const World& world, const SafetyChecker& checker) {
+    const fields::Call call{sent};
+    const Zxid seen = call.zxid(), committed = seen == checker.lastCommitted() ? seen : committedBefore(sent, trace);
+    const auto matters = [&](const Txn& txn) { return changesRead(txn, call.op(), trace.text(sent.text)); };
+    return freshnessAt(seen, committed, matters, world, checker);
 }
 
 ReadWait waitOfRead(const Event& sent, const Trace& trace) {

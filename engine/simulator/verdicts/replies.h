@@ -41,6 +41,9 @@ bool changesRead(const Txn& txn, OpCode read, std::string_view path);
 
 /// The ReplySent behind a ClientReply; nullptr if the client's own library has made the reply.
 const Event* sendingOf(const Trace& trace, const Event& reply);
+/// Searches all logs for a write in (seen, committed] that matters.
+Freshness freshnessAt(Zxid seen, Zxid committed, const std::function<bool(const Txn&)>& matters, const World& world,
+                      const SafetyChecker& checker);
 /// `sent` is the ReplySent of a read of one znode.
 Freshness freshnessOf(const Event& sent, const Trace& trace, const World& world, const SafetyChecker& checker);
 

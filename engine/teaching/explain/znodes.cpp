@@ -4,6 +4,7 @@
 #include "engine/teaching/explain/questions.h"
 #include "engine/zookeeper/ops/create.h"
 #include "engine/zookeeper/ops/multi.h"
+#include "engine/zookeeper/ops/set_data.h"
 
 #include <algorithm>
 
@@ -142,6 +143,45 @@ bool isWatching(const Client& client, const std::string& path, bool isOfChildren
            !client.watches().of(ClientWatchKind::Recursive).empty();
 }
 
+/// Nothing unless the log proves that the client's newest registration on the path has had nothing to report.
+Facts ifNothingToReport(const Explainer& q, ClientId c, const std::string& path) {
+    // A watch that the library restores is the same registration, so this looks for the program's own request.
+    const Event* reply = q.last(K::ClientReply, c, nullptr, [&](const Event& e) {
+        using enum RuleId;
+        constexpr std::array kRegisters{ClientKeepsDataWatch, ClientKeepsExistWatch, ClientKeepsChildWatch,
+                                        ClientKeepsPersistentWatch, ClientKeepsRecursiveWatch};
+        const Event* next = q.trace.find(e.id + 1);
+        return q.textOf(e) == path && next && std::ranges::count(kRegisters, next->rule) > 0;
+    });
+    if (!reply) return {};
+    const fields::Call call{*reply};
+    const auto isWithin = [&path](std::string_view changed, ZnodeEdit) {
+        return path == "/" || changed == path || changed.starts_with(path + '/');
+    };
+    const auto isReported = [&](const Txn& txn) {
+        return call.op() == OpCode::AddWatch ? changesAny(txn, isWithin) : changesRead(txn, call.op(), path);
+    };
+    const bool isUnchanged =
+        freshnessAt(call.zxid(), q.lab.checker().lastCommitted(), isReported, q.world, q.lab.checker()).isFresh;
+    return isUnchanged ? fact(reply, NothingToReport, c, path).attached() : Facts();
+}
+
+/// Returns nullptr unless the transaction is a plain create or setData.
+const std::string* dataStoredBy(const TxnRef& txn) {
+    if (!txn) return nullptr;
+    if (const auto* create = bodyOf(*txn).as<ops::CreateTxn>()) return &create->data;
+    const auto* set = bodyOf(*txn).as<ops::SetDataTxn>();
+    return set ? &set->data : nullptr;
+}
+
+Facts ifDataIsSame(const Explainer& q, const Write& write, const std::string& path) {
+    const auto* set = write.txn ? bodyOf(*write.txn).as<ops::SetDataTxn>() : nullptr;
+    if (!set) return {};
+    const TxnRef previous = lastCommitted(q, {}, Zxid{write.zxid.value - 1}, changing(path));
+    const std::string* before = dataStoredBy(previous);
+    return before && *before == set->data ? fact(write.proposed, SameDataFires, write.zxid, path).attached() : Facts();
+}
+
 /// The committed write that the server's copy of the znode lacks; 0 if there is none.
 Zxid missedWrite(const Explainer& q, ServerId s, const std::string& path, bool isOfChildren) {
     const TxnRef missed = lastCommitted(q, q.server(s).applied(), Zxid{INT64_MAX}, changing(path, isOfChildren));
@@ -191,9 +231,15 @@ Answers aboutEndedWatch(const Explainer& q, ClientId c, const std::string& path)
                        [&](const Event& e) { return e.peer == c && (path.empty() || q.textOf(e) == path); });
     if (!last || last->kind != K::WatchSet || isOfRecipe(q.client(c), q.textOf(*last))) return {};
     const SessionId session = fields::Session{*last}.session();
-    if (isSessionAlive(q, session)) return {};
-    return q.answer(clauseOf(WhyNotNotified, c, q.textOf(*last)),
-                    whySessionEnded(q, c, session).first(2) + fact(WatchLost, c, q.textOf(*last)));
+    const std::string& watched = q.textOf(*last);
+    const auto isRemoval = [&](const Event& e) {
+        return fields::Call{e}.op() == OpCode::RemoveWatches && fields::Call{e}.error() == ErrorCode::Ok &&
+               e.text == last->text;
+    };
+    if (isSessionAlive(q, session) || q.trace.newest({{K::ClientReply}, c, INT64_MAX, last->id}, isRemoval)) return {};
+    const Facts unchanged = ifNothingToReport(q, c, watched);
+    return q.answer(clauseOf(unchanged.empty() ? WhyNotNotified : WhyWatchEnded, c, watched),
+                    whySessionEnded(q, c, session).first(2) + fact(WatchLost, c, watched) + unchanged);
 }
 
 Answers aboutZnode(const Explainer& q, ServerId s, const std::string& path) {
@@ -234,15 +280,20 @@ Answers aboutNotification(const Explainer& q, const Event& received) {
     const std::string& path = q.textOf(received);
     const auto [fired, zxid] = firingOf(q, received);
     Facts facts = decided(fired);
-    if (zxid.value != 0)
-        facts = Write(q, *q.last(K::TxnApplied, fired->actor, fired)).origin(q) +
-                fact(fired, WatchFiredAt, c, path, zxid, std::string(watchEventName(fields::Watch{{received}}.type())));
+    if (zxid.value != 0) {
+        const Write write(q, *q.last(K::TxnApplied, fired->actor, fired));
+        facts =
+            write.origin(q) +
+            fact(fired, WatchFiredAt, c, path, zxid, std::string(watchEventName(fields::Watch{{received}}.type()))) +
+            ifDataIsSame(q, write, path);
+    }
     const Event* restored = fired ? q.lastBy(RuleId::ClientSendsWatches, c, fired) : nullptr;
     if (restored && !q.trace.newest({{K::ClientReply}, c, received.id, restored->id}, [&](const Event& e) {
             return !q.textOf(e).empty() && path.starts_with(q.textOf(e)) && !isWrite(fields::Call{e}.op());
         }))
         facts = fact(restored, WatchRestored, c, path).attached() + facts;
-    if (fired && !q.client(c).isReal() && !isWatching(q.client(c), path, isChildEvent(received)))
+    if (fired && fired->rule != RuleId::PersistentWatchTriggered && !q.client(c).isReal() &&
+        !isWatching(q.client(c), path, isChildEvent(received)))
         facts += fact(WatchIsSpent, c, path);
     return q.answer(clauseOf(WhyNotified, c, path), facts);
 }
@@ -255,6 +306,7 @@ Answers aboutSpentWatch(const Explainer& q, const Event* received) {
     const bool isOfChildren = isChildEvent(*received);
     const auto [fired, zxid] = firingOf(q, *received);
     if (zxid.value == 0 || !client.isAlive() || client.isReal() || isWatching(client, path, isOfChildren)) return {};
+    if (fired->rule == RuleId::PersistentWatchTriggered) return {};
     const auto isSetAgain = [&](const Event& e) { return e.peer == c && q.textOf(e) == path; };
     if (q.trace.newest({{K::WatchSet}, {}, q.trace.size(), fired->id}, isSetAgain)) return {};
     const TxnRef missed = lastCommitted(q, zxid, Zxid{INT64_MAX}, changing(path, isOfChildren));
@@ -281,7 +333,9 @@ Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path) {
     const Clause question = clauseOf(WhyNotNotified, c, path);
     const Goal goal{Goal::Kind::Notify, c, {}, path};
     if (client.state() != Client::State::Connected)
-        return q.answer(question, whyNotConnected(q, c).first(2) + fact(WatchNeedsConnection, c), goal);
+        return q.answer(question,
+                        ifNothingToReport(q, c, path) + whyNotConnected(q, c).first(2) + fact(WatchNeedsConnection, c),
+                        goal);
     const ServerId s = client.server();
     const Event* news = q.trace.newest({{K::WatchFired, K::ClientWatchEvent}}, [&](const Event& e) {
         return (e.actor == c || e.peer == c) && q.textOf(e) == path;
@@ -304,7 +358,8 @@ Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path) {
         ofData ? q.server(s).watches().dataWatches() : q.server(s).watches().childWatches();
     const auto set = table.find(path);
     if (set == table.end() || !set->second.contains(client.session()))
-        return q.answer(question, troubleOf(q, c).first() + fact(WatchNeedsConnection, c), goal);
+        return q.answer(question,
+                        ifNothingToReport(q, c, path) + troubleOf(q, c).first() + fact(WatchNeedsConnection, c), goal);
     const bool wasLost = news && news->kind == K::WatchFired && fields::Session{*news}.session() == client.session();
     const Facts lost = wasLost ? fact(news, NotificationLost, c, path).attached() : Facts();
     return q.answer(question, lost + fact(ofData ? WatchesDataOnly : WatchesChildrenOnly, c, path) +
