@@ -73,6 +73,10 @@ ClauseId usualWordingOf(ClauseId id) {
         case TookElement: return Finished;
         case DeletedSince: return ChangedSince;
         case WhyWatchEnded: return WhyNotNotified;
+        case OnlyOnList: return PickedFromList;
+        case ResumedSession: return TookSessionAlong;
+        case TriesAgain: return TriesNext;
+        case WriteClosesOld: return WriteCloses;
         default: return id;
     }
 }

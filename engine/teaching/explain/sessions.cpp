@@ -67,14 +67,17 @@ Answers aboutWorkingConnection(const Explainer& q, ClientId c) {
     const Event* command =
         q.among(*attempt, [&](const Event& e) { return e.kind == K::Command && e.time == attempt->time; });
     const auto* connect = command ? std::get_if<ConnectClient>(q.trace.command(*command)) : nullptr;
+    const ClauseId choice = client.onlyServer() == s ? OnlyOnList : PickedFromList;
     const Facts picked =
-        connect && connect->server == s ? fact(command, ToldToConnect, c, s) : fact(attempt, PickedFromList, c, s);
+        connect && connect->server == s ? fact(command, ToldToConnect, c, s) : fact(attempt, choice, c, s);
     const Event* lost = q.last(K::ClientDisconnected, c, attempt);
     if (!lost || fields::Session{*lost}.session() != client.session())
         return q.answer(question, picked + fact(AnyServerWillDo));
+    const Event *connected = q.last(K::ClientConnected, c), *previous = q.last(K::ClientConnected, c, attempt);
+    const bool hasStayed = previous && previous->peer == s;
     const Facts cause = connect ? Facts() : whyDisconnected(q, *lost);
     return q.answer(question, cause.first() + cause.last(1).attached() + picked +
-                                  fact(q.last(K::ClientConnected, c), TookSessionAlong, c, s));
+                                  fact(connected, hasStayed ? ResumedSession : TookSessionAlong, c, s));
 }
 
 /// The newest refusal of a server that is still behind what the client has seen.
@@ -137,7 +140,9 @@ Facts whatKeepsItOut(const Explainer& q, ClientId c) {
         facts = whyDisconnected(q, *refused).first(2);
     if (client.isReal()) return facts.empty() ? fact(AwaitsConnection, c, client.server()) : facts;
     if (!any(q.serving) && !client.canBeReadOnly()) return facts + fact(NobodyServes) + whyNoLeader(q);
-    if (client.next()) return facts + fact(TriesNext, c, client.next(), client.retryAt() - q.world.now());
+    if (client.next())
+        return facts +
+               fact(client.onlyServer() ? TriesAgain : TriesNext, c, client.next(), client.retryAt() - q.world.now());
     return client.state() == Client::State::Connecting
                ? facts.first() + fact(q.last(K::ClientConnecting, c), AwaitsConnection, c, client.server()) +
                      q.apart(c, only(client.server()))
@@ -241,7 +246,8 @@ Facts whySessionLasts(const Explainer& q, ClientId c) {
         return (isSessionDoomed(q, c) ? trouble : Facts()) + fact(NeedsFullTimeout, c, timeout) +
                fact(CannotExpire, c) + whyNoLeader(q).first();
     if (!q.server(q.workingLeader).canExpire(session))
-        return trouble + fact(q.last(K::SessionExpired, q.workingLeader), ExpiryNotCommitted, c, q.workingLeader);
+        return trouble + fact(q.last(K::SessionExpired, q.workingLeader, nullptr, ofSession(session)),
+                              ExpiryNotCommitted, c, q.workingLeader);
     const Event* established = q.last(K::LeaderEstablished, q.workingLeader);
     const bool hasRestarted = established && !trouble.empty() && established->id > trouble.all().front().event &&
                               q.world.now() - established->time < timeout + q.world.config().tickTime;

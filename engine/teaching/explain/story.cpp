@@ -91,8 +91,20 @@ private:
         return last && bodyOf(*last).op() == OpCode::CloseSession ? last->session : SessionId();
     }
 
+    bool wasOpenAt(const Event& at, SessionId session) const {
+        if (q.last(K::SessionClosed, {}, &at, ofSession(session))) return false;
+        const Event* proposed = q.last(
+            K::ProposalMade, {}, &at, [session](const Event& e) { return fields::Proposal{{e}}.session() == session; });
+        if (!proposed) return q.trace.firstKept() > 0;
+        // The new leader may have inherited the session's end, which no server had applied yet.
+        const Write last(q, *proposed);
+        return !last.isCommitted || !last.txn || bodyOf(*last.txn).op() != OpCode::CloseSession;
+    }
+
     bool namesSession(const Event& e) const {
-        if (e.rule == RuleId::SessionsRestarted) return !m_sessions.empty() && fields::all(e).front() > 0;
+        if (e.rule == RuleId::SessionsRestarted)
+            return std::ranges::any_of(m_sessions, [&](SessionId session) { return wasOpenAt(e, session); }) &&
+                   fields::all(e).front() > 0;
         if (e.kind == K::SessionExpired) return m_sessions.contains(fields::Session{e}.session());
         const bool startsWithSession = e.rule != RuleId::None && !ruleInfo(e.rule).operands.empty() &&
                                        ruleInfo(e.rule).operands.front().type == OperandType::Session;

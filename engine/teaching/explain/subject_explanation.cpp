@@ -108,7 +108,7 @@ bool isBackground(const Answer& answer, const Lab& lab) {
                                 CommittedBy, KeepsPinging, ToldToConnect, PickedFromList, AnyServerWillDo};
     return std::ranges::all_of(answer.facts, [&](const Fact& one) {
         return answer.question.id == WhyLeads ? one.event < lab.experiment()->outline().first
-                                              : std::ranges::count(kUsual, one.clause.id) > 0;
+                                              : std::ranges::count(kUsual, usualWordingOf(one.clause.id)) > 0;
     });
 }
 

@@ -278,7 +278,9 @@ Facts Write::origin(const Explainer& q) const {
     const TxnBody& body = bodyOf(*txn);
     if (body.error() != ErrorCode::Ok) return fact(proposed, WriteFails, zxid, client, body.error());
     if (body.op() == OpCode::CreateSession) return fact(proposed, WriteOpens, zxid, client);
-    if (body.op() == OpCode::CloseSession) return fact(proposed, WriteCloses, zxid, client);
+    if (body.op() == OpCode::CloseSession)
+        return fact(proposed, q.client(client).lastSession() == txn->session ? WriteCloses : WriteClosesOld, zxid,
+                    client);
     return body.path().empty() ? Facts()
                                : fact(proposed, WriteIs, zxid, client, std::string(opName(body.op())), body.path());
 }

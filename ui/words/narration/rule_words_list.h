@@ -181,7 +181,7 @@ ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A removed %1's watches on the zn
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A had no such watch of %1 to remove."), NoWatchToRemove)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A confirmed that %1 had the watch, and kept it."), WatchChecked)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A restored a client's watches, and fired the one-time ones whose znodes had changed since zxid %1."), WatchesSetAgain)
-ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A sent its watches to its new server."), ClientSendsWatches)
+ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A sent its watches again on the new connection."), ClientSendsWatches)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A removed its watchers, and sent them a %2 event."), ClientRemovesWatches)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A had no such watcher to remove."), ClientHasNoWatcher)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A queued %2 for its watchers, which used them up."), MaterializeData, MaterializeChildren, MaterializeDeleted)
