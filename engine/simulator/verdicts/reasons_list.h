@@ -279,6 +279,7 @@ ZAB_CLAUSE(WatchesPredecessor, (Actor, Number), QT_TRANSLATE_NOOP("Verdict", "%1
 ZAB_CLAUSE(HasNotLeft, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 has not given up its place at %2."))
 ZAB_CLAUSE(HasOrphan, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 does not know that the first znode under %2 is its own, so it will not delete it."))
 ZAB_CLAUSE(LeftLine, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 stopped waiting for %2."))
+ZAB_CLAUSE(LeftGroup, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 stopped taking part in %2."))
 ZAB_CLAUSE(FirstButUntold, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "No znode is in %1's way at %2, but %1 has not found that out yet."))
 ZAB_CLAUSE(NotInLineYet, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 does not know of a znode of its own under %2 yet."))
 ZAB_CLAUSE(NeverInLine, (Actor, Path), QT_TRANSLATE_NOOP("Verdict", "%1 gave up on %2 before it knew whether it had a place in line."))

@@ -32,6 +32,19 @@ Answers aboutHolder(const Explainer& q, const std::string& path) {
     return holder ? aboutWaiter(q, holder, path) : Answers();
 }
 
+/// Readers share a lock, so each of them has an answer.
+Answers aboutReaders(const Explainer& q, const std::string& path) {
+    constexpr std::size_t kMostReaders = 4;
+    Answers answers;
+    for (const auto& host : q.world.clients()) {
+        const RecipePart* part = host->client.recipes().find(path);
+        if (part && part->role == RecipeRole::Read && part->state == RecipeState::Holding &&
+            answers.size() < kMostReaders)
+            answers += aboutWaiter(q, host->client.id(), path);
+    }
+    return answers;
+}
+
 Answers aboutWatches(const Explainer& q, ClientId c) {
     const Client& client = q.client(c);
     if (!client.isAlive()) return {};
@@ -218,7 +231,8 @@ Answers answersAbout(const Explainer& q, const Subject& subject) {
         case Kind::Vote: return s && subject.other ? aboutBallot(q, s, subject.other) + aboutServer(q, s) : Answers();
         case Kind::Write:
             return aboutWrite(q, Write(q, subject.zxid, s), s, subject.other) + aboutStartOfEpoch(q, subject.zxid);
-        case Kind::Znode: return aboutHolder(q, subject.path) + aboutZnode(q, s, subject.path);
+        case Kind::Znode:
+            return aboutHolder(q, subject.path) + aboutZnode(q, s, subject.path) + aboutReaders(q, subject.path);
         case Kind::Waiter: return c ? aboutWaiter(q, c, subject.path) + aboutClient(q, c) : Answers();
         case Kind::Watch:
             return c ? aboutRecipeWatch(q, c, subject.path) + aboutWatch(q, c, subject.path) +

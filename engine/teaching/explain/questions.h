@@ -150,8 +150,8 @@ Answers aboutWatch(const Explainer& q, ClientId c, const std::string& path);
 Answers aboutSpentWatch(const Explainer& q, const Event* received);
 
 // recipes.cpp
-/// Whether the event ends a recipe in which its client was still waiting.
-bool endsWaiting(const Explainer& q, const Event& e);
+/// Nothing unless the event ends a recipe in which its client was still waiting, or was a member.
+Facts departureIn(const Explainer& q, const Event& e);
 /// -1 if the name does not end like that of a sequential znode.
 int sequenceNumberOf(std::string_view name);
 Answers aboutWaiter(const Explainer& q, ClientId c, const std::string& path);

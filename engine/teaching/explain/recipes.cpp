@@ -30,13 +30,22 @@ const Event* lastRuleAt(const Explainer& q, ActorId c, const std::string& path, 
                           [&](const Event& e) { return e.rule != RuleId::None && q.textOf(e) == path; });
 }
 
+const Event* lastInPart(const Explainer& q, EventKind kind, ClientId c, const RecipePart& part) {
+    return q.last(kind, c, nullptr, [&](const Event& e) { return q.textOf(e) == part.path; });
+}
+
 Facts lastDecisionAt(const Explainer& q, ClientId c, const std::string& path) {
     const Event* decision = lastRuleAt(q, c, path, INT64_MAX);
     if (!decision) return {};
     const Event* end = q.trace.newest({{K::RecipeEnded}, c, INT64_MAX, decision->id},
                                       [&](const Event& e) { return q.textOf(e) == path; });
     if (end && end->rule != RuleId::None) return decided(end);
-    return decided(decision) + (end && endsWaiting(q, *end) ? fact(end, LeftLine, c, path).attached() : Facts());
+    const Event* reply = decision->kind == K::RecipeLost ? q.last(K::ClientReply, c, decision) : nullptr;
+    const bool hasClosed = reply && reply->time == decision->time &&
+                           fields::Call{*reply}.op() == OpCode::CloseSession &&
+                           fields::Call{*reply}.error() == ErrorCode::Ok;
+    const Facts closed = hasClosed ? whySessionEnded(q, c, fields::Call{*reply}.session()) : Facts();
+    return closed.attached() + decided(decision) + (end ? departureIn(q, *end).attached() : Facts());
 }
 
 Facts whyRecipeWaits(const Explainer& q, ClientId c) {
@@ -46,7 +55,7 @@ Facts whyRecipeWaits(const Explainer& q, ClientId c) {
 
 Facts whyBehindInLine(const Explainer& q, ClientId c, const RecipePart& part, const std::vector<std::string>& ahead,
                       ClientId holder, SessionId session) {
-    const Event* waits = q.last(K::RecipeWaits, c);
+    const Event* waits = lastInPart(q, K::RecipeWaits, c, part);
     const int own = static_cast<int>(part.number);
     const Facts behind = ahead.size() == 1 ? fact(waits, BehindInLine, c, own, holder, sequenceNumberOf(ahead.front()))
                                            : fact(waits, BehindSeveral, c, own, static_cast<int>(ahead.size()), holder);
@@ -66,7 +75,9 @@ Facts whyBehindInLine(const Explainer& q, ClientId c, const RecipePart& part, co
 Facts whyLineMoved(const Explainer& q, const RecipePart& part, const Event* acquired) {
     const Event* seen = acquired ? q.last(K::ClientReply, acquired->actor, acquired) : nullptr;
     const TxnRef gone = !seen ? nullptr : lastCommitted(q, part.token, fields::Call{*seen}.zxid(), [&](const Txn& txn) {
-        return !isCreate(bodyOf(txn).op()) && changes(txn, part.path, true);
+        return changesAny(txn, [&part](std::string_view path, ZnodeEdit edit) {
+            return edit == ZnodeEdit::Deleted && parentPath(path) == part.path && sequenceNumberOf(path) < part.number;
+        });
     });
     if (!gone) return {};
     const ClientId before = bodyOf(*gone).op() == OpCode::CloseSession ? q.ownerOf(gone->session) : ClientId();
@@ -99,11 +110,12 @@ Answers aboutPlaceInLine(const Explainer& q, ClientId c, const RecipePart& part,
     const std::vector<std::string> ahead = znodesAhead(tree, part);
     if (isHolding) {
         const bool isFirst = ahead.empty() && part.role != RecipeRole::Read;
-        const Facts first =
-            isFirst ? fact(q.last(K::RecipeAcquired, c), FirstInLine, c, part.path, static_cast<int>(part.number))
-                    : lastDecisionAt(q, c, part.path);
+        const Facts first = isFirst ? fact(lastInPart(q, K::RecipeAcquired, c, part), FirstInLine, c, part.path,
+                                           static_cast<int>(part.number))
+                                    : lastDecisionAt(q, c, part.path);
         const Facts risk = troubleOf(q, c).first() + q.sessionTimeoutOf(c);
-        const Facts moved = isFirst && risk.empty() ? whyLineMoved(q, part, q.last(K::RecipeAcquired, c)) : Facts();
+        const Facts moved =
+            isFirst && risk.empty() ? whyLineMoved(q, part, lastInPart(q, K::RecipeAcquired, c, part)) : Facts();
         return q.answer(clauseOf(WhyHolds, c, part.path), moved.first(2) + first + risk);
     }
     if (ahead.empty()) {
@@ -173,11 +185,16 @@ Facts whyLookupEnded(const Explainer& q, ClientId c, Registry registry, const Lo
 
 }  // namespace
 
-bool endsWaiting(const Explainer& q, const Event& e) {
+Facts departureIn(const Explainer& q, const Event& e) {
     const Event* before =
         e.kind == K::RecipeEnded && e.rule == RuleId::None ? lastRuleAt(q, e.actor, q.textOf(e), e.id) : nullptr;
-    return before && q.trace.newest({{K::RecipeWaits}, e.actor, e.id, before->id},
-                                    [&e](const Event& one) { return one.text == e.text; });
+    if (!before) return {};
+    const auto isThere = [&e](const Event& one) { return one.text == e.text; };
+    if (q.trace.newest({{K::RecipeWaits}, e.actor, e.id, before->id}, isThere))
+        return fact(&e, LeftLine, e.actor, q.textOf(e));
+    const Event* joined = q.trace.newest({{K::RecipeAsked, K::RecipeAcquired}, e.actor, e.id}, isThere);
+    const bool wasMember = joined && (joined->rule == RuleId::MemberIsIn || joined->rule == RuleId::ServiceRegistered);
+    return wasMember ? fact(&e, LeftGroup, e.actor, q.textOf(e)) : Facts();
 }
 
 int sequenceNumberOf(std::string_view name) {
@@ -227,10 +244,10 @@ bool isOfRecipe(const Client& client, std::string_view path) {
 Answers aboutRecipeWatch(const Explainer& q, ClientId c, const std::string& path) {
     const RecipePart* part = q.client(c).recipes().find(path);
     const int number = part && isChain(part->kind) ? sequenceNumberOf(part->watches) : -1;
-    const Answers watch =
-        number >= 0 && number < part->number
-            ? q.answer(clauseOf(WhyWatches, c), fact(q.last(K::RecipeWaits, c), WatchesPredecessor, c, number))
-            : Answers();
+    const Answers watch = number >= 0 && number < part->number
+                              ? q.answer(clauseOf(WhyWatches, c),
+                                         fact(lastInPart(q, K::RecipeWaits, c, *part), WatchesPredecessor, c, number))
+                              : Answers();
     return part ? watch + aboutWaiter(q, c, path) : watch;
 }
 

@@ -123,7 +123,7 @@ private:
     bool involves(const Event& e) const {
         if (e.kind == K::FaultInjected) return true;
         if (m_subject.kind == Subject::Kind::Write) return involvesWrite(e);
-        if (!isTurningPoint(e) && !endsWaiting(q, e)) return false;
+        if (!isTurningPoint(e) && departureIn(q, e).empty()) return false;
         if (e.kind == K::VoteChanged && q.replica(e.actor.server()).isObserver()) return false;
         // A recipe's requests are only the means to its decisions.
         if (e.kind == K::ClientReply && isOfRecipe(q.client(e.actor.client()), q.textOf(e))) return false;
@@ -169,7 +169,7 @@ private:
 
     Clause clauseOfEvent(const Event& e) const {
         if (isTurningRule(e.rule)) return clauseOf(Decided, e.actor);
-        if (e.kind == K::RecipeEnded) return clauseOf(LeftLine, e.actor, q.textOf(e));
+        if (e.kind == K::RecipeEnded) return departureIn(q, e).all().front().clause;
         const Event* heard = e.kind == K::VoteChanged ? q.among(e, ofKind(K::PacketDelivered)) : nullptr;
         if (!heard || heard->time != e.time || heard->message != MessageType::Notification) return clauseOf(Happened);
         const ServerId candidate = fields::Vote{e}.candidate();
