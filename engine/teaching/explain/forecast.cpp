@@ -53,6 +53,9 @@ Forecast::Forecast(World world, Trace trace, Goal goal, std::vector<ActorId> nam
             m_awaited.emplace_back(actor,
                                    (client.pending().empty() ? client.outgoing() : client.pending()).front().body->xid);
     }
+    // A znode without an owner waits for the leader's next check.
+    if (m_goal.kind == Goal::Kind::Delete && m_goal.actor == ActorId())
+        m_horizon = m_horizon + config.containerCheckInterval;
     m_hadRole = !m_named.empty() && m_named.front().isServer() &&
                 m_world.host(m_named.front().server()).server.replica().state() != ServerState::Looking;
     judgeState(m_read);

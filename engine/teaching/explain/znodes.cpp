@@ -13,6 +13,23 @@ namespace {
 
 constexpr EventId kRecentEvents = 100'000;  ///< under traffic, an older reply or notification is not worth the search
 
+bool answersMulti(const Explainer& q, const Event& reply, const Event* command) {
+    const auto isIt = [&reply](const Event& e) { return fields::Call{e}.xid() == fields::Call{reply}.xid(); };
+    const Event* request = command ? q.last(K::ClientRequest, reply.actor, &reply, isIt) : nullptr;
+    return request && request->cause == command->id;
+}
+
+/// Returns the newest ClientReply with which a server rejected a change to the znode after that write, or nullptr.
+const Event* rejectionSince(const Explainer& q, const std::string& path, Zxid changed) {
+    const Event* multi = lastMultiWith(q, path);
+    return q.trace.newest({{K::ClientReply}, {}, INT64_MAX, q.trace.size() - kRecentEvents}, [&](const Event& e) {
+        const fields::Call call{e};
+        if (call.error() == ErrorCode::Ok || call.zxid() <= changed) return false;
+        if (call.op() == OpCode::Multi) return answersMulti(q, e, multi);
+        return (call.op() == OpCode::SetData || call.op() == OpCode::Delete) && q.textOf(e) == path;
+    });
+}
+
 Facts whyReplaced(const Explainer& q, const Write& write, ServerId s) {
     return write.origin(q) + write.fate(q).first() + fact(write.proposed, HasOtherWrite, s, write.zxid);
 }
@@ -29,12 +46,9 @@ Facts whyNotCreated(const Explainer& q, ServerId s, const std::string& path, boo
     const bool isCertain = isLogComplete || (!attempt && !hasRealClient && q.trace.firstKept() == 0);
     Facts never = isCertain ? fact(NeverCreated, path) : Facts();
     if (attempt && fields::Call{*attempt}.op() == OpCode::Multi) {
-        const Event* multi = lastMultiWith(q, path);
-        const Event* request = q.last(K::ClientRequest, attempt->actor, attempt, [&](const Event& e) {
-            return fields::Call{e}.xid() == fields::Call{*attempt}.xid();
-        });
         const bool hasFailed = attempt->kind == K::ClientReply && fields::Call{*attempt}.error() != ErrorCode::Ok;
-        if (hasFailed && multi && request && request->cause == multi->id) return never + Facts(aboutReply(q, attempt));
+        if (hasFailed && answersMulti(q, *attempt, lastMultiWith(q, path)))
+            return never + Facts(aboutReply(q, attempt));
     }
     if (!attempt || q.textOf(*attempt) != path) return never;
     const Write write = writeBehind(q, *attempt);
@@ -110,6 +124,17 @@ Answers aboutExistingZnode(const Explainer& q, ServerId s, const std::string& pa
                                                 ? fact(write.committed, LastApplied, s, path, write.zxid)
                                                 : Facts()) +
                                            kind);
+    if (const Event* reply = rejectionSince(q, path, znode.mzxid)) {
+        const fields::Call call{*reply};
+        value.front().facts.push_back(
+            {clauseOf(ChangeRejected, reply->actor, std::string(opName(call.op())), path, call.error()), reply->id,
+             true});
+    }
+    if (znode.numChildren == 0 && (znode.isContainer() ? znode.cversion > 0 : znode.ttlMs() > 0)) {
+        const SimTime interval = q.world.config().containerCheckInterval;
+        value.front().facts.push_back({clauseOf(CleanUpIsPeriodic, interval), kNoEvent, true});
+        value.front().goal = {Goal::Kind::Delete, {}, {}, path};
+    }
     if (!owner) return aboutSequenceNumber(q, s, path, znode) + value;
     value += aboutSequenceNumber(q, s, path, znode);
     const Goal deleted{Goal::Kind::Delete, owner, {}, path};
