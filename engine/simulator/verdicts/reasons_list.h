@@ -230,6 +230,8 @@ ZAB_CLAUSE(ReplyInFlight, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 has r
 ZAB_CLAUSE(AwaitsLeader, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has passed the request to the leader, %2, and must wait for the outcome."))
 ZAB_CLAUSE(StillWorking, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 has received the request, and has not finished it yet."))
 ZAB_CLAUSE(OutcomeUnknown, (Error), QT_TRANSLATE_NOOP("Verdict", "%1 does not tell the client whether its request took effect."))
+ZAB_CLAUSE(NeverArrived, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1's request has not reached any server, so it has had no effect."))
+ZAB_CLAUSE(NeverProposed, (Actor), QT_TRANSLATE_NOOP("Verdict", "No leader has proposed %1's write, so it has had no effect."))
 ZAB_CLAUSE(RepliedAfterApply, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied after it had applied write %2 itself."))
 ZAB_CLAUSE(ReadLocally, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 replied from its own tree, without asking any other server."))
 ZAB_CLAUSE(ReadWaited, (Actor, Text, Time), QT_TRANSLATE_NOOP("Verdict", "The read waited %3 behind %1's own %2 request, because a session's requests keep their order."))

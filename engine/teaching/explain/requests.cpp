@@ -158,7 +158,13 @@ Facts whyUnanswered(const Explainer& q, const Event& reply) {
         return cause.first(2) +
                fact(write.committed ? write.committed : write.successor, CommittedUntold, write.zxid, c);
     if (write.isLost()) return cause.first(2) + fact(write.successor, Lost, write.zxid, write.successor->actor);
-    return cause.first(2) + fact(OutcomeUnknown, call.error());
+    Facts fate;
+    if (request && !write) {
+        const bool hasArrived = q.trace.newest({{K::PacketDelivered}, {}, INT64_MAX, request->id},
+                                               [&](const Event& e) { return e.peer == c && isRequest(e); });
+        fate = fact(request, hasArrived ? NeverProposed : NeverArrived, c).attached();
+    }
+    return cause.first(2) + fate + fact(OutcomeUnknown, call.error());
 }
 
 Write writeBehind(const Explainer& q, const Event& e) {
