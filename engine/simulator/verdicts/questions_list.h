@@ -22,6 +22,7 @@ ZAB_CLAUSE(WhyVotedForItself, (Actor), QT_TRANSLATE_NOOP("Verdict", "Why did %1 
 ZAB_CLAUSE(WhyNoVote, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "Why does %1 have no vote from %2?"))
 ZAB_CLAUSE(WhySynced, (Actor, Text, Actor), QT_TRANSLATE_NOOP("Verdict", "Why did %1 get a %2 from %3?"))
 ZAB_CLAUSE(WhySnapshot, (Actor), QT_TRANSLATE_NOOP("Verdict", "Why does %1 have a snapshot?"))
+ZAB_CLAUSE(WhyRestored, (Actor), QT_TRANSLATE_NOOP("Verdict", "Where did %1 get its tree when it restarted?"))
 ZAB_CLAUSE(WhyZxid, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Where does zxid %1 come from?"))
 ZAB_CLAUSE(WhyCommitted, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Why is write %1 committed?"))
 ZAB_CLAUSE(WhyNotCommitted, (Zxid), QT_TRANSLATE_NOOP("Verdict", "Why isn't write %1 committed?"))

@@ -119,6 +119,8 @@ ZAB_CLAUSE(SnapTooOld, (Actor, Actor, Zxid, Zxid), QT_TRANSLATE_NOOP("Verdict", 
 ZAB_CLAUSE(SnapWithoutBase, (Actor, Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1 was at zxid %3, and %2 could not continue from there with a DIFF, so it sent a snapshot."))
 ZAB_CLAUSE(SnapshotHolds, (Actor, Zxid), QT_TRANSLATE_NOOP("Verdict", "%1's snapshot holds its tree up to zxid %2, so a restart replays only the log after that."))
 ZAB_CLAUSE(TookSnapshot, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 wrote the snapshot itself, as every server does from time to time."))
+ZAB_CLAUSE(LoadedSnapshot, (Actor, Zxid, Number), QT_TRANSLATE_NOOP("Verdict", "%1 loaded its snapshot of zxid %2, and replayed the log after that (writes: %3)."))
+ZAB_CLAUSE(StartedEmpty, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 found no snapshot and no log, so it began with an empty tree."))
 
 // Writes
 ZAB_CLAUSE(WriteIs, (Zxid, Actor, Text, Path), QT_TRANSLATE_NOOP("Verdict", "Write %1 is %2's %3 request for %4."))

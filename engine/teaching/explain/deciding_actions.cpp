@@ -250,7 +250,7 @@ bool needsNoTrial(const Answer& answer) {
     constexpr std::array kQuestions{WhatIsUnusual, WhyNoSlowWrites, WhyStillServing, WhyDown,      WhyFrozen,
                                     WhyLink,       WhyCut,          WhyConnected,    WhyValue,     WhyZxid,
                                     WhyTimeout,    WhyNumbered,     WhyRead,         WhySucceeded, WhyHappened,
-                                    WhyLookups,    WhyDidConnect};
+                                    WhyLookups,    WhyDidConnect,   WhyRestored};
     // No fault makes a write get its ACKs.
     const bool hadItsAcks = answer.question.id == WhyCommitted && !Facts(Answers{answer}).has(Survived);
     return hadItsAcks || std::ranges::count(kQuestions, answer.question.id) > 0 ||

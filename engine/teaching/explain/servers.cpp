@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Why a server has its role, and why the ensemble serves or does not.
+#include "engine/simulator/verdicts/experiment.h"
 #include "engine/simulator/verdicts/members.h"
 #include "engine/teaching/explain/questions.h"
 
@@ -183,6 +184,27 @@ Answers aboutOpenWrite(const Explainer& q, ServerId s) {
     return role && !role->outstanding.empty() ? aboutWrite(q, Write(q, role->outstanding.front().txn)) : Answers();
 }
 
+/// Nothing unless the server has restarted in the present experiment.
+Answers aboutRestart(const Explainer& q, ServerId s) {
+    const Event* started = q.last(K::ServerStarted, s);
+    if (!started || !q.last(K::ServerStarted, s, started) || !q.lab.experiment() ||
+        started->id < q.lab.experiment()->outline().first)
+        return {};
+    int replayed = 0;
+    const Event* loaded =
+        q.trace.newest({{K::TxnReplayed, K::SnapshotLoaded}, s, started->id}, [&replayed](const Event& e) {
+            if (e.kind == K::TxnReplayed) ++replayed;
+            return e.kind == K::SnapshotLoaded;
+        });
+    if (!loaded || loaded->time != started->time) return {};
+    // A server without files writes an empty snapshot, and loads that.
+    const Event* before = q.trace.find(loaded->id - 1);
+    const bool wasEmpty = before && before->kind == K::SnapshotTaken;
+    const Zxid snapshot{fields::read<K::SnapshotLoaded>(*loaded, 0)};
+    return q.answer(clauseOf(WhyRestored, s),
+                    wasEmpty ? fact(loaded, StartedEmpty, s) : fact(loaded, LoadedSnapshot, s, snapshot, replayed));
+}
+
 /// Of those that may win, the one with the best vote.
 ServerId frontRunner(const Explainer& q) {
     const auto progress = [&q](ServerId s) {
@@ -266,7 +288,7 @@ Answers aboutServer(const Explainer& q, ServerId s) {
         if (plan && !isEmptySynchronization(*plan)) answers += aboutSynchronization(q, plan);
     }
     if (const ServerId leader = q.replica(s).leader(); leader && leader != s) answers += aboutRole(q, leader);
-    return answers + aboutStartOfEpoch(q, q.replica(s).lastProcessed());
+    return answers + aboutStartOfEpoch(q, q.replica(s).lastProcessed()) + aboutRestart(q, s);
 }
 
 Answers aboutEnsemble(const Explainer& q) {
