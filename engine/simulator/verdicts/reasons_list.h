@@ -218,7 +218,7 @@ ZAB_CLAUSE(ToldOfExpiryEarly, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 t
 ZAB_CLAUSE(DecidedToExpire, (Actor, Actor, Time), QT_TRANSLATE_NOOP("Verdict", "%2 heard nothing from %1 for the session timeout of %3, so it decided to expire the session."))
 ZAB_CLAUSE(ExpiryNotCommitted, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 has decided to end %1's session, but that is a write too, and it is not committed yet."))
 ZAB_CLAUSE(ExpiryIsOpen, (Actor), QT_TRANSLATE_NOOP("Verdict", "So far, %1's session and any ephemeral znodes remain."))
-ZAB_CLAUSE(DoesNotKnow, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 does not know yet, because no server has been able to tell it."))
+ZAB_CLAUSE(DoesNotKnow, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 does not know yet: it can learn that only from a server."))
 ZAB_CLAUSE(FrozenUnaware, (Actor), QT_TRANSLATE_NOOP("Verdict", "%1 does not know yet, because a frozen process handles nothing."))
 ZAB_CLAUSE(LeaderLacksSession, (Actor, Actor), QT_TRANSLATE_NOOP("Verdict", "%2 became the leader without the write that had opened %1's session."))
 ZAB_CLAUSE(TimeoutRaised, (Actor, Setting, Setting), QT_TRANSLATE_NOOP("Verdict", "%1 asked for a session timeout of %2, but the server raised it to minSessionTimeout, %3."))

@@ -97,7 +97,7 @@ Facts faultsOfQuorum(const Explainer& q, ServerId leader, const Event& at) {
     ServerSet hit;
     const Facts faults = q.faultsBefore(at, leader, q.votersFor(leader), q.last(K::LeaderElected, leader, &at), &hit);
     const ServerSet left = q.votersFor(leader) - hit;
-    return q.isQuorumFor(leader, left) ? q.diskTrouble(left) : faults;
+    return q.isQuorumFor(leader, left) ? q.diskTrouble(left).before(at) : faults;
 }
 
 Facts whyRoleEnded(const Explainer& q, const Event* looking) {
@@ -119,7 +119,7 @@ Facts whyRoleEnded(const Explainer& q, const Event* looking) {
     const Event* joined = q.last(K::StateChanged, s, end);
     Facts cause = q.faultsBefore(*end, s, only(leader), joined);
     if (end->rule == RuleId::LeaderReadTimeout)
-        return (cause.empty() ? q.diskTrouble(only(s) + leader).first() : cause) +
+        return (cause.empty() ? q.diskTrouble(only(s) + leader).before(*end).first() : cause) +
                fact(end, HeardNothing, s, leader, fields::Silence{*end}.length());
     if (end->rule != RuleId::LeaderConnectionLost) return cause + decided(end);
     // A connection that closes has been closed by the other end, whatever else has happened to it before.

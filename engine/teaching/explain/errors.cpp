@@ -121,8 +121,10 @@ private:
 
     Facts byRule(RuleId rule) const {
         const EventId end = m_write.proposed ? m_write.proposed->id : m_reply.id;
-        return decided(
-            q.trace.newest({{K::Decided}, {}, end, m_since}, [rule](const Event& e) { return e.rule == rule; }));
+        return decided(q.trace.newest({{K::Decided}, {}, end, m_since}, [&](const Event& e) {
+            const ActorId client = e.actor.isClient() ? e.actor : e.peer;
+            return e.rule == rule && (!client.isClient() || client == m_client);
+        }));
     }
     std::string parent() const { return m_path.size() > 1 ? std::string(parentPath(m_path)) : m_path; }
     const Znode* znodeNow(const std::string& path) const {
@@ -291,7 +293,8 @@ Facts injectedError(const Explainer& q, const Event& reply, const Event* request
 
 Facts whyAuthFailed(const Explainer& q, ClientId c) {
     const Event* failed = q.lastBy(RuleId::ClientAuthFails, c);
-    const Event* refused = failed ? q.lastBy(RuleId::AuthRefused, {}, failed) : nullptr;
+    const auto isRefusal = [c](const Event& e) { return e.rule == RuleId::AuthRefused && e.peer == c; };
+    const Event* refused = failed ? q.last(K::Decided, {}, failed, isRefusal) : nullptr;
     return decided(refused) + decided(failed);
 }
 

@@ -37,6 +37,12 @@ Facts Facts::last(std::size_t count) const {
     return some;
 }
 
+Facts Facts::before(const Event& effect) const {
+    Facts earlier = *this;
+    std::erase_if(earlier.m_all, [&effect](const Fact& one) { return one.event > effect.id; });
+    return earlier;
+}
+
 Facts Facts::newestFirst() const {
     Facts sorted = *this;
     std::ranges::stable_sort(sorted.m_all, std::greater(), &Fact::event);

@@ -27,6 +27,8 @@ public:
     [[nodiscard]] Facts attached() const;
     [[nodiscard]] Facts first(std::size_t count = 1) const;
     [[nodiscard]] Facts last(std::size_t count) const;
+    /// Leaves out what came about only after that event, and so cannot be its cause.
+    [[nodiscard]] Facts before(const Event& effect) const;
     [[nodiscard]] Facts newestFirst() const;
     /// Sorts the facts by the number of servers that each is about, the largest first.
     [[nodiscard]] Facts widestFirst() const;

@@ -15,6 +15,14 @@ Facts faultsBehindServer(const Explainer& q, ServerId s, const Event& at) {
     return (toLeader.empty() ? faultsOfQuorum(q, leader, at) : toLeader).first();
 }
 
+/// A client pings after half of the silence that it accepts, so a delay decides if the round trip takes the other half.
+Facts delayBehind(const Explainer& q, const Event& gaveUp) {
+    const Event* command = q.lastCommand<DelayClient>(
+        [&gaveUp](const DelayClient& delay) { return gaveUp.actor == delay.client; }, gaveUp.id);
+    const SimTime roundTrip = command ? std::get<DelayClient>(*q.trace.command(*command)).by * 2 : SimTime();
+    return roundTrip * 2 >= fields::Silence{gaveUp}.length() ? fact(command, Acted).attached() : Facts();
+}
+
 /// A fault of its server ends a session only if the client cannot move, or stops trying.
 Facts whyItDidNotReturn(const Explainer& q, const Event& connected, const Event& expired) {
     const ClientId c = connected.actor.client();
@@ -165,7 +173,7 @@ Facts whyDisconnected(const Explainer& q, const Event& lost) {
         });
         if (stuck && fault.empty())
             return faultsBehindServer(q, s, lost) + fact(cause, SilentBehindRequest, c, s, silence);
-        return fault + fact(cause, ClientGaveUp, c, s, silence);
+        return (fault.empty() ? delayBehind(q, *cause) : fault) + fact(cause, ClientGaveUp, c, s, silence);
     }
     if (cause && cause->rule != RuleId::None && cause->actor == c)
         return (fault.empty() ? faultsBehindServer(q, s, lost) : fault) + decided(cause);
