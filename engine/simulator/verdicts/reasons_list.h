@@ -274,8 +274,6 @@ ZAB_CLAUSE(ReconfigIsOff, (), QT_TRANSLATE_NOOP("Verdict", "A reconfiguration ne
 ZAB_CLAUSE(ReconfigIsOpen, (), QT_TRANSLATE_NOOP("Verdict", "An earlier reconfiguration was not committed yet, and the leader accepts only one at a time."))
 ZAB_CLAUSE(StartThemFirst, (), QT_TRANSLATE_NOOP("Verdict", "A new voter counts only once it is running and has synchronized with the leader."))
 ZAB_CLAUSE(Unreadable, (), QT_TRANSLATE_NOOP("Verdict", "The server could not parse the request."))
-ZAB_CLAUSE(NotTried, (), QT_TRANSLATE_NOOP("Verdict", "An earlier operation of the multi had failed, so this one was not tried."))
-ZAB_CLAUSE(ServerFailed, (), QT_TRANSLATE_NOOP("Verdict", "The server reported a failure of its own, and gave no details."))
 
 // Locks and lookups
 ZAB_CLAUSE(FirstInLine, (Actor, Path, Number), QT_TRANSLATE_NOOP("Verdict", "%1's znode has the lowest sequence number under %2, which is %3."))

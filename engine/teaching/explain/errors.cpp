@@ -92,9 +92,10 @@ private:
     // There is no default, so a new code does not compile until it has a reason.
     Facts reasonFor(ErrorCode error) const {
         switch (error) {
-            case ErrorCode::Ok: return {};
-            case ErrorCode::SystemError: return fact(ServerFailed);
-            case ErrorCode::RuntimeInconsistency: return fact(NotTried);
+            case ErrorCode::Ok:
+            // A client gets these two only from an injected fault, which injectedError() tells.
+            case ErrorCode::SystemError:
+            case ErrorCode::RuntimeInconsistency: return {};
             case ErrorCode::ConnectionLoss: return whyUnanswered(q, m_reply);
             case ErrorCode::MarshallingError: return fact(Unreadable);
             case ErrorCode::Unimplemented: return whyUnimplemented();
