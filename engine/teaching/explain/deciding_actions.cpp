@@ -13,6 +13,7 @@ namespace zab::why {
 namespace {
 
 using FaultSet = Replays::FaultSet;
+using Persistence = Replays::Persistence;
 using Faults = std::vector<Replays::Fault>;
 
 // --- Which facts name which faults -----------------------------------------------------------------------------------
@@ -86,31 +87,35 @@ struct Findings {
 };
 
 /// Faults that are left out stay out. So if four of five servers are down, three crashes remain, although no single
-/// one decides.
+/// one decides. A fault without which the outcome takes luck stays in, because any other fault could then tip the
+/// race and seem to decide. It gets a second trial once the needless ones are gone.
 Slices<Findings> tryFaults(Replays& replays, FaultSet named, FaultSet overtaken) {
     const Slices<bool> preparation = replays.prepare();
     if (!co_await preparation) co_return Findings();
     const std::size_t count = replays.faults().size();
-    const Slices<bool> needsNoFault = replays.persistsWithout(FaultSet((1U << count) - 1));
-    if (co_await needsNoFault) co_return Findings();
-    FaultSet omitted;
+    const Slices<Persistence> needsNoFault = replays.persistsWithout(FaultSet((1U << count) - 1));
+    if (co_await needsNoFault != Persistence::Never) co_return Findings();
+    FaultSet omitted, doubtful;
     Findings found;
     // Where either of two faults would do, the one that the reason names is kept, or else the one that still matters.
     const std::array turns{overtaken & ~named, ~overtaken & ~named, named};
-    for (const FaultSet turn : turns) {
+    for (std::size_t turn = 0; turn <= turns.size(); ++turn) {
+        const FaultSet tried = turn < turns.size() ? turns.at(turn) : doubtful;
         for (std::size_t i = count; i-- > 0;) {
-            if (!turn[i]) continue;
-            const Slices<bool> persists = replays.persistsWithout(FaultSet(omitted).set(i));
-            if (co_await persists) omitted.set(i);
-            else found.deciding.set(i);
+            if (!tried[i]) continue;
+            const Slices<Persistence> trial = replays.persistsWithout(FaultSet(omitted).set(i));
+            const Persistence persistence = co_await trial;
+            omitted[i] = persistence == Persistence::Always;
+            doubtful[i] = persistence == Persistence::ByLuck;
+            found.deciding[i] = persistence == Persistence::Never;
         }
     }
     found.idle = omitted & named;
     for (std::size_t spare = 0; spare < count; ++spare) {
         for (std::size_t needed = 0; needed < count && found.idle[spare]; ++needed) {
             if (!found.deciding[needed]) continue;
-            const Slices<bool> standsIn = replays.persistsWithout(FaultSet(omitted).reset(spare).set(needed));
-            if (co_await standsIn) found.idle.reset(spare);
+            const Slices<Persistence> standsIn = replays.persistsWithout(FaultSet(omitted).reset(spare).set(needed));
+            if (co_await standsIn != Persistence::Never) found.idle.reset(spare);
         }
     }
     co_return replays.isExhausted() || found.deciding.none() ? Findings() : found;

@@ -81,15 +81,18 @@ Slices<bool> Replays::prepare() {
     co_return m_variants.size() == kSeedsNeeded;
 }
 
-Slices<bool> Replays::persistsWithout(FaultSet omitted) {
+Slices<Replays::Persistence> Replays::persistsWithout(FaultSet omitted) {
     ZAB_CHECK(omitted.any());
     std::size_t first = 0;
     while (!omitted[first]) ++first;
+    bool hasStayed = false, hasChanged = false;
     for (const Variant& variant : m_variants) {
         const Slices<bool> replay = play(variant.before.at(first), first, omitted, variant.seed, nullptr);
-        if (co_await replay) co_return true;
+        if (co_await replay) hasStayed = true;
+        else hasChanged = true;
+        if (hasStayed && hasChanged) co_return Persistence::ByLuck;
     }
-    co_return false;
+    co_return hasStayed ? Persistence::Always : Persistence::Never;
 }
 
 Slices<bool> Replays::play(Lab lab, std::size_t firstFault, FaultSet omitted, std::uint64_t seed, Variant* recorded) {

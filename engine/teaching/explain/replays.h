@@ -33,8 +33,9 @@ public:
     /// Plays the run with all its faults under several seeds. False if the outcome is a matter of luck, and then
     /// leaving out a fault would prove nothing.
     Slices<bool> prepare();
-    /// False only if the outcome changes under every seed.
-    Slices<bool> persistsWithout(FaultSet omitted);
+    /// Says under how many of the seeds the outcome stays the same.
+    enum class Persistence : std::uint8_t { Never, ByLuck, Always };
+    Slices<Persistence> persistsWithout(FaultSet omitted);
     /// Whether the step limit was reached. Results from then on are meaningless.
     bool isExhausted() const { return m_stepsLeft <= 0; }
 

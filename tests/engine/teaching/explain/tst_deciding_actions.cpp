@@ -64,6 +64,16 @@ private slots:
         }
     }
 
+    // Without the wipe, S2 wins only by luck, which the cut shifts.
+    void aLuckyReplayMakesNoOtherFaultDecide() {
+        const QString tried = reasons(
+                                  "servers 3; seed 91004; start all; run 1s; C1 connect S1; C3 connect S1; cut C1-S1; "
+                                  "run 15s; crash S3; wipe S3; start S3; run 15s",
+                                  "S2")
+                                  .second;
+        QVERIFY2(tried.contains("[wipe S3]") && !tried.contains("cut"), qPrintable(tried));
+    }
+
     void aRealClientIsNotReplayed() {
         OwnPlayer run(scriptOf(onFiveServers("crash S5; run 1s")));
         QVERIFY(run.play());
