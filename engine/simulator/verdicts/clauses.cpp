@@ -77,6 +77,8 @@ ClauseId usualWordingOf(ClauseId id) {
         case ResumedSession: return TookSessionAlong;
         case TriesAgain: return TriesNext;
         case WriteClosesOld: return WriteCloses;
+        case WatchFiredBelow: return WatchFiredAt;
+        case WriteWouldClose: return WriteCloses;
         default: return id;
     }
 }

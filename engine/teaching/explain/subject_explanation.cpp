@@ -102,6 +102,9 @@ std::vector<StoryLine> storyForPrograms(const Lab& lab, const Explanation& expla
 
 bool isBackground(const Answer& answer, const Lab& lab) {
     using enum ClauseId;
+    // Nobody expects a notification for a client that has stopped.
+    if (answer.facts.front().clause.id == NoWatch && !Reach(lab.world()).client(answer.goal.actor.client()).isAlive())
+        return true;
     if (!lab.experiment() || !lab.experiment()->outline().exists() || answer.goal.kind != Goal::Kind::None)
         return false;
     constexpr std::array kUsual{WriteIs,     WriteOpens,   WriteCloses,   WriteFails,     HadQuorum,

@@ -307,10 +307,15 @@ Answers aboutNotification(const Explainer& q, const Event& received) {
     Facts facts = decided(fired);
     if (zxid.value != 0) {
         const Write write(q, *q.last(K::TxnApplied, fired->actor, fired));
-        facts =
-            write.origin(q) +
-            fact(fired, WatchFiredAt, c, path, zxid, std::string(watchEventName(fields::Watch{{received}}.type()))) +
-            ifDataIsSame(q, write, path);
+        const auto isSetThere = [&](const Event& e) {
+            return fields::Session{e}.session() == fields::Session{received}.session() && q.textOf(e) == path;
+        };
+        const bool isBelow = fired->rule == RuleId::PersistentWatchTriggered && q.trace.firstKept() == 0 &&
+                             !q.last(K::WatchSet, fired->actor, fired, isSetThere);
+        facts = write.origin(q) +
+                fact(fired, isBelow ? WatchFiredBelow : WatchFiredAt, c, path, zxid,
+                     std::string(watchEventName(fields::Watch{{received}}.type()))) +
+                ifDataIsSame(q, write, path);
     }
     const Event* restored = fired ? q.lastBy(RuleId::ClientSendsWatches, c, fired) : nullptr;
     if (restored && !q.trace.newest({{K::ClientReply}, c, received.id, restored->id}, [&](const Event& e) {

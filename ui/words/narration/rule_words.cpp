@@ -14,6 +14,12 @@ QString spokenOperand(std::int64_t value, OperandType type, const Trace& trace, 
     return type == OperandType::Micros ? outageText(usec(value)) : operandText(value, type, trace.myIds());
 }
 
+bool isFollowedByRequest(const Event& decision, const Trace& trace) {
+    constexpr EventId kOneStep = 16;
+    return trace.newest({{EventKind::ClientRequest}, decision.actor, decision.id + kOneStep, decision.id},
+                        [&decision](const Event& e) { return e.time == decision.time; });
+}
+
 }  // namespace
 
 const char* ruleWordsOf(RuleId rule) {
@@ -35,6 +41,9 @@ const char* ruleWordsOf(RuleId rule) {
 QString ruleWords(const Event& event, const Trace& trace, const Naming& naming) {
     const char* sentence = ruleWordsOf(event.rule);
     ZAB_CHECK(sentence);
+    // A client at a double barrier takes the notification itself as its signal.
+    if (event.rule == RuleId::RecipeReadsAgain && !isFollowedByRequest(event, trace))
+        sentence = QT_TRANSLATE_NOOP("RuleWords", "%A got %1, which woke it up at %T.");
     constexpr qsizetype kMostOperands = 6;
     QStringList words;
     const std::span<const Operand> operands = ruleInfo(event.rule).operands;

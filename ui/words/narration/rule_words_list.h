@@ -233,7 +233,7 @@ ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A repeated its delete, because a
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A lost its connection, so it could no longer be sure of its place at %T."), LockUnsafe)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A reconnected with the same session, and kept its place at %T."), LockSafeAgain)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A took %T with a znode of its old session, with no way to notice its deletion."), LockByOldZnode)
-ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A could no longer use its session, so it could not count on its place at %T."), LockLost)
+ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A's library stopped using its session, so %A could no longer count on its place at %T."), LockLost)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A acquired the read lock on %T, because no writer was ahead of it."), ReadLockNoWriterBefore)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A had to wait for a writer that was ahead of it at %T."), ReadLockWatchesWriter)
 ZAB_RULE_WORDS(QT_TRANSLATE_NOOP("RuleWords", "%A won the election for %T."), ElectionLowestLeads)
