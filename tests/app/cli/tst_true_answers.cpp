@@ -60,6 +60,15 @@ private slots:
         QVERIFY(callZab({"run", file, "--summary"}).out.contains("called nobody"));
     }
 
+    void theNarrationHasTheValuesOfThisRun() {
+        const QString file = fileWith(m_folder,
+                                      "servers 3\nset finalizeWait 2s\nstart all\nrun 5s\nC1 connect S1\n"
+                                      "C1 create /a \"apple\"\nC1 get /a\nrun 1s\n");
+        const QString said = callZab({"run", file, "--all"}).out;
+        QVERIFY(said.contains(QRegularExpression("“apple”. That was up to date.* behind C1's own create request")));
+        QVERIFY(said.contains("better vote") && !said.contains(QRegularExpression("(waits|arrived within) 200 ms")));
+    }
+
     void aSilentFollowerIsNamedByItsAddress() {
         const QString log = fileWith(
             m_folder,

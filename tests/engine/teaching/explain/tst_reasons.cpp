@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every error code and every state of a client has a reason of its own, and what is unusual comes first.
 #include "engine/simulator/trace/event_fields.h"
+#include "engine/simulator/trace/read_record.h"
 #include "tests/engine/teaching/explain/told.h"
 
 #include <QtTest>
@@ -129,6 +130,41 @@ private slots:
             const QString said = englishOf(explain(run.own, subjectNamed("C1")).front(), run.own.trace());
             QVERIFY2(said.contains(expected), qPrintable(lines + '\n' + said));
         }
+    }
+
+    void aReadKeepsItsValueThroughSeeksAndBranches() {
+        OwnPlayer run(scriptOf(onFiveServers(R"(C1 connect S1; C1 create /a "x"; C1 create /b "y"; run 1s)")));
+        QVERIFY(run.play());
+        Lab& lab = run.own;
+        lab.keepNewest(4096);
+        const auto read = [&lab](const char* path) {
+            ZAB_CHECK(lab.execute(ClientCall{ClientId{1}, Request(OpCode::GetData, path)}).empty());
+            for (const SimTime end = lab.world().now() + msec(10); lab.stepInput(end);) {}
+            return lab.trace().newest({{EventKind::ClientReply}})->id;
+        };
+        const auto valueAt = [](const Lab& one, EventId id) {
+            const ReadRecord* record = one.trace().readAt(id);
+            return record ? record->value : "none";
+        };
+        const std::int64_t before = lab.step();
+        const EventId first = read("/a");
+        const Lab branch = lab;
+        lab.seek(before);
+        QCOMPARE(valueAt(lab, first), "none");
+        const EventId second = read("/b");
+        const std::int64_t after = lab.step();
+        QCOMPARE(valueAt(lab, second), "y");
+        QCOMPARE(valueAt(branch, first), "x");
+
+        // A value leaves memory with its event, and comes back with it.
+        EventId last = second;
+        while (lab.trace().firstKept() < 8192) last = read("/a");
+        const std::int64_t end = lab.step();
+        QCOMPARE(valueAt(lab, second), "none");
+        lab.seek(after);
+        QCOMPARE(valueAt(lab, second), "y");
+        lab.seek(end);
+        QCOMPARE(valueAt(lab, last), "x");
     }
 
     void theMainAnswerIsAboutTheSurprise_data() {
