@@ -66,6 +66,8 @@ struct Write {
     Write(const Explainer& q, Zxid zxid, ServerId holder = {});
     explicit operator bool() const { return txn || proposed; }
     bool isLost() const;
+    /// This is also true of a committed write that a bug or a wiped disk has lost.
+    bool wasEverCommitted(const Explainer& q) const;
     /// Whether a record with this write's zxid is this write.
     bool is(const Txn& record) const;
     /// Whether the server's log has another write under this zxid.

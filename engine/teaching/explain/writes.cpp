@@ -82,11 +82,15 @@ Facts whyOutstanding(const Explainer& q, const Write& w) {
 }
 
 ServerSet acksOf(const Explainer& q, const Write& w) {
-    ServerSet acks;
-    q.trace.newest({{K::AckCounted}, w.committed->actor, w.committed->id, w.proposed->id}, [&](const Event& e) {
-        if (fields::Write{e}.zxid() == w.zxid) acks.add(e.peer.server());
-        return false;
-    });
+    ServerSet acks, withdrawn;
+    q.trace.newest(
+        {{K::AckCounted, K::Decided}, w.committed->actor, w.committed->id, w.proposed->id}, [&](const Event& e) {
+            const ServerId s = e.peer.server();
+            if (e.rule == RuleId::CuredAcksWithdrawn && Zxid{fields::read<RuleId::CuredAcksWithdrawn>(e, 2)} < w.zxid)
+                withdrawn.add(s);
+            if (e.kind == K::AckCounted && fields::Write{e}.zxid() == w.zxid && !withdrawn.has(s)) acks.add(s);
+            return false;
+        });
     return acks;
 }
 
@@ -174,10 +178,8 @@ Write::Write(const Explainer& q, Zxid zxid, ServerId holder) : zxid(zxid) {
 }
 
 void Write::identify(const Explainer& q, const Explainer::Fits& fits) {
-    if (zxid.value <= 0 || zxid.counter() == 0) {
-        txn = nullptr;
-        return;
-    }
+    // Only an overflow (ZOOKEEPER-1277) gives a write the counter 0.
+    if (!txn && (zxid.value <= 0 || zxid.counter() == 0)) return;
     bool isEpochKnown = false;
     const Event* term = q.last(K::LeaderEstablished, {}, nullptr, [&](const Event& e) {
         if (fields::Established{e}.epoch() != zxid.epoch()) return false;
@@ -258,6 +260,10 @@ ServerSet Write::disksBefore(const Explainer& q, EventId before) const {
         return false;
     });
     return servers;
+}
+
+bool Write::wasEverCommitted(const Explainer& q) const {
+    return isCommitted || committed || (txn && q.lab.checker().wasCommitted(zxid, txn->digest));
 }
 
 bool Write::isLost() const { return *this && successor && !isCommitted; }

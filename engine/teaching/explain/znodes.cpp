@@ -83,8 +83,8 @@ Facts whyZnodeIsMissing(const Explainer& q, ServerId s, const std::string& path)
     if (write.isReplacedOn(q, s)) return whyReplaced(q, write, s);
     if (deletes(*last, path)) return whyDeleted(q, last, path);
     const Write loaded(q, q.server(s).applied(), s);
-    return loaded && !loaded.isCommitted ? fact(LoadedUncommitted, s, loaded.zxid)
-                                         : fact(write.committed, LacksWrite, s, path, last->zxid);
+    return loaded && !loaded.wasEverCommitted(q) ? fact(LoadedUncommitted, s, loaded.zxid)
+                                                 : fact(write.committed, LacksWrite, s, path, last->zxid);
 }
 
 /// For a znode that belongs to no known client.
@@ -110,9 +110,11 @@ Answers aboutExistingZnode(const Explainer& q, ServerId s, const std::string& pa
     const Clause question = clauseOf(WhyValue, s, path);
     if (znode.mzxid.value == 0) return q.answer(question, fact(BuiltIn, path));
     const Write write(q, znode.mzxid, s);
-    if (write && !write.isCommitted)
-        return q.answer(question, fact(LoadedUncommitted, s, write.zxid) + write.origin(q) + write.fate(q)) +
-               aboutWrite(q, write);
+    if (write && !write.isCommitted) {
+        const Facts loaded = write.wasEverCommitted(q) ? fact(write.committed, LastApplied, s, path, write.zxid)
+                                                       : fact(LoadedUncommitted, s, write.zxid);
+        return q.answer(question, loaded + write.origin(q) + write.fate(q)) + aboutWrite(q, write);
+    }
     const ClientId owner = znode.isEphemeral() ? q.ownerOf(znode.ephemeralOwner) : ClientId();
     const Event* created = Write(q, znode.czxid, s).committed;
     const bool isOfOldSession = owner && q.client(owner).lastSession() != znode.ephemeralOwner;
