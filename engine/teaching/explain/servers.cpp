@@ -169,8 +169,7 @@ Answers aboutNotLeading(const Explainer& q, ServerId s) {
     Facts facts = whyChosen(q, s);
     if (q.replica(s).state() == ServerState::Looking) {
         const bool isInElection = !q.workingLeader && q.lackOfQuorum(s).empty();
-        facts =
-            isInElection ? facts + electionProgress(q, s) : whyNewerLogLost(q, s, q.workingLeader) + whyLooking(q, s);
+        facts = isInElection ? facts + electionProgress(q, s) : whyLooking(q, s);
     } else if (facts.has(JoinedLeader)) {
         facts = triggerOf(q, s) + facts;
         if (q.workingLeader == q.replica(s).leader() && s > q.workingLeader) facts += fact(LeaderStays);
@@ -268,7 +267,9 @@ Answers aboutRole(const Explainer& q, ServerId s) {
     if (q.leading(s)) return aboutLeader(q, s);
     if (q.learning(s)) return aboutLearner(q, s);
     if (q.replica(s).state() == ServerState::Looking)
-        return q.answer(clauseOf(WhyLooking, s), whyLooking(q, s), {Serves, s});
+        return q.answer(clauseOf(WhyLooking, s),
+                        whyLooking(q, s).first(Answer::kMostFacts) + whyNewerLogLost(q, s, q.workingLeader),
+                        {Serves, s});
     return q.answer(clauseOf(WhyNotServing, s), fact(WaitsForDisk, s), {Serves, s});
 }
 
