@@ -40,11 +40,10 @@ Facts lastDecisionAt(const Explainer& q, ClientId c, const std::string& path) {
     const Event* end = q.trace.newest({{K::RecipeEnded}, c, INT64_MAX, decision->id},
                                       [&](const Event& e) { return q.textOf(e) == path; });
     if (end && end->rule != RuleId::None) return decided(end);
-    const Event* reply = decision->kind == K::RecipeLost ? q.last(K::ClientReply, c, decision) : nullptr;
-    const bool hasClosed = reply && reply->time == decision->time &&
-                           fields::Call{*reply}.op() == OpCode::CloseSession &&
-                           fields::Call{*reply}.error() == ErrorCode::Ok;
-    const Facts closed = hasClosed ? whySessionEnded(q, c, fields::Call{*reply}.session()) : Facts();
+    const Event* request = decision->kind == K::RecipeLost ? q.last(K::ClientRequest, c, decision) : nullptr;
+    const bool hasClosed = request && fields::Call{*request}.op() == OpCode::CloseSession;
+    const Facts ended = hasClosed ? whySessionEnded(q, c, fields::Call{*request}.session()) : Facts();
+    const Facts closed = ended.has(ClosedItself) ? ended : Facts();
     return closed.attached() + decided(decision) + (end ? departureIn(q, *end).attached() : Facts());
 }
 
