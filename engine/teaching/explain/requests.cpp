@@ -159,7 +159,11 @@ Facts whyUnanswered(const Explainer& q, const Event& reply) {
                fact(write.committed ? write.committed : write.successor, CommittedUntold, write.zxid, c);
     if (write.isLost()) return cause.first(2) + fact(write.successor, Lost, write.zxid, write.successor->actor);
     Facts fate;
-    if (request && !write) {
+    const bool isInFlight = q.expects([&](const PendingInput& in) {
+        return in.kind == InputKind::Packet && in.from == c && messageType(in.message) == MessageType::ClientRequest &&
+               q.linked(c, in.to);
+    });
+    if (request && !write && !isInFlight) {
         const bool hasArrived = q.trace.newest({{K::PacketDelivered}, {}, INT64_MAX, request->id},
                                                [&](const Event& e) { return e.peer == c && isRequest(e); });
         fate = fact(request, hasArrived ? NeverProposed : NeverArrived, c).attached();

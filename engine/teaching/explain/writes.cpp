@@ -284,7 +284,7 @@ Facts Write::origin(const Explainer& q) const {
     const TxnBody& body = bodyOf(*txn);
     if (body.error() != ErrorCode::Ok) return fact(proposed, WriteFails, zxid, client, body.error());
     if (body.op() == OpCode::CreateSession) return fact(proposed, WriteOpens, zxid, client);
-    if (body.op() == OpCode::CloseSession && !isCommitted) return fact(proposed, WriteWouldClose, zxid, client);
+    if (body.op() == OpCode::CloseSession && isLost()) return fact(proposed, WriteWouldClose, zxid, client);
     if (body.op() == OpCode::CloseSession)
         return fact(proposed, q.client(client).lastSession() == txn->session ? WriteCloses : WriteClosesOld, zxid,
                     client);
