@@ -253,9 +253,10 @@ Answers aboutWatchNeverSet(const Explainer& q, ClientId c, const std::string& pa
 }
 
 Answers aboutEndedWatch(const Explainer& q, ClientId c, const std::string& path) {
-    const Event* last =
-        q.trace.newest({{K::WatchSet, K::WatchFired}, {}, q.trace.size(), q.trace.size() - kRecentEvents},
-                       [&](const Event& e) { return e.peer == c && (path.empty() || q.textOf(e) == path); });
+    const Event* last = q.trace.newest(
+        {{K::WatchSet, K::WatchFired}, {}, q.trace.size(), q.trace.size() - kRecentEvents}, [&](const Event& e) {
+            return e.peer == c && e.rule != RuleId::PersistentWatchTriggered && (path.empty() || q.textOf(e) == path);
+        });
     if (!last || last->kind != K::WatchSet || isOfRecipe(q.client(c), q.textOf(*last))) return {};
     const SessionId session = fields::Session{*last}.session();
     const std::string& watched = q.textOf(*last);
@@ -265,7 +266,11 @@ Answers aboutEndedWatch(const Explainer& q, ClientId c, const std::string& path)
     };
     if (isSessionAlive(q, session) || q.trace.newest({{K::ClientReply}, c, INT64_MAX, last->id}, isRemoval)) return {};
     const Facts unchanged = ifNothingToReport(q, c, watched);
-    return q.answer(clauseOf(unchanged.empty() ? WhyNotNotified : WhyWatchEnded, c, watched),
+    const bool wasNotified = q.last(K::ClientWatchEvent, c, nullptr, [&](const Event& e) {
+        const Event* fired = q.among(e, ofKind(K::WatchFired));
+        return fired && fired->rule == RuleId::PersistentWatchTriggered && ofSession(session)(e);
+    });
+    return q.answer(clauseOf(unchanged.empty() && !wasNotified ? WhyNotNotified : WhyWatchEnded, c, watched),
                     whySessionEnded(q, c, session).first(2) + fact(WatchLost, c, watched) + unchanged);
 }
 
