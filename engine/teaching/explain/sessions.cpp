@@ -17,10 +17,13 @@ Facts faultsBehindServer(const Explainer& q, ServerId s, const Event& at) {
 
 /// A client pings after half of the silence that it accepts, so a delay decides if the round trip takes the other half.
 Facts delayBehind(const Explainer& q, const Event& gaveUp) {
-    const Event* command = q.lastCommand<DelayClient>(
-        [&gaveUp](const DelayClient& delay) { return gaveUp.actor == delay.client; }, gaveUp.id);
+    const SimTime silence = fields::Silence{gaveUp}.length();
+    const Event* command = q.last(K::Command, {}, &gaveUp, [&](const Event& e) {
+        const auto* delay = std::get_if<DelayClient>(q.trace.command(e));
+        return delay && gaveUp.actor == delay->client && (gaveUp.time - e.time) * 2 >= silence;
+    });
     const SimTime roundTrip = command ? std::get<DelayClient>(*q.trace.command(*command)).by * 2 : SimTime();
-    return roundTrip * 2 >= fields::Silence{gaveUp}.length() ? fact(command, Acted).attached() : Facts();
+    return roundTrip * 2 >= silence ? fact(command, Acted).attached() : Facts();
 }
 
 /// A fault of its server ends a session only if the client cannot move, or stops trying.
