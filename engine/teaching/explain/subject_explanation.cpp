@@ -125,7 +125,10 @@ std::vector<Fact> factsToRead(const Answer& answer, const std::vector<ChangeLine
         const bool isRepeat =
             id == Decided ? std::ranges::count(facts, one.event, &Fact::event) > 0
                           : !one.clause.values.empty() && std::ranges::count(facts, one.clause, &Fact::clause) > 0;
-        const bool isNoReason = id == LostCommitted && answer.question.id == WhySucceeded;
+        // A stopped server puts a holder's turn at risk, but read as the last fact, it would seem to be the reason.
+        const bool isOnlyRisk =
+            answer.question.id == WhyHolds && &one == &answer.facts.back() && (id == Frozen || id == HaveCrashed);
+        const bool isNoReason = isOnlyRisk || (id == LostCommitted && answer.question.id == WhySucceeded);
         const bool isBehindItself = id == BehindInLine && one.clause.values.at(0) == one.clause.values.at(2);
         if (!isGeneral && !isRepeat && !isNoReason && !isBehindItself) facts.push_back(one);
     }
