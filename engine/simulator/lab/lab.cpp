@@ -355,7 +355,10 @@ ClusterView Lab::view() const {
     v.recipes = buildRecipes(m_world, m_recipes, m_trace);
     v.cap = buildCap(m_world, m_services);
     v.lastAction = m_referee.lastAction();
-    if (const Experiment* newest = experiment()) v.experiment = newest->outline();
+    if (const Experiment* newest = experiment()) {
+        v.experiment = newest->outline();
+        v.administrators.assign(newest->administrators().begin(), newest->administrators().end());
+    }
     v.traffic = m_world.traffic();
     v.commits = commits();
     v.run = m_run;

@@ -34,6 +34,12 @@ bool hasLoggedWrite(const World& world) {
     });
 }
 
+bool isOfAdministrator(const Event& sessionEnd, const StepTracker::Input& in) {
+    return in.experiment && std::ranges::any_of(in.experiment->administrators(), [&](ClientId client) {
+               return Reach(in.world).client(client).lastSession() == fields::Session{sessionEnd}.session();
+           });
+}
+
 /// The views that show everything in such a run.
 std::optional<ViewKind> viewOfWholeRun(const World& world) {
     if (world.traffic().isOn) return ViewKind::All;
@@ -274,7 +280,7 @@ ViewKind StepTracker::viewOf(const Group& group, const Input& in) const {
     if (topic == Serve && shown == ViewKind::Logs) return shown;
     if (electionStageOf(topic)) return ViewKind::Election;
     // The administrator's client leaves after a change of the members, which is no reason to show the tree.
-    if (topic == SessionEnd && in.experiment && in.experiment->lastAction().changesMembers()) return shown;
+    if (topic == SessionEnd && isOfAdministrator(group.event, in)) return shown;
     if (topic == Alarm || (topic == Reply && !in.world.leader())) return shown;
     switch (topic) {
         case Recipe: return ViewKind::Locks;

@@ -46,8 +46,6 @@ struct Record {
     bool hasUnreliableDisk = false;        ///< A disk has lied, or its files were replaced.
     std::map<ClientId, Zxid> staleSyncs;   ///< the write that a client's last sync has missed
     std::map<ClientId, std::string> unheard;  ///< the znode of a notification that was sent, and has not arrived
-    ClientId newcomer;                        ///< the client that connected last, until its first request
-    std::set<ClientId> administrators;        ///< These clients have asked for nothing but changes of the members.
     Experiment experiment;
 };
 

@@ -185,6 +185,22 @@ void Experiment::add(const Action& action, const Reach& reach, const ServiceObse
     m_lastTime = now;
 }
 
+bool Experiment::isAdministratorLeaving(const CommandTraits& traits) const {
+    return traits.kind == CommandKind::Close && traits.client == traits.lastClient &&
+           m_administrators.contains(traits.client) && !m_dismissed.contains(traits.client);
+}
+
+void Experiment::noteAdministrator(const Command& command, const CommandTraits& traits, const World& world) {
+    const auto* call = std::get_if<ClientCall>(&command);
+    if (!traits.client || (call && call->request.op() == OpCode::Auth)) return;
+    const bool isFirstRequest = std::exchange(m_justConnected, {}) == traits.client;
+    if (std::holds_alternative<ConnectClient>(command) && !Reach(world).client(traits.client).lastSession())
+        m_justConnected = traits.client;
+    if (isAdministratorLeaving(traits)) m_dismissed.insert(traits.client);
+    else if (!traits.changesMembers()) m_administrators.erase(traits.client);
+    else if (isFirstRequest) m_administrators.insert(traits.client);
+}
+
 void Experiment::touch(const TrackedItem& item, const Reach& reach, bool isChanged) {
     m_baseline.touch(item, reach, isChanged);
     if (!m_outline.participants.has(item.path)) moveToFront(m_outline.participants.paths, item.path);

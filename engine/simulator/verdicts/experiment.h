@@ -45,8 +45,12 @@ public:
     void withdraw(int source) {
         std::erase_if(m_outcomes, [source](const CaseLine& one) { return one.source == source; });
     }
-    /// The client has left after its work, so the end of its session is no news until it acts again.
-    void dismiss(ClientId client) { m_dismissed.insert(client); }
+    /// Finds out who the administrators are. Call it after each command, and after isAdministratorLeaving() for it.
+    void noteAdministrator(const Command& command, const CommandTraits& traits, const World& world);
+    /// These clients have connected, and then asked for nothing but changes of the members. Some may have left since.
+    const std::set<ClientId>& administrators() const { return m_administrators; }
+    /// An administrator that closes its session ends its action, instead of making another one.
+    bool isAdministratorLeaving(const CommandTraits& traits) const;
     /// Tracks the item and adds its path to the participants. See Baseline::touch() for `isChanged`.
     void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
 
@@ -97,7 +101,9 @@ private:
     Participants m_sinceFault;  ///< The participants since the last fault also belong to the set-up of the next fault.
     ExperimentOutline m_newcomers;  ///< Clients that have only just connected belong to whatever comes next.
     EventId m_opening = kNoEvent;   ///< the first of the last actions, or of the newcomers just before them
-    std::set<ClientId> m_dismissed;
+    ClientId m_justConnected;       ///< This client has connected for the first time, and has made no request yet.
+    std::set<ClientId> m_administrators;
+    std::set<ClientId> m_dismissed;  ///< These administrators have left, and the end of their sessions is no news.
     CommandTraits m_last;
     SimTime m_lastTime, m_lastFaultOrRepair = kNever;
     ServerSet m_inService;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/simulator/verdicts/referee.h"
 
-#include "engine/core/base/one_of.h"
 #include "engine/simulator/verdicts/cases.h"
 #include "engine/simulator/verdicts/members.h"
 
@@ -224,22 +223,6 @@ bool awaitsResult(const OpenCases& cases) {
     });
 }
 
-void noteAdministrator(Record& record, const Command& command, const CommandTraits& traits, const World& world) {
-    const auto* call = std::get_if<ClientCall>(&command);
-    if (!traits.client || (call && call->request.op() == OpCode::Auth)) return;
-    const bool isNewcomer = std::exchange(record.newcomer, {}) == traits.client;
-    if (isOneOf<ConnectClient>(command) && !Reach(world).client(traits.client).lastSession())
-        record.newcomer = traits.client;
-    if (!call || call->request.op() != OpCode::Reconfig) record.administrators.erase(traits.client);
-    else if (isNewcomer) record.administrators.insert(traits.client);
-}
-
-/// A client that came only for a reconfig and closes its session ends that action, instead of making another one.
-bool isAdministratorLeaving(const OpenCases& cases, const CommandTraits& traits) {
-    return traits.kind == CommandTraits::Kind::Close && traits.client == traits.lastClient &&
-           cases.record.administrators.contains(traits.client);
-}
-
 void addToExperiment(OpenCases& cases, const CommandTraits& traits, const RefereeInput& input) {
     Record& record = cases.record;
     const bool isStartUp =
@@ -339,7 +322,7 @@ void openCasesFor(OpenCases& cases, const CommandTraits& traits, const CaseInput
 Referee Referee::before(const RefereeInput& input) const {
     const CommandTraits traits = traitsOf(*input.command, input.world.scenario());
     if (traits.role == CommandRole::None || traits.isPlainRequest()) return *this;
-    if (m_cases && verdicts::isAdministratorLeaving(*m_cases, traits)) return *this;
+    if (m_cases && experiment()->isAdministratorLeaving(traits)) return *this;
     Referee next = *this;
     next.m_cases = m_cases ? std::make_shared<OpenCases>(*m_cases) : std::make_shared<OpenCases>();
     if (!any(Reach(input.world).candidates())) next.m_cases->record.lackedQuorumUntil = input.world.now();
@@ -359,11 +342,10 @@ void Referee::observe(const RefereeInput& input, Trace& trace) {
 
     const CommandTraits traits = input.command ? traitsOf(*input.command, input.world.scenario()) : CommandTraits();
     if (traits.isPlainRequest()) addToExperiment(cases, traits, input);
-    if (isAdministratorLeaving(cases, traits)) cases.record.experiment.dismiss(traits.client);
-    else if (traits.role != CommandRole::None)
+    if (traits.role != CommandRole::None && !cases.record.experiment.isAdministratorLeaving(traits))
         trace.addAction(
             {input.first, input.step, input.world.now(), traits.role, cases.record.experiment.outline().first});
-    if (input.command) noteAdministrator(cases.record, *input.command, traits, input.world);
+    if (input.command) cases.record.experiment.noteAdministrator(*input.command, traits, input.world);
     // A real client becomes a participant, but its program continues without waiting for a verdict.
     const bool acts = traits.role != CommandRole::None && !input.command->isOfRealClient();
     bool isStirred = acts, isHeard = m_isWaiting;

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/plans/request_plan.h"
 
-#include "engine/zookeeper/ops/auth.h"
 #include "engine/zookeeper/ops/delete.h"
 #include "engine/zookeeper/ops/set_data.h"
 #include "engine/zookeeper/tree/paths.h"
-#include "ui/bridge/sandbox_setup.h"
 #include "ui/features/plans/side_plan.h"
 #include "ui/words/text/event_text.h"
 
@@ -31,7 +29,7 @@ const RecipeView* lastLock(const ClusterView& view) {
 
 /// Traffic's clients are busy, and the administrator's would pass every ACL, so these act only if the user picks them.
 bool isReserved(const ClientView& client, const ClusterView& view) {
-    return view.traffic.has(client.id) || RequestPlanner::isAdministrator(client);
+    return view.traffic.has(client.id) || std::ranges::count(view.administrators, client.id) > 0;
 }
 
 bool isUsable(const ClientView& client, const ClusterView& view) {
@@ -131,10 +129,6 @@ bool RequestPlanner::takesCalls(const ClientView& client) {
 
 bool RequestPlanner::canAct(const ClientView& client) {
     return takesCalls(client) && !client.cut && !client.frozen && (client.connected || client.cutFrom.empty());
-}
-
-bool RequestPlanner::isAdministrator(const ClientView& client) {
-    return std::ranges::count(client.auth, ops::Auth{.scheme = "digest", .data = kSuperLogin}.brief()) > 0;
 }
 
 ServerId RequestPlanner::selectedServer() const {

@@ -62,8 +62,6 @@ public:
     static bool takesCalls(const ClientView& client);
     /// Whether the client takes calls, and is connected or may soon be.
     static bool canAct(const ClientView& client);
-    /// Whether the client has logged in as the sandbox's superuser.
-    static bool isAdministrator(const ClientView& client);
 
 private:
     /// 0 if none is selected, or if no request can be sent through it.

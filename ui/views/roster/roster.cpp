@@ -98,10 +98,8 @@ void rankClients(const ViewInput& in, std::vector<const ClientView*>& clients) {
 
 /// The administrator's client leaves by itself, and keeps no row.
 bool wasClosedByUser(const ViewInput& in, const ClientView& client) {
-    const ExperimentOutline& experiment = in.cluster.experiment;
-    const auto isReconfig = [](const Event& e) { return fields::Call{e}.op() == OpCode::Reconfig; };
-    return client.closes && experiment.participants.has(client.id) &&
-           !in.trace.newest({.kinds = {EventKind::ClientRequest}, .actor = client.id}, isReconfig);
+    return client.closes && in.cluster.experiment.participants.has(client.id) &&
+           std::ranges::count(in.cluster.administrators, client.id) == 0;
 }
 
 void placeClients(Roster& roster, const ViewInput& in, const QRectF& column) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/ensemble_members.h"
 
-#include "engine/simulator/world/command_traits.h"
 #include "engine/zookeeper/ops/auth.h"
 #include "engine/zookeeper/ops/reconfig.h"
 #include "ui/bridge/sandbox_setup.h"
@@ -23,19 +22,13 @@ namespace zab {
 namespace {
 
 /// Only this menu logs in and reconfigures in one action. A user who types both commands keeps the client.
-/// So does a user who gives it another command, because the referee would then count its close as an action.
 bool wasSentByMenu(ClientId client, const Progress& progress, const Trace& trace) {
     const auto isReconfig = [client](const TakenAction& action) {
         const auto* call = std::get_if<ClientCall>(action.last.command.get());
         return call && call->client == client && call->request.op() == OpCode::Reconfig;
     };
     const auto action = std::ranges::find_if(*progress.actions, isReconfig);
-    if (action == progress.actions->end()) return false;
-    const auto usesClient = [&](const TakenAction& later) {
-        return later.last.command && traitsOf(*later.last.command, progress.branch.script->scenario).client == client;
-    };
-    return std::ranges::count(clientsAddedBy(*action, trace), client) > 0 &&
-           std::none_of(std::next(action), progress.actions->end(), usesClient);
+    return action != progress.actions->end() && std::ranges::count(clientsAddedBy(*action, trace), client) > 0;
 }
 
 }  // namespace
@@ -173,10 +166,10 @@ void EnsembleMembers::dismissAdmin() {
     const Verdict* verdict = feed.trace().lastVerdict(feed.trace().size());
     const bool showsResult = verdict && verdict->isResult && !feed.view()->holdsVerdict;
     if (!showsResult || verdict->event < feed.view()->experiment.lastActions) return;
-    for (const ClientView& client : feed.view()->clients) {
+    for (const ClientId id : feed.view()->administrators) {
+        const ClientView& client = *clientIn(*feed.view(), id);
         const bool isIdle = RequestPlanner::canAct(client) && client.outstanding == 0;
-        if (!isIdle || !RequestPlanner::isAdministrator(client) || !wasSentByMenu(client.id, progress, feed.trace()))
-            continue;
+        if (!isIdle || !wasSentByMenu(client.id, progress, feed.trace())) continue;
         auto& requests = m_shell.part<Requests>();
         requests.send({CloseClient{client.id}});
         if (requests.areHeld()) m_shell.bench.client.post(Play{});  // Otherwise the result would be off the screen.
