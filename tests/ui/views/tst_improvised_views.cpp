@@ -195,6 +195,11 @@ private slots:
         QVERIFY(textOf(writes(steps, kQuarter)).contains("waits for /locks/a"));
     }
 
+    void watchesThatAreSentAgainAreNoCallOfTheProgram() {
+        const QString text = textOf(writes(m_watched + "disconnect C2\nrun until rule ClientSendsWatches\n"));
+        QVERIFY2(text.contains("C2") && !text.contains("no reply yet"), qPrintable(text));
+    }
+
     void threadsUnfoldOnlyForANotificationOrOnRequest() {
         const std::string fired = m_watched + "C2 callback 2s\nC1 set /a \"2\"\nrun 1s\n";
         QVERIFY(!textOf(tree(m_watched)).contains("EventThread"));

@@ -12,6 +12,11 @@
 namespace zab {
 namespace {
 
+/// The library sends its watches again by itself, with an ordinary xid.
+bool isCallOfProgram(const ClientCallView& call) {
+    return call.xid > 0 && call.op != opName(OpCode::SetWatches) && call.op != opName(OpCode::SetWatches2);
+}
+
 LastCall standingInRecipe(const RecipeView& recipe, const RecipePartView& part) {
     const QString path = QString::fromStdString(recipe.path);
     const bool isLock = isChain(recipe.kind) && recipe.kind != RecipeKind::Election;
@@ -27,8 +32,7 @@ LastCall standingInRecipe(const RecipeView& recipe, const RecipePartView& part) 
 
 /// The calls that a recipe makes say less than where they have brought the client.
 std::optional<LastCall> recipeWordsOf(const ViewInput& in, const ClientView& client) {
-    const auto isOwnCall = [](const ClientCallView& call) { return call.xid > 0; };
-    const auto open = std::ranges::find_if(client.pending, isOwnCall);
+    const auto open = std::ranges::find_if(client.pending, isCallOfProgram);
     const std::string& path = open != client.pending.end() ? open->path : client.answer.path;
     for (const RecipeView& recipe : in.cluster.recipes) {
         const RecipePartView* part = findBy(recipe.parts, client.id, &RecipePartView::client);
@@ -61,7 +65,7 @@ LastCall lastCallOf(const ViewInput& in, const ClientView& client) {
     if (client.loading) return {ViewText::tr("keeps writing"), ViewText::tr("replies: %1").arg(client.done)};
     for (const auto* calls : {&client.pending, &client.outgoing})
         for (const ClientCallView& call : *calls)
-            if (call.xid > 0)
+            if (isCallOfProgram(call))
                 return {shownCallWords(in, call.op, call.path), ViewText::tr("no reply yet"), false, true};
     const AnswerView& answer = client.answer.op != OpCode::None ? client.answer : client.read;
     if (answer.op == OpCode::None) return {};
