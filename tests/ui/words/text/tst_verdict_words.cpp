@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The last verdict of typical experiments, word for word. A * stands for any text.
+#include "engine/simulator/lab/step_topics.h"
 #include "tests/engine/script_of.h"
+#include "ui/words/narration/narrator.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QtTest>
@@ -65,6 +67,19 @@ private slots:
         const QString text = verdictText(*run.own.trace().lastVerdict(run.own.trace().size()), MyIds());
         const QString pattern = QRegularExpression::escape(words).replace("\\*", ".*");
         QVERIFY2(text.contains(QRegularExpression(QRegularExpression::anchoredPattern(pattern))), qPrintable(text));
+    }
+
+    void aStepSaysWhichSessionHasEnded() {
+        for (const auto& [then, words] :
+             {std::pair("", "C1's session ended"), std::pair("C1 connect\n", "C1's old session ended")}) {
+            OwnPlayer run(scriptOf(std::string("servers 3\nstart all\nrun 1s\nC1 connect\nrun 1s\nC1 crash\n") + then +
+                                   "run 15s\n"));
+            QVERIFY(run.play());
+            const Event* end = run.own.trace().newest({{EventKind::SessionClosed}});
+            QVERIFY(end);
+            const QString text = Narrator(run.own.trace()).stepSentence({StepTopic::SessionEnd, end->id, {end->actor}});
+            QVERIFY2(text.startsWith(words), qPrintable(text));
+        }
     }
 
     void aCountdownRoundsUp() {
