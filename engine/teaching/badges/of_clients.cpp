@@ -87,7 +87,13 @@ Said clientAhead(const BadgeInput& f) {
     if (!f.config->variants.holds(Seal::ClientNotAhead)) return {};
     for (const ClientView& c : f.view.clients) {
         const bool triesAgain = c.nextServer || f.client(c.id).state() == Client::State::Cleaning;
-        if (triesAgain && f.serving.has(c.server) && c.lastZxid > f.server(c.server).lastProcessed)
+        if (!triesAgain || !f.serving.has(c.server) || c.lastZxid <= f.server(c.server).lastProcessed) continue;
+        const Event* attempt = f.trace.newest({{EventKind::ClientConnecting}, c.id});
+        const auto isRefusal = [&c](const Event& e) {
+            return e.rule == RuleId::ClientAheadRefused && e.peer == ActorId(c.id);
+        };
+        if (attempt &&
+            f.trace.newest({{EventKind::Decided, EventKind::Ignored}, c.server, INT64_MAX, attempt->id}, isRefusal))
             return tell(ClientAhead, c.id, c.server);
     }
     return {};

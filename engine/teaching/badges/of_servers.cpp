@@ -27,6 +27,11 @@ bool wasRepaired(const BadgeInput& f, ServerId s) {
     return !e || e->kind != ServerRefused;
 }
 
+bool hasEndedOfFullDisk(const ServerView& s) {
+    constexpr std::array kRules{RuleId::SyncThreadEnds, RuleId::EpochRefused, RuleId::SnapshotRefused};
+    return (s.dataDirFull || s.dataLogDirFull) && std::ranges::count(kRules, s.refusal) > 0;
+}
+
 ServerSet catchingUp(const BadgeInput& f, SyncMode mode) {
     const ServerId l = f.leader->id;
     return f.those(f.linkedWith(l, f.up),
@@ -44,7 +49,7 @@ Said refusesToStart(const BadgeInput& f) {
 Said gaveUp(const BadgeInput& f) {
     for (const ServerView& s : f.view.servers)
         if (s.life == ServerLife::Exited || s.life == ServerLife::Refused)
-            return tell(s.dataDirFull || s.dataLogDirFull ? GaveUpFull : GaveUp, s.id);
+            return tell(hasEndedOfFullDisk(s) ? GaveUpFull : GaveUp, s.id);
     return {};
 }
 
