@@ -4,10 +4,22 @@
 #include "engine/simulator/verdicts/members.h"
 #include "engine/simulator/verdicts/replies.h"
 #include "engine/simulator/verdicts/write_speed.h"
+#include "engine/zookeeper/ops/delete.h"
+#include "engine/zookeeper/ops/set_data.h"
 
 #include <algorithm>
 
 namespace zab::verdicts {
+namespace {
+
+/// Returns -1 for a write that accepts any version.
+std::int32_t versionNeededBy(const Request& write) {
+    if (const auto* set = write.as<ops::SetData>()) return set->version;
+    const auto* deletion = write.as<ops::Delete>();
+    return deletion ? deletion->version : -1;
+}
+
+}  // namespace
 
 bool CallCase::claims(const Event& e, const CaseInput& h) {
     if (m_xid != 0 || e.actor != ActorId(m_client) || fields::Call{e}.op() != m_request.op() ||
@@ -26,6 +38,8 @@ void CallCase::see(const Event& e, const CaseInput& h) {
     m_fired.see(e, h, m_zxid);
     if (isOpen && m_request.op() == OpCode::Reconfig && e.rule == RuleId::NewListLacksServers)
         m_shortfall = shortfallOf(m_request, e.actor.server(), h);
+    if (e.rule == RuleId::CuredAcksWithdrawn && e.actor == ActorId(m_proposer) && !m_isCommitted)
+        m_acks = m_acks - only(e.peer.server());
     switch (e.kind) {
         case EventKind::PacketSent:
             if (isOpen && e.actor == ActorId(m_client) && e.message == MessageType::ClientRequest &&
@@ -58,6 +72,9 @@ void CallCase::see(const Event& e, const CaseInput& h) {
                     missing.value != 0)
                     m_stale = clauseOf(Stale, m_server, missing);
             break;
+        case EventKind::FaultInjected:
+            if (isOpen && call.session() == m_session && call.xid() == m_xid) m_injected = call.error();
+            break;
         case EventKind::ClientReply:
             if (isOpen && e.actor == ActorId(m_client) && call.xid() == m_xid) seeReply(e, h);
             break;
@@ -79,8 +96,8 @@ void CallCase::seeProposal(const Event& e, const CaseInput& h) {
     }
     Record::Proposed& last = h.record.proposed;
     m_overwrites = m_request.op() == OpCode::SetData && last.client != m_client && last.path == m_request.path() &&
-                   !last.hasFailed && last.zxid > m_committedBefore && last.zxid.epoch() == m_zxid.epoch();
-    last = {m_client, m_request.path(), m_made, m_zxid, m_txnError != ErrorCode::Ok};
+                   last.error == ErrorCode::Ok && last.zxid > m_committedBefore && last.zxid.epoch() == m_zxid.epoch();
+    last = {m_client, m_request.path(), m_made, m_zxid, m_txnError, m_request};
 }
 
 // A client that has used its session, a znode or a watch will want to know what a fault does to them.
@@ -105,12 +122,20 @@ void CallCase::seeReply(const Event& e, const CaseInput& h) {
     const bool awaitsCreation = m_request.op() == OpCode::Exists && m_request.watch() && m_error == ErrorCode::NoNode;
     if (m_error != ErrorCode::Ok && !awaitsCreation) {
         m_answer = rejectionOf(m_client, m_request.op(), m_request.path(), m_server, m_error);
+        // An injected error says nothing about the tree.
+        if (m_error == m_injected)
+            m_answer = clauseOf(Rejected, m_client, std::string(opName(m_request.op())), m_error);
         if (m_answer->id == Rejected && !m_request.path().empty() && m_request.op() != OpCode::Multi)
             m_answer = continued(*m_answer, ForZnode, m_request.path());
         if (m_shortfall && m_error == ErrorCode::NewConfigNoQuorum) m_answer->tail = {*m_shortfall};
         return;
     }
     m_answer = success(h.client(m_client).lastReply(), h);
+    if (m_request.op() == OpCode::RemoveWatches || m_request.op() == OpCode::CheckWatches)
+        std::erase_if(h.record.watches, [&](const Record::Watch& w) {
+            return w.session == m_session && w.fired == kNoEvent &&
+                   !hasWatch(h.client(m_client), w.path, w.isOfChildren);
+        });
     if (!m_request.watch()) return;
     constexpr std::size_t kMostWatches = 32;
     std::vector<Record::Watch>& watches = h.record.watches;
@@ -119,7 +144,7 @@ void CallCase::seeReply(const Event& e, const CaseInput& h) {
         return w.client == m_client && w.path == m_request.path() && w.isOfChildren == isOfChildren;
     });
     if (watches.size() == kMostWatches) watches.erase(watches.begin());
-    watches.push_back({m_client, m_request.path(), isOfChildren, h.client(m_client).session()});
+    watches.push_back({m_client, m_request.path(), isOfChildren, h.client(m_client).session(), e.id});
 }
 
 Clause CallCase::success(const Reply& reply, const CaseInput& h) const {
@@ -155,11 +180,14 @@ void CallCase::addEndedWatch(CaseResult& result, const CaseInput& h) const {
     if (!h.workingLeader) return;
     const DataTree& tree = h.leadersTree();
     const auto ended = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
-        return w.isFiredBy(m_request) && w.firedAt.value == 0 && !tree.sessionTimeout(w.session);
+        return w.isFiredBy(m_request) && w.fired == kNoEvent && !m_fired.clients.contains(w.client) &&
+               !tree.sessionTimeout(w.session);
     });
     if (ended == h.record.watches.end()) return;
-    result.topic = Topic::Znode;
-    result.clauses.insert(result.clauses.begin(), clauseOf(WatchEnded, ended->client));
+    const bool isOld = ended->set < h.record.experiment.outline().first;
+    if (isOld) result.ofOldWatch = WatchEnded;
+    else result.topic = Topic::Znode;
+    result.clauses.insert(isOld ? result.clauses.end() : result.clauses.begin(), clauseOf(WatchEnded, ended->client));
     h.record.watches.erase(ended);
 }
 
@@ -184,13 +212,16 @@ void CallCase::addSlowness(CaseResult& result, const CaseInput& h) const {
 // Only the first write that a spent watch misses says so.
 void CallCase::addSpentWatch(CaseResult& result, const CaseInput& h) const {
     const auto spent = std::ranges::find_if(h.record.watches, [&](const Record::Watch& w) {
-        return w.isFiredBy(m_request) && w.firedAt.value != 0 && w.firedAt < m_zxid &&
-               !m_fired.clients.contains(w.client) && h.client(w.client).isAlive() &&
-               !hasWatch(h.client(w.client), w.path, w.isOfChildren);
+        return w.isFiredBy(m_request) && w.hasArrived &&
+               (w.firedAt.value != 0 ? w.firedAt < m_zxid : w.fired < m_made) && !m_fired.clients.contains(w.client) &&
+               h.client(w.client).isAlive() && !hasWatch(h.client(w.client), w.path, w.isOfChildren);
     });
     if (spent == h.record.watches.end()) return addEndedWatch(result, h);
-    result.topic = Topic::Znode;
-    result.clauses.push_back(clauseOf(WatchSpent, spent->client, spent->firedAt));
+    const ExperimentOutline& outline = h.record.experiment.outline();
+    result.clauses.push_back(spent->firedAt.value != 0 ? clauseOf(WatchSpent, spent->client, spent->firedAt)
+                                                       : clauseOf(WatchSpentOnReturn, spent->client, spent->path));
+    if (spent->fired < std::max(outline.first, outline.firstFault)) result.ofOldWatch = result.clauses.back().id;
+    else result.topic = Topic::Znode;
     h.record.watches.erase(spent);
 }
 
@@ -203,7 +234,7 @@ void CallCase::addUnmovedWatch(CaseResult& result, const CaseInput& h) const {
         const bool isBelow = m_request.path().starts_with(w.path + '/') && !isParent;
         const bool isNear =
             isBelow || (w.isOfChildren ? setsData && (isParent || w.path == m_request.path()) : isParent);
-        if (!isNear || w.firedAt.value != 0 || !hasWatch(h.client(w.client), w.path, w.isOfChildren)) continue;
+        if (!isNear || w.fired != kNoEvent || !hasWatch(h.client(w.client), w.path, w.isOfChildren)) continue;
         return result.clauses.push_back(clauseOf(w.isOfChildren ? ChildWatchStays : DataWatchStays, w.client, w.path));
     }
 }
@@ -212,7 +243,8 @@ void CallCase::addUnmovedWatch(CaseResult& result, const CaseInput& h) const {
 CaseResult CallCase::judge(const CaseInput& h) {
     if (!m_members.empty() && m_isCommitted && h.isUnsettled) return {};  // It may have named another leader.
     CaseResult result = judgeCall(h);
-    if (m_request.op() != OpCode::Reconfig || result.clauses.empty()) return result;
+    if (m_request.op() != OpCode::Reconfig || result.clauses.empty() || (m_answer && m_injected != ErrorCode::Ok))
+        return result;
     const bool hasReply = m_answer.has_value();
     if (result.state == CaseResult::State::Closed && !m_members.empty() && (m_isCommitted || m_isInherited)) {
         result.topic = Topic::Ensemble;
@@ -228,6 +260,19 @@ CaseResult CallCase::judge(const CaseInput& h) {
         result.clauses.push_back(clauseOf(MembershipIsInvalid));
     }
     return result;
+}
+
+// The order has decided only if, in the other order, the rival would have succeeded and this write would have failed.
+bool CallCase::hasWonRace(const Record::Proposed& rival) const {
+    const bool cameFirst = m_error == ErrorCode::Ok && m_proposer && rival.client != m_client &&
+                           rival.path == m_request.path() && rival.zxid > m_zxid && rival.request < m_replied;
+    if (!cameFirst) return false;
+    if (rival.error == ErrorCode::NodeExists) return isCreate(m_request.op()) || m_request.op() == OpCode::Multi;
+    if (isCreate(m_request.op()) || (rival.error != ErrorCode::BadVersion && rival.error != ErrorCode::NoNode))
+        return false;
+    if (m_request.op() != OpCode::SetData && m_request.op() != OpCode::Delete) return rival.call.op() == m_request.op();
+    const std::int32_t own = versionNeededBy(m_request), others = versionNeededBy(rival.call);
+    return own >= 0 ? others < 0 || others == own : rival.call.op() == OpCode::Delete;
 }
 
 CaseResult CallCase::judgeCall(const CaseInput& h) {
@@ -253,9 +298,7 @@ CaseResult CallCase::judgeCall(const CaseInput& h) {
     trackItems(h);
     const Record::Proposed& rival = h.record.proposed;
     result.wasHeldUp = m_wasStuck;
-    const bool hasWonRace = m_error == ErrorCode::Ok && m_proposer && rival.hasFailed && rival.client != m_client &&
-                            rival.path == m_request.path() && rival.zxid > m_zxid && rival.request < m_replied;
-    if (hasWonRace) {
+    if (hasWonRace(rival)) {
         const ClauseId id = isCreate(m_request.op()) ? CreatedFirst : WonRace;
         result.clauses = {clauseOf(id, m_client, m_request.path())};
     } else if (m_overwrites && m_error == ErrorCode::Ok && rival.zxid == m_zxid) {
@@ -267,8 +310,12 @@ CaseResult CallCase::judgeCall(const CaseInput& h) {
     const bool hasChangedZnode =
         m_error == ErrorCode::Ok && (isCreate(op) || op == OpCode::Delete || op == OpCode::SetData);
     if (hasChangedZnode) addSpentWatch(result, h);
-    if (hasChangedZnode && result.clauses.size() == 1) addUnmovedWatch(result, h);
-    if (result.clauses.size() == 1 && m_isCommitted && m_error == ErrorCode::Ok)
+    const auto hasRoom = [&result] {
+        return std::ranges::count_if(result.clauses, [](const Clause& one) { return rankOf(one.id) < Rank::Listed; }) ==
+               1;
+    };
+    if (hasChangedZnode && hasRoom()) addUnmovedWatch(result, h);
+    if (hasRoom() && m_isCommitted && m_error == ErrorCode::Ok)
         result.clauses.push_back(clauseOf(CommittedBy, m_zxid, m_acks));
     if (rankOf(result.clauses.front().id) != Rank::Conflict) addSlowness(result, h);
     return result;

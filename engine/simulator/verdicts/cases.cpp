@@ -135,6 +135,16 @@ bool CaseInput::isLineMoving(const std::string& path, SimTime time) const {
                });
 }
 
+bool CaseInput::awaitsNotification(const Client& client) const {
+    if (client.state() != Client::State::Connected || client.pending().empty()) return false;
+    const OpCode op = client.pending().front().body->request.op();
+    if (op != OpCode::SetWatches && op != OpCode::SetWatches2) return false;
+    return overdue.us == 0 && std::ranges::any_of(record.watches, [&](const Record::Watch& w) {
+               return w.session == client.session() &&
+                      isWatchDue(client, w.path, w.isOfChildren, server(client.server()).tree());
+           });
+}
+
 TxnRef CaseInput::proposed(const Event& e) const {
     const Leading* role = leading(e.actor.server());
     if (!role) return nullptr;

@@ -16,13 +16,15 @@ using Topic = Verdict::Topic;
 
 /// What is remembered of the run even while no case is open.
 struct Record {
-    /// A one-shot watch that an action has set.
+    /// One registration of a one-shot watch, which an action has made.
     struct Watch {
         ClientId client{};
         std::string path{};
         bool isOfChildren = false;
         SessionId session{};
-        Zxid firedAt{};  ///< 0 until it fires
+        EventId set = kNoEvent, fired = kNoEvent;
+        Zxid firedAt{};           ///< This is the write that fired it, or 0 if it fired when its client reconnected.
+        bool hasArrived = false;  ///< Until then, the client sends the watch to each new server.
 
         bool isFiredBy(const Request& write) const;
     };
@@ -32,20 +34,23 @@ struct Record {
         std::string path{};
         EventId request = kNoEvent;
         Zxid zxid{};
-        bool hasFailed = false;
+        ErrorCode error = ErrorCode::Ok;
+        Request call{};
     };
     ServerId leader;   ///< the last leader that was established; `epoch` is its epoch
     ServerId deposed;  ///< the previous leader, until it has rejoined
     Epoch epoch = 0;
     Zxid committed;
-    ServerSet inService;        ///< the servers that were in service before the current step
-    SimTime lackedQuorumUntil;  ///< the last action at which no quorum could form
+    ServerSet inService;                          ///< the servers that were in service before the current step
+    SimTime hadQuorumUntil;                       ///< the last action before which a quorum could form
+    SimTime lackedQuorumFrom, lackedQuorumUntil;  ///< the last span between two actions in which none could
     std::vector<Watch> watches;
     Proposed proposed;
     std::set<ActorId> unnoticedFullDisks;  ///< Only the first failed write is news, however often a server tries again.
     bool hasUnreliableDisk = false;        ///< A disk has lied, or its files were replaced.
     std::map<ClientId, Zxid> staleSyncs;   ///< the write that a client's last sync has missed
     std::map<ClientId, std::string> unheard;  ///< the znode of a notification that was sent, and has not arrived
+    std::optional<std::vector<Clause>> gist;  ///< This is gistOf() the newest result since the last action.
     Experiment experiment;
 };
 
@@ -59,16 +64,19 @@ struct CaseInput : Reach {
     /// Whether a client in line at `path` is still reconnecting or waiting for a reply. It is false from 5 s after
     /// `time`.
     bool isLineMoving(const std::string& path, SimTime time) const;
+    /// Whether the client has sent its watches to its new server, which will fire one that an action has set.
+    bool awaitsNotification(const Client& client) const;
     /// The transaction of a ProposalMade event of this step.
     TxnRef proposed(const Event& e) const;
 
     const RefereeInput& input;
     const Trace& trace;
     Record& record;
-    Zxid applied;                   ///< the last write that was applied in the events of this step seen so far
-    bool isUnsettled = false;       ///< the servers are still reacting to a fault
-    bool areOthersPlaying = false;  ///< a case before the one that is being judged has no outcome yet
-    SimTime overdue;                ///< how long ago the last action was, if that is longer than any timeout; else 0
+    Zxid applied;                    ///< the last write that was applied in the events of this step seen so far
+    bool isUnsettled = false;        ///< the servers are still reacting to a fault
+    bool areOthersPlaying = false;   ///< a case before the one that is being judged has no outcome yet
+    std::optional<Clause> delivery;  ///< In this step, a notification has reached its client or its callback.
+    SimTime overdue;                 ///< how long ago the last action was, if that is longer than any timeout; else 0
 };
 
 struct CaseResult {
@@ -81,7 +89,8 @@ struct CaseResult {
     Topic topic = Topic::Ensemble;
     std::vector<Clause> clauses = {};
     bool isStuck = false;
-    bool wasHeldUp = false;  ///< The user has been waiting for this request, whatever was done since.
+    bool wasHeldUp = false;                   ///< The user has been waiting for this request, whatever was done since.
+    std::optional<ClauseId> ofOldWatch = {};  ///< See ResultLine::isOfOldWatch.
 
     static CaseResult closed(Topic topic, Clause clause) { return {State::Closed, topic, {std::move(clause)}}; }
     static CaseResult closed(Clause clause) { return closed(Topic::Ensemble, std::move(clause)); }
@@ -114,6 +123,7 @@ private:
     CaseResult judgeCall(const CaseInput& h);
     void trackItems(const CaseInput& h) const;
     Clause success(const Reply& reply, const CaseInput& h) const;
+    bool hasWonRace(const Record::Proposed& rival) const;
     void addStaleness(CaseResult& result, const CaseInput& h) const;
     void addSlowness(CaseResult& result, const CaseInput& h) const;
     void addEndedWatch(CaseResult& result, const CaseInput& h) const;
@@ -128,7 +138,7 @@ private:
     SessionId m_session;  ///< set when the request is sent
     ServerId m_server, m_serversLeader;
     SimTime m_ended = kNever;  ///< when the client stopped waiting
-    ErrorCode m_error = ErrorCode::Ok, m_txnError = ErrorCode::Ok;
+    ErrorCode m_error = ErrorCode::Ok, m_txnError = ErrorCode::Ok, m_injected = ErrorCode::Ok;
     std::optional<Clause> m_answer, m_stale;
 
     Zxid m_zxid, m_committedBefore;    ///< the latter is the newest commit when the request was made
@@ -187,6 +197,7 @@ public:
     CaseResult judge(const CaseInput& h);
 
 private:
+    void addOtherHolders(CaseResult& result, const CaseInput& h) const;
     CaseResult positionOf(const RecipePart& part, const CaseInput& h) const;
 
     Step m_step;
@@ -196,7 +207,8 @@ private:
     bool m_hasReleased = false, m_hasMissedElement = false;
     ClauseId m_ending = Finished;
     Zxid m_committedAtRelease;
-    std::optional<Clause> m_use, m_handover;
+    std::optional<Clause> m_use;
+    std::map<ClientId, Clause> m_handovers;
 };
 
 class LookupCase {

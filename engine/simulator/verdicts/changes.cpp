@@ -4,6 +4,7 @@
 #include "engine/simulator/verdicts/obstacle.h"
 #include "engine/simulator/verdicts/tracked_items.h"
 #include "engine/simulator/verdicts/write_speed.h"
+#include "engine/zookeeper/ops/multi.h"
 #include "engine/zookeeper/ops/sessions.h"
 
 #include <algorithm>
@@ -15,7 +16,22 @@ public:
     ChangeFinder(const Baseline& baseline, const Reach& reach) : m_baseline(baseline), m_reach(reach) {}
 
     std::vector<Change> find() {
-        for (const Baseline::Entry& entry : m_baseline.m_entries) {
+        compareEach(m_baseline.m_entries);
+        addCallbacks();
+        if (m_baseline.m_leader) compareServers();
+        return std::move(m_changes);
+    }
+    std::vector<Change> findOfOthers() {
+        compareEach(m_baseline.m_others);
+        return std::move(m_changes);
+    }
+
+private:
+    using enum ClauseId;
+    using Topic = Verdict::Topic;
+
+    void compareEach(const std::vector<Baseline::Entry>& entries) {
+        for (const Baseline::Entry& entry : entries) {
             m_entry = &entry;
             const ItemState now = stateOfItem(entry.item, m_reach);
             switch (entry.item.kind) {
@@ -28,13 +44,7 @@ public:
             }
         }
         m_entry = nullptr;
-        if (m_baseline.m_leader) compareServers();
-        return std::move(m_changes);
     }
-
-private:
-    using enum ClauseId;
-    using Topic = Verdict::Topic;
 
     void add(Topic topic, Clause clause) {
         m_changes.push_back({std::move(clause), topic, m_entry ? std::optional(m_entry->item) : std::nullopt});
@@ -83,21 +93,48 @@ private:
         }
     }
 
-    void compareLock(const ItemState& before, const ItemState& now) {
-        const bool hasLeader = static_cast<bool>(m_reach.workingLeader);
-        const RecipePart* part = before.owner ? m_reach.client(before.owner).recipes().find(path()) : nullptr;
-        const bool keepsPlace = part && (!hasLeader || leader().tree().find(part->znode));
-        if (now.owner && now.owner != before.owner)
-            add(Topic::Lock, handoverTo(m_reach.client(now.owner), path(), before.version));
-        if (hasLeader && before.owner && !now.owner && !keepsPlace) add(Topic::Lock, clauseOf(NobodyHolds, path()));
+    bool hasPlaceInLine(ClientId client) const {
+        const RecipePart* part = m_reach.client(client).recipes().find(path());
+        return part && (!m_reach.workingLeader || leader().tree().find(part->znode));
+    }
+
+    void addAbandonedTurn(const Client& client) {
+        const RecipePart* part = client.recipes().find(path());
+        if (!hasPlaceInLine(client.id()) || part->state != RecipeState::Lost) return;
+        const ClauseId id = m_baseline.wasGivenUp(client.id(), part->session) ? GaveUpTurn : LostPlace;
+        if (client.isAlive() && !client.isClosing()) add(Topic::Lock, clauseOf(id, client.id(), path()));
+        if (!m_reach.workingLeader) add(Topic::Lock, clauseOf(LineIsStuck, path()));
+    }
+
+    void compareLock(ItemState before, ItemState now) {
+        for (const auto& holder : now.holders)
+            if (!before.holders.contains(holder.first))
+                add(Topic::Lock, handoverTo(holder.first, path(), before.version, m_reach));
+        const auto keepsPlace = [this](const auto& holder) { return hasPlaceInLine(holder.first); };
+        if (m_reach.workingLeader && before.exists && !now.exists && std::ranges::none_of(before.holders, keepsPlace))
+            add(Topic::Lock, clauseOf(NobodyHolds, path()));
         if (now.owner) addFalseHolders(now.owner);
         compareWaiters(before, now);
-        if (keepsPlace && part->state == RecipeState::Lost) {
-            if (m_reach.client(before.owner).isAlive() && !m_reach.client(before.owner).isClosing())
-                add(Topic::Lock, clauseOf(GaveUpTurn, before.owner, path()));
-            if (!hasLeader) add(Topic::Lock, clauseOf(LineIsStuck, path()));
-        }
+        for (const auto& holder : before.holders) addAbandonedTurn(m_reach.client(holder.first));
         if (const std::optional<Clause> stopped = blockerOfLine(path(), m_reach)) add(Topic::Lock, *stopped);
+        for (const auto& [client, holder] : before.holders) {
+            before.owner = client;
+            before.session = holder.session;
+            before.connection = holder.connection;
+            now.connection = m_reach.client(client).connection();
+            compareHolder(before, now);
+        }
+    }
+
+    bool hasLostPlaceWith(SessionId session) const {
+        const TxnRef close = closingOf(session);
+        return close && std::ranges::any_of(ephemeralsClosedBy(*close),
+                                            [this](const std::string& one) { return parentPath(one) == path(); });
+    }
+
+    void compareHolder(const ItemState& before, const ItemState& now) {
+        const bool hasLeader = static_cast<bool>(m_reach.workingLeader), keepsPlace = hasPlaceInLine(before.owner);
+        const RecipePart* part = m_reach.client(before.owner).recipes().find(path());
         if (!part || !m_reach.client(before.owner).isAlive()) return;
         const Client& client = m_reach.client(before.owner);
         const ClauseId unsure = part->kind == RecipeKind::Election ? JobUnsureHolder : LockUnsureHolder;
@@ -106,8 +143,7 @@ private:
         if (isBack && !keepsPlace && client.session() != before.session) {
             const Clause lost = clauseOf(client.state() == Client::State::Connected ? BackWithoutTurn : HasLostTurn,
                                          client.id(), path());
-            add(Topic::Lock,
-                leader().tree().sessionTimeout(before.session) ? lost : continued(lost, BecauseSessionEnded));
+            add(Topic::Lock, hasLostPlaceWith(before.session) ? continued(lost, BecauseSessionEnded) : lost);
         }
         if (part->state != RecipeState::Holding || !hasLeader || client.session() != before.session) return;
         const bool hadSteppedDown = part->kind == RecipeKind::Election && before.connection != now.connection &&
@@ -155,22 +191,30 @@ private:
         });
     }
 
+    /// A leader can lack a znode that nobody has deleted, such as one that another leader has committed.
+    void addEndOfZnode(const ItemState& before) {
+        const TxnRef deletion =
+            newestCommitted([&](const Txn& txn) { return txn.zxid > before.version && deletesZnode(bodyOf(txn)); });
+        const Clause deleted = clauseOf(ZnodeDeleted, path());
+        if (!deletion) {
+            add(Topic::Znode, m_baseline.m_hasLostCommit ? clauseOf(ZnodeLost, path())
+                                                         : clauseOf(ZnodeIsMissing, path(), m_reach.workingLeader));
+        } else if (bodyOf(*deletion).op() == OpCode::DeleteContainer) {
+            add(Topic::Znode, continued(deleted, BecauseCleanedUp));
+        } else if (bodyOf(*deletion).op() != OpCode::CloseSession || !before.owner) {
+            add(Topic::Znode, deleted);
+        } else if (endingOf(before.owner, *deletion).id == Closed) {  // The line about an expiry names its znodes.
+            add(Topic::Znode, continued(deleted, BecauseEphemeral));
+        }
+    }
+
     void compareZnode(const ItemState& before, const ItemState& now) {
         if (!m_reach.workingLeader || (!before.exists && !now.exists)) return;
-        if (!now.exists) {
-            const bool wentWithSession = before.owner && !leader().tree().sessionTimeout(before.session);
-            if (m_baseline.m_hasLostCommit) add(Topic::Znode, clauseOf(ZnodeLost, path()));
-            else if (wasCleanedUp()) add(Topic::Znode, continued(clauseOf(ZnodeDeleted, path()), BecauseCleanedUp));
-            else if (!wentWithSession) add(Topic::Znode, clauseOf(ZnodeDeleted, path()));
-            else if (const TxnRef close = closingOf(before.session);
-                     close && endingOf(before.owner, *close).id == Closed)
-                add(Topic::Znode, continued(clauseOf(ZnodeDeleted, path()), BecauseEphemeral));
-            return;
-        }
+        if (!now.exists) return addEndOfZnode(before);
         const std::string value = startOfData(leader().tree().find(path())->data);
         if (before.exists && now.version < before.version) {
             add(Topic::Znode, clauseOf(ValueWentBack, path(), value));
-        } else if (!before.exists && m_baseline.m_hasLostCommit) {
+        } else if (!before.exists && m_baseline.m_hasLostCommit && now.version <= before.seenAt) {
             add(Topic::Znode, clauseOf(ZnodeIsBack, path()));
         } else if (!before.exists && value.empty()) {
             add(Topic::Znode, clauseOf(ZnodeExistsNow, path()));
@@ -196,14 +240,27 @@ private:
     void compareWatch(const ItemState& before, const ItemState& now) {
         if (!before.exists || !m_reach.workingLeader) return;
         const ClientId client = before.owner;
-        if (m_entry->fired && !now.exists) {
-            const std::string type(watchEventName(*m_entry->fired));
-            add(Topic::Znode, clauseOf(Notified, client, type, type));
+        if (m_entry->notified && !now.exists) {
+            add(Topic::Znode, *m_entry->notified);
         } else if (!leader().tree().sessionTimeout(before.session)) {
             add(Topic::Znode, clauseOf(WatchLost, client, path()));
         } else if (now.exists && wasInDanger(before, now) && isSafe(before)) {
             const Clause stays = clauseOf(WatchSurvived, client, path());
             add(Topic::Znode, before.connection == now.connection ? stays : continued(stays, BecauseSetAgain, client));
+        }
+    }
+
+    void addCallbacks() {
+        if (std::optional<Change> late = m_baseline.m_lateCallback; late && late->item) {
+            if (m_reach.workingLeader && isSafe({.owner = late->item->client, .session = late->item->session}))
+                late->clause = continued(late->clause, AndSessionSurvived, late->item->client);
+            m_changes.push_back(std::move(*late));
+        }
+        for (const auto& host : m_reach.world.clients()) {
+            const std::deque<WaitingEvent>& queue = host->client.events().waiting();
+            if (queue.empty() || queue.back().event.type == WatchEventType::None) continue;
+            if (m_reach.world.traffic().has(host->client.id())) continue;
+            add(Topic::Znode, clauseOf(CallbackWaits, host->client.id(), queue.back().event.path));
         }
     }
 
@@ -217,9 +274,21 @@ private:
         return newestCommitted(
             [id](const Txn& txn) { return txn.session == id && bodyOf(txn).as<ops::CloseSessionTxn>(); });
     }
-    bool wasCleanedUp() const {
-        const TxnRef last = newestCommitted([this](const Txn& txn) { return bodyOf(txn).path() == path(); });
-        return last && bodyOf(*last).op() == OpCode::DeleteContainer;
+    bool deletesZnode(const TxnBody& body) const {
+        if (body.error() != ErrorCode::Ok) return false;
+        if (const auto* close = body.as<ops::CloseSessionTxn>()) return std::ranges::count(close->paths, path()) > 0;
+        if (const auto* multi = body.as<ops::MultiTxn>())
+            return std::ranges::any_of(multi->parts, [this](const TxnBody& part) { return deletesZnode(part); });
+        return (body.op() == OpCode::Delete || body.op() == OpCode::DeleteContainer) && body.path() == path();
+    }
+
+    /// With different zoo.cfg files, the leader can lack a session that another leader has opened and nobody has ended.
+    bool livesElsewhere(SessionId session) const {
+        const Epoch epoch = m_reach.leading(m_reach.workingLeader)->epoch;
+        return any(serversWith(m_reach.up, [&](ServerId s) {
+            return m_reach.replica(s).lastProcessed().epoch() >= epoch &&
+                   m_reach.server(s).tree().sessionTimeout(session);
+        }));
     }
 
     void addEndOfSession(const Client& client, SessionId session) {
@@ -230,6 +299,8 @@ private:
             add(ephemeralsClosedBy(*close).empty() ? Topic::Ensemble : ofZnodes, ending);
         } else if (m_baseline.m_hasLostCommit) {
             add(Topic::Ensemble, clauseOf(SessionLost, client.id()));
+        } else if (livesElsewhere(session)) {
+            return;
         } else {
             add(Topic::Ensemble, clauseOf(SessionGone, client.id()));
         }
@@ -319,5 +390,9 @@ private:
 };
 
 std::vector<Change> Baseline::changes(const Reach& reach) const { return ChangeFinder(*this, reach).find(); }
+
+std::vector<Change> Baseline::changesOfOthers(const Reach& reach) const {
+    return ChangeFinder(*this, reach).findOfOthers();
+}
 
 }  // namespace zab

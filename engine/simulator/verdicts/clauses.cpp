@@ -54,6 +54,7 @@ ClauseId usualWordingOf(ClauseId id) {
     switch (id) {
         case WhyNewSessionLives: return WhySessionLives;
         case BecauseEpochBegun: return BecauseNewer;
+        case StoppedLongInSlowMotion: return StoppedSafely;
         case NotMemberYet: return NotMembers;
         case HasOrphan: return HasNotLeft;
         case ServesAlone: return KeepsLeading;

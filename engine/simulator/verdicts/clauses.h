@@ -23,6 +23,7 @@ inline constexpr std::array kOldSessionWordings{
     std::pair(ClauseId::ExpiredWithChild, ClauseId::OldExpiredWithChild),
     std::pair(ClauseId::ExpiredWithMany, ClauseId::OldExpiredWithMany),
     std::pair(ClauseId::SessionGone, ClauseId::OldSessionGone),
+    std::pair(ClauseId::SessionLost, ClauseId::OldSessionLost),
     std::pair(ClauseId::NotHeard, ClauseId::OldNotHeard),
 };
 

@@ -19,6 +19,7 @@ struct ResultLine : Change {
     bool isOfRequest = false;
     bool isNews = true;          ///< It has become true since the last actions.
     bool ledInRelease1 = false;  ///< See storyForPrograms().
+    bool isOfOldWatch = false;   ///< Its watch is left from an earlier experiment, or had fired before the fault.
 };
 
 /// The Referee keeps a single Experiment, and reuses it when an action begins the next experiment.
@@ -92,6 +93,9 @@ private:
     Rank rankInExperiment(const ResultLine& line) const;
     void demoteFiller(std::vector<ResultLine>& lines) const;
     void leadWithNews(std::vector<ResultLine>& lines, const Reach& reach) const;
+    bool isOfParticipant(const Change& line) const;
+    Rank rankOfStake(const Change& stake) const;
+    void addStakes(std::vector<ResultLine>& lines, const Reach& reach) const;
 
     ExperimentOutline m_outline;
     Baseline m_baseline;

@@ -39,17 +39,18 @@ Zxid firstUncommitted(const TxnLog& log, const SafetyChecker& checker, bool& has
     return first;
 }
 
-Clause outageOf(const CaseInput& h) {
+Clause outageOf(const CaseInput& h, bool beganWithTimeout) {
     constexpr SimTime kLongestElection = sec(3);
     const SimTime length = h.input.outageTo - h.input.outageFrom;
-    if (length >= sec(1) && (h.record.lackedQuorumUntil - h.input.outageFrom) * 2 > length)
-        return clauseOf(StoppedWithoutQuorum, length);
+    const SimTime withoutQuorum = h.record.lackedQuorumUntil - std::max(h.record.lackedQuorumFrom, h.input.outageFrom);
+    if (length >= sec(1) && withoutQuorum * 2 > length) return clauseOf(StoppedWithoutQuorum, length);
     const bool isSafe = std::ranges::none_of(h.input.checker.violations(), [](const ViolationFound& v) {
         return propertyGroup(v.property) == PropertyGroup::Ensemble;
     });
     if (!isSafe || !hasData(h)) return clauseOf(Stopped, length);
-    const bool isSlowMotion = h.world.traffic().isOn && length < kLongestElection;
-    return clauseOf(isSlowMotion ? StoppedInSlowMotion : StoppedSafely, length);
+    if (h.world.traffic().isOn && length < kLongestElection) return clauseOf(StoppedInSlowMotion, length);
+    // A timeout takes as long on any network.
+    return clauseOf(h.world.traffic().isOn && !beganWithTimeout ? StoppedLongInSlowMotion : StoppedSafely, length);
 }
 
 bool isOnOpenConnection(const PendingInput& in, const CaseInput& h) {
@@ -168,9 +169,8 @@ bool FaultCase::awaitsClients(const CaseInput& h) const {
         if (!c.isAlive() || !c.lastSession() || c.isReal() || host->frozen || h.world.traffic().has(c.id()))
             return false;
         const ServerSet near = h.linkedWith(c.id(), open);
-        const bool restoresWatches = !c.pending().empty() && c.pending().front().body->xid < 0 && !c.watches().empty();
         const bool isConnected = c.state() == Client::State::Connected && near.has(c.server());
-        return any(near) && (!isConnected || restoresWatches);
+        return any(near) && (!isConnected || h.awaitsNotification(c));
     });
 }
 
@@ -195,7 +195,7 @@ void FaultCase::addFailover(CaseResult& result, const CaseInput& h) const {
         return result.clauses.push_back(isByDisk ? continued(lost, BecauseDiskForgot) : lost);
     }
     if (h.input.outageTo == kNever || h.input.outageTo < m_since) return;
-    result.clauses.push_back(outageOf(h));
+    result.clauses.push_back(outageOf(h, m_silence.has_value()));
 }
 
 void FaultCase::addReturned(CaseResult& result, const CaseInput& h) const {

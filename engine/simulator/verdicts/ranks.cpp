@@ -15,7 +15,7 @@ Rank rankOf(ClauseId id) {
                          LeftInDoubt, NeverSent, NoReply, NoParent, NoZnode, ZnodeExists, HasChildren, EphemeralParent,
                          OtherVersion, Rejected, ReadOldValue, WatchSpent, WatchEnded, TokenRejected, WriteWasSlow,
                          WriteTook, SyncAskedNobody, GotNoList, NotificationLost, MissedElement,
-                         PersistentWatchMissed}},
+                         PersistentWatchMissed, CallbackWaits, CallbackWaited, OnReconnecting}},
         {Rank::Handover, {Released, PassedOn, NobodyHolds, GaveUpTurn, BackWithoutTurn, BecameVoters, BecameObservers,
                           WereRemoved, BarrierBroke, JoinedAgain}},
         {Rank::Ending, {ExpiredWithZnode, ExpiredWithChild, ExpiredWithMany, Closed, StoppedLogging, BecauseCleanedUp}},
@@ -31,6 +31,7 @@ Rank rankOf(ClauseId id) {
         {Rank::Reason, {CommittedBy, NotHeard, HeardNothing, StartedAtOnce}},
         {Rank::Session, {KeptSession, SessionSurvived}},
         {Rank::Obvious, {Down, Frozen, ServeAgain, Faster, NoSlower, QuorumFsync, Connected}},
+        {Rank::Listed, {WatchSpentOnReturn}},
     };
     // clang-format on
     id = usualWordingOf(id);
@@ -78,7 +79,7 @@ bool isOfRelease1(ClauseId id) {
         WriteTook, WriteWasQuick, HoldsUntilExpiry, BarrierBroke, JoinedAgain, BothHold, MissedElement, ZnodeIsGone,
         FrozenButAlive, CutButAlive, FrozenReplaced, RefusesClients, DisksAreFull, RestartedAfterRemoval};
     // clang-format on
-    return std::ranges::count(kNewer, id) == 0 && (id < AcceptsClients || id > IsConnecting);
+    return std::ranges::count(kNewer, id) == 0 && (id < AcceptsClients || id > KeptPlace);
 }
 
 bool isUneventful(ClauseId id) {
@@ -95,7 +96,14 @@ bool isUneventful(ClauseId id) {
 
 bool isAboutOutage(ClauseId id) {
     using enum ClauseId;
+    id = usualWordingOf(id);
     return id == Stopped || id == StoppedSafely || id == StoppedInSlowMotion || id == StoppedWithoutQuorum;
+}
+
+bool isLateNotification(const Clause& clause) {
+    using enum ClauseId;
+    return clause.id == CallbackWaits || clause.id == CallbackWaited ||
+           std::ranges::count(clause.tail, OnReconnecting, &Clause::id) > 0;
 }
 
 bool isAboutSpeed(ClauseId id) {

@@ -41,6 +41,8 @@ bool isUneventful(ClauseId id);
 bool isOfRelease1(ClauseId id);
 /// Whether the clause says how long writes stopped.
 bool isAboutOutage(ClauseId id);
+/// Whether the clause tells of a notification that had to wait for a new connection or for a callback.
+bool isLateNotification(const Clause& clause);
 /// Whether the clause compares the speed of writes.
 bool isAboutSpeed(ClauseId id);
 

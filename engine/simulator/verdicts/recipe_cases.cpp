@@ -25,8 +25,8 @@ Clause holdingClause(ClientId client, const RecipePart& part) {
 void RecipeCase::see(const Event& e, const CaseInput& h) {
     if (!e.actor.isClient() || h.trace.text(e.text) != m_path) return;
     if (e.actor != ActorId(m_client)) {
-        if (e.kind == EventKind::RecipeAcquired && m_hasReleased && !m_handover && !fields::Acquired{e}.isAgain())
-            m_handover = handoverTo(h.client(e.actor.client()), m_path, m_committedAtRelease);
+        if (e.kind == EventKind::RecipeAcquired && m_hasReleased && !fields::Acquired{e}.isAgain())
+            m_handovers.emplace(e.actor.client(), handoverTo(e.actor.client(), m_path, m_committedAtRelease, h));
         return;
     }
     m_hasReleased = m_hasReleased || e.kind == EventKind::RecipeReleased;
@@ -61,12 +61,23 @@ CaseResult RecipeCase::judge(const CaseInput& h) {
         return CaseResult::waiting(h, m_client);
     if (m_done == kNever && (isOver || (hasPlace && m_step == Step::Start))) m_done = h.world.now();
     if (m_done == kNever || (!isOver && !hasPlace)) return CaseResult::waiting(h, m_client);
-    if (m_hasReleased && !m_handover && h.isLineMoving(m_path, m_done)) return {};
+    if (m_hasReleased && m_handovers.empty() && h.isLineMoving(m_path, m_done)) return {};
     if (h.isSettling(m_done)) return {};
     h.record.experiment.touch(sessionItemOf(client), h);
     if (isChain(part->kind)) h.record.experiment.touch({TrackedItem::Kind::Lock, {}, m_path}, h, true);
     else h.record.experiment.touch({TrackedItem::Kind::Recipe, m_client, m_path}, h, true);
-    return positionOf(*part, h);
+    CaseResult result = positionOf(*part, h);
+    if (isChain(part->kind) && (part->state == RecipeState::Waiting || part->role == RecipeRole::Read))
+        addOtherHolders(result, h);
+    return result;
+}
+
+void RecipeCase::addOtherHolders(CaseResult& result, const CaseInput& h) const {
+    for (const auto& holder : stateOfItem({TrackedItem::Kind::Lock, {}, m_path}, h).holders) {
+        const RecipePart& part = *h.client(holder.first).recipes().find(m_path);
+        if (holder.first != m_client && part.state == RecipeState::Holding && !m_handovers.contains(holder.first))
+            result.clauses.push_back(holdingClause(holder.first, part));
+    }
 }
 
 CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) const {
@@ -75,7 +86,11 @@ CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) co
     if (part.state == RecipeState::Done) {
         const bool wasLock = m_hasReleased && isChain(part.kind) && part.kind != RecipeKind::Election;
         CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wasLock ? Released : m_ending, m_client, m_path));
-        if (m_handover && isChain(part.kind)) result.clauses.push_back(*m_handover);
+        // With a short hold, the lock may have passed through several hands since.
+        for (const auto& [holder, handover] : m_handovers) {
+            const RecipePart* next = h.client(holder).recipes().find(m_path);
+            if (isChain(part.kind) && next && next->state == RecipeState::Holding) result.clauses.push_back(handover);
+        }
         return result;
     }
     CaseResult result = CaseResult::closed(Topic::Lock, clauseOf(wordingOfWait(part, h), m_client, m_path));
@@ -87,9 +102,6 @@ CaseResult RecipeCase::positionOf(const RecipePart& part, const CaseInput& h) co
         if (!other || !isChain(part.kind) || other->znode.empty()) continue;
         if (other->znode == part.watches)
             result.clauses.front() = clauseOf(WaitsBehind, m_client, m_path, host->client.id());
-        // What a client believes counts only while the leader still has its znode.
-        if (other->state == RecipeState::Holding && h.workingLeader && h.leadersTree().find(other->znode))
-            result.clauses.push_back(holdingClause(host->client.id(), *other));
     }
     return result;
 }

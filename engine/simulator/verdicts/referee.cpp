@@ -136,8 +136,55 @@ std::optional<std::string> missedByPersistentWatch(const Client& client, const C
     return {};
 }
 
+/// Follows each registration that a WatchFired or a ClientWatchEvent is for. A deletion fires both kinds of watch.
+void followWatches(const Event& e, CaseInput& h) {
+    const fields::Watch notification{{e}};
+    const WatchEventType type = notification.type();
+    for (Record::Watch& w : h.record.watches) {
+        const bool isItsKind =
+            type == WatchEventType::NodeDeleted || w.isOfChildren == (type == WatchEventType::NodeChildrenChanged);
+        if (w.hasArrived || w.session != notification.session() || w.path != h.trace.text(e.text) || !isItsKind)
+            continue;
+        if (e.kind == EventKind::WatchFired) {
+            w.fired = e.id;
+            w.firedAt = e.rule == RuleId::WatchMissedMeanwhile ? Zxid() : h.applied;
+            continue;
+        }
+        w.hasArrived = true;
+        const std::string name(watchEventName(type));
+        Clause notified = clauseOf(Notified, w.client, name, name);
+        if (w.fired != kNoEvent && w.firedAt.value == 0)
+            notified = continued(notified, OnReconnecting, w.client, h.client(w.client).server());
+        const TrackedItem::Kind kind = w.isOfChildren ? TrackedItem::Kind::ChildWatch : TrackedItem::Kind::DataWatch;
+        h.record.experiment.baseline().noteFiredWatch({kind, w.client, w.path}, notified);
+        h.delivery = std::move(notified);
+    }
+}
+
+/// A callback that starts as another one ends has waited for it.
+bool startsLateCallback(const Event& e, const Trace& trace) {
+    return e.kind == EventKind::CallbackStarted && fields::Watch{{e}}.type() != WatchEventType::None &&
+           trace.has(e.id - 1) &&
+           (trace.at(e.id - 1).kind == EventKind::CallbackEnded ||
+            trace.at(e.id - 1).kind == EventKind::ReplyCallbackEnded);
+}
+
+// The EventThread keeps the order, so the length of its queue says when the running entry came.
+void rememberLateCallback(const Event& started, CaseInput& h) {
+    const ClientId client = started.actor.client();
+    const EventThread& thread = h.client(client).events();
+    if (thread.idle() || thread.watcher() > 0 || h.world.traffic().has(client)) return;
+    std::size_t behind = 0;
+    const Event* queued = h.trace.newest({{EventKind::ClientEventQueued, EventKind::ClientReplyQueued}, client},
+                                         [&](const Event&) { return behind++ == thread.waiting().size(); });
+    if (!queued) return;
+    Clause waited = clauseOf(CallbackWaited, client, h.trace.text(queued->text), started.time - queued->time);
+    h.record.experiment.baseline().noteLateCallback(client, fields::Session{started}.session(), waited, queued->id);
+    h.delivery = std::move(waited);
+}
+
 // A server forgets a watch when it sends the notification, even into a connection that is dead.
-void rememberNotification(const Event& e, const CaseInput& h) {
+void rememberNotification(const Event& e, CaseInput& h) {
     Record& record = h.record;
     const ClientId client = std::max(e.actor.client(), e.peer.client());
     const int source = -1 - client.value;
@@ -154,24 +201,17 @@ void rememberNotification(const Event& e, const CaseInput& h) {
         }
     }
     if (e.kind != EventKind::WatchFired && e.kind != EventKind::ClientWatchEvent) return;
-    const WatchEventType type = fields::Watch{{e}}.type();
-    const bool isOfChildren = type == WatchEventType::NodeChildrenChanged;
-    const std::string& path = h.trace.text(e.text);
-    if (type == WatchEventType::None) return;
+    if (fields::Watch{{e}}.type() == WatchEventType::None) return;
     if (e.kind == EventKind::ClientWatchEvent || isRealClient(client)) {
         record.unheard.erase(client);
         record.experiment.withdraw(source);
-        record.experiment.baseline().noteFiredWatch(
-            {isOfChildren ? TrackedItem::Kind::ChildWatch : TrackedItem::Kind::DataWatch, client, path}, type);
     } else {
-        record.unheard[client] = path;
+        record.unheard[client] = h.trace.text(e.text);
     }
-    for (Record::Watch& w : record.watches)
-        if (e.kind == EventKind::WatchFired && w.client == client && w.isOfChildren == isOfChildren && w.path == path)
-            w.firedAt = h.applied;
+    followWatches(e, h);
 }
 
-void remember(const Event& e, const CaseInput& h) {
+void remember(const Event& e, CaseInput& h) {
     Record& record = h.record;
     if (e.kind == EventKind::LeaderEstablished) {
         if (e.actor != ActorId(record.leader)) record.deposed = record.leader;
@@ -188,7 +228,15 @@ void remember(const Event& e, const CaseInput& h) {
     if (e.rule == RuleId::RequestTooLarge)
         record.experiment.report(
             {-1, true, {{{clauseOf(TooLarge, e.peer, e.actor), Topic::Write}, Rank::Failure, e.id, e.id, true}}}, h);
+    if (startsLateCallback(e, h.trace)) rememberLateCallback(e, h);
     rememberNotification(e, h);
+}
+
+bool mattersWhileIdle(const Event& e, const OpenCases& cases, const Trace& trace) {
+    if (e.kind == EventKind::SessionExpired || (wakesCases(e.kind) && !cases.entries.empty())) return true;
+    if ((e.kind == EventKind::WatchFired || e.kind == EventKind::ClientWatchEvent) && !cases.record.watches.empty())
+        return true;
+    return (e.actor.isClient() && cases.record.unheard.contains(e.actor.client())) || startsLateCallback(e, trace);
 }
 
 void hearEvent(OpenCases& cases, const Event& e, CaseInput& h) {
@@ -228,8 +276,10 @@ void addToExperiment(OpenCases& cases, const CommandTraits& traits, const Refere
     const bool isStartUp =
         !record.leader && traits.role == CommandRole::Repair && !record.experiment.outline().hasFault();
     if (isStartUp) return;
-    if (traits.kind == CommandTraits::Kind::Files || traits.part == CommandTraits::Part::DiskHonesty)
+    if (traits.disturbs() &&
+        (traits.kind == CommandTraits::Kind::Files || traits.part == CommandTraits::Part::DiskHonesty))
         record.hasUnreliableDisk = true;
+    record.gist.reset();
     Experiment::Action action{input.first, traits, input.bookmark > std::exchange(cases.lastActionStep, input.step)};
     action.followsResult = !awaitsResult(cases);
     for (const OpenCases::Entry& entry : cases.entries)
@@ -251,8 +301,22 @@ void reportToExperiment(OpenCases::Entry& entry, const CaseResult& result, const
             rank = std::min(rank, result.isStuck || result.wasHeldUp ? Rank::Failure : Rank::Outcome);
         report.lines.push_back(
             {{clause, result.topic}, rank, h.trace.size() - 1, std::ranges::max(entry.actions), !entry.isOfFault()});
+        if (clause.id != result.ofOldWatch) continue;
+        report.lines.back().isOfOldWatch = true;
+        report.lines.back().topic = Topic::Znode;
     }
     h.record.experiment.report(report, h);
+}
+
+/// A later result of the same actions gets a number of its own only if these clauses differ. Users store the numbers,
+/// so they must not depend on the place that a result gives to an old watch or to a late notification.
+std::vector<Clause> gistOf(std::vector<ResultLine> lines) {
+    std::erase_if(lines,
+                  [](const ResultLine& line) { return line.rank > Rank::Obvious || isLateNotification(line.clause); });
+    std::ranges::stable_sort(lines, std::greater(), &ResultLine::isOfOldWatch);
+    std::vector<Clause> gist;
+    for (const ResultLine& line : std::span(lines).first(Experiment::resultLength(lines))) gist.push_back(line.clause);
+    return gist;
 }
 
 /// Until the experiment has a result, a verdict uses the clauses of the newest CaseResult.
@@ -260,6 +324,11 @@ void putIntoWords(Verdict& verdict, CaseResult newest, const CaseInput& h) {
     const Experiment& experiment = h.record.experiment;
     std::vector<ResultLine> result =
         verdict.isResult ? experiment.lines(h, h.input.services) : std::vector<ResultLine>();
+    std::vector<Clause> gist = gistOf(result);
+    const bool onlyCompletes = gist == h.record.gist;
+    if (verdict.isResult || newest.isStuck) h.record.gist = std::move(gist);
+    const bool hasMissedWatch = std::ranges::any_of(
+        result, [](const ResultLine& line) { return line.isOfOldWatch && line.isNews && line.rank <= Rank::Obvious; });
     result.resize(Experiment::resultLength(result));
     for (const ResultLine& line : result) verdict.clauses.push_back(line.clause);
     if (result.empty()) verdict.clauses = std::move(newest.clauses);
@@ -267,7 +336,8 @@ void putIntoWords(Verdict& verdict, CaseResult newest, const CaseInput& h) {
     verdict.clauses.resize(std::min<std::size_t>(verdict.clauses.size(), 2));
     verdict.topic = result.empty() ? newest.topic : Experiment::topicOf(result);
     verdict.isStuck = newest.isStuck;
-    verdict.isRoutine = !result.empty() && !verdict.isStuck && experiment.isRoutine(result, h);
+    verdict.isRoutine =
+        !result.empty() && !verdict.isStuck && (onlyCompletes || (!hasMissedWatch && experiment.isRoutine(result, h)));
     for (const Clause::Value& value : verdict.clauses.front().values) {
         const bool needsActor = verdict.actor == ActorId();
         if (const auto* actor = std::get_if<ActorId>(&value); actor && needsActor) verdict.actor = *actor;
@@ -275,6 +345,22 @@ void putIntoWords(Verdict& verdict, CaseResult newest, const CaseInput& h) {
             verdict.actor = firstOf(*servers);
         if (const auto* zxid = std::get_if<Zxid>(&value)) verdict.zxid = *zxid;
     }
+}
+
+/// A notification can reach its client, or its callback, long after the last case has closed. That completes the result
+/// of the same actions. It is routine, because it needs no picture and no number of its own.
+Verdict judgeDelivery(Verdict verdict, const OpenCases& cases, const CaseInput& h) {
+    if (!h.delivery || h.areOthersPlaying || cases.lastAction == kNoEvent) return {};
+    // As the newest outcome, it precedes the other effects of the write.
+    if (!isLateNotification(*h.delivery))
+        h.record.experiment.report(
+            {-1, true, {{{*h.delivery, Topic::Znode}, Rank::Effect, verdict.event, cases.lastAction}}}, h);
+    verdict.actions = {cases.lastAction};
+    verdict.isResult = true;
+    putIntoWords(verdict, {}, h);
+    verdict.isRoutine = true;
+    const auto isDelivery = [&h](const Clause& one) { return one.isSameFact(*h.delivery); };
+    return std::ranges::any_of(verdict.clauses, isDelivery) ? verdict : Verdict();
 }
 
 /// Without clauses if no case has anything new to say.
@@ -298,7 +384,7 @@ Verdict judgeAll(OpenCases& cases, CaseInput& h) {
     }
     std::erase_if(cases.entries,
                   [](const OpenCases::Entry& entry) { return entry.state == CaseResult::State::Closed; });
-    if (verdict.actions.empty()) return verdict;
+    if (verdict.actions.empty()) return judgeDelivery(std::move(verdict), cases, h);
     if (fault != kNoEvent && !hasFault(cases)) followStranded(cases, h, fault);
     std::ranges::sort(verdict.actions);
     verdict.isResult = !awaitsResult(cases);
@@ -325,7 +411,13 @@ Referee Referee::before(const RefereeInput& input) const {
     if (m_cases && experiment()->isAdministratorLeaving(traits)) return *this;
     Referee next = *this;
     next.m_cases = m_cases ? std::make_shared<OpenCases>(*m_cases) : std::make_shared<OpenCases>();
-    if (!any(Reach(input.world).candidates())) next.m_cases->record.lackedQuorumUntil = input.world.now();
+    verdicts::Record& record = next.m_cases->record;
+    if (any(Reach(input.world).candidates())) {
+        record.hadQuorumUntil = input.world.now();
+    } else {
+        record.lackedQuorumFrom = record.hadQuorumUntil;
+        record.lackedQuorumUntil = input.world.now();
+    }
     verdicts::addToExperiment(*next.m_cases, traits, input);
     return next;
 }
@@ -353,10 +445,10 @@ void Referee::observe(const RefereeInput& input, Trace& trace) {
         const Event& e = trace.at(id);
         if (e.kind == EventKind::Committed)
             cases.record.committed = std::max(cases.record.committed, fields::Write{e}.zxid());
+        if (e.rule == RuleId::CuratorEndsSession)
+            cases.record.experiment.baseline().noteGivenUp(Reach(input.world).client(e.actor.client()));
         isStirred = isStirred || changesRoles(e.kind);
-        isHeard = isHeard || e.kind == EventKind::SessionExpired || (wakesCases(e.kind) && !cases.entries.empty()) ||
-                  (e.kind == EventKind::WatchFired && !cases.record.watches.empty()) ||
-                  (e.actor.isClient() && cases.record.unheard.contains(e.actor.client()));
+        isHeard = isHeard || mattersWhileIdle(e, cases, trace);
     }
     if (!isStirred && !isHeard) return;
 

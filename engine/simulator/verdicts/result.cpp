@@ -48,9 +48,11 @@ std::uint64_t circumstancesOf(const Change& line, const Reach& reach) {
 
 /// A session is not its client, so an ending says "old session" once the client has a new one.
 void nameOldSession(ResultLine& line, const Reach& reach) {
-    for (const auto& [usual, ofOld] : kOldSessionWordings)
-        if (line.clause.id == usual && stateOfItem(sessionItemOf(reach.client(clientOfLine(line))), reach).exists)
-            line.clause.id = ofOld;
+    for (const auto& [usual, ofOld] : kOldSessionWordings) {
+        if (line.clause.id != usual) continue;
+        const TrackedItem present = sessionItemOf(reach.client(clientOfLine(line)));
+        if (line.item ? line.item != present : stateOfItem(present, reach).exists) line.clause.id = ofOld;
+    }
 }
 
 /// What can be said of an action that has had no outcome yet.
@@ -98,7 +100,7 @@ void markLeadsOfRelease1(std::vector<ResultLine>& lines, const CommandTraits& la
     const bool hadNoResult =
         last.part == CommandTraits::Part::ClientPort || last.part == CommandTraits::Part::Processing;
     for (ResultLine& line : lines) {
-        line.ledInRelease1 = isOfRelease1(line.clause.id);
+        line.ledInRelease1 = isOfRelease1(line.clause.id) && !isLateNotification(line.clause);
         if (line.ledInRelease1 && !(hadNoResult && line.isNews)) return;
     }
 }
@@ -137,14 +139,25 @@ std::vector<ResultLine> Experiment::changes(const Reach& reach, const ServiceObs
             found.insert(found.begin(), {std::move(*lookups), Verdict::Topic::Lookup});
     std::vector<ResultLine> lines;
     for (Change& change : found) {
-        const auto known =
-            std::ranges::find_if(m_known, [&](const ResultLine& one) { return one.clause.isSameFact(change.clause); });
+        const auto known = std::ranges::find_if(m_known, [&](const ResultLine& one) {
+            return one.clause.isSameFact(change.clause) && one.item == change.item && one.cause == change.cause;
+        });
         const Rank rank = change.clause.tail.empty()
                               ? rankOf(change.clause.id)
                               : std::min(rankOf(change.clause.id), rankOf(change.clause.tail.front().id));
-        lines.push_back({std::move(change), rank, known == m_known.end() ? INT64_MAX : known->since});
+        const EventId since = known == m_known.end() ? change.cause : known->since;
+        lines.push_back({std::move(change), rank, since});
     }
     return lines;
+}
+
+bool Experiment::isOfParticipant(const Change& line) const {
+    const std::string path = pathOfLine(line);
+    const ClientId client = clientOfLine(line);
+    const bool isAimedAt =
+        !m_faults.empty() && client && m_faults.back().client <= client && client <= m_faults.back().lastClient;
+    return isAimedAt ||
+           (path.empty() ? !client || m_outline.participants.has(client) : m_outline.participants.has(path));
 }
 
 Rank Experiment::rankInExperiment(const ResultLine& line) const {
@@ -157,11 +170,7 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
     const bool hasLeft = m_dismissed.contains(client) && (!line.isOfRequest || isPassing(line.clause.id));
     if (line.since < m_outline.first || isBuiltIn || wasNotAtRisk || hasLeft) return Rank::Hidden;
 
-    const bool isParticipant =
-        path.empty() ? !client || m_outline.participants.has(client) : m_outline.participants.has(path);
-    const bool isAimedAt =
-        !m_faults.empty() && client && m_faults.back().client <= client && client <= m_faults.back().lastClient;
-    const bool matters = isParticipant || isAimedAt || line.isOfRequest || line.rank == Rank::Loss;
+    const bool matters = isOfParticipant(line) || line.isOfRequest || line.rank == Rank::Loss;
     const bool isNews = line.since >= m_outline.lastActions;
     if (!matters && hasSurvived) return m_outline.hasFault() ? Rank::Bystander : Rank::Hidden;
     if (!matters) return isNews && line.rank < Rank::Outcome ? Rank::Aside : Rank::Listed;
@@ -176,6 +185,8 @@ Rank Experiment::rankInExperiment(const ResultLine& line) const {
         // A read asks what has become of its znode, or of a write whose client never got a reply.
         const bool isAskedFor = line.isOfRequest || (path == m_last.path && line.rank <= Rank::Survival);
         if (m_last.kind == CommandTraits::Kind::Probe && isAskedFor) return Rank::Effect;
+        // A notification would read as if the last action had caused it.
+        if (id == ClauseId::Notified || id == ClauseId::CallbackWaited) return Rank::Listed;
         if (line.isOfRequest || line.rank > Rank::Effect || m_last.role == CommandRole::Fault) return Rank::Listed;
         return m_last.role == CommandRole::Request || line.rank == Rank::Loss ? Rank::Context : Rank::Obvious;
     }
@@ -214,11 +225,14 @@ void Experiment::demoteFiller(std::vector<ResultLine>& lines) const {
     }
 }
 
-// The lines get sorted by rank. What an earlier result has told does not lead, and neither does a bystander.
+// The lines get sorted by rank. What an earlier result has told does not lead, and neither does a bystander
+// or an old watch.
 void Experiment::leadWithNews(std::vector<ResultLine>& lines, const Reach& reach) const {
+    for (ResultLine& line : lines)
+        if (line.isOfOldWatch) line.rank = std::max(line.rank, Rank::Context);
     std::ranges::stable_sort(lines, {}, &ResultLine::rank);
     auto lead = std::ranges::find_if(lines, [](const ResultLine& line) {
-        return line.isNews && line.rank <= Rank::Obvious && line.rank != Rank::Aside &&
+        return line.isNews && line.rank <= Rank::Obvious && line.rank != Rank::Aside && !line.isOfOldWatch &&
                line.clause.id != ClauseId::CommittedBy;
     });
     if (lead == lines.end()) {
@@ -231,6 +245,40 @@ void Experiment::leadWithNews(std::vector<ResultLine>& lines, const Reach& reach
     std::rotate(lines.begin(), lead, lead + 1);
 }
 
+// A fault of the servers puts everything at stake, and a client's fault only what takes part in the experiment.
+Rank Experiment::rankOfStake(const Change& stake) const {
+    using enum ClauseId;
+    constexpr std::array kSurvivals{SessionIsAlive, SessionSurvived,   KeptSession,   ZnodeStays,
+                                    ValueStays,     ZnodeCannotChange, WatchSurvived, WatchIsOpen,
+                                    KeptTurn,       KeptPlace,         LineIsStuck};
+    const ClauseId id = stake.clause.id;
+    if (id == WatchLate && isOfParticipant(stake)) return Rank::Listed;
+    if (!m_outline.hasFault() || m_dismissed.contains(clientOfLine(stake))) return Rank::Hidden;
+    if (isOfParticipant(stake) && id != StillLeads) return Rank::Listed;
+    if (std::ranges::all_of(m_faults, [](const CommandTraits& fault) { return static_cast<bool>(fault.client); }))
+        return Rank::Hidden;
+    return std::ranges::count(kSurvivals, id) > 0 ? Rank::Bystander : Rank::Listed;
+}
+
+// These lines never get into a result, so they move no boundary and no number.
+void Experiment::addStakes(std::vector<ResultLine>& lines, const Reach& reach) const {
+    const auto add = [&](const Change& stake) {
+        ResultLine line{stake, rankOfStake(stake)};
+        line.isNews = false;
+        nameOldSession(line, reach);
+        const auto same =
+            std::ranges::find_if(lines, [&](const ResultLine& one) { return one.clause.isSameFact(line.clause); });
+        if (same == lines.end()) lines.push_back(std::move(line));
+        else same->rank = std::min(same->rank, line.rank);
+    };
+    std::ranges::for_each(m_baseline.changesOfOthers(reach), add);
+    std::vector<Change> told;
+    std::ranges::copy_if(lines, std::back_inserter(told),
+                         [](const ResultLine& line) { return line.rank < Rank::Hidden; });
+    for (const Change& stake : m_baseline.stakes(reach, told))
+        if (rankOfStake(stake) < Rank::Hidden) add(stake);
+}
+
 std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObserver& services) const {
     if (!m_outline.exists()) return {};
     std::vector<ResultLine> all;
@@ -239,7 +287,9 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
             std::ranges::find_if(all, [&](const ResultLine& one) { return one.clause.isSameFact(line.clause); });
         if (same == all.end()) return all.push_back(std::move(line));
         // A watch fires on the server first, and is news again when its client hears of it.
-        if (line.item) std::tie(same->item, same->since) = std::pair(line.item, std::max(same->since, line.since));
+        if (!line.item) return;
+        if (!same->item || line.since > same->since) same->item = line.item;
+        same->since = std::max(same->since, line.since);
     };
     for (const CaseLine& outcome : m_outcomes) {
         if (outcome.circumstances && outcome.circumstances != circumstancesOf(outcome.line, reach)) continue;
@@ -280,6 +330,7 @@ std::vector<ResultLine> Experiment::lines(const Reach& reach, const ServiceObser
         if (isNeedlessAfter(all.front(), *line)) line->rank = std::max(line->rank, Rank::Listed);
         if (std::any_of(all.begin(), line, isPart)) line->rank = Rank::Hidden;
     }
+    addStakes(all, reach);
     std::ranges::stable_sort(all, {}, &ResultLine::rank);
     return all;
 }

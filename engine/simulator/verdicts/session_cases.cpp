@@ -25,7 +25,7 @@ CaseResult ConnectCase::judge(const CaseInput& h) const {
         return CaseResult::waiting(h, m_client);
     }
     h.record.experiment.touch(sessionItemOf(client), h, true);
-    if (h.isSettling(m_connected)) return {};
+    if (h.isSettling(m_connected) || (h.awaitsNotification(client) && !obstacleOf(h, m_client))) return {};
     CaseResult result = closed(client.session() == m_session ? KeptSession : Connected, client.server());
     if (m_session && client.session() != m_session) result = closed(HasNewSession);
     else if (m_wanted && client.server() != m_wanted) result = closed(ConnectedElsewhere, client.server(), m_wanted);
@@ -69,7 +69,8 @@ CaseResult SessionCase::judge(const CaseInput& h) {
                         !h.isFrozen(m_client) && client.lastHeard() > m_since && !client.isClosing();
     // Until the leader hears of the client again, the session may still expire.
     const auto isLineMoving = [&](const std::string& path) { return h.isLineMoving(path, m_since); };
-    if (isBack && std::ranges::none_of(h.record.experiment.baseline().locks(), isLineMoving) &&
+    if (isBack && !h.awaitsNotification(client) &&
+        std::ranges::none_of(h.record.experiment.baseline().locks(), isLineMoving) &&
         h.linkedWith(m_client, h.inService()).has(client.server()) && leader->canExpire(m_session) &&
         leader->expiryOf(m_session) > h.world.host(h.workingLeader).clock.at(m_since) + client.negotiated())
         return CaseResult::closed(clauseOf(KeptSession, m_client, client.server()));
@@ -92,6 +93,9 @@ CaseResult SessionCase::judgeEnded(const CaseInput& h) const {
     if (h.isSettling(m_ended) || std::ranges::any_of(ephemeralsClosedBy(*m_close), passesOn)) return {};
     const Topic topic = ephemeralsClosedBy(*m_close).empty() ? Topic::Ensemble : Topic::Znode;
     CaseResult result = CaseResult::closed(topic, endingOf(m_client, *m_close));
+    const std::vector<std::string> locks = h.record.experiment.baseline().locks();
+    for (const std::string& znode : ephemeralsClosedBy(*m_close))
+        if (std::ranges::count(locks, parentPath(znode)) > 0) result.topic = Topic::Lock;
     // A waiter's watch is only the means by which a lock is handed on.
     const auto isWaiter = [&h](ClientId id) { return !h.client(id).recipes().empty(); };
     if (!std::ranges::all_of(m_fired.clients, isWaiter)) m_fired.addTo(result, h);

@@ -4,9 +4,13 @@
 #include "engine/simulator/check/service_observer.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace zab {
 namespace {
+
+/// These bound the work for each action.
+constexpr std::size_t kMostItems = 32, kMostInLine = 16;
 
 ClientId clientWith(SessionId session, const Reach& reach) {
     for (const auto& host : reach.world.clients())
@@ -15,24 +19,26 @@ ClientId clientWith(SessionId session, const Reach& reach) {
 }
 
 /// What a client believes counts only while the leader still has its znode.
-ClientId holderOf(const std::string& path, const DataTree& tree, const Reach& reach) {
+std::map<ClientId, ItemState::Holder> holdersOfLock(const std::string& path, const DataTree& tree, const Reach& reach) {
+    std::map<ClientId, ItemState::Holder> holders;
     for (const auto& host : reach.world.clients()) {
         const RecipePart* part = host->client.recipes().find(path);
         if (!part || !tree.find(part->znode)) continue;
         const bool hasNotLeft = part->state != RecipeState::Done && part->acquired;
-        if (part->state == RecipeState::Holding || hasNotLeft) return host->client.id();
+        if (part->state == RecipeState::Holding || hasNotLeft)
+            holders[host->client.id()] = {host->client.lastSession(), host->client.connection()};
+        if (holders.size() == kMostInLine) break;
     }
-    return {};
+    return holders;
 }
 
 std::map<ClientId, std::string> awaitedAt(const std::string& path, const Reach& reach) {
-    constexpr std::size_t kMostWaiters = 16;
     std::map<ClientId, std::string> awaited;
     for (const auto& host : reach.world.clients()) {
         const RecipePart* part = host->client.recipes().find(path);
         if (part && part->state == RecipeState::Waiting && host->client.isAlive())
             awaited[host->client.id()] = part->watches;
-        if (awaited.size() == kMostWaiters) break;
+        if (awaited.size() == kMostInLine) break;
     }
     return awaited;
 }
@@ -46,10 +52,18 @@ bool hasWatch(const Client& client, const std::string& path, bool isOfChildren) 
                         : watches.data().contains(path) || watches.exist().contains(path);
 }
 
+bool isWatchDue(const Client& client, const std::string& path, bool isOfChildren, const DataTree& tree) {
+    if (!hasWatch(client, path, isOfChildren)) return false;
+    const Znode* znode = tree.find(path);
+    if (!isOfChildren && client.watches().exist().contains(path)) return znode != nullptr;
+    return !znode || (isOfChildren ? znode->pzxid : znode->mzxid) > client.lastZxid();
+}
+
 ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
     const ServerId leader = reach.workingLeader;
     const DataTree* tree = leader ? &reach.server(leader).tree() : nullptr;
     ItemState now{.owner = item.client, .epoch = leader ? reach.leading(leader)->epoch : 0};
+    if (leader) now.seenAt = reach.replica(leader).lastProcessed();
     switch (item.kind) {
         case TrackedItem::Kind::Znode:
             if (const Znode* znode = tree ? tree->find(item.path) : nullptr) {
@@ -69,8 +83,9 @@ ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
             }
             break;
         case TrackedItem::Kind::Lock:
-            now.owner = tree ? holderOf(item.path, *tree, reach) : ClientId();
-            now.exists = static_cast<bool>(now.owner);
+            if (tree) now.holders = holdersOfLock(item.path, *tree, reach);
+            now.exists = !now.holders.empty();
+            if (now.exists) now.owner = now.holders.begin()->first;
             if (now.exists) now.inLine = tree->find(item.path)->numChildren;
             if (const Znode* line = tree ? tree->find(item.path) : nullptr) now.version = line->pzxid;
             now.awaited = awaitedAt(item.path, reach);
@@ -83,9 +98,30 @@ ItemState stateOfItem(const TrackedItem& item, const Reach& reach) {
     return now;
 }
 
+// A session that its client has left will end whatever comes next, so its end is not the next fault's result.
+void Baseline::takeOtherSessions(const Reach& reach) {
+    const auto isLeft = [&reach](const Entry& one) {
+        return one.item.kind == TrackedItem::Kind::Session && one.item != sessionItemOf(reach.client(one.item.client));
+    };
+    std::erase_if(m_others, std::not_fn(isLeft));
+    std::ranges::copy_if(m_entries, std::back_inserter(m_others), isLeft);
+    std::erase_if(m_entries, isLeft);
+    for (const auto& host : reach.world.clients()) {
+        if (m_others.size() >= kMostInLine) break;
+        const TrackedItem item = sessionItemOf(host->client);
+        if (host->client.isReal() || reach.world.traffic().has(item.client)) continue;
+        if (reach.leadersTree().sessionTimeout(item.session) && std::ranges::count(m_entries, item, &Entry::item) == 0)
+            m_others.push_back({item, {}});
+    }
+    for (Entry& other : m_others) other = {other.item, stateOfItem(other.item, reach), !isLeft(other)};
+    std::erase_if(m_others, [](const Entry& other) { return !other.before.exists; });
+}
+
 void Baseline::take(const Reach& reach) {
     ZAB_CHECK(reach.workingLeader);
-    for (Entry& entry : m_entries) entry = {entry.item, stateOfItem(entry.item, reach)};
+    takeOtherSessions(reach);
+    for (Entry& entry : m_entries) entry = {entry.item, stateOfItem(entry.item, reach), true};
+    m_lateCallback.reset();
     m_targets.clear();
     m_time = reach.world.now();
     m_leader = reach.workingLeader;
@@ -95,7 +131,7 @@ void Baseline::take(const Reach& reach) {
 }
 
 void Baseline::touch(const TrackedItem& item, const Reach& reach, bool isChanged) {
-    constexpr std::size_t kMostItems = 32;  // bounds the work for each action
+    if (reach.workingLeader) std::erase_if(m_others, [&item](const Entry& other) { return other.item == item; });
     const auto known = std::ranges::find(m_entries, item, &Entry::item);
     if (known != m_entries.end()) {
         std::rotate(m_entries.begin(), known, known + 1);
@@ -106,9 +142,15 @@ void Baseline::touch(const TrackedItem& item, const Reach& reach, bool isChanged
     }
 }
 
-void Baseline::noteFiredWatch(const TrackedItem& watch, WatchEventType type) {
-    if (const auto known = std::ranges::find(m_entries, watch, &Entry::item); known != m_entries.end())
-        known->fired = type;
+// A registration fires once. A later notification about the same znode is for another watch, such as a persistent one.
+void Baseline::noteFiredWatch(const TrackedItem& watch, const Clause& notified) {
+    const auto known = std::ranges::find(m_entries, watch, &Entry::item);
+    if (known != m_entries.end() && !known->notified) known->notified = notified;
+}
+
+void Baseline::noteLateCallback(ClientId client, SessionId session, const Clause& waited, EventId queued) {
+    m_lateCallback = {waited, Verdict::Topic::Znode, TrackedItem{TrackedItem::Kind::DataWatch, client, {}, session},
+                      queued};
 }
 
 std::vector<std::string> Baseline::locks() const {
@@ -124,6 +166,8 @@ std::vector<std::pair<ClientId, std::string>> Baseline::ties(const Reach& reach)
         if (entry.item.path.empty()) continue;
         const ItemState now = reach.workingLeader ? stateOfItem(entry.item, reach) : entry.before;
         if (now.exists && now.owner) ties.emplace_back(now.owner, entry.item.path);
+        for (const auto& holder : now.holders)
+            if (holder.first != now.owner) ties.emplace_back(holder.first, entry.item.path);
         for (const auto& waiter : now.awaited) ties.emplace_back(waiter.first, entry.item.path);
     }
     return ties;
@@ -179,11 +223,18 @@ std::optional<Clause> blockerOfLine(const std::string& path, const Reach& reach)
     return clauseOf(ClauseId::OrphanIsFirst, owner, path);
 }
 
-Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt) {
-    const RecipePart* part = holder.recipes().find(path);
-    const Clause holds = clauseOf(ClauseId::PassedOn, holder.id(), path);
-    return part && part->token.value > 0 && part->token <= lineAt ? continued(holds, ClauseId::BecauseNextInLine)
-                                                                  : holds;
+Clause handoverTo(ClientId holder, const std::string& path, Zxid lineAt, const Reach& reach) {
+    const RecipePart* part = reach.client(holder).recipes().find(path);
+    Clause holds = clauseOf(ClauseId::PassedOn, holder, path);
+    if (!part || part->token.value <= 0 || part->token > lineAt || !reach.workingLeader) return holds;
+    bool isFirst = true;
+    for (const auto& host : reach.world.clients()) {
+        const RecipePart* other = host->client.recipes().find(path);
+        if (!other || other->token >= part->token || !reach.leadersTree().find(other->znode)) continue;
+        if (part->role != RecipeRole::Read || other->role != RecipeRole::Read) return holds;
+        isFirst = false;
+    }
+    return continued(holds, isFirst ? ClauseId::BecauseNextInLine : ClauseId::BecauseNoWriterAhead);
 }
 
 Clause endingOf(ClientId client, const Txn& close) {

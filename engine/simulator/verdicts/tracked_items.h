@@ -27,6 +27,11 @@ struct TrackedItem {
 
 /// The state of a tracked item at one moment.
 struct ItemState {
+    struct Holder {
+        SessionId session;
+        ConnectionId connection;
+    };
+
     bool exists = false;  ///< the znode is there, the session is alive, the watch is set, or the lock is held
     Zxid version = {};    ///< the last change to the znode, or to the line of a lock
     ClientId owner = {};  ///< the client whose session the item depends on, if any
@@ -35,6 +40,8 @@ struct ItemState {
     int inLine = 0;                                ///< the number of znodes under a lock
     Epoch epoch = 0;                               ///< the leader's epoch
     std::map<ClientId, std::string> awaited = {};  ///< the znode that each waiter of a lock watches
+    std::map<ClientId, Holder> holders = {};       ///< Readers share a lock. `owner` is the first of these.
+    Zxid seenAt = {};                              ///< the last write that the leader had applied
     bool isWaiting = false;                        ///< The client's part in a recipe waits.
     std::int64_t number = -1;                      ///< the sequence number of the last element that it took
 };
@@ -43,6 +50,7 @@ struct Change {
     Clause clause;
     Verdict::Topic topic = Verdict::Topic::Ensemble;
     std::optional<TrackedItem> item = {};  ///< none for a change of the servers
+    EventId cause = INT64_MAX;             ///< If this event is known, the change is no news to any action after it.
 };
 
 /// The items that the user has touched in any experiment, with their state before the latest faults.
@@ -60,12 +68,21 @@ public:
     void touch(const TrackedItem& item, const Reach& reach, bool isChanged = false);
     /// Notes that a fault was aimed at the session, so that its survival is worth reporting.
     void aimAt(SessionId session) { m_targets.insert(session); }
-    void noteFiredWatch(const TrackedItem& watch, WatchEventType type);
+    /// The watch's client has got the notification that the clause tells of.
+    void noteFiredWatch(const TrackedItem& watch, const Clause& notified);
+    /// A notification that was queued with the event `queued` has had its turn, as the clause tells.
+    void noteLateCallback(ClientId client, SessionId session, const Clause& waited, EventId queued);
+    /// Curator has given up the client's last session by its own clock.
+    void noteGivenUp(const Client& client) { m_givenUp[client.id()] = client.lastSession(); }
     /// A leader has begun its term without a write that had been committed.
     void noteLostCommit() { m_hasLostCommit = true; }
 
     /// Returns the changes of the tracked items in their order, followed by the changes of the servers.
     std::vector<Change> changes(const Reach& reach) const;
+    /// Returns the changes of the sessions that the user has not touched, or that their clients had left before.
+    std::vector<Change> changesOfOthers(const Reach& reach) const;
+    /// Returns the present state of all that the latest faults have put at stake, unless `told` has a line about it.
+    std::vector<Change> stakes(const Reach& reach, const std::vector<Change>& told) const;
     /// Returns the paths of the tracked locks and elections.
     std::vector<std::string> locks() const;
     /// Each client with a path at which it has an ephemeral znode, a watch or a place in line.
@@ -73,13 +90,23 @@ public:
 
 private:
     friend class ChangeFinder;
+    friend class StakeFinder;
     struct Entry {
         TrackedItem item;
         ItemState before;
-        std::optional<WatchEventType> fired = {};
+        bool precedesFault = false;  ///< `before` is from before the latest faults, and not from a later request.
+        std::optional<Clause> notified = {};
     };
 
+    void takeOtherSessions(const Reach& reach);
+    bool wasGivenUp(ClientId client, SessionId session) const {
+        return m_givenUp.contains(client) && m_givenUp.at(client) == session;
+    }
+
     std::vector<Entry> m_entries;  ///< the most recently touched first
+    std::vector<Entry> m_others;   ///< See changesOfOthers().
+    std::optional<Change> m_lateCallback;
+    std::map<ClientId, SessionId> m_givenUp;
     std::set<SessionId> m_targets;
     SimTime m_time = kNever;
     ServerId m_leader;
@@ -95,6 +122,8 @@ ItemState stateOfItem(const TrackedItem& item, const Reach& reach);
 
 /// Whether the client has a one-time watch of that kind on the znode.
 bool hasWatch(const Client& client, const std::string& path, bool isOfChildren);
+/// Whether the tree has a change that the client has not seen, and that fires its one-time watch on the znode.
+bool isWatchDue(const Client& client, const std::string& path, bool isOfChildren, const DataTree& tree);
 /// The session that the client has, or had when its process ended.
 inline TrackedItem sessionItemOf(const Client& client) {
     return {TrackedItem::Kind::Session, client.id(), {}, client.lastSession()};
@@ -111,8 +140,9 @@ inline const std::vector<std::string>& ephemeralsClosedBy(const Txn& close) {
 }
 /// Returns a clause if the first znode in the line is an orphan, or its client has crashed or is frozen.
 std::optional<Clause> blockerOfLine(const std::string& path, const Reach& reach);
-/// The client holds the lock now. It was next in line only if it had its present znode by the write `lineAt`.
-Clause handoverTo(const Client& holder, const std::string& path, Zxid lineAt);
+/// The client holds the lock now. It was next in line only if it had its present znode by the write `lineAt`, and no
+/// other client is ahead of it.
+Clause handoverTo(ClientId holder, const std::string& path, Zxid lineAt, const Reach& reach);
 /// Says how the transaction ended the client's session, and which znodes it deleted.
 Clause endingOf(ClientId client, const Txn& close);
 

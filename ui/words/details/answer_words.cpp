@@ -35,8 +35,9 @@ QString AnswerWords::bystandersLine(const std::vector<ChangeLine>& changes, cons
     for (const ChangeLine& line : changes) {
         if (line.rank != Rank::Bystander) continue;
         const QString name = nameOf(line.subject, trace);
+        const bool isWatch = line.clause.id == ClauseId::WatchSurvived || line.clause.id == ClauseId::WatchIsOpen;
         if (!line.subject.path.empty()) names << name;
-        else names << (line.clause.id == ClauseId::WatchSurvived ? tr("%1's watch") : tr("%1's session")).arg(name);
+        else names << (isWatch ? tr("%1's watch") : tr("%1's session")).arg(name);
     }
     names.removeDuplicates();
     return names.isEmpty() ? QString() : tr("Left from earlier experiments: %1.").arg(listText(names));

@@ -144,6 +144,84 @@ protected:
         return false;
     }
 
+    bool isAlive(SessionId session) const { return leader().tree.sessionTimeout(session).has_value(); }
+    bool hadSession(const std::function<bool(SessionId)>& is) const {
+        return find(
+            K::ClientConnected, actor(1), [&is](const Event& e) { return is(fields::Session{e}.session()); }, 0);
+    }
+    bool hasCuratorGivenUp() const {
+        return find(K::Decided, actor(1), [](const Event& e) { return e.rule == RuleId::CuratorEndsSession; }, 0);
+    }
+    bool firedOnReconnection(ActorId server) const {
+        return find(
+            K::WatchFired, server,
+            [this](const Event& e) { return e.peer == actor(1) && e.rule == RuleId::WatchMissedMeanwhile; }, 0);
+    }
+
+    /// The client got its turn after a later write than its own. Only readers are ahead of it now, or else nobody.
+    bool hasWaitedBehind(bool readers) const {
+        const Event* created = find(K::RecipeCreated, actor(1), atPath(), 0);
+        const RecipeView* recipe = recipeIn(m_view, text(2));
+        const RecipePartView* own =
+            recipe ? findBy(recipe->parts, actor(1).client(), &RecipePartView::client) : nullptr;
+        if (!created || !own || (readers && own->options.role != RecipeRole::Read)) return false;
+        const Znode* place = leader().tree.find(own->znode);
+        for (const RecipePartView& other : recipe->parts)
+            if (const Znode* znode = leader().tree.find(other.znode); place && znode && znode->czxid < place->czxid)
+                if (!readers || other.options.role != RecipeRole::Read) return false;
+        return find(K::RecipeReleased, {}, {}, created->id) || find(K::Committed, {}, {}, created->id);
+    }
+
+    std::optional<bool> ofStakes() const {
+        switch (m_clause.id) {
+            case StillLeads:
+                return server(1).canCommit && server(1).state == ServerState::Leading &&
+                       !find(K::LeaderEstablished, {});
+            case SessionIsAlive: return isAlive(client().lastSession);
+            case OldSessionIsAlive:
+                return hadSession(
+                    [this](SessionId one) { return (one != client().session || client().expired) && isAlive(one); });
+            case OldSessionLost:
+                return !m_lab.checker().violations().empty() &&
+                       hadSession([this](SessionId one) { return one != client().lastSession && !isAlive(one); });
+            case CuratorGaveUp: return hasCuratorGivenUp();
+            case NoSessionCanExpire:
+            case ZnodeCannotChange: return count([](const ServerView& s) { return s.canCommit; }) == 0;
+            case ZnodeIsMissing: return !server(2).tree.find(text(1));
+            case KeptPlace:
+                return hadSession([this](SessionId one) {
+                    return std::ranges::any_of(leader().tree.ephemeralsOf(one), [this](const std::string& znode) {
+                        return znode.starts_with(text(2) + '/');
+                    });
+                });
+            default: return {};
+        }
+    }
+
+    std::optional<bool> ofNotifications() const {
+        const auto isWatching = [this] {
+            return std::ranges::count(client().watches, text(2), &ClientWatchView::path) > 0;
+        };
+        switch (m_clause.id) {
+            case WatchIsOpen: return isWatching();
+            case WatchLate: {
+                const Znode* znode = leader().tree.find(text(2));
+                return isWatching() && (!znode || std::max(znode->mzxid, znode->pzxid) > client().lastZxid);
+            }
+            case WatchSpentOnReturn: return firedOnReconnection({}) && find(K::ClientWatchEvent, actor(1), atPath(), 0);
+            case CallbackWaits: return std::ranges::count(client().waiting, text(2), &ClientEventView::subject) > 0;
+            case CallbackWaited:
+                return find(K::CallbackStarted, actor(1), [this](const Event& started) {
+                    const auto cameThen = [&](const Event& e) {
+                        return atPath()(e) && started.time - e.time == get<SimTime>(3);
+                    };
+                    return m_trace.text(started.text).starts_with(text(2)) &&
+                           find(K::ClientEventQueued, actor(1), cameThen, 0);
+                });
+            default: return {};
+        }
+    }
+
     /// The reason with which the sentence goes on.
     bool isTailTrue() const {
         if (m_clause.tail.empty()) return true;
@@ -168,11 +246,10 @@ protected:
                 return find(K::Decided, {}, [](const Event& e) { return e.rule == RuleId::NewListLacksServers; });
             case WithoutReply: return clientIn(m_view, named())->lastReply != "OK";
             case HasOneAddress: return client().hosts == std::vector{named().server()};
-            case BecauseNextInLine: {
-                const Event* created = find(K::RecipeCreated, actor(1), atPath(), 0);
-                return created &&
-                       (find(K::RecipeReleased, {}, {}, created->id) || find(K::Committed, {}, {}, created->id));
-            }
+            case BecauseNextInLine: return hasWaitedBehind(false);
+            case BecauseNoWriterAhead: return hasWaitedBehind(true);
+            case OnReconnecting: return firedOnReconnection(named());
+            case AndSessionSurvived: return isAlive(client().session) && !find(K::ClientSessionExpired, actor(1));
             case BecauseOwnSessionLives: return leader().tree.sessionTimeout(client().session).has_value();
             case BecauseSessionLives:
                 return leader().tree.find(text(1))->ephemeralOwner == clientIn(m_view, named())->session;
@@ -238,7 +315,7 @@ protected:
             case ZnodeIsGone:
             case HasLostTurn: return !leader().tree.find(part()->znode);
             case BackWithoutTurn: return client().connected && !client().frozen && !leader().tree.find(part()->znode);
-            case GaveUpTurn: return part()->state == RecipeState::Lost;
+            case GaveUpTurn: return part()->state == RecipeState::Lost && hasCuratorGivenUp();
             case LineIsStuck: return count([this](const ServerView& s) { return leads(s); }) == 0;
             case LockTwoHolders:
             case JobTwoHolders:

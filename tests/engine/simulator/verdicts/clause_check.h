@@ -25,9 +25,11 @@ public:
 private:
     bool isFactTrue() const {
         if (const std::optional<bool> holds = ConditionCheck(m_lab, m_view, m_clause).isTrue()) return *holds;
+        if (const std::optional<bool> holds = ofStakes()) return *holds;
+        if (const std::optional<bool> holds = ofNotifications()) return *holds;
         for (const auto& [usual, ofOld] : kOldSessionWordings)
             if (m_clause.id == ofOld)
-                return leader().tree.sessionTimeout(client().lastSession) &&
+                return hadSession([this](SessionId one) { return one != client().lastSession; }) &&
                        ClauseCheck(m_lab, m_from, {usual, m_clause.values}).isTrue();
         if (const std::optional<bool> holds = ofMembers()) return *holds;
         if (m_clause.id > StillOpen) return ofItems();
@@ -318,6 +320,7 @@ private:
             case TookOver: return won && leads(server(1)) && ledBefore(actor(2)) && actor(1) != actor(2);
             case ElectedAgain: return won && leads(server(1)) && ledBefore(actor(1));
             case StoppedInSlowMotion:
+            case StoppedLongInSlowMotion:
             case StoppedSafely:
                 return hasGap() && !find(K::Committed, {}, isMissing, std::max<EventId>(0, m_from - 2000));
             case Stopped: return hasGap();

@@ -134,6 +134,23 @@ private slots:
             QVERIFY2(!ClauseCheck(run.own, 0, clause).isTrue(), qPrintable(englishOf(clause)));
     }
 
+    void theCheckRefutesWhatWasNeverAtStake() {
+        using enum ClauseId;
+        OwnPlayer run(scriptOf("servers 3\nstart all\nrun 1s\nC1 connect\nC1 create /a\nrun 1s\nC1 close\nrun 1s\n"));
+        QVERIFY(run.play());
+        const ClientId client{1};
+        const std::string path = "/a";
+        std::vector<Clause> wrong{clauseOf(StillLeads, ServerId{1}), clauseOf(NoSessionCanExpire),
+                                  clauseOf(ZnodeCannotChange, path), clauseOf(ZnodeIsMissing, path, ServerId{3}),
+                                  clauseOf(CallbackWaited, client, path, sec(1))};
+        for (const ClauseId id : {SessionIsAlive, OldSessionIsAlive, OldSessionLost, CuratorGaveUp})
+            wrong.push_back(clauseOf(id, client));
+        for (const ClauseId id : {KeptPlace, WatchIsOpen, WatchLate, WatchSpentOnReturn, CallbackWaits})
+            wrong.push_back(clauseOf(id, client, path));
+        for (const Clause& clause : wrong)
+            QVERIFY2(!ClauseCheck::isTrueInExperiment(run.own, clause), qPrintable(englishOf(clause)));
+    }
+
     void areTheSameAfterGoingBack() {
         RandomLecture run(8);
         Lab& lab = run.own;

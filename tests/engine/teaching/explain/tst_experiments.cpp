@@ -2,6 +2,7 @@
 // The result answers the last action, the story and the promise give the reason, and experiments end where they should.
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/subject_explanation.h"
+#include "tests/engine/simulator/verdicts/clause_check.h"
 #include "tests/engine/teaching/explain/told.h"
 
 #include <QtTest>
@@ -76,7 +77,10 @@ class TestExperiments : public QObject {
         add("C1 create /a~C2 watch /a persistent~cut C2; disconnect C2~C1 set /a \"x\"~heal all; run 5s",
             "The notification about /a never reached C2", "PromisesWatchOrder");
         add("C1 create /a~C2 get /a watch~cut C2; disconnect C2~C1 set /a \"x\"~heal all; run 5s",
-            "C2 kept its session *. C2's watch fired", "PromisesWatchOrder");
+            "C2's watch fired: *, but C2 was notified only when it reconnected *. C2 kept its session",
+            "PromisesWatchOrder");
+        add("C1 create /a~C2 get /a watch~C1 set /a \"x\"~crash S5; run 5s; C1 set /a \"y\"~", "C1 wrote “y”",
+            "NoPromiseOfEveryChange");
     }
 
 private slots:
@@ -135,6 +139,81 @@ private slots:
         QTEST(explanation.promise ? QString::fromUtf8(publicNameOf(explanation.promise->id)) : QString(), "promise");
         for (const ChangeLine& line : explanation.changes)
             QVERIFY2(!explain(run.own, line.subject).front().isGeneric(), qPrintable(englishOf(line.clause)));
+    }
+
+    void whatWasAtStakeHasATrueLine_data() {
+        QTest::addColumn<QString>("lines");
+        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("untold");
+        add("C1 create /a~C2 get /a watch~cut S2; C1 set /a \"x\"~",
+            "/a changed, but C2's watch notification has not arrived.");
+        add("C1 create /a~C2 get /a watch~crash S2; C1 set /a \"x\"; run 5s; C1 set /a \"y\"~",
+            "C2 was not notified again: its watch on /a fired when it reconnected");
+        add("C1 create /a~C2 get /a watch~crash S2; C1 set /a \"x\"; run 5s; C2 close~C1 set /a \"y\"~", "C1 wrote “y”",
+            "had ended with its session");
+        add("C1 create /a~C2 children /a watch~C1 delete /a~C2 close~C1 create /a~C1 create /a/b~", "C1 created /a/b",
+            "had ended with its session");
+        add("C1 create /a~C2 get /a watch~crash S3 S4 S5~",
+            "No session can expire*C2 has not been notified about /a so far.*/a cannot be changed");
+        add("C1 lock /l~C2 lock /l~crash S3~",
+            "C1 still holds /l. C2 still has its znode under /l.*C1's session is still alive.");
+        add("C1 create /e ephemeral~crash S1; run 5s", "S5 is still the leader.");
+        add("C3-C4 connect~C1 create /a~C1 create /b~crash S5; run 5s", "C3's session survived");
+        add("C1 elect /e~crash S3 S4 S5; run 30s; start S3; run 4s",
+            "C1's library, Curator, gave up its session*The servers have not ended C1's old session*C1 holds /e now",
+            "C1's session survived");
+        add("servers 3; start all~C1 connect~C1 create /a~crash all; wipe S1; wipe S2; wipe S3; C1 crash; "
+            "start all; C1 connect; run 5s",
+            "C1's old session was lost", "has been deleted");
+        add("C1 lock /l read~C2 lock /l read~C1 crash; run 15s", "C2 still holds /l.", "next in line");
+        add("C3 connect~C1 lock /l write~C3 lock /l read~C2 lock /l read~C1 crash; run 15s",
+            "C2 holds /l now, because readers share*C3 holds /l now, because it was next in line.");
+        add("C3 connect~C1 lock /l write~C3 lock /l read~C2 lock /l read~C1 release /l~",
+            "C2 holds /l now, because readers share*C3 holds /l now, because it was next in line.");
+        add("C2 callback 30s; C2 exists /a watch; C2 exists /b watch~C1 create /a; C1 create /b~",
+            "C2's notification about /b is waiting");
+        add("C2 callback 30s; C2 exists /a watch; C2 exists /b watch~C1 create /a; C1 create /b; run 31s",
+            "C2's notification about /b waited *, but C2's session survived.", "is waiting");
+        add("C1 connect S5~C1 create /a~C1 set /a \"x\"; C2 set /a \"y\" version 7~", "C2 got BADVERSION",
+            "reached the leader first");
+        add("traffic on; run 8s; crash S5~crash S4; run 12s", "on this slowed network");
+        add("C1 lock /l read~C2 lock /l read~C1 release /l~", "C2 holds the lock on /l.");
+        add("on create fail with NODEEXISTS; C1 create /a~", "C1's create request was rejected", "already existed");
+    }
+
+    void whatWasAtStakeHasATrueLine() {
+        QFETCH(QString, lines);
+        QFETCH(QString, told);
+        QFETCH(QString, untold);
+        OwnPlayer run(lectureOf(lines));
+        QVERIFY(run.play());
+        QString all;
+        for (const ChangeLine& line : whatChanged(run.own)) {
+            if (line.rank == Rank::Hidden || line.rank == Rank::Reason) continue;
+            all += wholeEnglishOf(line.clause) + ' ';
+            QVERIFY2(ClauseCheck::isTrueInExperiment(run.own, line.clause), qPrintable(all));
+        }
+        for (const QString& part : told.split('*')) QVERIFY2(all.contains(part), qPrintable(all));
+        QVERIFY2(untold.isEmpty() || !all.contains(untold), qPrintable(all));
+    }
+
+    void aZnodeThatAnotherLeaderCreatedIsNotCalledDeleted() {
+        QFile lesson(ZAB_SOURCE_DIR "/resources/lessons/20-rolling-change.lab");
+        QVERIFY(lesson.open(QIODevice::ReadOnly));
+        OwnPlayer run(scriptOf(lesson.readAll().toStdString()));
+        QVERIFY(run.play());
+        const auto idOf = [](const ChangeLine& line) { return line.clause.id; };
+        QCOMPARE(std::ranges::count(whatChanged(run.own), ClauseId::ZnodeDeleted, idOf), 0);
+        QCOMPARE(std::ranges::count(whatChanged(run.own), ClauseId::SessionGone, idOf), 0);
+        QCOMPARE(std::ranges::count(whatChanged(run.own), ClauseId::ZnodeIsMissing, idOf), 1);
+    }
+
+    void aLateNotificationCompletesTheResultOfItsWrite() {
+        OwnPlayer run(lectureOf("C2 exists /a watch~link S2-S5 latency 500ms~C1 create /a; run 3s"));
+        QVERIFY(run.play());
+        const Verdict& last = *run.own.trace().lastVerdict(run.own.trace().size());
+        QVERIFY(last.isResult && last.isRoutine);
+        QCOMPARE(std::ranges::count(last.clauses, ClauseId::Notified, &Clause::id), 1);
     }
 
     void anExperimentBegins_data() {
