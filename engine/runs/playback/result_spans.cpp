@@ -16,6 +16,9 @@ bool isServiceRestored(const Verdict& verdict) {
     return std::ranges::count(kIds, verdict.clauses.front().id) > 0;
 }
 
+/// A client connects in order to do something, and a full disk shows only with the next write.
+bool onlyPrepares(ClauseId id) { return id == ClauseId::Connected || id == ClauseId::FullUnnoticed; }
+
 class ResultReader {
 public:
     ResultReader(const Trace& trace, const ExperimentSpan& experiment, std::span<const Bookmark> bookmarks)
@@ -82,18 +85,31 @@ private:
         if ((!verdict->isResult && !verdict->isStuck) || isInMidAction(*verdict)) return;
         const bool isLater = m_trace.actionsBefore(m_untold) == m_trace.actionsBefore(verdict->event + 1);
         if (isLater && m_previous.verdict->clauses == verdict->clauses) return;
-        if (isLater && (m_playedOut.empty() || m_previous.verdict->clauses.front() == verdict->clauses.front()))
+        if (isLater &&
+            (m_playedOut.empty() || std::ranges::count(verdict->clauses, m_previous.verdict->clauses.front()) > 0))
             m_playedOut.insert(m_playedOut.end(), m_previous.actions.begin(), m_previous.actions.end());
         if (m_open.results.empty() && !m_spans.empty())
             m_open.events.first = isLater ? m_untold : actionAfter(m_untold - 1)->event;
         m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep)};
         setHarmlessFaultsAside();
+        if (completesLastSpan()) {
+            m_spans.back().shown = m_spans.back().results.size();
+            return m_spans.back().results.push_back(m_previous);
+        }
         m_open.results.push_back(m_previous);
         if (!verdict->isRoutine || !m_previous.note.empty()) closeSpan();
-        else if (!isLater && verdict->clauses.front().id == ClauseId::Connected) passFaultsOn();
+        else if (!isLater && onlyPrepares(verdict->clauses.front().id)) passFaultsOn();
     }
 
-    /// A client connects in order to do something, so a fault just before belongs to the title of what it does.
+    /// The newest result adds a consequence to the same bad news, so its picture is the better one.
+    bool completesLastSpan() const {
+        if (!m_previous.isLater || !m_previous.verdict->isRoutine || !m_previous.note.empty()) return false;
+        if (m_spans.empty() || !m_open.results.empty() || !m_spans.back().main().note.empty()) return false;
+        const Clause& first = m_previous.verdict->clauses.front();
+        return rankOf(first.id) < Rank::Outcome && first == m_spans.back().main().verdict->clauses.front();
+    }
+
+    /// A fault that has shown nothing yet belongs to the title of the next result.
     void passFaultsOn() {
         std::ranges::copy_if(m_previous.actions, std::back_inserter(m_playedOut),
                              [this](EventId action) { return m_trace.roleOf(action) == CommandRole::Fault; });

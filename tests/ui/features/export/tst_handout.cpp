@@ -56,7 +56,7 @@ class TestHandout : public ExportFixture {
     static QString withoutSpaces(QString text) { return text.remove(QRegularExpression("[\\s\\x{a0}]")); }
 
     /// A title may name an earlier action only if a verdict has followed that action's effects, or if it is a
-    /// fault after which a client has merely connected.
+    /// fault after which a client has merely connected, or a full disk that nobody has noticed.
     static void checkTitle(const std::map<EventId, KeptResult>& lines, const Seen& seen, EventId previousStop,
                            const Trace& trace) {
         const KeptResult& kept = lines.at(seen.verdict.event);
@@ -74,7 +74,9 @@ class TestHandout : public ExportFixture {
             for (const Verdict* v = &seen.verdict; v && v->event > previousStop; v = trace.lastVerdict(v->event))
                 isBehindIt = isBehindIt || std::ranges::count(v->actions, action) > 0;
             const Verdict* previous = trace.verdictAt(previousStop);
-            const bool isPassedOn = previous && previous->clauses.front().id == ClauseId::Connected &&
+            const bool isPassedOn = previous &&
+                                    (previous->clauses.front().id == ClauseId::Connected ||
+                                     previous->clauses.front().id == ClauseId::FullUnnoticed) &&
                                     trace.roleOf(action) == CommandRole::Fault;
             QVERIFY(action <= seen.verdict.event && (isBehindIt || isPassedOn));
         }
