@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Packets on their way: FIFO lines, the one-slot vote queue, loss, duplication, cut lines (§2.1, §3.7).
+#include "engine/simulator/world/close_order.h"
 #include "engine/simulator/world/world.h"
 
 #include <algorithm>
@@ -69,6 +70,7 @@ void World::transmit(PendingInput&& in, Trace& trace) {
     // A stranger's vote is always answered (§2.3), and it may answer in turn, for ever: time has to pass meanwhile.
     if (in.due == m_now && std::holds_alternative<Notification>(in.message) && !configOf(in.to.server()).isVoter(in.from.server())) in.due += msec(1);
     if (isFifo(in)) in.due = std::max(in.due, last.due);
+    if (in.from.isClient() && messageType(in.message) == MessageType::ClientConnect) in.due = dueAfterClose(in, *this);
     last.leaves = in.leaves;
     last.due = in.due;
     push(std::move(in));

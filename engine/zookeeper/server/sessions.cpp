@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connections and sessions of one server (chapter 6).
 #include "engine/zookeeper/ops/sessions.h"
+#include "engine/zookeeper/server/close_request.h"
 #include "engine/zookeeper/server/server_step.h"
 
 #include <algorithm>
@@ -42,6 +43,15 @@ void Server::Step::clientPacket(ClientId client, ConnectionId connection, const 
 // ZooKeeperServer.processConnectRequest (§6.5).
 void Server::Step::connect(ClientId client, ConnectionId connection, const ConnectRequest& request) {
     const Replica& r = m_s.m_replica;
+    // A throttled connection is read up to its closeSession, which the new connection must not cancel.
+    for (auto old = m_s.m_connections.find(client); old != m_s.m_connections.end(); old = m_s.m_connections.find(client)) {
+        std::deque<Message>& unread = old->second.unread;
+        if (std::none_of(unread.rbegin(), unread.rend(), isCloseRequest)) break;
+        const Message next = std::move(unread.front());
+        unread.pop_front();
+        --m_s.m_unread;
+        packet(old->second, next);
+    }
     close(client, false);
     if (!r.serving() && !(m_s.isReadOnly() && request.readOnly.value_or(false))) {
         m_out.decided(RuleId::ClientServerNotServing, {self().value}, client);
