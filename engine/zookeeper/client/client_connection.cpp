@@ -22,6 +22,7 @@ void Client::connect(SimTime now, ServerId server, SimTime timeout, Effects& out
         sendThreadEnds(now, out);
     }
     m_cleanups = 0;
+    if (m_stopped || m_state == State::AuthFailed) m_recipes.endWaits(now, m_id, out);
     if (!isAlive() || m_state == State::Idle) startAnew(server, timeout, out);
     else if (timeout.us > 0) m_wanted = timeout;
     if (!m_only && server.value > m_addresses) shuffleHosts(server);   // that server is newer than the handle

@@ -8,7 +8,8 @@ namespace zab {
 
 SimTime Client::runTraffic(SimTime now, Effects& out) {
     const RecipePart* turn = m_recipes.find(kTrafficLock);
-    const bool takesTurns = turn && (turn->state != RecipeState::Done || !turn->znode.empty());
+    const bool takesTurns =
+        turn && (turn->state != RecipeState::Done || !turn->znode.empty()) && !m_recipes.hasGivenUp(kTrafficLock);
     if (m_traffic.state() == TrafficJob::State::Stopping) {
         m_traffic.setState(TrafficJob::State::Off);
         m_recipes.die(out);  // the end of the session removes their znodes

@@ -18,6 +18,8 @@ public:
     void timer(RecipeContext& c);
     /// Gives back what it has, or gives up waiting.
     void leave(RecipeContext& c);
+    /// It will not ask again in a new session. Its znode stays for as long as the old session does.
+    void endWait(RecipeContext& c);
 
     SimTime deadline() const { return m_deadline; }   ///< when timer() is wanted; kNever
     /// A new one may begin at its path. Only the simulated kazoo waits for its delete first, although the real Curator does too.

@@ -50,6 +50,10 @@ public:
     void work(SimTime now, ClientId client, SessionId session, Effects& out);
     /// The process ends, and with it everything that its recipes knew.
     void die(Effects& out);
+    /// The program replaces a handle that it has closed, or that has failed to authenticate. No wait carries over.
+    void endWaits(SimTime now, ClientId client, Effects& out);
+    /// Whether the recipe at that path has lost its session and will not ask again.
+    bool hasGivenUp(const std::string& path) const;
 
     /// A call that a recipe wants to make now; the client says with which xid it was sent.
     struct Wanted {
