@@ -105,6 +105,15 @@ private slots:
         QVERIFY(
             has(run("freeze S3\nrun 1s\n", {"--summary"}), "Time without a working leader: 1\\.\\d+ s, including \\d"));
     }
+
+    void theSummaryCountsEachFaultOnce() {
+        for (const QByteArray fault : {"C1 crash", "fsync S1 1s", "link S1-S2 latency 1s", "force timeout S1",
+                                       "C1 callback 1s", "freeze C1", "cut S1-S2", "expire C1"}) {
+            const Called called = run(fault + "\nrun 1s\n", {"--summary", "--quiet"});
+            QVERIFY2(has(called, "Faults: [^,\n]*\\(1\\)\n"), qPrintable(fault + called.out + called.err));
+        }
+        QVERIFY(has(run("C1 close\nheal all\nrun 1s\n", {"--summary"}), "Faults: none"));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestZabRun)

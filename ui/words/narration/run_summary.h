@@ -27,6 +27,8 @@ private:
         std::int64_t sent = 0, failed = 0;
     };
     void addLeader(const Event& e);
+    void countFault(const Event& e);
+    QStringList faultList() const;
     QStringList requestLines() const;
 
     const Trace& m_trace;
@@ -34,6 +36,9 @@ private:
     QStringList m_leaders;  ///< the first ones
     std::int64_t m_elections = 0;
     std::map<EventKind, std::int64_t> m_faults;
+    /// These faults have no event of their own, and are counted by label. The empty label counts those that do not fit.
+    std::map<QString, std::int64_t> m_faultActions;
+    std::optional<std::pair<SimTime, QString>> m_lastFaultAction;  ///< An event at its time is counted in its place.
     std::map<ClientId, Requests> m_requests;
     std::map<std::string, SimTime> m_violations;  ///< when each property was first violated
 };
