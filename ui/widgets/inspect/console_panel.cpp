@@ -100,8 +100,7 @@ ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(paren
     connect(&m_bench.client, &LabClient::runOpened, this, &ConsolePanel::returnWaiting);
     connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] {
         m_asked.clear();
-        const QString divider = tr("— new run —");
-        if (!m_output->document()->isEmpty() && !m_output->toPlainText().endsWith(divider)) print(divider, Tone::Answer);
+        m_replaced = m_bench.feed.progress();
     });
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, &ConsolePanel::onBatch);
     connect(&m_bench.client, &LabClient::asked, this, [this] {   // a person has stopped the run, or changed it
@@ -433,6 +432,11 @@ void ConsolePanel::printOutcome(const QString& text, const QString& english) {
 
 void ConsolePanel::printNewEvents() {
     const auto [first, end] = std::exchange(m_newEvents, {});
+    if (const auto before = std::exchange(m_replaced, std::nullopt)) {   // Undo sends all the earlier events again.
+        const QString undone = undoneOrRedone(*before, m_bench.feed.progress()), divider = tr("— new run —");
+        if (!undone.isEmpty()) return listens() || !transcript().isEmpty() ? printZkCli({undone.toStdString(), zkcli::Printed::Kind::Note}) : void();
+        if (!transcript().isEmpty() && !transcript().endsWith(divider)) print(divider, Tone::Answer);
+    }
     const Trace& trace = m_bench.feed.trace();
     int printed = 0, left = 0;
     for (EventId id = first; id < end; ++id) {

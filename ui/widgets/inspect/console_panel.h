@@ -85,6 +85,7 @@ private:
     bool m_running = false;  ///< a typed `run` is on its way
     bool m_hurries = false;  ///< several lines were entered together, so zkCli commands play fast
     std::pair<EventId, EventId> m_newEvents;   ///< the range that waits for its view, which has the data of the replies
+    std::optional<Progress> m_replaced;   ///< the run that the arriving batch replaces
     QString m_listedFor;     ///< the input for which Tab has listed the choices
     QStringList m_history;
     QList<Asked> m_asked;   ///< expectations and steps whose outcome has not come yet

@@ -159,4 +159,19 @@ zkcli::Printed shellOutputOf(const zkcli::ShellLine& line, const std::string& re
     return mode.empty() ? zkcli::Printed{kNoService, PrintedKind::Error} : zkcli::Printed{mode};
 }
 
+// Quick clicks can undo several actions within one batch.
+QString undoneOrRedone(const Progress& before, const Progress& after) {
+    const auto missingLines = [](const Progress& longer, const Progress& shorter) {
+        if (!longer.actions || !shorter.redoable) return QString();
+        QStringList lines;
+        for (const TakenAction& action : *longer.actions)
+            if (!lines.isEmpty() || action == *shorter.redoable) lines << QString::fromStdString(action.last.line);
+        return lines.join(QLatin1String("; "));
+    };
+    if (const QString undone = missingLines(before, after); !undone.isEmpty())
+        return QCoreApplication::translate("ConsoleShell", "Undone: %1").arg(undone);
+    const QString redone = missingLines(after, before);
+    return redone.isEmpty() ? redone : QCoreApplication::translate("ConsoleShell", "Redone: %1").arg(redone);
+}
+
 }  // namespace zab

@@ -12,6 +12,7 @@
 namespace zab {
 
 class TraceFeed;
+struct Progress;
 
 struct ShellPlan {
     zkcli::Output output;
@@ -27,5 +28,7 @@ zkcli::Output notesOnSkippedLines(QString text);
 Scenario withAddedServers(Scenario scenario, const ClusterView& view);
 /// Returns the output of a shell line, given the server's reply to its four-letter word.
 zkcli::Printed shellOutputOf(const zkcli::ShellLine& line, const std::string& reply);
+/// The line that names what Undo or Redo did between two batches. It is empty if another run was opened instead.
+QString undoneOrRedone(const Progress& before, const Progress& after);
 
 }  // namespace zab

@@ -251,6 +251,16 @@ private slots:
         rest();
         QCOMPARE(m_window->focusWidget(), console().input());
     }
+
+    void undoAndRedoPrintOneLineEach() {
+        enter("create /a x\nget -w /a\nset /a y\ncreate /b z");
+        const QString before = console().transcript();
+        click("undo");
+        click("redo");
+        QCOMPARE(console().transcript().mid(before.size()), "\nUndone: C1 create /b \"z\"\nRedone: C1 create /b \"z\"");
+        click("sandbox.newExperiment");
+        QVERIFY(console().transcript().endsWith("— new run —"));
+    }
 };
 
 QTEST_MAIN(TestConsoleFlow)
