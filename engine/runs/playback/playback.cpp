@@ -302,6 +302,9 @@ bool Playback::run(const std::function<bool()>& isGreeting) {
     } else if (isUnderTraffic()) {
         m_pacer.waited();
         playVirtualTime(std::min(limit, before.time + scaledSlice(sliceUs, kTrafficSpeed, pacing)));
+    } else if (can().hasScript && m_simulated.skipsLoop()) {
+        m_pacer.waited();
+        playEvents(limit);
     } else {
         playEvents(std::min(limit, limitOfCountdowns(sliceUs)));
     }

@@ -29,7 +29,14 @@ bool needsTimeToRead(StepTopic topic) {
 RunSource::Played SimulatedSource::playNext(SimTime limit, bool isWatched) {
     const Trace &own = shown().lab.trace(), &beside = other().lab.trace();
     const EventId before = own.size(), besideBefore = beside.size();
+    const std::int64_t from = shown().lab.step();
     Played played{next(limit)};
+    // A lesson sets its own pace, and a compared run may have news while this one repeats itself.
+    if (!both() && !shown().player.narrates()) {
+        const LoopFinder::Sight sight = m_loops.see(shown(), from, before);
+        if (sight == LoopFinder::Sight::Repeat && own.size() > before) played.cost = Pacer::kNoiseCost;
+        if (sight != LoopFinder::Sight::Usual) return played;
+    }
     if (own.size() > before || beside.size() > besideBefore)
         played.cost =
             isAllRoutine(shown().lab, before) && isAllRoutine(other().lab, besideBefore) ? Pacer::kNoiseCost : 1;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/runs/branches/branches.h"
+#include "engine/runs/playback/loop_finder.h"
 #include "engine/runs/playback/run_source.h"
 
 namespace zab {
@@ -40,6 +41,8 @@ public:
     Unit seekCaption(int number) const;
     /// The sum of Played::cost from here to the shown run's next caption. It plays a copy, up to a limit.
     double costOfWayToCaption() const;
+    /// Whether playNext() is passing over the repeats of a loop.
+    bool skipsLoop() const { return m_loops.isSkipping(shown().lab); }
 
     Alignment alignment() const { return m_alignment; }
     void setAlignment(Alignment alignment) { m_alignment = alignment; }
@@ -48,6 +51,7 @@ private:
     LockStep* both() const { return m_branches.both(); }
 
     Branches& m_branches;
+    LoopFinder m_loops;
     Alignment m_alignment = Alignment::Time;
 };
 

@@ -315,6 +315,34 @@ private slots:
                       [](Deck& deck) { deck.playback.playScript(); }});
     }
 
+    void aLoopPlaysOnce_data() {
+        QTest::addColumn<QString>("faults");
+        for (const char* faults : {"fill S5;C1 create /a", "link S3-S4 latency 1s;crash S1;run 3s;fill S5;C1 create /a",
+                                   "fsync all dataDir 30s;crash S5"})
+            QTest::newRow(faults) << QString(faults).replace(';', '\n');
+    }
+    void aLoopPlaysOnce() {
+        QFETCH(QString, faults);
+        const std::string script = "servers 5\nstart all\nrun 1s\nC1 connect S3\nrun 1s\n" + faults.toStdString();
+        Deck watched(script), fastest(script);
+        fastest.playback.setPacing({.unlimited = true}, false);
+        for (Deck* deck : {&watched, &fastest}) {
+            deck->playback.playScript();
+            // The write has its own result, before the loop begins.
+            while ((deck->playback.isPlaying() || deck->step() < 500) && deck->nowUs < 60'000'000) {
+                deck->playback.play(false);
+                deck->pass(10);
+            }
+            QVERIFY(!deck->playback.isPlaying() && deck->step() > 500);
+        }
+        QVERIFY(watched.nowUs > 15'000'000);  // The first attempt has its usual pace.
+        QCOMPARE(watched.step(), fastest.step());
+        // After the result, there is nothing to skip to.
+        watched.playback.play(false);
+        watched.pass(1000);
+        QVERIFY(watched.step() < fastest.step() + 100);
+    }
+
 private:
     /// After each move, both compared runs are where a single one is.
     static void compareMoves(const std::vector<std::function<void(Deck&)>>& moves) {
