@@ -117,7 +117,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
     QMainWindow::resizeEvent(event);
-    m_shell->mode.set(&WindowState::size, size());
+    m_shell->mode.set(&WindowState::size, contentsRect().size());   // The lesson recorder may cover a margin.
 }
 
 void MainWindow::keyPressEvent(QKeyEvent* event) {
