@@ -196,6 +196,7 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
     std::optional<ClusterView> tidied;
     const bool hasLeftovers = hasEarlierExperiments(cluster, trace);
     if (hasLeftovers) tidied = withoutLeftovers(cluster, trace);
+    else tidied = withoutEndedSetUp(cluster, trace);
     // The Sequence view shows the past, in which a cleared server may have taken part.
     if (!options.cleared.empty() && kind != ViewKind::Sequence)
         tidied = withoutCleared(std::move(tidied).value_or(cluster), options.cleared);

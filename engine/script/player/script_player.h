@@ -129,7 +129,7 @@ public:
     bool asksQuestions() const { return m_asks; }
     /// The last step was a question.
     bool atQuestion() const;
-    /// Before the first text of a lesson that asks: what happens here only sets the stage.
+    /// Before the first text of a lesson that asks, or that opens with an aside: what happens here only sets the stage.
     bool isPreparing() const;
     /// The script ends here for good; what was undone does not come again.
     void leave();

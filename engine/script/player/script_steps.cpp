@@ -108,7 +108,13 @@ bool ScriptPlayer::atQuestion() const {
     return text && text->asks();
 }
 
-bool ScriptPlayer::isPreparing() const { return m_asks && !m_left && saysDone() == 0; }
+bool ScriptPlayer::isPreparing() const {
+    if (!tells() || saysDone() > 0) return false;
+    if (m_asks) return true;
+    for (const Statement& statement : m_script->statements)
+        if (const Say* first = textOf(statement)) return first->isAside;
+    return false;
+}
 
 /// The script is played on as far as neither the world nor the clock moves.
 Unit ScriptPlayer::settle() {

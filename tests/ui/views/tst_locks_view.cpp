@@ -89,6 +89,12 @@ private slots:
         expectLegible(ViewKind::Locks, {failed});
     }
 
+    void aLessonDoesNotShowAWaiterThatLeftBeforeItsOpeningAside() {
+        const std::string lesson = "C2 close\nrun 1s\naside \"Start\"\nC3 close\nrun 1s\nsay \"End\"\n";
+        const StageScene scene = locksOf(tests::momentAfter(lineOfClients(3) + lesson));
+        QVERIFY(textOfPart(scene, 2, "/l").isEmpty() && !textOfPart(scene, 3, "/l").isEmpty());
+    }
+
     void znodesAreThoseOfTheServerInOrder() {
         for (const tests::Moment& moment : m_moments) {
             const RecipeView* recipe = shownRecipe(moment.cluster, {});

@@ -2,6 +2,7 @@
 #include "ui/views/kit/leftovers.h"
 
 #include "engine/simulator/lab/client_handle.h"
+#include "engine/simulator/trace/aside.h"
 #include "engine/simulator/trace/event_fields.h"
 
 namespace zab {
@@ -52,6 +53,19 @@ void dropEarlierReplies(ClusterView& cluster, const Trace& trace) {
     }
 }
 
+bool hasEndedBefore(EventId start, const RecipePartView& part, const RecipeView& recipe) {
+    const bool isOver = part.state == RecipeState::Lost || part.state == RecipeState::Done;
+    return isOver && part.reason < start && !findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
+}
+
+const Event* openingAsideOf(const Trace& trace) {
+    constexpr std::size_t kLongestSetUp = 5000;  // This search runs for each frame.
+    const auto& moments = trace.moments();
+    for (std::size_t i = moments.first(); i < std::min(moments.end(), kLongestSetUp); ++i)
+        if (const Event& e = moments[i]; isLessonText(e.kind)) return e.id < trace.size() && isAside(e) ? &e : nullptr;
+    return nullptr;
+}
+
 }  // namespace
 
 bool isNarrated(const Trace& trace) {
@@ -72,12 +86,22 @@ ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace) {
     const Event* fired = trace.newest({.kinds = {EventKind::WatchFired}, .from = start});
     for (RecipeView& recipe : cluster.recipes) {
         if (!fired) recipe.wake = {};
-        std::erase_if(recipe.parts, [&](const RecipePartView& part) {
-            const bool isOver = part.state == RecipeState::Lost || part.state == RecipeState::Done;
-            return isOver && part.reason < start && !findBy(recipe.znodes, part.znode, &RecipeZnodeView::path);
-        });
+        std::erase_if(recipe.parts, [&](const RecipePartView& part) { return hasEndedBefore(start, part, recipe); });
     }
     return cluster;
+}
+
+std::optional<ClusterView> withoutEndedSetUp(const ClusterView& cluster, const Trace& trace) {
+    const Event* opening = cluster.recipes.empty() ? nullptr : openingAsideOf(trace);
+    std::optional<ClusterView> tidied;
+    for (std::size_t i = 0; opening && i < cluster.recipes.size(); ++i) {
+        const RecipeView& recipe = cluster.recipes[i];
+        const auto hasEnded = [&](const RecipePartView& part) { return hasEndedBefore(opening->id, part, recipe); };
+        if (std::ranges::none_of(recipe.parts, hasEnded)) continue;
+        if (!tidied) tidied = cluster;
+        std::erase_if(tidied->recipes[i].parts, hasEnded);
+    }
+    return tidied;
 }
 
 bool changesHands(const Event& e, bool isLine) {

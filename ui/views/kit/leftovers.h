@@ -16,6 +16,10 @@ bool hasEarlierExperiments(const ClusterView& cluster, const Trace& trace);
 /// and the packets on connections that ended during them. Clients whose sessions are over get ClientView::isLeftOver.
 ClusterView withoutLeftovers(ClusterView cluster, const Trace& trace);
 
+/// A lesson that opens with an aside does not show its set-up. This returns the cluster without the places in recipes
+/// that ended there, or nothing if it has none.
+std::optional<ClusterView> withoutEndedSetUp(const ClusterView& cluster, const Trace& trace);
+
 /// Whether the event makes a client lose its part in a recipe or, if `isLine` is set, reach the front of the line.
 bool changesHands(const Event& e, bool isLine);
 
