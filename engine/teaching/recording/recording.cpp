@@ -124,6 +124,7 @@ std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry) {
 }
 
 bool RecordedRun::passes(const Moment& moment) const {
+    if (opening && moment.steps < opening->at.steps) return false;
     const auto next =
         std::ranges::lower_bound(deeds, moment.steps, {}, [](const UserAction& deed) { return deed.at.steps; });
     return moment.past == (next == deeds.end() ? end : next->at).past;
@@ -149,6 +150,20 @@ Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string&
 
 std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document) {
     return finishSlices(recordedRunInSlices(document));
+}
+
+RecordedRun excerptOf(RecordedRun whole, std::int64_t first, std::int64_t end, std::string opening) {
+    const auto stepOfAction = [&whole](const RecordedRun::UserAction& action) {
+        const auto isEarlier = [&action](const Entry& text) { return text.at.steps <= action.at.steps; };
+        return action.at.steps + std::ranges::count_if(whole.texts, isEarlier);
+    };
+    const auto own = std::ranges::lower_bound(whole.deeds, first, {}, stepOfAction);
+    const auto later = std::ranges::lower_bound(whole.deeds, end, {}, stepOfAction);
+    if (own >= later) return whole;
+    whole.opening = Entry{.at = own->at, .text = std::move(opening), .isAside = true};
+    if (later != whole.deeds.end()) whole.end = later->at;
+    whole.deeds.erase(later, whole.deeds.end());
+    return whole;
 }
 
 }  // namespace zab::recording

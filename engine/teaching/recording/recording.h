@@ -70,6 +70,8 @@ struct RecordedRun {
     std::vector<Entry> texts;  ///< that the run has already
     std::vector<Translation> translations;
     Moment end;
+    /// An excerpt begins with this aside. The actions before it only set the lesson up.
+    std::optional<Entry> opening{};
 
     /// Whether the run passes through that point, or would if it continued. O(log actions).
     bool passes(const Moment& moment) const;
@@ -81,6 +83,10 @@ struct RecordedRun {
 /// cannot be read or has more than two million steps.
 std::variant<RecordedRun, Phrase> recordedRunOf(const std::string& document);
 Slices<std::variant<RecordedRun, Phrase>> recordedRunInSlices(const std::string& document);
+
+/// Returns the part of the run from the action at step `first` to just before the one at step `end`. Steps count
+/// captions, as in the trace. The earlier actions stay, because they decide the state and the random delays.
+RecordedRun excerptOf(RecordedRun whole, std::int64_t first, std::int64_t end, std::string opening);
 
 /// Something that a question can be about.
 struct QuestionTopic {
@@ -96,7 +102,7 @@ struct QuestionTopic {
 struct EntryCheck {
     Phrase problem;                    ///< This tells the author why the class will not see the entry as intended.
     std::optional<std::size_t> right;  ///< This is the right option, if the entry is a valid question with options.
-    /// These are a question's possible topics, taken at its answer, or else at the next question or the end of the run.
+    /// These are a question's possible topics, taken at its answer, or else at the first result that changes one.
     std::vector<QuestionTopic> outcomes;
 };
 

@@ -204,6 +204,18 @@ private:
             !m_revealed.world().clients()[static_cast<std::size_t>(id.value - 1)]->client.lastSession())
             return;
         const std::string lives = "session " + actorWords(id);
+        // The condition is about the newest session, but the question is about the one that the class sees.
+        const ClientView *before = clientIn(m_before, id), *after = clientIn(m_after, id);
+        if (before && before->lastSession && before->lastSession != after->lastSession) {
+            const std::string expired = actorWords(id) + " callback Expired";
+            const auto keepsIt = [before](const ServerView& s) {
+                return isRunning(s) && s.tree.sessionTimeout(before->lastSession);
+            };
+            if (!holds(expired, m_revealed) || std::ranges::any_of(m_after.servers, keepsIt)) return;
+            return offer(lives, say::outcomeOfSession(id),
+                         {choice(say::outcomeHasEnded, expired), choice(say::outcomeLives, "otherwise")});
+        }
+        if (before && before->lastSession && holds("no " + lives, m_asked)) return;
         offer(lives, say::outcomeOfSession(id),
               {choice(say::outcomeLives, lives), choice(say::outcomeHasEnded, "no " + lives),
                choice(say::outcomeDiffers, "otherwise")});

@@ -37,9 +37,9 @@ std::string setupOf(const RecordedRun& recordedRun, const std::string& title) {
     Scenario scenario = recordedRun.scenario;
     std::vector<std::string>& shown = scenario.shown.paths;
     for (const RecordedRun::UserAction& deed : recordedRun.deeds)
-        if (const Request* write = writeOf(deed.command); write && recordedRun.scenario.shown.paths.empty() &&
-                                                          shown.size() < kMostShown &&
-                                                          std::ranges::count(shown, write->path()) == 0)
+        if (const Request* write = writeOf(deed.command);
+            write && recordedRun.passes(deed.at) && recordedRun.scenario.shown.paths.empty() &&
+            shown.size() < kMostShown && std::ranges::count(shown, write->path()) == 0)
             shown.push_back(write->path());
     const std::vector<std::string> usual = linesIn(formatScript(Scenario(), {}, {}));
     std::string out;
@@ -122,6 +122,7 @@ public:
     Slices<Lesson> write(const std::string& title) {
         pairUp();
         m_text = setupOf(m_recordedRun, title) + "\n";
+        if (m_recordedRun.opening) co_await addOpening(*m_recordedRun.opening);
         for (std::size_t i = 0; i < m_entries.size(); ++i)
             if (m_recordedRun.passes(m_entries[i].at)) co_await addEntry(i);
         const bool endsOnAction = m_action < m_recordedRun.deeds.size();
@@ -167,10 +168,24 @@ private:
                 m_verdicts[i].problem = say::draftHasNoAnswer;
     }
 
+    /// The author's own caption at that point takes the place of the opening.
+    Slices<> addOpening(const Entry& opening) {
+        for (std::size_t i = 0; i < m_entries.size(); ++i) {
+            if (!m_recordedRun.passes(m_entries[i].at)) continue;
+            if (m_entries[i].at.steps > opening.at.steps || m_entries[i].kind != Say::Kind::Sentence) break;
+            m_ownOpening = i;
+            co_return;
+        }
+        co_await addActionsBefore(opening.at.steps);
+        m_text += co_await waitUntil(m_lab, opening.at);
+        m_text += "\n" + entryLines(opening, opening.kind, false) + "\n";
+    }
+
     Slices<> addActionsBefore(std::int64_t steps) {
         for (; m_action < m_recordedRun.deeds.size() && m_recordedRun.deeds[m_action].at.steps < steps; ++m_action) {
             const RecordedRun::UserAction& deed = m_recordedRun.deeds[m_action];
             m_text += co_await waitUntil(m_lab, deed.at);
+            closeQuestionAtResult();
             const std::string line = formatCommand(deed.command, m_recordedRun.scenario.ensemble.myIds);
             ZAB_CHECK(m_lab.execute(deed.command, line).empty());
             m_claims.look(m_lab);
@@ -201,6 +216,7 @@ private:
         m_claims.nextText(m_lab);
         m_claims.hear(claimsIn(entry.text, m_recordedRun.scenario.ensemble.myIds), i, m_lab);
         Entry told = entry;
+        told.isAside = told.isAside || m_ownOpening == i;
         if (!holdsNow(told.because))
             told.because.clear();  // the answer was moved, and a false expectation would stop the class
         std::string lines = switchTo(entry.view);
@@ -234,6 +250,15 @@ private:
     void closeQuestion() {
         if (m_asked) m_verdicts[m_asked->first].outcomes = outcomes(m_asked->second, m_lab, m_wording);
         m_asked.reset();
+    }
+
+    /// A question without an answer is about the next result, and not about the experiments after that.
+    void closeQuestionAtResult() {
+        if (!m_asked || m_isPaired[m_asked->first]) return;
+        const Verdict* last = m_lab.trace().lastVerdict(m_lab.trace().size());
+        if (!last || !last->isResult || last->step <= std::max(m_asked->second.step(), m_lab.commands().back().step))
+            return;
+        if (std::ranges::any_of(outcomes(m_asked->second, m_lab, m_wording), &QuestionTopic::changes)) closeQuestion();
     }
 
     void addRest() {
@@ -283,6 +308,7 @@ private:
     std::vector<bool> m_isPaired;                        ///< a question that has an answer, or that answer
     std::vector<std::size_t> m_judged;                   ///< the questions that are written with options
     std::optional<std::pair<std::size_t, Lab>> m_asked;  ///< This is the question whose topics are not known yet.
+    std::optional<std::size_t> m_ownOpening;
     std::optional<ViewKind> m_view;
     std::size_t m_action = 0;
 };

@@ -15,6 +15,7 @@
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QDir>
 #include <QKeyEvent>
 #include <QLabel>
@@ -123,6 +124,7 @@ void LessonRecorder::makeParts() {
             part ? row->addWidget(part, qobject_cast<QLabel*>(part) ? 1 : 0) : row->addStretch();
     };
     addRow({m_title, m_anew});
+    column->addWidget(makeExcerptList(m_draft));
     addRow({m_add[0], m_add[1], m_add[2]});
     addRow({m_away, m_back});
     column->addWidget(m_list, 1);
@@ -332,7 +334,8 @@ void LessonRecorder::refreshRows() {
     qsizetype deed = 0;
     const auto addActionsBefore = [&](std::int64_t steps) {
         for (; deed < m_actionWords.size() && m_worded->deeds[static_cast<std::size_t>(deed)].at.steps < steps; ++deed)
-            addRow(m_worded->deeds[static_cast<std::size_t>(deed)].at, m_actionWords[deed], Ink::TextSoft, 0, deed);
+            if (const recording::Moment& at = m_worded->deeds[static_cast<std::size_t>(deed)].at; m_worded->passes(at))
+                addRow(at, m_actionWords[deed], Ink::TextSoft, 0, deed);
     };
     for (const LessonDraft::Item& item : m_draft.items()) {
         addActionsBefore(item.entry.at.steps);
@@ -352,12 +355,16 @@ void LessonRecorder::refreshStage() {
     if (!isVisible()) return;
     using enum LessonDraft::Shown;
     const LessonDraft::Shown shown = m_draft.shown();
-    const QString away = shown == Trial ? tr("You are previewing the lesson. Press Page Down to continue.")
-                                        : tr("You are viewing a run that is not part of this lesson.");
-    showInLabel(*m_away, shown == ItsRun ? QString() : away, m_bench.appearance.theme().color(Ink::Accent));
+    const auto& run = m_draft.recordedRun();
+    QString away;
+    if (shown == Trial) away = tr("You are previewing the lesson. Press Page Down to continue.");
+    else if (shown == AnotherRun) away = tr("You are viewing a run that is not part of this lesson.");
+    else if (run && run->opening && !run->passes(m_draft.present()))
+        away = tr("This point is outside the chosen experiment. Click a row to go back.");
+    showInLabel(*m_away, away, m_bench.appearance.theme().color(Ink::Accent));
     m_back->setVisible(shown != ItsRun);
     m_anew->setEnabled(shown != Trial);
-    const bool isHere = m_draft.recordedRun() && shown == ItsRun;
+    const bool isHere = run && away.isEmpty();
     for (QPushButton* add : m_add) add->setEnabled(isHere);
     m_move->setEnabled(isHere && m_draft.find(m_selected));
     const QSignalBlocker silent(m_list);

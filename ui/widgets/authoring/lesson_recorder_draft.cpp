@@ -7,9 +7,11 @@
 #include "ui/features/plans/ensemble_plan.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/shell/documents.h"
+#include "ui/widgets/shell/draft_file.h"
 #include "ui/widgets/shell/window_mode.h"
 #include "ui/words/narration/step_caption.h"
 #include "ui/words/text/engine_text.h"
+#include "ui/words/text/experiment_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QDir>
@@ -20,9 +22,6 @@
 
 namespace zab {
 namespace {
-
-/// No real file has this name, so it identifies a trial run of the draft and the branches of that run.
-constexpr const char* kDraftOnTrial = "draft/lesson.lab";
 
 /// A branch shares the script of its parent run.
 bool isOfOneScript(const BranchInfo& a, const BranchInfo& b) {
@@ -83,6 +82,31 @@ void fillOptions(LessonDraft::Item& item, recording::QuestionTopic outcome) {
     item.awaitsOptions = false;
 }
 
+/// They have the numbers that the slider shows.
+std::vector<LessonDraft::Excerpt> excerptsOfRun(const Trace& trace, const Progress& progress) {
+    if (progress.branch.tells) return {};
+    const auto stepOfAction = [&trace](EventId action) {
+        const std::size_t index = trace.actionsBefore(action);
+        return index < trace.actions().end() ? trace.actions()[index].step : INT64_MAX;
+    };
+    std::vector<LessonDraft::Excerpt> found;
+    std::size_t whole = 0;
+    for (ResultSpan span : resultsOf(trace, progress.start.step, progress.branch.bookmarks)) {
+        const std::int64_t first = stepOfAction(span.events.first), end = stepOfAction(span.events.end);
+        const QString title = resultTitle(resultNumber(span, progress), span.main(), trace);
+        const int letter = std::exchange(span.letter, 0);
+        if (letter <= 1) {
+            whole = found.size();
+            found.push_back(
+                {letter == 0 ? title : LessonDraft::tr("All of experiment %1").arg(resultNumber(span, progress)),
+                 first});
+        }
+        found.at(whole).end = end;
+        if (letter > 0 && first < end && !span.main().isLater) found.push_back({title, first, end, true});
+    }
+    return found;
+}
+
 }  // namespace
 
 LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, WindowMode& mode, QObject* parent)
@@ -92,7 +116,13 @@ LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, WindowMod
     m_pause.setInterval(kTypingPauseMs);
     connect(&m_pause, &QTimer::timeout, this, &LessonDraft::review);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &LessonDraft::onBatch);
-    connect(&bench.appearance, &Appearance::languageChanged, this, &LessonDraft::review);
+    connect(&bench.appearance, &Appearance::languageChanged, this, [this] {
+        if (!m_recordedRun) return;
+        if (m_bench.feed.progress().branch == m_home)
+            m_excerpts = excerptsOfRun(m_bench.feed.trace(), m_bench.feed.progress());
+        cutRun();
+        review();
+    });
 }
 
 void LessonDraft::inBackground(Job& job, Job::Work work) {
@@ -118,6 +148,8 @@ void LessonDraft::startAnew() {
     m_reading.cancel(), m_reviewing.cancel();
     m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_savedText.clear(), m_recordedRun.reset();
     m_home = {};
+    m_excerpts.clear();
+    m_chosen.reset();
     m_edits = m_savedEdits = 0;
     m_reviews = false;
     onBatch();
@@ -175,6 +207,7 @@ void LessonDraft::onBatch() {
         m_bench.client.ask(SeekToTime{wanted->time});
     if (m_fetches || !isBehindTheRun()) return finishWishes();
     m_home = m_bench.feed.progress().branch;
+    m_excerpts = excerptsOfRun(m_bench.feed.trace(), m_bench.feed.progress());
     m_fetches = true;
     m_bench.client.post(FetchScript{[self = QPointer(this)](const std::string& script) {
         if (self) self->takeScript(script);
@@ -202,7 +235,8 @@ void LessonDraft::takeRecordedRun(std::variant<recording::RecordedRun, Phrase> r
         m_saveTo.clear();
         return;
     }
-    m_recordedRun = std::make_shared<const recording::RecordedRun>(std::move(std::get<recording::RecordedRun>(read)));
+    m_wholeRun = std::make_shared<const recording::RecordedRun>(std::move(std::get<recording::RecordedRun>(read)));
+    cutRun();
     if (m_edits == 0) {
         static const Script ownEnsemble = EnsemblePlan().script();  // its texts tell the lecturer what to do
         const bool isOwn =
@@ -214,6 +248,34 @@ void LessonDraft::takeRecordedRun(std::variant<recording::RecordedRun, Phrase> r
     }
     review();
     emit changed();
+}
+
+// An experiment keeps its first action while it grows.
+int LessonDraft::chosenExcerpt() const {
+    int index = -1;
+    for (int i = 0; m_chosen && i < std::ssize(m_excerpts); ++i) {
+        const Excerpt& excerpt = m_excerpts[static_cast<std::size_t>(i)];
+        if (excerpt.first == m_chosen->first && (index < 0 || m_chosen->isOneResult)) index = i;
+    }
+    return index;
+}
+
+void LessonDraft::cutRun() {
+    m_recordedRun = m_wholeRun;
+    if (chosenExcerpt() < 0) return;
+    const Excerpt& excerpt = m_excerpts[static_cast<std::size_t>(chosenExcerpt())];
+    m_recordedRun = std::make_shared<const recording::RecordedRun>(
+        recording::excerptOf(*m_wholeRun, excerpt.first, excerpt.end, tr("The experiment starts here.").toStdString()));
+}
+
+void LessonDraft::chooseExcerpt(int index) {
+    if (!m_recordedRun || index >= std::ssize(m_excerpts)) return;
+    m_chosen.reset();
+    if (index >= 0) m_chosen = m_excerpts[static_cast<std::size_t>(index)];
+    cutRun();
+    edited();
+    const std::optional<recording::Entry>& opening = m_recordedRun->opening;
+    if (opening && !m_recordedRun->passes(present())) goTo(opening->at);
 }
 
 void LessonDraft::review() {
@@ -388,7 +450,7 @@ void LessonDraft::finishWishes() {
     if (shown() != Shown::Trial) m_viewBeforeTrial = m_mode.state().chosenView;
     m_mode.set(&WindowState::chosenView, {});  // The author's own choice would outrank the lesson's views.
     m_documents.openBeside(std::get<Script>(parseScript(m_text, kDraftOnTrial)), shown() == Shown::Trial);
-    if (!m_items.empty()) m_bench.client.nextBeat();
+    if (!m_items.empty() || m_recordedRun->opening) m_bench.client.nextBeat();
 }
 
 void LessonDraft::write(const QString& path) {

@@ -27,6 +27,12 @@ public:
         recording::QuestionTopic about{};  ///< A question keeps a copy of the topic that supplied its options.
         bool awaitsOptions = false;        ///< A new question uses the first outcome until it is edited or answered.
     };
+    /// An experiment, or one result of it, to which the lesson can be limited.
+    struct Excerpt {
+        QString title;
+        std::int64_t first = 0, end = 0;  ///< the steps of its first action, and of the first action after it
+        bool isOneResult = false;
+    };
     /// What the stage shows.
     enum class Shown : std::uint8_t {
         ItsRun,
@@ -44,6 +50,9 @@ public:
 
     /// Null until the run has been read.
     const std::shared_ptr<const recording::RecordedRun>& recordedRun() const { return m_recordedRun; }
+    const std::vector<Excerpt>& excerpts() const { return m_excerpts; }
+    /// Returns the index in excerpts(), or -1 if the lesson has the whole run.
+    int chosenExcerpt() const;
     /// In the order of the run.
     const std::vector<Item>& items() const { return m_items; }
     const Item* find(int id) const;
@@ -62,6 +71,8 @@ public:
     bool canUndo() const { return !m_undone.empty(); }
 
     void setTitle(std::string title);
+    /// Takes a value like that of chosenExcerpt(), and goes to that excerpt unless the window shows a point in it.
+    void chooseExcerpt(int index);
     /// Adds an item at the current point in the run and in the current view, and returns its id.
     int add(Say::Kind kind, std::string text);
     // The next four functions ignore an unknown id.
@@ -96,6 +107,7 @@ private:
     void onBatch();
     void takeScript(const std::string& script);
     void takeRecordedRun(std::variant<recording::RecordedRun, Phrase> read);
+    void cutRun();
     void review();
     void takeLesson(recording::Lesson lesson);
     void finishWishes();
@@ -108,7 +120,9 @@ private:
     WindowMode& m_mode;
     std::string m_title, m_document, m_text, m_savedText;
     std::vector<Item> m_items, m_undone;
-    std::shared_ptr<const recording::RecordedRun> m_recordedRun;
+    std::shared_ptr<const recording::RecordedRun> m_wholeRun, m_recordedRun;
+    std::vector<Excerpt> m_excerpts;
+    std::optional<Excerpt> m_chosen;
     BranchInfo m_home;  ///< This is the lesson's branch as it was when its document was requested.
     std::optional<recording::Moment> m_goingTo;
     QString m_saveTo;

@@ -51,6 +51,7 @@ LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
     column->addWidget(m_text);
     column->addWidget(m_question);
     question->addLayout(about);
+    m_about->setObjectName(QStringLiteral("about"));
     about->addWidget(m_aboutLabel);
     about->addWidget(m_about, 1);
     for (std::size_t i = 0; i < m_rows.size(); ++i) makeRow(i, *question);
@@ -279,6 +280,27 @@ bool LessonEntryEditor::eventFilter(QObject* watched, QEvent* event) {
         return false;
     focusNextChild();
     return true;
+}
+
+QComboBox* makeExcerptList(LessonDraft& draft) {
+    auto* list = new QComboBox;
+    list->setObjectName(QStringLiteral("excerpt"));
+    list->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    list->hide();
+    QObject::connect(list, &QComboBox::activated, &draft, [&draft](int row) { draft.chooseExcerpt(row - 1); });
+    QObject::connect(&draft, &LessonDraft::changed, list, [&draft, list] {
+        QStringList titles{LessonDraft::tr("All experiments")}, listed;
+        for (const LessonDraft::Excerpt& excerpt : draft.excerpts()) titles << excerpt.title;
+        for (int i = 0; i < list->count(); ++i) listed << list->itemText(i);
+        if (titles != listed) {
+            list->clear();
+            list->addItems(titles);
+        }
+        list->setAccessibleName(LessonDraft::tr("The experiments that the lesson shows"));
+        list->setCurrentIndex(draft.chosenExcerpt() + 1);
+        list->setVisible(draft.excerpts().size() > 1 || draft.chosenExcerpt() >= 0);
+    });
+    return list;
 }
 
 }  // namespace zab

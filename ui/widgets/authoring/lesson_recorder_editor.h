@@ -19,6 +19,9 @@ class QVBoxLayout;
 
 namespace zab {
 
+/// Makes the list that limits the lesson to one experiment. It hides itself while there is nothing to choose.
+QComboBox* makeExcerptList(LessonDraft& draft);
+
 class LessonEntryEditor : public QWidget {
     Q_OBJECT
 

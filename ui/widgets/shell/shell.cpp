@@ -3,6 +3,7 @@
 
 #include "engine/core/base/phrases.h"
 #include "ui/features/files/whole_file.h"
+#include "ui/widgets/shell/draft_file.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/verdict_words.h"
 
@@ -20,6 +21,7 @@ std::string WindowState::* fieldOf(PanelSpec::Area area) {
 
 /// An ensemble that the user has set up has a caption too, but it is no lesson.
 bool isLesson(const BranchInfo& branch) {
+    if (branch.tells && branch.script && branch.script->file == kDraftOnTrial) return true;
     return branch.tells && (branch.id == BranchInfo::kLesson || branch.parent != BranchInfo::kNone || branch.wasLesson);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run and texts at its moments become a lesson: what it looks like, that it plays the same, and what the run says of
 // its questions.
+#include "engine/core/base/phrases.h"
 #include "engine/core/base/prng.h"
 #include "engine/script/player/played_run.h"
 #include "engine/simulator/trace/event_fields.h"
@@ -321,6 +322,49 @@ private slots:
         d.add(Kind::Reveal, "!");
         QCOMPARE(d.refused, 0);
         QCOMPARE(changesIn(d), changes);
+    }
+
+    void anExcerptSkipsEarlierExperimentsAndDropsLaterOnes() {
+        Demonstration d(kThree);
+        d.add(Kind::Sentence, "Too early.");
+        d.type({"crash S3", "run 3s", "start S3", "run 1s"});
+        const std::int64_t first = d.run.lab.step();
+        const std::uint64_t setUp = historyOf(d.run.lab);
+        d.add(Kind::Sentence, "My opening.");
+        d.type({"C1 create /b", "run 1s"});
+        d.add(Kind::Sentence, "Created.");
+        const std::int64_t end = d.run.lab.step();
+        const std::uint64_t result = historyOf(d.run.lab);
+        d.type({"crash S1", "run 1s"});
+        const RecordedRun excerpt =
+            excerptOf(std::get<RecordedRun>(recordedRunOf(d.run.player.document())), first, end, "Start.");
+        for (const char* opening : {"aside \"My opening.\"", "aside \"Start.\""}) {
+            const Lesson lesson = finishSlices(lessonOf(excerpt, "T", d.entries, english));
+            const QString text = QString::fromStdString(lesson.text);
+            QVERIFY2(text.contains(opening) && text.contains("show /b\n"), qPrintable(text));
+            QVERIFY(!lesson.verdicts.front().problem.empty() && lesson.verdicts.back().problem.empty());
+            PlayedRun played(scriptOf(lesson.text));
+            played.player.stepForward(StepSize::Normal);
+            QCOMPARE(historyOf(played.lab), setUp);
+            played.player.play();
+            QCOMPARE(historyOf(played.lab), result);
+            QCOMPARE(played.player.says(), 2);
+            d.entries.erase(d.entries.begin() + 1);
+        }
+    }
+
+    void aQuestionIsAboutItsOwnResultAndItsOwnSession() {
+        Demonstration d(kThree);
+        d.type({"C1 elect /e", "run 1s", "C2 elect /e", "run 1s", "freeze C1"});
+        d.add(Kind::Question, "?");
+        d.type({"run 15s", "thaw C1", "run 5s", "crash S3", "run 5s"});
+        const std::vector<QuestionTopic> topics = d.lesson().verdicts.front().outcomes;
+        QCOMPARE(topics.at(0).key, "holder /e");
+        QVERIFY(topics.at(1).key == "session C1" && topics.at(1).changes && !topics.at(2).changes);
+        d.add(Kind::Reveal, "C1 has a new session by now.");
+        const QStringList changes = changesIn(d);
+        QVERIFY2(changes.contains(QString::fromStdString("session C1: " + english(say::outcomeHasEnded))),
+                 qPrintable(changes.join('\n')));
     }
 };
 

@@ -193,7 +193,7 @@ private slots:
     void nothingTypedIsLost() {
         askAboutTheCrash();
         QTest::keyClicks(field<QLineEdit>("belief1"), "Mine");
-        auto* about = m_recorder->findChild<QComboBox*>();
+        auto* about = field<QComboBox>("about");
         QTest::keyClick(about, Qt::Key_Down);
         restWithDraft();
         QVERIFY(field<QLineEdit>("belief1")->text().isEmpty() && text().contains("session"));
@@ -243,6 +243,40 @@ private slots:
         QCOMPARE(view().step, step);
         press(Qt::Key_PageUp);
         QVERIFY(view().step < step);
+    }
+
+    void aLessonCanHaveJustOneExperiment() {
+        trigger("sandbox.open");
+        for (const char* line : {"crash S5", "run 2s", "start S5", "run 2s", "crash S1", "run 2s", "start S1", "run 2s",
+                                 "crash S2", "run 2s"})
+            type(line);
+        trigger("lesson.record");
+        activate(*m_recorder);
+        auto* list = field<QComboBox>("excerpt");
+        const int row = list->findText("S1 crashed", Qt::MatchContains);
+        QVERIFY(list->isVisible() && row > 0);
+        emit list->activated(row);
+        use("sentence");
+        const QString lesson = QString::fromStdString(m_recorder->draft().text());
+        QVERIFY2(lesson.section("aside", 1).contains("crash S1") && !lesson.contains("crash S2"), qPrintable(lesson));
+        use("try");
+        QVERIFY(shell().mode.state().followsLesson && view().now > sec(4));
+        use("back");
+        m_window->client().ask(SeekToTime{sec(1)});
+        restWithDraft();
+        QVERIFY(field<QLabel>("away")->isVisible() && !field<QPushButton>("sentence")->isEnabled());
+        emit list->activated(0);
+        restWithDraft();
+        QVERIFY(QString::fromStdString(m_recorder->draft().text()).contains("crash S2"));
+    }
+
+    void theControlsFitBesideTheRecorder() {
+        trigger("sandbox.open");
+        m_window->resize(1366, 768);
+        m_window->setContentsMargins(0, 0, 404, 0);
+        rest();
+        const QWidget* last = button("sandbox.newExperiment");
+        QTRY_VERIFY(last->width() >= last->minimumSizeHint().width());
     }
 
 private:
