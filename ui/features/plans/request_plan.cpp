@@ -20,10 +20,9 @@ bool takesPart(const RecipePartView& part) {
     return part.state != RecipeState::Done && part.state != RecipeState::Lost;
 }
 
-const RecipeView* lastLock(const ClusterView& view) {
-    const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(), [](const RecipeView& r) {
-        return r.kind == RecipeKind::Lock && r.path != kTrafficLock;
-    });
+const RecipeView* lastLock(const ClusterView& view, RecipeKind kind = RecipeKind::Lock) {
+    const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(),
+                                    [kind](const RecipeView& r) { return r.kind == kind && r.path != kTrafficLock; });
     return found == view.recipes.rend() ? nullptr : &*found;
 }
 
@@ -94,6 +93,8 @@ QString senderOf(const RequestPlan& plan, const ClusterView& view) {
     if (!clientIn(view, client)) return QCoreApplication::translate("Shell", "by a new client");
     return QCoreApplication::translate("Shell", "by %1").arg(actorText(client));
 }
+
+std::string usualPathOf(RecipeKind kind) { return kind == RecipeKind::Election ? "/election" : "/lock"; }
 
 Request expecting(const Request& request, std::int32_t version) {
     if (request.op() == OpCode::Delete) return ops::Delete{.path = request.path(), .version = version};
@@ -245,12 +246,13 @@ RequestPlan RequestPlanner::callByOutsider(const Request& request) {
     return {{m_connects}, ClientCall{by, request}};
 }
 
-RequestPlan RequestPlanner::lock() {
+RequestPlan RequestPlanner::lock(RecipeKind kind) {
     constexpr std::size_t kFirstLine = 3;
     RecipeOptions options;
-    options.path = "/lock";
+    options.kind = kind;
+    options.path = usualPathOf(kind);
     std::vector<ClientId> inLine;
-    if (const RecipeView* lock = lastLock(m_view)) {
+    if (const RecipeView* lock = lastLock(m_view, kind)) {
         options.path = lock->path;
         options.naive = lock->naive;
         if (!lock->parts.empty()) options.like = lock->parts.back().options.like;

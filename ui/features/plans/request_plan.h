@@ -23,6 +23,9 @@ QString tipOf(const RequestPlan& plan, const ClusterView& view);
 /// Names the client of a call in a menu: "by C1", or "by a new client".
 QString senderOf(const RequestPlan& plan, const ClusterView& view);
 
+/// The path of the first lock or election that one click starts.
+std::string usualPathOf(RecipeKind kind);
+
 /// Makes a setData or a delete expect that version, where -1 means any. Other requests stay as they are.
 Request expecting(const Request& request, std::int32_t version);
 
@@ -43,7 +46,8 @@ public:
     /// notification travel.
     RequestPlan watch(const std::string& path);
     /// One more client asks for the newest lock. A new lock gets a holder and a waiter first, so that there is a line.
-    RequestPlan lock();
+    /// An election of clients has the same line.
+    RequestPlan lock(RecipeKind kind = RecipeKind::Lock);
     RequestPlan addClient();
     /// Sends the request without creating missing parents. It may connect a client.
     RequestPlan call(const Request& request);

@@ -21,6 +21,7 @@ constexpr std::pair<const char*, std::optional<ChallengeMove>> kMovesOfActions[]
     {"client.exists", ChallengeMove::Watch},
     {"client.getChildren", ChallengeMove::Watch},
     {"lock", ChallengeMove::Lock},
+    {"elect", ChallengeMove::Lock},
     {"release", ChallengeMove::Lock},
     {"recipe.start", ChallengeMove::Lock},
     {"client.add", ChallengeMove::Connect},

@@ -131,7 +131,7 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
             menu->removeAction(call);
             others->addAction(call);
         }
-        addLocks(others, actor.client());
+        for (const RecipeKind kind : {RecipeKind::Lock, RecipeKind::Election}) addLines(others, actor.client(), kind);
         menu->addMenu(others);
     }
     for (QAction* action : menu->actions()) action->setEnabled(takesCalls(*m_bench.feed.view(), actor));
@@ -283,16 +283,20 @@ void CallActions::addConditionalCalls(QMenu* menu, ActorId actor, const std::str
     race->setEnabled(found && m_shell.actions.action("race").isEnabled());
 }
 
-/// Adds an entry for each lock, with the options that its clients already use, or one for a new lock if there is none.
-void CallActions::addLocks(QMenu* menu, ClientId client) {
+/// Adds an entry for each lock or election, with the options that its clients use, or for a new one if there is none.
+void CallActions::addLines(QMenu* menu, ClientId client, RecipeKind kind) {
+    const bool isElection = kind == RecipeKind::Election;
+    const QString join = isElection ? tr("Join election %1") : tr("Request lock %1");
+    const QString leave = isElection ? tr("Leave election %1") : tr("Release lock %1");
     const auto add = [&](const QString& text, const Command& command) {
         QAction* action = menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this,
                                           [this, command] { m_requests.send({command}); });
         withCommand(action, command);
     };
     RecipeOptions options;
+    options.kind = kind;
     for (const RecipeView& lock : m_bench.feed.view()->recipes) {
-        if (lock.kind != RecipeKind::Lock) continue;
+        if (lock.kind != kind) continue;
         options.path = lock.path;
         options.naive = lock.naive;
         options.like = lock.parts.empty() ? RecipeLibrary::Curator : lock.parts.back().options.like;
@@ -300,12 +304,12 @@ void CallActions::addLocks(QMenu* menu, ClientId client) {
             return p.client == client && p.state != RecipeState::Done && p.state != RecipeState::Lost;
         };
         if (std::any_of(lock.parts.begin(), lock.parts.end(), takesPart))
-            add(tr("Release lock %1").arg(pathInMenu(lock.path)), LeaveRecipe{client, RecipeEnd::Release, lock.path});
-        else add(tr("Request lock %1").arg(pathInMenu(lock.path)), StartRecipe{client, options});
+            add(leave.arg(pathInMenu(lock.path)), LeaveRecipe{client, recipeEnd(kind, RecipeRole::None), lock.path});
+        else add(join.arg(pathInMenu(lock.path)), StartRecipe{client, options});
     }
     if (!options.path.empty()) return;
-    options.path = "/lock";
-    add(tr("Request lock %1").arg(pathInMenu(options.path)), StartRecipe{client, options});
+    options.path = usualPathOf(kind);
+    add(join.arg(pathInMenu(options.path)), StartRecipe{client, options});
 }
 
 void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {

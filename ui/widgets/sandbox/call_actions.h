@@ -53,7 +53,7 @@ private:
     void addCalls(QMenu* menu, ActorId actor, const std::string& znode);
     /// Adds the requests that expect a version. They are disabled if the znode does not exist.
     void addConditionalCalls(QMenu* menu, ActorId actor, const std::string& znode);
-    void addLocks(QMenu* menu, ClientId client);
+    void addLines(QMenu* menu, ClientId client, RecipeKind kind);
     /// Sends the request, or opens an editor if more input is needed. `znode` may be empty.
     void ask(ActorId actor, OpCode op, const std::string& znode);
     /// Opens the request editor at the card of `znode`, or else at the actor's card.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sandbox/fault_actions.h"
 
+#include "engine/simulator/world/command_traits.h"
 #include "ui/features/plans/side_plan.h"
 #include "ui/views/kit/parts.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -22,6 +23,26 @@ bool isCutAnyWay(const LinkView& link) { return link.cutAB || link.cutBA; }
 
 Command toggleLink(const LinkView& link) {
     return isCutAnyWay(link) ? Command{HealLink{link.a, link.b}} : Command{CutLink{link.a, link.b, false}};
+}
+
+bool isAnythingCut(const ClusterView& view) {
+    return hasCutLink(view) ||
+           std::ranges::any_of(view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
+}
+
+/// There are none while a link is cut, so that a partition can be healed in a network that stays slow.
+std::vector<SetLink> repairsOfPoorLinks(const Shell& shell) {
+    const ClusterView& view = *shell.bench.feed.view();
+    if (view.isReal() || isAnythingCut(view) || shell.progress().attempt) return {};
+    const Scenario& scenario = shell.bench.client.scenario();
+    const NetworkConfig& normal = scenario.network;
+    std::vector<SetLink> repairs;
+    for (const LinkView& link : view.links) {
+        const SetLink present{link.a, link.b, link.latency, link.jitter, link.lossPpm, link.duplicatePpm};
+        const SetLink repair{link.a, link.b, normal.latency, normal.jitter, normal.lossPpm, normal.duplicatePpm};
+        if (present != repair && traitsOf(present, scenario).role == CommandRole::Fault) repairs.push_back(repair);
+    }
+    return repairs;
 }
 
 }  // namespace
@@ -63,17 +84,20 @@ void FaultActions::addLinkFaults() {
                  .keys = "Ctrl+L",
                  .menu = {"faults", 10}},
                 [this] { cutLink(); });
-    const auto isAnyCut = [this] {
-        const ClusterView& view = *m_shell.bench.feed.view();
-        return hasCutLink(view) ||
-               std::ranges::any_of(view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
-    };
+    const auto hasPoorLink = [this] { return !repairsOfPoorLinks(m_shell).empty(); };
+    const auto canHeal = [this, hasPoorLink] { return isAnythingCut(*m_shell.bench.feed.view()) || hasPoorLink(); };
+    const Text ofCuts = QT_TRANSLATE_NOOP("Shell", "Heal all links");
+    const Text ofPoorLinks = QT_TRANSLATE_NOOP("Shell", "Heal slow and lossy links");
     actions.add({.id = "fault.heal",
-                 .label = QT_TRANSLATE_NOOP("Shell", "Heal all links"),
+                 .label = [=] { return hasPoorLink() ? ofPoorLinks() : ofCuts(); },
                  .keys = "Ctrl+H",
                  .menu = {"faults", 13},
-                 .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), isAnyCut}},
-                [this] { m_shell.bench.client.execute(HealAll{}); });
+                 .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), canHeal}},
+                [this] {
+                    const std::vector<SetLink> repairs = repairsOfPoorLinks(m_shell);
+                    if (repairs.empty()) m_shell.bench.client.execute(HealAll{});
+                    for (const SetLink& repair : repairs) m_shell.bench.client.execute(repair);
+                });
 }
 
 void FaultActions::addPartition() {

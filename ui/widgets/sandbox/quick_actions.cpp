@@ -5,12 +5,36 @@
 #include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/second_try.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/words/text/event_text.h"
 
 namespace zab {
 namespace {
 
 // All views have the same buttons, because a click may change the view, and the next button must not move away.
 ButtonPlace stripButton(int rank) { return {ButtonPlace::Bar::Strip, rank}; }
+
+// The strip says "by C1", but another client usually sets the watch, so this button names its own client.
+ButtonPlace watchButton(Shell& shell, const RequestTarget& target) {
+    QObject::connect(&shell, &Shell::refreshed, &target, [&shell, button = static_cast<QWidget*>(nullptr)]() mutable {
+        if (!button) button = shell.frame.findChild<FrameButton*>(QStringLiteral("watch"));
+        if (!button) return;
+        const WindowLayout& layout = shell.mode.layout();
+        const int widthWithClient = layout.stripTextPixels * 27 / 4;
+        button->setMinimumWidth(layout.hasWideStrip ? widthWithClient : 0);
+        button->setMaximumWidth(layout.hasWideStrip ? widthWithClient : QWIDGETSIZE_MAX);
+    });
+    const auto label = [&shell, &target] {
+        const ClusterView& view = *shell.bench.feed.view();
+        const WindowLayout& layout = shell.mode.layout();
+        if (!view.servers.empty() && !view.isReal() && layout.actionStrip && !layout.isPhone) {
+            const ClientId watcher = std::get<ClientCall>(target.planner().watch(target.path()).request).client;
+            if (watcher != target.planner().actingClient())
+                return QCoreApplication::translate("Shell", "Watch (%1)").arg(actorText(watcher));
+        }
+        return QCoreApplication::translate("Shell", "Watch");
+    };
+    return {ButtonPlace::Bar::Strip, 3, label};
+}
 
 void skipAhead(LabClient& client, SimTime duration) {
     RunUntil run;
@@ -40,7 +64,7 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, SecondTry& sender, 
                 .label = QT_TRANSLATE_NOOP("Shell", "Watch"),
                 .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to trigger it."),
                 .menu = {"clients", 12},
-                .button = stripButton(3)},
+                .button = watchButton(shell, target)},
                [this](RequestPlanner planner) { return planner.watch(m_target.path()); });
     addLockActions();
     // A branch of a lesson has two more buttons in its top bar, so there Race is only in the menu.
@@ -85,9 +109,15 @@ void QuickActions::addLockActions() {
                 .menu = {"clients", 13},
                 .button = stripButton(4)},
                [](RequestPlanner planner) { return planner.lock(); });
-    connect(&m_shell.actions.action("lock"), &QAction::triggered, this, [this] {
-        if (!m_shell.isShown("locks") && !m_shell.isShown("all")) m_shell.mode.set(&WindowState::chosenView, {});
-    });
+    addPlanned({.id = "elect",
+                .label = QT_TRANSLATE_NOOP("Shell", "Client election"),
+                .tip = QT_TRANSLATE_NOOP("Shell", "Another client joins the election"),
+                .menu = {"clients", 15}},
+               [](RequestPlanner planner) { return planner.lock(RecipeKind::Election); });
+    for (const char* id : {"lock", "elect"})
+        connect(&m_shell.actions.action(id), &QAction::triggered, this, [this] {
+            if (!m_shell.isShown("locks") && !m_shell.isShown("all")) m_shell.mode.set(&WindowState::chosenView, {});
+        });
     const auto release = [this] { return RequestPlanner::release(*m_shell.bench.feed.view()); };
     m_shell.actions.add({.id = "release",
                          .label = QT_TRANSLATE_NOOP("Shell", "Release"),

@@ -335,6 +335,39 @@ private slots:
         chooseFromMenu(serverCard(2), "Files on disk > Delete all");
         QCOMPARE(std::ranges::count(drawn(serverCard(2))->shapes, QString("empty disk"), &Shape::text), 1);
     }
+
+    void watchNamesItsClientIfThatIsAnotherOne() {
+        click("write");
+        QCOMPARE(button("watch")->text(), "Watch (C2)");
+        const QRect place = button("watch")->geometry();
+        chooseTarget("C1");
+        QCOMPARE(button("watch")->text(), "Watch");
+        QCOMPARE(button("watch")->geometry(), place);
+    }
+
+    void theMenusRunAClientElection() {
+        trigger("elect");
+        const auto candidates = [this] { return view().servers.back().tree.children("/election").size(); };
+        QCOMPARE(candidates(), 3U);
+        showView("overview");
+        const HitTarget second{.kind = HitKind::Client, .client = ClientId{2}};
+        chooseFromMenu(second, "Other requests > Leave election /election");
+        QCOMPARE(candidates(), 2U);
+        chooseFromMenu(second, "Other requests > Join election /election");
+        QCOMPARE(candidates(), 3U);
+    }
+
+    void healRepairsCutsAndThenSlowLinks() {
+        const auto slowLinks = [this] { return std::ranges::count(view().links, true, &LinkView::slow); };
+        for (const int server : {2, 3}) shell().bench.client.execute(SetLink{{server}, {5}, sec(1), {}, 0, 0});
+        chooseFromMenu(serverCard(4), "Cut S4 off");
+        click("fault.heal");
+        QCOMPARE(slowLinks(), 2);
+        click("fault.heal");
+        QVERIFY(slowLinks() == 0 && !button("fault.heal"));
+        click("undo");
+        QCOMPARE(slowLinks(), 2);
+    }
 };
 
 QTEST_MAIN(TestCalmSandbox)
