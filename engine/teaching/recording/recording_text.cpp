@@ -6,6 +6,7 @@
 #include "engine/script/language/shown_details.h"
 #include "engine/script/player/expectation.h"
 #include "engine/script/player/played_run.h"
+#include "engine/simulator/trace/verdict.h"
 #include "engine/simulator/world/click.h"
 #include "engine/teaching/lesson_check/claim_judge.h"
 #include "engine/teaching/questions/question.h"
