@@ -159,7 +159,11 @@ public:
             entry["repeats"] = line.repeats;
             story << entry;
         }
-        for (const ChangeLine& line : m_explanation.changes) changes << jsonOf(line.clause);
+        for (const ChangeLine& line : m_explanation.changes) {
+            QJsonObject entry = jsonOf(line.clause);
+            entry["topic"] = fromStd(nameOf(line.topic()));
+            changes << entry;
+        }
         return {{"step", qint64{m_still.view->step}},
                 {"timeUs", qint64{m_still.view->now.us}},
                 {"hasOpenQuestion", m_isHidden},

@@ -66,6 +66,11 @@ std::vector<ResultLine> resultLinesOf(const Lab& lab) {
     return lines;
 }
 
+bool isSurvival(const ResultLine& line) {
+    const bool isStake = !line.isNews && line.since == kNoEvent;
+    return isStake || rankOf(line.clause.id) == Rank::Survival || rankOf(line.clause.id) == Rank::Session;
+}
+
 /// All outages since the baseline, which a failover has mostly told in its own words.
 void addOutage(std::vector<ChangeLine>& lines, const Lab& lab) {
     using enum ClauseId;
@@ -76,10 +81,32 @@ void addOutage(std::vector<ChangeLine>& lines, const Lab& lab) {
         outageOfExperiment(lab) != outages.length ||
         std::ranges::any_of(lines, [](const ChangeLine& line) { return isAboutOutage(line.clause.id); });
     const Rank rank = isTold ? Rank::Hidden : Rank::Listed;
-    lines.insert(std::ranges::upper_bound(lines, rank, {}, &ChangeLine::rank), {stopped, {}, rank});
+    const Event* last = lab.trace().find(lab.experiment()->outline().lastActions);
+    const bool isNews = last && lab.commits().outagesSince(last->time, lab.world().now()).length.us > 0;
+    lines.insert(std::ranges::upper_bound(lines, rank, {}, &ChangeLine::rank),
+                 {.clause = stopped, .subject = {}, .rank = rank, .isNews = isNews});
 }
 
 }  // namespace
+
+ResultTopic ChangeLine::topic() const {
+    const std::optional<ResultTopic> found = topicOfLine(clause.id);
+    ZAB_CHECK(found.has_value());
+    return *found;
+}
+
+std::vector<ChangeLine> answersAmong(std::vector<ChangeLine> changes) {
+    std::erase_if(changes, [](const ChangeLine& line) { return line.rank == Rank::Hidden; });
+    std::set<ResultTopic> withNews;
+    for (const ChangeLine& line : changes)
+        if (line.isNews) withNews.insert(line.topic());
+    std::erase_if(changes, [&](const ChangeLine& line) {
+        if (line.isNews || line.isSurvival || outlastsItsRequest(line.clause.id)) return false;
+        const ResultTopic topic = line.topic();
+        return topic == ResultTopic::Requests || topic == ResultTopic::Watches || withNews.contains(topic);
+    });
+    return changes;
+}
 
 SimTime outageOfExperiment(const Lab& lab) {
     const Event* fault = lab.trace().find(lab.experiment()->outline().firstFault);
@@ -89,7 +116,8 @@ SimTime outageOfExperiment(const Lab& lab) {
 std::vector<ChangeLine> whatChanged(const Lab& lab) {
     std::vector<ChangeLine> lines;
     for (const ResultLine& line : resultLinesOf(lab))
-        lines.push_back({line.clause, subjectOfChange(line), line.rank, line.ledInRelease1});
+        lines.push_back({line.clause, subjectOfChange(line), line.rank, line.ledInRelease1, line.isNews, line.topic,
+                         isSurvival(line)});
     if (lab.experiment()) addOutage(lines, lab);
     return lines;
 }
