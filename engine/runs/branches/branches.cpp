@@ -156,6 +156,7 @@ void Branches::prune(int id) {
         BranchInfo& info = each.second.info;
         if (info.parent != id) continue;
         info.parent = gone.parent;
+        info.repeatsParent = false;
         if (info.leftAt == kNoEvent || info.leftAt <= gone.leftAt) continue;
         // It has left its new parent where the pruned one did, and by the same action.
         if (!gone.deeds.empty() && !info.deeds.empty() && gone.deeds.front().step < info.deeds.front().step)
@@ -173,6 +174,8 @@ BranchInfo& Branches::addCopy(int of) {
     info.leftTime = run(of).lab.world().now();
     info.text = run(of).player.saysDone();
     info.path = m_all.at(of).info.path;
+    info.choices = m_all.at(of).info.choices;
+    std::erase_if(info.choices, [&](const ResultChoice& choice) { return choice.at.step > run(of).lab.step(); });
     Branch& copy = m_all.at(info.id);
     const Branch& original = m_all.at(of);
     copy.start = std::min(original.start, placeOf(*copy.run));

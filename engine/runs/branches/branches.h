@@ -103,6 +103,8 @@ public:
     void setBookmark(Bookmark bookmark);
     void markHere();
     void dropBookmark(std::int64_t step);
+    /// Every branch that shares that result with this one gets the choice too.
+    void setChoice(int id, const ResultChoice& choice);
     /// Without any the question has none.
     void setVotes(int id, std::int64_t step, std::vector<int> counts);
     /// The shown run, and the one beside it.
@@ -150,17 +152,24 @@ private:
         std::string written{};
         std::tuple<std::size_t, RunPlace, bool> writtenAt{};
         RunPlace start{};
-        /// Undo returns to this place in the parent if the branch's first action went back in time. It is not saved.
-        std::optional<RunPlace> rewoundFrom{};
         TakenActions actions = std::make_shared<const std::vector<TakenAction>>();
         bool hasActionsInScript =
             false;  ///< it was read from a file, which does not tell them from the script's own lines
     };
     struct Undone {
-        Branch branch;                    ///< as it was
-        int shownId = BranchInfo::kNone;  ///< after the undo
+        Branch branch;                          ///< as it was
+        int shownId = BranchInfo::kNone;        ///< after the undo
+        std::optional<BranchInfo> pinned = {};  ///< This copy keeps the notes and edits of the undone action.
     };
     void noteCommand();
+    const BranchInfo& pinUndone(Branch copy);
+    // The lecturer's work in several branches (branches_choices.cpp).
+    EventId sharedEvents(int a, int b) const;
+    /// Returns false if a choice no longer had its result, and was moved.
+    bool findChoicesAgain(int id);
+    /// Finds out whether the branch's first action has repeated those of its parent. With `takesWork`, the parent's
+    /// bookmarks and choices then come along.
+    void noteRepetition(Branch& branch, bool takesWork);
     static void notePath(BranchInfo& info, const Command* command);
     static void loadActions(Branch& branch, const SavedFuture& saved);
     void cutOff(Branch& branch, const TakenAction& undone);

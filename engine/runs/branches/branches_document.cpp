@@ -65,7 +65,7 @@ std::vector<Bookmark> Branches::retireLesson(const Script& next) {
         m_all, [&](const auto& b) { return b.second.info.wasLesson && isSameScript(*b.second.info.script, next); });
     if (earlier == m_all.end()) return {};
     BranchInfo& info = earlier->second.info;
-    if (!info.votes.empty() || !info.name.empty() || !info.note.empty())
+    if (!info.votes.empty() || !info.name.empty() || !info.note.empty() || !info.choices.empty())
         return info.bookmarks;  // the next class votes again
     std::vector<Bookmark> bookmarks = std::move(info.bookmarks);
     prune(info.id);
@@ -89,6 +89,7 @@ void Branches::load(const Document& document) {
         Branch& branch = m_all.at(m_loaded.emplace_back(id));
         BranchInfo info = future.info;
         info.id = id, info.parent = branch.info.parent, info.script = branch.info.script;
+        if (id != BranchInfo::kLesson) info.rewoundFrom = future.resumes;
         branch.info = std::move(info);
         branch.isSaved = true;
         applyBookmarks(id);
@@ -113,15 +114,18 @@ std::vector<Notice> Branches::playSaved(const Document& document, const std::fun
         std::vector<Bookmark>& marks = m_all.at(m_loaded[i]).info.bookmarks;
         std::vector<Bookmark> found = marksFoundAgain(its, marks, givesUp);
         const auto stepOf = [](const Bookmark& mark) { return mark.at.step; };
-        if ((!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) ||
-            !std::ranges::equal(found, marks, {}, stepOf, stepOf)) {
-            said.push_back({Notice::Kind::OtherWay, say::futureDiffers(static_cast<int>(i) + 1)});
+        const bool differs = (!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) ||
+                             !std::ranges::equal(found, marks, {}, stepOf, stepOf);
+        if (differs) {
             marks = std::move(found);
             applyBookmarks(m_loaded[i]);
         }
+        if (!findChoicesAgain(m_loaded[i]) || differs)
+            said.push_back({Notice::Kind::OtherWay, say::futureDiffers(static_cast<int>(i) + 1)});
         if (future.unscripted && m_loaded[i] != BranchInfo::kLesson) its.player.leave();
         if (!its.player.tells() && (!future.info.deeds.empty() || future.start != RunPlace())) passClosingLine(its);
         loadActions(m_all.at(m_loaded[i]), future);
+        noteRepetition(m_all.at(m_loaded[i]), !future.resumes);
         if (i == 0 && future.resumes && document.beside != BranchInfo::kNone && goTo(its, *future.resumes, givesUp))
             m_lessonAsLeft = std::make_unique<PlayedRun>(its);
         if (!goTo(its, future.cursor, givesUp)) return said;
@@ -163,7 +167,7 @@ Document Branches::document() {
                                     player.isLeft(),
                                     placeOf(*branch.run),
                                     {player.frontier(), player.frontierTime()},
-                                    {},
+                                    branch.info.rewoundFrom,
                                     branch.start,
                                     *branch.actions});
     }

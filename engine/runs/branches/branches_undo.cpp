@@ -2,10 +2,12 @@
 // The user's actions in a branch, and taking them back. Undo replays from a checkpoint: a copy of the run for each
 // action would keep alive all the events that a long run lets go.
 #include "engine/runs/branches/branches.h"
+#include "engine/runs/document/result_choices.h"
 #include "engine/runs/document/run_place.h"
 #include "engine/runs/document/sandbox.h"
 
 #include <algorithm>
+#include <set>
 
 namespace zab {
 namespace {
@@ -69,14 +71,22 @@ std::vector<TakenAction> actionsOfOlderFile(const Lab& lab, const BranchInfo& in
     return actions;
 }
 
-/// Bookmarks and the requests of real clients are not part of an action, so Undo must not destroy them.
-bool hasOtherWorkAfter(RunPlace place, const Lab& lab, const BranchInfo& info) {
+/// Returns the texts of the bookmarks and the edited results after that place.
+std::multiset<std::string> notesAfter(RunPlace place, const BranchInfo& info) {
+    std::multiset<std::string> notes;
+    for (const Bookmark& mark : info.bookmarks)
+        if (mark.at > place) notes.insert(mark.note);
+    for (const ResultChoice& choice : info.choices)
+        if (choice.at.step > place.step && choice.isEdited()) notes.insert(choice.title + '\n' + choice.answer);
+    return notes;
+}
+
+bool hasRealRequestAfter(RunPlace place, const Lab& lab) {
     const auto isRealRequest = [](const LoggedCommand& logged) {
         const auto* sent = std::get_if<RealSend>(&logged.command);
         return sent && sent->xid != kPingXid;
     };
-    return std::ranges::any_of(info.bookmarks, [place](const Bookmark& mark) { return mark.at > place; }) ||
-           std::ranges::any_of(commandsFromStep(lab, place.step), isRealRequest);
+    return std::ranges::any_of(commandsFromStep(lab, place.step), isRealRequest);
 }
 
 }  // namespace
@@ -109,13 +119,14 @@ void Branches::noteCommand() {
         // The time that the action let pass may have replayed earlier ones.
         const bool isInOrder = m_begun->second <= given && (all.empty() || all.back().last.step < m_begun->second.step);
         all.push_back({isInOrder ? m_begun->second : given, m_begun->first != m_shownId});
-        if (all.back().startsBranch && given < m_begun->second) branch.rewoundFrom = m_begun->second;
+        if (all.back().startsBranch && given < m_begun->second) branch.info.rewoundFrom = m_begun->second;
     } else if (all.empty()) {
         all.push_back({given});
     }
     m_begun.reset();
     all.back().last = asUserAction(logged);
     branch.actions = std::make_shared<const std::vector<TakenAction>>(std::move(all));
+    if (branch.info.rewoundFrom && branch.actions->back().startsBranch) noteRepetition(branch, true);
 }
 
 // Of an action that is under way, the commands so far are left.
@@ -184,6 +195,7 @@ void Branches::cutOff(Branch& branch, const TakenAction& undone) {
     const RunPlace end = placeOf(*branch.run);
     branch.start = std::min(branch.start, end);
     std::erase_if(info.bookmarks, [end](const Bookmark& mark) { return mark.at > end; });
+    std::erase_if(info.choices, [end](const ResultChoice& choice) { return choice.at.step > end.step; });
     const std::int64_t firstOwn = info.deeds.empty() ? end.step : info.deeds.front().step;
     info.deeds.clear();
     info.path.clear();
@@ -204,13 +216,30 @@ bool Branches::returnToParent(const Branch& branch) {
     auto there = std::make_unique<PlayedRun>(*parent->second.run);
     goTo(*there, placeOf(*branch.run));
     if (there->lab.trace().digest() != branch.run->lab.trace().digest()) return false;
-    if (branch.rewoundFrom) {
+    if (branch.info.rewoundFrom) {
         const RunPlace played{there->player.frontier(), there->player.frontierTime()};
-        goTo(*there, std::min(*branch.rewoundFrom, played));
+        goTo(*there, std::min(*branch.info.rewoundFrom, played));
     }
     parent->second.run = std::move(there);
     show(parent->first, false);
     return true;
+}
+
+// The copy leaves the shown branch here, so that an export does not tell their common past twice.
+const BranchInfo& Branches::pinUndone(Branch copy) {
+    std::vector<TakenAction> actions = *copy.actions;
+    for (TakenAction& action : actions) action.startsBranch = &action == &actions.back();
+    copy.actions = std::make_shared<const std::vector<TakenAction>>(std::move(actions));
+    BranchInfo& info = (m_all[m_nextId] = std::move(copy)).info;
+    info.id = m_nextId++;
+    info.kept = true;
+    info.parent = m_shownId;
+    info.leftAt = shown().lab.trace().size();
+    info.leftTime = shown().lab.world().now();
+    info.rewoundFrom.reset();
+    info.repeatsParent = false;
+    std::erase_if(info.bookmarks, [this](const Bookmark& mark) { return mark.at <= placeOf(shown()); });
+    return info;
 }
 
 void Branches::undo() {
@@ -226,19 +255,19 @@ void Branches::undo() {
                       .lesson = original.lesson,
                       .isSaved = original.isSaved,
                       .start = original.start,
-                      .rewoundFrom = original.rewoundFrom,
                       .actions = original.actions,
                       .hasActionsInScript = original.hasActionsInScript};
     };
     Branch asItWas = copyOf(branch);
-    const bool hasOtherWork = hasOtherWorkAfter(action.before, shown().lab, branch.info);
+    // Notes, edits and the requests of real clients are not part of an action, so Undo must not destroy them.
+    const std::multiset<std::string> notes = notesAfter(action.before, branch.info);
+    const bool areOfParent = action.startsBranch && branch.info.repeatsParent &&
+                             notes == notesAfter(action.before, m_all.at(branch.info.parent).info);
+    const bool hasOtherWork = (!notes.empty() && !areOfParent) || hasRealRequestAfter(action.before, shown().lab);
+    std::optional<BranchInfo> pinned;
     goTo(shown(), action.before);
     if (!action.startsBranch || !returnToParent(branch)) {
-        if (hasOtherWork) {
-            Branch& pinned = m_all[m_nextId] = copyOf(asItWas);
-            pinned.info.id = m_nextId++;
-            pinned.info.kept = true;
-        }
+        if (hasOtherWork) pinned = pinUndone(copyOf(asItWas));
         cutOff(branch, action);
         applyBookmarks(id);
     } else if (branch.info.kept || hasOtherWork) {
@@ -249,7 +278,7 @@ void Branches::undo() {
     }
     if (const RunPlace cursor = placeOf(*asItWas.run); cursor < action.before) goTo(shown(), cursor);  // it lay ahead
     if (m_undone.size() == kMost) m_undone.erase(m_undone.begin());
-    m_undone.push_back({std::move(asItWas), m_shownId});
+    m_undone.push_back({std::move(asItWas), m_shownId, std::move(pinned)});
     if (beside != BranchInfo::kNone) compare(beside);
 }
 
@@ -261,6 +290,7 @@ std::optional<TakenAction> Branches::redoable() const {
 void Branches::redo() {
     if (!redoable()) return;
     Branch branch = std::move(m_undone.back().branch);
+    const std::optional<BranchInfo> pinned = std::move(m_undone.back().pinned);
     m_undone.pop_back();
     BranchInfo& info = branch.info;
     const int id = info.id, beside = id == m_shownId ? m_besideId : std::min(m_besideId, m_shownId);
@@ -270,16 +300,23 @@ void Branches::redo() {
         const BranchInfo& now = since->second.info;
         info.name = now.name, info.note = now.note, info.kept = now.kept, info.parent = now.parent;
         marks = now.bookmarks;
+        if (id != m_shownId) info.choices = now.choices;
     }
     const RunPlace shared = branch.actions->back().before;
     const auto isLost = [&](const Bookmark& mark) { return id == m_shownId && mark.at > shared; };
-    if (std::erase_if(marks, isLost) > 0) {  // the restored run lacks their moments, so their run stays beside it
+    std::erase_if(marks, isLost);
+    std::erase_if(info.choices, [shared](const ResultChoice& choice) { return choice.at.step <= shared.step; });
+    for (const ResultChoice& choice : m_all.at(m_shownId).info.choices)
+        if (choice.at.step <= shared.step) putChoice(info.choices, choice);
+    // The restored run lacks the moments of later notes and edits, so their run stays beside it.
+    if (id == m_shownId && !notesAfter(shared, m_all.at(id).info).empty()) {
         Branch& marked = m_all[m_nextId] = std::move(m_all.at(id));
         marked.info.id = m_nextId++;
     }
     m_all[id] = std::move(branch);
     setShown(id);
     for (Bookmark& mark : marks) setBookmark(std::move(mark));
+    if (pinned && m_all.contains(pinned->id) && m_all.at(pinned->id).info == *pinned) prune(pinned->id);
     if (beside != BranchInfo::kNone) compare(beside);
 }
 

@@ -30,6 +30,17 @@ struct Bookmark {
     bool operator==(const Bookmark&) const = default;
 };
 
+/// What the lecturer has chosen or written for one result. An empty text leaves that part as ZabLab has it.
+struct ResultChoice {
+    RunPlace at;                                   ///< The result's verdict was reached here.
+    std::string topic = {}, line = {}, view = {};  ///< A line of What changed? narrows its topic to that line.
+    std::string title = {}, answer = {};
+
+    bool isEdited() const { return !title.empty() || !answer.empty(); }
+    bool hasOwnAnswer() const { return !answer.empty(); }
+    bool operator==(const ResultChoice&) const = default;
+};
+
 /// The opened lesson, a branch of one's own that has left it, or an ensemble of one's own beside it.
 struct BranchInfo {
     static constexpr int kLesson = 0, kNone = -1;
@@ -61,9 +72,13 @@ struct BranchInfo {
     bool wasLesson = false;              ///< it was the lesson, and has stayed when another one was opened
     std::vector<Bookmark> bookmarks;     ///< in the order of the run, at most one for a step
     std::map<std::int64_t, std::vector<int>> votes;  ///< for each option, by the step of the question
+    std::vector<ResultChoice> choices;  ///< These are in the order of the run, and cover the past that it shares.
+    /// Undo returns to this place in the parent if the branch's first action went back in time.
+    std::optional<RunPlace> rewoundFrom;
+    bool repeatsParent = false;  ///< That action then repeated the parent's actions up to there.
 
     /// A person has put something into it that no script has.
-    bool hasWork() const { return kept || !deeds.empty() || !bookmarks.empty() || !votes.empty(); }
+    bool hasWork() const { return kept || !deeds.empty() || !bookmarks.empty() || !votes.empty() || !choices.empty(); }
     bool operator==(const BranchInfo&) const = default;
 };
 

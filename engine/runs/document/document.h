@@ -14,7 +14,8 @@ struct SavedFuture {
     int fileBranch = 0;       ///< instead of lines: which branch of the lesson's file it is, from 2
     bool unscripted = false;  ///< a person has left its lesson: its texts are past, and say nothing any more
     RunPlace cursor{}, played{};
-    std::optional<RunPlace> resumes{};   ///< of a lesson that a comparison has taken along: where it was left
+    /// The lesson was left here when a comparison took it along. For any other branch, see BranchInfo::rewoundFrom.
+    std::optional<RunPlace> resumes{};
     RunPlace start{};                    ///< see Branches::start()
     std::vector<TakenAction> actions{};  ///< of their last commands, a file has only the steps
 };

@@ -27,6 +27,26 @@ std::string variationWords(const Variation& variation) {
     return {};
 }
 
+std::string choiceWords(const ResultChoice& choice) {
+    std::string words = "result " + placeWords(choice.at);
+    const auto add = [&words](const char* key, const std::string& text) {
+        if (!text.empty()) words.append(" ").append(key).append(" ").append(script::quoted(text));
+    };
+    add("topic", choice.topic);
+    add("line", choice.line);
+    add("view", choice.view);
+    add("named", choice.title);
+    add("answer", choice.answer);
+    return words;
+}
+
+/// Returns the oldest format that has all lines of this branch.
+std::int64_t versionFor(const SavedFuture& branch) {
+    if (!branch.info.choices.empty()) return script::kDocumentVersion;
+    const bool hasUndoPoints = !branch.actions.empty() || branch.start != RunPlace();
+    return hasUndoPoints ? script::kUndoDocumentVersion : script::kFirstDocumentVersion;
+}
+
 std::string headOfBranch(const SavedFuture& future) {
     const BranchInfo& info = future.info;
     std::string out = "\nfuture " + std::to_string(info.id + 1);
@@ -55,6 +75,7 @@ std::string headOfBranch(const SavedFuture& future) {
     if (future.resumes) add("resumes " + placeWords(*future.resumes));
     for (const Bookmark& mark : info.bookmarks)
         add("bookmark " + placeWords(mark.at) + (mark.note.empty() ? "" : " " + script::quoted(mark.note)));
+    for (const ResultChoice& choice : info.choices) add(choiceWords(choice));
     for (const auto& [step, counts] : info.votes) {
         std::string line = "votes after " + std::to_string(step) + " are";
         for (const int count : counts) line.append(" ").append(std::to_string(count));
@@ -66,10 +87,8 @@ std::string headOfBranch(const SavedFuture& future) {
 }  // namespace
 
 std::string formatDocument(const Document& document) {
-    const bool hasUndoPoints = std::ranges::any_of(document.futures, [](const SavedFuture& branch) {
-        return !branch.actions.empty() || branch.start != RunPlace();
-    });
-    const std::int64_t version = hasUndoPoints ? script::kDocumentVersion : script::kFirstDocumentVersion;
+    std::int64_t version = script::kFirstDocumentVersion;
+    for (const SavedFuture& branch : document.futures) version = std::max(version, versionFor(branch));
     std::string out = "version " + std::to_string(version) + "\nshown " + std::to_string(document.shown + 1);
     if (document.beside != BranchInfo::kNone) out += " beside " + std::to_string(document.beside + 1);
     out += document.view.empty() ? "\n" : "\nview " + script::quoted(document.view) + "\n";

@@ -3,6 +3,7 @@
 #include "engine/core/base/phrases.h"
 #include "engine/core/base/spelling.h"
 #include "engine/runs/document/document.h"
+#include "engine/runs/document/result_choices.h"
 #include "engine/runs/document/torn_line.h"
 #include "engine/script/language/line_reader.h"
 #include "engine/script/language/words.h"
@@ -107,10 +108,19 @@ TakenAction takeUndoPoint(LineReader& line) {
 
 void takeBookmark(LineReader& line, BranchInfo& info) {
     const RunPlace at = takePlace(line);
-    std::string note = line.atText() ? line.string(say::aSentence) : std::string();
-    const auto same = std::ranges::find(info.bookmarks, at.step, [](const Bookmark& other) { return other.at.step; });
-    if (same != info.bookmarks.end()) same->note += (same->note.empty() || note.empty() ? "" : "\n") + note;
-    else info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, at, {}, &Bookmark::at), {at, std::move(note)});
+    joinBookmark(info.bookmarks, {at, line.atText() ? line.string(say::aSentence) : std::string()});
+}
+
+void takeChoice(LineReader& line, BranchInfo& info) {
+    ResultChoice choice{takePlace(line)};
+    for (;;) {
+        if (line.acceptWord("topic")) choice.topic = line.string(say::aSentence);
+        else if (line.acceptWord("line")) choice.line = line.string(say::aSentence);
+        else if (line.acceptWord("view")) choice.view = line.string(say::aSentence);
+        else if (line.acceptWord("named")) choice.title = line.string(say::aSentence);
+        else if (line.acceptWord("answer")) choice.answer = line.string(say::aSentence);
+        else return putChoice(info.choices, std::move(choice));
+    }
 }
 
 void takeVotes(LineReader& line, BranchInfo& info) {
@@ -142,6 +152,7 @@ bool takeHeadLine(LineReader& line, SavedFuture& future) {
     else if (line.acceptWord("cursor")) future.cursor = takePlace(line);
     else if (line.acceptWord("resumes")) future.resumes = takePlace(line);
     else if (line.acceptWord("bookmark")) takeBookmark(line, info);
+    else if (line.acceptWord("result")) takeChoice(line, info);
     else if (line.acceptWord("votes")) takeVotes(line, info);
     else return line.atEnd();
     line.expectEnd();

@@ -19,7 +19,9 @@ constexpr SimTime kLongestTime = sec(1000000);
 /// Of the runs that this lab saves: raised where the same lines mean something else than before. All older ones are read as they were meant.
 constexpr std::int64_t kRunVersion = 2;
 /// Of a file with several runs, their marks and their votes (engine/runs/document).
-constexpr std::int64_t kDocumentVersion = 4;
+constexpr std::int64_t kDocumentVersion = 5;
+/// A document without `result` lines keeps this version, so that earlier releases can open it.
+constexpr std::int64_t kUndoDocumentVersion = 4;
 /// A document without `action` and `ready` lines keeps this version, so that earlier releases can open it.
 constexpr std::int64_t kFirstDocumentVersion = 3;
 

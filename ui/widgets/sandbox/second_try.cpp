@@ -125,10 +125,14 @@ void SecondTry::replayFrom(EventId cut, ConnectClient connect) {
     const Trace& trace = m_shell.bench.feed.trace();
     std::vector<std::pair<Command, SimTime>> actions;  // each with the time until the next
     SimTime next = m_shell.bench.feed.view()->now;
+    EventId end = trace.size();
     for (const Event* e = trace.lastMoment(EventKind::Command, trace.size()); e && e->id >= cut;
          e = trace.lastMoment(e->kind, e->id)) {
+        // The random delays differ in the replay, so an action that had its result gets a little more time for it.
+        const Verdict* verdict = trace.lastVerdict(std::exchange(end, e->id));
+        const SimTime slack = verdict && verdict->isResult && verdict->time > e->time ? msec(10) : SimTime();
         if (const Command* command = trace.command(*e); command)
-            actions.emplace(actions.begin(), withClientAt(*command, connect), next - e->time);
+            actions.emplace(actions.begin(), withClientAt(*command, connect), next - e->time + slack);
         next = e->time;
     }
     LabClient& client = m_shell.bench.client;

@@ -274,7 +274,7 @@ void Documents::setSaved(const QString& path, const std::vector<SavedFuture>& fu
 
 void Documents::lookForChanges() {
     if (m_bench.feed.waits()) return;   // it may still tell of the document before
-    const auto isSame = [](const BranchInfo* a, const BranchInfo& b) { return std::tie(a->name, a->note, a->kept, a->deeds, a->bookmarks, a->votes) == std::tie(b.name, b.note, b.kept, b.deeds, b.bookmarks, b.votes); };
+    const auto isSame = [](const BranchInfo* a, const BranchInfo& b) { return std::tie(a->name, a->note, a->kept, a->deeds, a->bookmarks, a->votes, a->choices) == std::tie(b.name, b.note, b.kept, b.deeds, b.bookmarks, b.votes, b.choices); };
     std::vector<const BranchInfo*> worked;
     for (const BranchInfo& branch : m_bench.feed.progress().branches)
         if (branch.hasWork()) worked.push_back(&branch);

@@ -182,7 +182,8 @@ std::string TextIds::reworded(std::string_view branch, const QString& script, st
 }
 
 std::string TextIds::withCurrentWording(const std::string& bytes) const {
-    if (!bytes.starts_with("version 3") && !bytes.starts_with("version 4")) return bytes;
+    if (!bytes.starts_with("version 3") && !bytes.starts_with("version 4") && !bytes.starts_with("version 5"))
+        return bytes;
     std::vector<SavedBranch> branches = savedBranchesOf(bytes);
     QHash<int, std::vector<SavedBranch*>> children;
     std::vector<SavedBranch*> updated;
