@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runs/playback/result_spans.h"
 
+#include "engine/runs/document/result_choices.h"
 #include "engine/simulator/verdicts/ranks.h"
 #include "engine/simulator/world/command.h"
 
@@ -21,10 +22,11 @@ bool onlyPrepares(ClauseId id) { return id == ClauseId::Connected || id == Claus
 
 class ResultReader {
 public:
-    ResultReader(const Trace& trace, const ExperimentSpan& experiment, std::span<const Bookmark> bookmarks)
+    ResultReader(const Trace& trace, const ExperimentSpan& experiment, const BranchInfo& branch)
         : m_trace(trace),
           m_experiment(experiment),
-          m_bookmarks(bookmarks),
+          m_bookmarks(branch.bookmarks),
+          m_choices(branch.choices),
           m_untold(experiment.first),
           m_open{{experiment.first}} {}
 
@@ -82,29 +84,32 @@ private:
         for (const EventId action : verdict->actions)
             if (action >= m_experiment.first && verdict->actions.back() < m_untold) m_playedOut.push_back(action);
         if (!verdict->isResult && isServiceRestored(*verdict)) m_harmless.push_back(verdict);
-        if ((!verdict->isResult && !verdict->isStuck) || isInMidAction(*verdict)) return;
+        const ResultChoice choice = choiceAt(placeOf(*verdict), m_choices);
+        const bool isChosen = KeptResult{.choice = choice}.hasOwnWork();
+        if (!isStop(*verdict) || (isInMidAction(*verdict) && !isChosen)) return;
         const bool isLater = m_trace.actionsBefore(m_untold) == m_trace.actionsBefore(verdict->event + 1);
-        if (isLater && m_previous.verdict->clauses == verdict->clauses) return;
+        if (isLater && m_previous.verdict->clauses == verdict->clauses && !isChosen) return noteRepeat(verdict);
         if (isLater &&
             (m_playedOut.empty() || std::ranges::count(verdict->clauses, m_previous.verdict->clauses.front()) > 0))
             m_playedOut.insert(m_playedOut.end(), m_previous.actions.begin(), m_previous.actions.end());
         if (m_open.results.empty() && !m_spans.empty())
             m_open.events.first = isLater ? m_untold : actionAfter(m_untold - 1)->event;
-        m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep)};
+        m_previous = {verdict, takeActionsBefore(verdict->event + 1), isLater, noteAt(*verdict, nextVerdictStep),
+                      choice};
         setHarmlessFaultsAside();
         if (completesLastSpan()) {
             m_spans.back().shown = m_spans.back().results.size();
             return m_spans.back().results.push_back(m_previous);
         }
         m_open.results.push_back(m_previous);
-        if (!verdict->isRoutine || !m_previous.note.empty()) closeSpan();
+        if (!verdict->isRoutine || m_previous.hasOwnWork()) closeSpan();
         else if (!isLater && onlyPrepares(verdict->clauses.front().id)) passFaultsOn();
     }
 
     /// The newest result adds a consequence to the same bad news, so its picture is the better one.
     bool completesLastSpan() const {
         if (!m_previous.isLater || !m_previous.verdict->isRoutine || !m_previous.note.empty()) return false;
-        if (m_spans.empty() || !m_open.results.empty() || !m_spans.back().main().note.empty()) return false;
+        if (m_spans.empty() || !m_open.results.empty() || m_spans.back().main().hasOwnWork()) return false;
         const Clause& first = m_previous.verdict->clauses.front();
         return rankOf(first.id) < Rank::Outcome && first == m_spans.back().main().verdict->clauses.front();
     }
@@ -113,6 +118,11 @@ private:
     void passFaultsOn() {
         std::ranges::copy_if(m_previous.actions, std::back_inserter(m_playedOut),
                              [this](EventId action) { return m_trace.roleOf(action) == CommandRole::Fault; });
+    }
+
+    void noteRepeat(const std::shared_ptr<const Verdict>& verdict) {
+        KeptResult& first = m_open.results.empty() ? m_spans.back().results.back() : m_open.results.back();
+        if (!first.hasOwnWork()) first.repeat = verdict;
     }
 
     bool hasStoppedClient(const std::vector<EventId>& actions) const {
@@ -171,6 +181,7 @@ private:
     const Trace& m_trace;
     ExperimentSpan m_experiment;
     std::span<const Bookmark> m_bookmarks;
+    const std::vector<ResultChoice>& m_choices;
     EventId m_untold;                                        ///< No title has the actions from this event on yet.
     std::vector<EventId> m_playedOut;                        ///< the actions of the verdicts since the previous result
     std::vector<std::shared_ptr<const Verdict>> m_harmless;  ///< those of them after which the ensemble worked
@@ -181,12 +192,12 @@ private:
 
 }  // namespace
 
-std::vector<ResultSpan> resultsOf(const Trace& trace, std::int64_t fromStep, const std::vector<Bookmark>& bookmarks) {
+std::vector<ResultSpan> resultsOf(const Trace& trace, std::int64_t fromStep, const BranchInfo& branch) {
     std::vector<ResultSpan> all;
     int number = 0;
     for (const ExperimentSpan& experiment : experimentsOf(trace, fromStep)) {
         ++number;
-        for (ResultSpan& span : ResultReader(trace, experiment, bookmarks).read())
+        for (ResultSpan& span : ResultReader(trace, experiment, branch).read())
             all.emplace_back(std::move(span)).experiment = number;
     }
     return all;

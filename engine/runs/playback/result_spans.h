@@ -12,6 +12,14 @@ struct KeptResult {
     std::vector<EventId> actions = {};
     bool isLater = false;   ///< It follows another result without an action between them.
     std::string note = {};  ///< The note of a bookmark at the result replaces its title.
+    ResultChoice choice = {};
+    /// A later stop gave the same answer. Its picture and its other topics show more of the consequences.
+    std::shared_ptr<const Verdict> repeat = {};
+
+    const Verdict* pictured() const { return repeat ? repeat.get() : verdict.get(); }
+    bool hasOwnWork() const { return !note.empty() || choice.isEdited() || !choice.topic.empty(); }
+    /// Returns the title that the lecturer has given it, or an empty one.
+    const std::string& ownTitle() const { return choice.title.empty() ? note : choice.title; }
     bool operator==(const KeptResult&) const = default;
 };
 
@@ -28,7 +36,7 @@ struct ResultSpan {
 };
 
 /// The spans cover the experiments of experimentsOf() without a gap. O(verdicts * log actions).
-std::vector<ResultSpan> resultsOf(const Trace& trace, std::int64_t fromStep, const std::vector<Bookmark>& bookmarks);
+std::vector<ResultSpan> resultsOf(const Trace& trace, std::int64_t fromStep, const BranchInfo& branch);
 
 /// Whether the verdict is the main result of a span. It looks only at that verdict's experiment.
 bool isMainResult(const Verdict& verdict, const Trace& trace);

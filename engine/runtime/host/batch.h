@@ -27,6 +27,7 @@ namespace zab {
 
 class Lab;
 struct Differences;
+struct ShownResult;
 
 /// Two futures side by side: the shown one, which takes the commands, and one beside it. A is the one with the smaller id.
 struct SideBySide {
@@ -60,6 +61,7 @@ struct Progress {
     std::optional<Asking> asking;
     std::optional<Attempt> attempt;     ///< in a challenge
     std::vector<Clause> result;         ///< of the experiment, as it is true now; empty while the caption has a step to tell
+    std::shared_ptr<const ShownResult> shownResult;   ///< This is null unless the caption is the result of an experiment.
     std::optional<Badge> badge;         ///< the standing condition, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown; an observed run is none (kNone), and has only a name and an end
     std::vector<BranchInfo> branches;   ///< all, the lesson first

@@ -4,6 +4,7 @@
 #include "engine/core/base/one_of.h"
 #include "engine/core/base/phrases.h"
 #include "engine/core/platform/process.h"
+#include "engine/runs/playback/shown_result.h"
 #include "engine/runtime/host/branch_gateway.h"
 #include "engine/runtime/host/loopback_network.h"
 #include "engine/simulator/world/click.h"
@@ -11,7 +12,6 @@
 #include "engine/script/player/attempt_observer.h"
 #include "engine/simulator/lab/plot_history.h"
 #include "engine/simulator/lab/step_tracker.h"
-#include "engine/teaching/explain/what_changed.h"
 
 #include <algorithm>
 #include <exception>
@@ -126,7 +126,7 @@ bool LabHost::handle(const EngineRequest& request, std::uint64_t number, QDeadli
     m_loads = false;
     if (m_playback.isPlaying() && !m_timer->isActive()) m_timer->start();
     serveClients();
-    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) m_journal.writeNow();   // the next request may take long
+    if (isOneOf<Execute, RunStatement, UndoAction, KeepBranch, SetBookmark, SetChoice, MarkHere, OpenDocument, KeepJournal>(request)) m_journal.writeNow();   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();
@@ -294,19 +294,6 @@ void LabHost::hear(Notice said) {
     m_notices.push_back(std::move(said));
 }
 
-// The class must not be left with a routine step, or with a result that time has overtaken.
-void LabHost::addResult(int branch, Progress& p) {
-    const PlayedRun& run = m_branches.run(branch);
-    if (run.player.narrates() || m_branches.both()) return;
-    const Verdict* shown = run.lab.subject().verdict == kNoEvent ? nullptr : run.lab.trace().verdictAt(run.lab.subject().verdict);
-    const bool showsResult = shown && shown->isResult;
-    if (!showsResult && m_rest != std::pair(branch, run.lab.trace().digest())) return;
-    ExperimentResult result = resultOf(run.lab);
-    if (result.clauses.empty() || (shown && shown->clauses == result.clauses)) return;
-    p.result = std::move(result.clauses);
-    if (!p.choosesView && !showsResult) p.view = run.lab.steps()->viewOfResult(result.topic, run.lab.world()).value_or(p.view);
-}
-
 void LabHost::broken(const std::string& what) {
     m_isSuspended = m_seeksAnswers = false;
     m_playback.fail();
@@ -349,7 +336,6 @@ Progress LabHost::progressOf(int branch) {
     if (const Command* next = its.nextCommand(); next && its.narrates() && !m_branches.both() && isClickable(*next)) p.nextClick = *next;
     p.invites = p.nextClick && its.isAtInvitation() && !p.playing;
     p.keepsCaption = p.playing && its.narrates() && its.asksQuestions() && !m_branches.both();
-    addResult(branch, p);
     if (its.hasGoal()) p.goal = m_playback.goal();
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
     if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();
@@ -358,6 +344,7 @@ Progress LabHost::progressOf(int branch) {
     p.branches = m_branches.infos();
     if (branch == m_branches.shownId()) p.start = m_branches.start(), p.actions = m_branches.actions(), p.redoable = m_branches.redoable();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
+    addResult(branch, p);
     p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
     noteWhatLiesAhead(its, m_branches.run(branch).lab, p);
     const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();
@@ -375,9 +362,10 @@ Batch LabHost::batchOf(int branch, std::uint64_t run, BadgePicker& badges) {
     view->playing = m_playback.isPlaying();
     view->subject = m_playback.subjectOf(its);
     view->run += run << 32U;   // each document is a run of its own, and so is what follows a change in the past
-    batch.view = std::move(view);
     for (Phrase& note : its.player.takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
     batch.progress = progressOf(branch);
+    if (batch.progress.shownResult) batch.progress.shownResult->bringForward(*view);
+    batch.view = std::move(view);
     const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();
     // Where play rests at a step, the badge comes with the caption, as it does after Next.
     const bool isMoving = m_playback.isPlaying() && !m_playback.isReading();

@@ -74,6 +74,7 @@ private:
     void carryOutRequest(const SetBookmark& r);
     void carryOutRequest(const MarkHere& r);
     void carryOutRequest(const DropBookmark& r);
+    void carryOutRequest(const SetChoice& r);
     void carryOutRequest(const SetVotes& r);
     void carryOutRequest(const FetchDocument& r);
     void carryOutRequest(const FetchScript& r);
@@ -134,6 +135,7 @@ private:
     std::uint64_t m_action = 0;       ///< see Execute
     std::vector<Notice> m_notices;
     std::optional<std::pair<int, std::uint64_t>> m_rest;   ///< the branch and its digest when nothing more would happen
+    std::optional<SetChoice> m_glance;
     std::vector<PlotSample> m_samples;
     bool m_sendsCopies = false;
     std::vector<std::function<void()>> m_answers;

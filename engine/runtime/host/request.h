@@ -87,6 +87,8 @@ struct SeekToPlace { RunPlace place; };
 struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
 struct MarkHere {};                                           ///< where the requests before it have led, unless there is a mark
 struct DropBookmark { std::int64_t step = 0; };
+/// See Branches::setChoice(). A glance is not stored, and is shown only until the run leaves that result.
+struct SetChoice { int id = 0; ResultChoice choice; bool isGlance = false; };
 struct SetVotes { int id = 0; std::int64_t step = 0; std::vector<int> counts; };   ///< see BranchInfo::votes
 /// `take` is called by whoever takes the batch, as that of the next one. `saves`: what is in it now never goes by itself.
 struct FetchDocument { std::function<void(Document)> take; bool saves = false; };
@@ -103,7 +105,7 @@ struct SetGateway { std::optional<GatewayOptions> options; };
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, MarkStart, BeginAction, UndoAction, Execute, RunStatement, StepForwardBy, StepBackBy, SetStepSize, SeekToStage, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, FetchScript, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
                                 GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption,
-                                OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption>;
+                                OpenObserved, UpdateObserved, SendCopies, AskWord, PlayToCaption, SetChoice>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/export/exported_run.h"
 
+#include "engine/runs/document/result_choices.h"
 #include "engine/script/language/words.h"
 #include "engine/script/player/caption_numbers.h"
 #include "engine/simulator/trace/event_fields.h"
@@ -11,6 +12,7 @@
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
 #include "ui/words/text/experiment_words.h"
+#include "ui/words/text/topic_words.h"
 
 #include <QHash>
 #include <QRegularExpression>
@@ -71,7 +73,20 @@ QString sentenceOf(const BranchFailure& remark) {
 
 QString Panel::heading() const { return number > 0 ? resultTitle(name, result, still.trace) : QString(); }
 
-QString Panel::note() const { return result.note.empty() ? noteOf(still) : QString(); }
+QString Panel::note() const { return result.note.empty() || !result.choice.title.empty() ? noteOf(still) : QString(); }
+
+QStringList Panel::otherTopics() const {
+    if (number == 0 || !still.progress.shownResult) return {};
+    ShownResult untold = *still.progress.shownResult;
+    std::erase_if(untold.answers, [this](const ChangeLine& line) {
+        return previous && !line.isNews && std::ranges::count(previous->answers, line.clause, &ChangeLine::clause) > 0;
+    });
+    QStringList paragraphs =
+        otherAnswers(untold, paragraphText(linesOf(before) << sentenceOf(still)), still.trace.myIds());
+    if (!result.choice.title.empty())
+        paragraphs.prepend(ExportText::tr("Actions: %1").arg(resultLabel({.actions = result.actions}, still.trace)));
+    return paragraphs;
+}
 
 QStringList linesOf(const std::vector<Panel>& routine) {
     QStringList lines;
@@ -136,10 +151,10 @@ ExportRange ExportedRun::whole() {
     return {{}, *m_end};
 }
 
-ExportRange ExportedRun::own() {
+ExportRange ExportedRun::own(EventId leftAt) {
     const BranchInfo branch = now().progress.branch;
     ExportRange range = whole();
-    if (branch.leftAt > 0) range.from = std::min(placeOf(ask(SeekToEvent{branch.leftAt - 1})), range.to);
+    if (leftAt > 0) range.from = std::min(placeOf(ask(SeekToEvent{leftAt - 1})), range.to);
     if (const auto end = isOfFile(branch) ? m_branches.ends.find(branch.script->branch) : m_branches.ends.end();
         end != m_branches.ends.end())
         range.to = {end->second.first, end->second.second};
@@ -224,12 +239,14 @@ std::vector<ResultSpan> ExportedRun::resultsIn(ExportRange range) {
     const EventId first = goTo(range.from).trace.size();
     const Trace& trace = goTo(range.to).trace;
     const Event* caption = trace.lastMoment(EventKind::Say, trace.size());
-    std::vector<ResultSpan> spans = resultsOf(trace, now().progress.start.step, now().progress.branch.bookmarks);
+    std::vector<ResultSpan> spans = resultsOf(trace, now().progress.start.step, now().progress.branch);
     for (ResultSpan& span : spans) {
         const auto isOutside = [&](const KeptResult& one) {
             const EventId last = one.verdict ? one.verdict->event : std::min(span.events.end, trace.known()) - 1;
             return last < first || last >= trace.size() || span.events.first > last || (caption && last <= caption->id);
         };
+        for (KeptResult& one : span.results)
+            if (one.repeat && one.repeat->event >= trace.size()) one.repeat.reset();
         const KeptResult main = span.main();
         std::erase_if(span.results, isOutside);
         span.shown = std::min(static_cast<std::size_t>(std::ranges::find(span.results, main) - span.results.begin()),
@@ -251,15 +268,25 @@ Batch ExportedRun::stillOfResult(const Verdict* result, EventId end, RunPlace li
     const auto isTold = [&] { return now().view->subject.verdict == result->event; };
     const std::int64_t last = std::min(limit.step, result->step + kMostStepsHeld);
     for (std::int64_t step = result->step + 1; !isTold() && step <= last; ++step) ask(SeekTo{step});
-    if (isTold()) still = now();
-    if (!isTold() || still.progress.result.empty()) still.progress.result = result->clauses;
+    if (isTold()) {
+        still = now();
+        if (still.progress.result.empty()) still.progress.result = result->clauses;
+        return still;
+    }
+    goTo(placeOf(still));
+    const auto shown = std::make_shared<const ShownResult>(*withCopyOfRun().copyOfRun,
+                                                           choiceAt(placeOf(*result), still.progress.branch.choices));
+    ask(SendCopies{false});
+    still.progress.result = result->clauses;
+    still.progress.shownResult = shown;
+    still.progress.view = shown->view().value_or(still.progress.view);
     return still;
 }
 
 Panel ExportedRun::panelOf(const ResultSpan& span, RunPlace limit, bool& isAll) {
     constexpr std::size_t kMostLines = 25;
     const auto panelAt = [&](std::size_t i) {
-        return Panel{.still = stillOfResult(span.results[i].verdict.get(), span.events.end, limit),
+        return Panel{.still = stillOfResult(span.results[i].pictured(), span.events.end, limit),
                      .result = span.results[i]};
     };
     Panel panel = panelAt(span.shown);
@@ -282,7 +309,7 @@ QStringList ExportedRun::omit(QStringList names) {
         if (run->id != now().progress.branch.id) show(run->id);
         for (const ResultSpan& span : resultsIn(whole())) {
             if (names.removeAll(resultNumber(span, now().progress)) == 0) continue;
-            const Batch still = stillOfResult(span.main().verdict.get(), span.events.end, whole().to);
+            const Batch still = stillOfResult(span.main().pictured(), span.events.end, whole().to);
             m_omitted.emplace_back(still.view->step, still.trace.digest());
         }
     }
@@ -312,7 +339,11 @@ std::vector<Panel> ExportedRun::panels(ExportRange range, std::size_t most, bool
     }
     std::vector<Panel> found;
     found.reserve(byStep.size());
-    for (auto& [step, panel] : byStep) found.push_back(std::move(panel));
+    for (auto& [step, panel] : byStep) {
+        if (!found.empty() && found.back().number == panel.number)
+            panel.previous = found.back().still.progress.shownResult;
+        found.push_back(std::move(panel));
+    }
     return found;
 }
 

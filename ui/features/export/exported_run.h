@@ -47,12 +47,15 @@ struct Panel {
     int number = 0;
     QString name = {};  ///< from resultNumber()
     KeptResult result = {};
-    std::vector<Panel> before = {}, after = {};  ///< These routine results get a line of text each.
+    std::vector<Panel> before = {}, after = {};        ///< These routine results get a line of text each.
+    std::shared_ptr<const ShownResult> previous = {};  ///< The panel before has told this of the same experiment.
 
     /// Empty unless it shows a result.
     QString heading() const;
     /// The note of its bookmark, unless that is its title.
     QString note() const;
+    /// Returns the answers that the class was not shown, so that a wrong guess of the question loses nothing.
+    QStringList otherTopics() const;
 };
 
 /// Returns the title and the answer of each routine result, on one line.
@@ -99,9 +102,9 @@ public:
 
     /// Returns the range from the start to the end of the script, or to the last played step if that is later.
     ExportRange whole();
-    /// Returns the part of whole() after the branch left its parent. A branch of the file ends with its script. The
+    /// Returns the part of whole() from the event `leftAt` on. A branch of the file ends with its script. The
     /// range is widened to include all of the branch's bookmarks.
-    ExportRange own();
+    ExportRange own(EventId leftAt);
     /// Finds a place such as "start", "end", "here", "text3", "mark2", "step839" or "4.2s". On failure, `problem` says
     /// why.
     std::optional<RunPlace> placeNamed(const QString& name, QString& problem);

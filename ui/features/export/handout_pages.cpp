@@ -101,6 +101,10 @@ private:
         m_block.addBelow(view);
         m_block.size.rheight() += kGap / 2.0;
         m_block.addBelow(text(sentenceOf(stop.still), FontRole::Strong, Ink::Text, kBodyPixels));
+        for (const QString& answer : stop.otherTopics()) {
+            if (m_block.size.height() > m_page.height() / 2) endBlock();
+            m_block.addBelow(text(answer, FontRole::Body, Ink::Text, kSmallPixels));
+        }
         endBlock();
         if (const auto& asking = stop.still.progress.asking; asking && asking->stage == Asking::Stage::Open)
             for (int number = 0; const Question::Choice& choice : asking->question->choices)

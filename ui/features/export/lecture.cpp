@@ -41,6 +41,25 @@ Stop stopAt(const Panel& panel, RunPlace from, ExportedRun& exportedRun, bool wi
     return {panel, std::move(moments), std::move(pictures)};
 }
 
+/// Whether another branch has repeated all that is in this one, so that telling both would tell it twice.
+bool isRepeated(const BranchInfo& branch, const Progress& progress) {
+    if (branch.id == progress.branch.id || branch.deeds.empty() || !branch.name.empty() || !branch.note.empty())
+        return false;
+    std::int64_t lastWork = branch.deeds.back().step + 1;
+    if (!branch.bookmarks.empty()) lastWork = std::max(lastWork, branch.bookmarks.back().at.step);
+    if (!branch.choices.empty()) lastWork = std::max(lastWork, branch.choices.back().at.step);
+    return std::ranges::any_of(progress.branches, [&](const BranchInfo& other) {
+        return other.parent == branch.id && other.repeatsParent && lastWork <= other.rewoundFrom->step;
+    });
+}
+
+BranchInfo originalOf(const BranchInfo& branch, const Progress& progress) {
+    const auto parent = std::ranges::find(progress.branches, branch.parent, &BranchInfo::id);
+    const bool replacesParent =
+        branch.repeatsParent && parent != progress.branches.end() && isRepeated(*parent, progress);
+    return replacesParent ? originalOf(*parent, progress) : branch;
+}
+
 /// In the order in which they were given; at least one.
 std::vector<BranchInfo> branchesToTell(const Progress& progress) {
     std::vector<BranchInfo> all = progress.branches;
@@ -48,6 +67,7 @@ std::vector<BranchInfo> branchesToTell(const Progress& progress) {
         return b.id != BranchInfo::kLesson && !isOfFile(b) && !b.hasWork() && b.name.empty() &&
                b.id != progress.branch.id;
     });
+    std::erase_if(all, [&](const BranchInfo& b) { return isRepeated(b, progress); });
     const BranchInfo& lesson = all.front();
     const auto hasGivenIt = [&](const BranchInfo& b) {
         return b.wasLesson && b.bookmarks == lesson.bookmarks && isSameScript(*b.script, *lesson.script);
@@ -150,6 +170,7 @@ QString markdownOfResult(const Stop& stop) {
     };
     QString out = QStringLiteral("### %1\n\n").arg(asMarkdownText(stop.heading())) + paragraphs(stop.before) +
                   QStringLiteral("**%1**\n\n").arg(asMarkdownText(closingSentenceOf(stop)));
+    for (const QString& answer : stop.otherTopics()) out += asMarkdownText(answer) + QLatin1String("\n\n");
     if (!stop.note().isEmpty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(stop.note()));
     return out + markdownOfMoments(stop) + paragraphs(stop.after);
 }
@@ -170,9 +191,12 @@ QString markdownOfStop(const Stop& stop) {
 Lecture lectureOf(ExportedRun& exportedRun, std::optional<ExportRange> range, Prelude prelude) {
     Lecture lecture;
     if (range) lecture.chapters.push_back(chapterOf(exportedRun, *range, prelude));
-    for (const BranchInfo& branch : range ? std::vector<BranchInfo>() : branchesToTell(exportedRun.now().progress)) {
+    const Progress opened = exportedRun.now().progress;
+    for (const BranchInfo& branch : range ? std::vector<BranchInfo>() : branchesToTell(opened)) {
+        const BranchInfo original = originalOf(branch, opened);
         exportedRun.show(branch.id);
-        lecture.chapters.push_back(chapterOf(exportedRun, exportedRun.own(), prelude));
+        lecture.chapters.push_back(chapterOf(exportedRun, exportedRun.own(original.leftAt), prelude));
+        if (original.id != branch.id) lecture.chapters.back().original = original;
     }
     for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
         const auto givesItAgain = [&](const Chapter& later) {
@@ -223,7 +247,8 @@ QString Lecture::headingOf(const Chapter& chapter) const {
     const BranchInfo& branch = chapter.branch();
     const QString name = branchName(branch);
     if (chapter.isOfEarlierClass) return ExportText::tr("Earlier class: %1").arg(name);
-    if (branch.leftAt != kNoEvent) return QStringLiteral("%1 (%2)").arg(name, branchOrigin(branch));
+    const BranchInfo& original = chapter.original ? *chapter.original : branch;
+    if (original.leftAt != kNoEvent) return QStringLiteral("%1 (%2)").arg(name, branchOrigin(original));
     const bool hasResults = std::ranges::any_of(chapter.stops, [](const Stop& stop) { return stop.number > 0; });
     if (hasResults && branch.name.empty() && !branch.deeds.empty())
         return &chapter == &chapters.front() ? QString() : ExportText::tr("On a new ensemble");

@@ -25,6 +25,8 @@ struct Chapter {
     bool isCut = false;             ///< Stops beyond ExportedRun::kMostStops were left out.
     bool isOfEarlierClass = false;  ///< The same lesson was given again later.
     bool hasAllResults = true;
+    /// The branch has repeated the actions of this one, and is told in its place.
+    std::optional<BranchInfo> original = {};
 
     const BranchInfo& branch() const { return stops.front().still.progress.branch; }
 };

@@ -239,6 +239,7 @@ private:
         const QString says = webElement("p", sentenceOf(still), webClass("says"));
         QString words =
             isRevealed ? askedMarkup(still) + verdictsMarkup(*asking->question) + says : says + askedMarkup(still);
+        for (const QString& answer : stop.otherTopics()) words += webElement("p", answer, webClass("asked"));
         if (stop.number > 0)
             words = webElement("h2", stop.heading()) + routineMarkup(stop.before) + words + routineMarkup(stop.after);
         if (!stop.note().isEmpty()) words += webElement("p", stop.note(), webClass("note"));

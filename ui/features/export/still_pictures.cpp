@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/features/export/still_pictures.h"
 
+#include "engine/runs/playback/shown_result.h"
 #include "ui/drawing/scene/shape_builder.h"
 #include "ui/drawing/scene/stage_news.h"
 #include "ui/drawing/scene/text_fit.h"
@@ -36,6 +37,7 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.reasons = stageReasons(*still.view, still.trace);
     options.badge = badgeOf(still.progress, still.progress.asks || (still.beside && still.beside->progress.asks));
     options.differences = still.differences;
+    if (still.progress.shownResult) options.topicItems = still.progress.shownResult->items();
     options.isFile = true;
     if (!look.showsEverything && !(look.view && look.view->showsEverything)) options.details = still.progress.details;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
@@ -74,10 +76,11 @@ Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF s
 /// without a result is named instead.
 QString slideTitleOf(const Batch& still) {
     if (isAtText(still) || still.progress.branch.tells || !still.progress.result.empty()) return sentenceOf(still);
+    if (still.progress.shownResult && still.progress.shownResult->hasChosenAnswer()) return sentenceOf(still);
     const EventId decided = still.view->subject.verdict;
     if (const Verdict* verdict = decided == kNoEvent ? nullptr : still.trace.verdictAt(decided))
         return verdictText(*verdict, still.trace.myIds());
-    for (const ResultSpan& span : resultsOf(still.trace, still.progress.start.step, still.progress.branch.bookmarks))
+    for (const ResultSpan& span : resultsOf(still.trace, still.progress.start.step, still.progress.branch))
         if (span.events.first < still.trace.size() && still.trace.size() <= span.events.end)
             return resultTitle(resultNumber(span, still.progress), span.main(), still.trace);
     return sentenceOf(still);

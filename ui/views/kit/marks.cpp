@@ -66,6 +66,7 @@ ShapeGroup* thingOf(const Evidence::Spot& spot, StageScene& scene) {
     ShapeGroup* whole = nullptr;
     for (ShapeGroup& thing : scene.things) {
         const HitTarget& t = thing.target;
+        if (spot.actor == ActorId() && t.kind == HitKind::Value && t.path == spot.path) return &thing;
         if ((t.kind == HitKind::Client ? ActorId(t.client) : ActorId(t.server)) != spot.actor) continue;
         if ((t.kind == HitKind::LogCell && t.zxid == spot.zxid) || (t.kind == HitKind::Value && t.path == spot.path))
             return &thing;
@@ -210,6 +211,9 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
         if (options.words) addToState(*thing, ViewText::tr("This decided the answer."));
     }
+    for (const Evidence::Spot& spot : options.topicItems)
+        if (const ShapeGroup* thing = thingOf(spot, scene))
+            rings.push_back(ringAround(*thing, "topic ", theme.color(Ink::Text), scene.scale));
     for (const Evidence::Spot& spot : options.named) {
         ShapeGroup* thing = thingOf(spot, scene);
         if (!thing || thing->target == options.selected) continue;

@@ -91,7 +91,7 @@ std::vector<LessonDraft::Excerpt> excerptsOfRun(const Trace& trace, const Progre
     };
     std::vector<LessonDraft::Excerpt> found;
     std::size_t whole = 0;
-    for (ResultSpan span : resultsOf(trace, progress.start.step, progress.branch.bookmarks)) {
+    for (ResultSpan span : resultsOf(trace, progress.start.step, progress.branch)) {
         const std::int64_t first = stepOfAction(span.events.first), end = stepOfAction(span.events.end);
         const QString title = resultTitle(resultNumber(span, progress), span.main(), trace);
         const int letter = std::exchange(span.letter, 0);

@@ -166,7 +166,7 @@ void ExportDialog::fillResults(const Progress& progress, const Trace& trace) {
     m_results->setMaximumHeight(8 * fontMetrics().lineSpacing());
     if (progress.branch.tells || progress.comparison || !progress.can.hasScript) return;
     const Event* caption = trace.lastMoment(EventKind::Say, trace.size());
-    for (const ResultSpan& span : resultsOf(trace, progress.start.step, progress.branch.bookmarks)) {
+    for (const ResultSpan& span : resultsOf(trace, progress.start.step, progress.branch)) {
         const Verdict* verdict = span.main().verdict.get();
         if (caption && (verdict ? verdict->event : span.events.first) <= caption->id) continue;
         const QString number = resultNumber(span, progress);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/stretches.h"
 
+#include "engine/runs/playback/shown_result.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/words/text/branch_words.h"
 #include "ui/words/text/experiment_words.h"
@@ -31,10 +32,13 @@ ViewKind viewOfTopic(Verdict::Topic topic) {
 void Stretches::readResults() {
     const Progress& progress = m_shell.progress();
     const Trace& trace = m_shell.bench.feed.trace();
-    Source source{.branch = progress.branch.id, .start = progress.start.step, .bookmarks = progress.branch.bookmarks};
+    Source source{.branch = progress.branch.id,
+                  .start = progress.start.step,
+                  .bookmarks = progress.branch.bookmarks,
+                  .choices = progress.branch.choices};
     if (const std::size_t end = trace.actions().end(); end > 0) source.lastAction = trace.actions()[end - 1];
     if (const std::size_t end = trace.verdicts().end(); end > 0) source.lastVerdict = trace.verdicts()[end - 1];
-    if (std::exchange(m_source, source) != source) m_results = resultsOf(trace, source.start, source.bookmarks);
+    if (std::exchange(m_source, source) != source) m_results = resultsOf(trace, source.start, progress.branch);
 }
 
 void Stretches::list() {
@@ -123,7 +127,9 @@ QString Stretches::description(const Stretch& stretch) const {
     constexpr std::size_t kMostOnEachSide = 3;
     const ResultSpan& span = resultOf(stretch);
     QStringList lines{resultTitle(numberOf(stretch), span.main(), trace)};
-    if (span.main().verdict) lines << verdictText(*span.main().verdict, trace.myIds());
+    if (const ResultChoice& choice = span.main().choice; choice.hasOwnAnswer())
+        lines << tr("Your answer: %1").arg(QString::fromStdString(choice.answer));
+    else if (span.main().verdict) lines << verdictText(*span.main().verdict, trace.myIds());
     const std::size_t end = std::min(span.results.size(), span.shown + kMostOnEachSide + 1);
     for (std::size_t i = span.shown - std::min(span.shown, kMostOnEachSide); i < end; ++i)
         if (i != span.shown)
@@ -154,6 +160,7 @@ ViewKind Stretches::followView() {
     const ClusterView& cluster = *m_shell.bench.feed.view();
     const Trace& trace = m_shell.bench.feed.trace();
     if (!m_opened || progress.choosesView || cluster.traffic.isOn || cluster.cap.eureka) return progress.view;
+    if (progress.shownResult && progress.shownResult->view()) return progress.view;
     EventId last = trace.size() - 1;
     if (progress.branch.id != m_opened->branch) {
         // An action there starts a branch. It may be a click in the view, which must not move under the pointer.

@@ -72,6 +72,7 @@ private:
         ActionMark lastAction = {};
         std::shared_ptr<const Verdict> lastVerdict = {};
         std::vector<Bookmark> bookmarks = {};
+        std::vector<ResultChoice> choices = {};
         bool operator==(const Source&) const = default;
     };
 

@@ -8,6 +8,7 @@
 #include "ui/words/narration/narrator.h"
 #include "ui/words/text/engine_text.h"
 #include "ui/words/text/event_text.h"
+#include "ui/words/text/topic_words.h"
 #include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
@@ -92,7 +93,8 @@ const Event* focusOf(const ClusterView& view, const Trace& trace, ViewKind kind)
 QString stepCaptionOf(const Trace& trace, const ClusterView& view, const Progress& progress, StepSize size) {
     if (trace.observedSince()) return observedCaption(trace, size);
     const Narration n = narrationOf(trace);
-    const Event* latest = n.text || progress.playing || isTracked(size) ? nullptr : latestEventOf(trace);
+    const bool isChosen = progress.shownResult && progress.shownResult->hasChosenAnswer();
+    const Event* latest = n.text || isChosen || progress.playing || isTracked(size) ? nullptr : latestEventOf(trace);
     return latest ? Narrator(trace).sentence(*latest, Voice::Headline) : headlineOf(n, trace, view, progress);
 }
 
@@ -104,6 +106,8 @@ QString headlineOf(const Narration& n, const Trace& trace, const ClusterView& vi
     const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < view.now;
     if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
         return narrator.sentence(*n.text, Voice::Log);
+    if (progress.shownResult)
+        if (QString chosen = chosenAnswer(*progress.shownResult, trace.myIds()); !chosen.isEmpty()) return chosen;
     if (!progress.result.empty()) return verdictText({.clauses = progress.result}, trace.myIds());
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     const Event* said = trace.lastMoment(EventKind::Say, trace.size());

@@ -131,30 +131,11 @@ QStringList labelsOf(const std::vector<SpanAction>& actions, const MyIds& ids) {
     return labels;
 }
 
-/// The actions alone often hide what a result is about, as "C2 writes to /a" hides a watch.
-const char* topicOfClause(const Clause& clause) {
-    using enum ClauseId;
-    switch (usualWordingOf(clause.id)) {
-        case Notified:
-        case ManyNotified:
-        case WatchSpent:
-        case WatchEnded:
-        case ChildWatchStays:
-        case DataWatchStays: return QT_TRANSLATE_NOOP("Branch", "%1 (watch)");
-        case ReadOldValue:
-        case Stale: return QT_TRANSLATE_NOOP("Branch", "%1 (stale read)");
-        case OtherVersion: return QT_TRANSLATE_NOOP("Branch", "%1 (version check)");
-        case PassedOn: return QT_TRANSLATE_NOOP("Branch", "%1 (next in line)");
-        case LockTwoHolders: return QT_TRANSLATE_NOOP("Branch", "%1 (two lock holders)");
-        default: return nullptr;
-    }
-}
-
 }  // namespace
 
 QString resultLabel(const KeptResult& result, const Trace& trace) {
     constexpr qsizetype kAtEachEnd = 3;
-    if (!result.note.empty()) return QString::fromStdString(result.note).simplified();
+    if (!result.ownTitle().empty()) return QString::fromStdString(result.ownTitle()).simplified();
     std::vector<SpanAction> actions;
     for (const EventId event : result.actions)
         std::ranges::copy(actionsIn({event, event + 1}, trace), std::back_inserter(actions));
@@ -189,11 +170,7 @@ QString resultNumber(const ResultSpan& span, const Progress& progress) {
 }
 
 QString resultTitle(const QString& number, const KeptResult& result, const Trace& trace) {
-    QString title = QCoreApplication::translate("Branch", "Experiment %1: %2").arg(number, resultLabel(result, trace));
-    if (!result.verdict || !result.note.empty() || result.isLater) return title;
-    for (const Clause& clause : result.verdict->clauses)
-        if (const char* form = topicOfClause(clause)) return QCoreApplication::translate("Branch", form).arg(title);
-    return title;
+    return QCoreApplication::translate("Branch", "Experiment %1: %2").arg(number, resultLabel(result, trace));
 }
 
 }  // namespace zab

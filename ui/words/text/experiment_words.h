@@ -10,7 +10,7 @@ namespace zab {
 
 struct Progress;
 
-/// A few words for each of its actions: "S4 and S5 crashed, C1 writes /a". A bookmark's note replaces them.
+/// A few words for each of its actions: "S4 and S5 crashed, C1 writes /a". The lecturer's title replaces them.
 QString resultLabel(const KeptResult& result, const Trace& trace);
 /// A few words for the most telling action of a run that is not shown.
 QString experimentLabel(const BranchInfo& branch);

@@ -120,6 +120,10 @@ QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids, std::si
         return (areServers ? VerdictText::tr("%1 servers") : VerdictText::tr("%1 clients")).arg(actors.size());
     QStringList names;
     for (const ActorId actor : actors) names << actorText(actor, ids);
+    return namesText(std::move(names));
+}
+
+QString namesText(QStringList names) {
     if (names.size() < 2) return names.value(0);
     const QString last = names.takeLast();
     return (names.size() == 1 ? VerdictText::tr("%1 and %2") : VerdictText::tr("%1, and %2"))

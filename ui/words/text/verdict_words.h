@@ -19,6 +19,8 @@ QString verdictText(const Verdict& verdict, const MyIds& ids);
 QString badgeText(const Badge& badge, const MyIds& ids);
 /// "S1, S3, and S4"; "all five servers"; of more than `mostNamed`, their number.
 QString actorsText(const std::vector<ActorId>& actors, const MyIds& ids, std::size_t mostNamed = 6);
+/// Joins the names as in "/a, /b, and /c".
+QString namesText(QStringList names);
 /// Like filled(), for names that may be words: it starts a sentence with a capital, and spaces Chinese correctly.
 QString sentenceWith(QString sentence, QStringList names);
 /// A label for the owner's card: "gives up on S5 in 6 s".

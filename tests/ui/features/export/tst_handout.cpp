@@ -178,13 +178,6 @@ private slots:
         QVERIFY2(restart > 0 && restart < text.indexOf("Experiment 2: S5 crashed"), qPrintable(text));
     }
 
-    void aTitleNamesATopicThatItsActionsHide() {
-        const QString file = fileWith(m_folder,
-                                      "servers 3\nstart all\nrun 1s\nC1 connect S2\nC1 exists /a watch\nrun 1s\n"
-                                      "C1 create /a\nrun 1s\n");
-        QVERIFY(exported(file, "markdown").contains(": C1 creates /a (watch)\n"));
-    }
-
     void aResultCanBeLeftOut() {
         const QString page = exported(lecture(), "html", {"--omit", "1B"});
         QVERIFY(page.contains("\">Experiment 1a: S1 crashed</a>") && page.contains("\">Experiment 2: S5 crashed</a>"));
