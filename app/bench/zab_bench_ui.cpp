@@ -6,6 +6,8 @@
 #include "engine/teaching/explain/deciding_actions.h"
 #include "engine/teaching/explain/outlook.h"
 #include "engine/teaching/explain/subject_explanation.h"
+#include "ui/words/text/topic_words.h"
+#include "ui/words/text/verdict_words.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -122,8 +124,9 @@ QJsonObject decidingActions() {
     return medianAndWorst(times);
 }
 
-/// Times the result and each story with its promise, after each of a hundred experiments in one sandbox.
-QJsonValue explanations() {
+/// Times each story with its promise, and the result with the words of all its topics, after each of a hundred
+/// experiments in one sandbox.
+std::pair<QJsonValue, QJsonValue> storiesAndTopics() {
     constexpr int kRounds = 25;
     constexpr std::array kExperiments{"C1 lock /l%1\nC2 lock /l%1\nrun 1s\nC1 release /l%1",
                                       "C3 create /a%1\nrun 1s\ncrash all\nrun 1s\nstart all",
@@ -138,7 +141,7 @@ QJsonValue explanations() {
         for (const Statement& statement : scriptOf(text).statements) carryOut(statement, lab, hasFailed);
     };
     play(QStringLiteral("start all"));
-    std::vector<double> times;
+    std::vector<double> times, ofTopics;
     for (int round = 0; round < kRounds; ++round) {
         play(QStringLiteral("C1-C4 connect"));
         for (const char* experiment : kExperiments) {
@@ -146,9 +149,14 @@ QJsonValue explanations() {
             for (const Subject& subject :
                  {Subject(), Subject{Subject::Kind::Server, ServerId{5}}, Subject{Subject::Kind::Client, ClientId{4}}})
                 times.push_back(millisecondsOf([&] { explanationOf(lab, subject); }));
+            ofTopics.push_back(millisecondsOf([&lab] {
+                const Trace& trace = lab.trace();
+                otherAnswers(ShownResult(lab, {}), verdictText({.clauses = resultOf(lab).clauses}, trace.myIds()),
+                             trace.myIds());
+            }));
         }
     }
-    return medianAndWorst(times);
+    return {medianAndWorst(times), medianAndWorst(ofTopics)};
 }
 
 /// The reason and the outlook for the ensemble, each server, each client and a znode, on five servers under traffic: at
@@ -165,6 +173,7 @@ QJsonObject explanations(EventId events) {
     std::vector<Subject> subjects{{}, {.kind = Subject::Kind::Znode, .path = "/zookeeper"}};
     for (int s = 1; s <= 5; ++s) subjects.push_back({Subject::Kind::Server, ServerId{s}});
     for (const auto& host : lab.world().clients()) subjects.push_back({Subject::Kind::Client, host->client.id()});
+    const auto [ofStories, ofTopics] = storiesAndTopics();
     std::vector<double> reasons, outlooks, stories;
     for (const char* fault :
          {"run 1s", "crash S5\nrun 300ms", "run 5s\nstart S5\nrun 5s\npartition S1 S2 S3 | S4 S5\nrun 2s",
@@ -180,7 +189,8 @@ QJsonObject explanations(EventId events) {
     return {{"reasonMilliseconds", medianAndWorst(reasons)},
             {"forecastMilliseconds", medianAndWorst(outlooks)},
             {"storyUnderTrafficMilliseconds", medianAndWorst(stories)},
-            {"resultAndStoryMilliseconds", explanations()},
+            {"resultAndStoryMilliseconds", ofStories},
+            {"resultAndTopicsMilliseconds", ofTopics},
             {"decidingActionsMilliseconds", decidingActions()}};
 }
 
