@@ -30,10 +30,12 @@ QHBoxLayout* captionRow(QWidget* holder) {
 /// Formats the clock beside the slider. Unlike durationText(), it drops digits and switches to minutes and hours to
 /// stay within seven characters, so that the slider keeps its length.
 QString elapsedText(SimTime time) {
-    const std::int64_t ms = time.us / 1000, seconds = ms / 1000;
-    if (ms < 10 && time.us % 1000 >= 100) return QStringLiteral("+%1.%2 ms").arg(ms).arg(time.us / 100 % 10);
+    if (time < msec(10) && time.us % 1000 >= 100)
+        return QStringLiteral("+%1.%2 ms").arg(time.us / 1000).arg(time.us / 100 % 10);
+    // The captions round their times, and the clock beside them must agree.
+    const std::int64_t ms = (time.us + 500) / 1000, tenths = (time.us + 50'000) / 100'000, seconds = tenths / 10;
     if (ms < 1000) return QStringLiteral("+%1 ms").arg(ms);
-    if (seconds < 100) return QStringLiteral("+%1.%2 s").arg(seconds).arg(ms / 100 % 10);
+    if (seconds < 100) return QStringLiteral("+%1.%2 s").arg(seconds).arg(tenths % 10);
     if (seconds < 1000) return QStringLiteral("+%1 s").arg(seconds);
     return seconds < 6000 ? QStringLiteral("+%1 min").arg(seconds / 60) : QStringLiteral("+%1 h").arg(seconds / 3600);
 }
